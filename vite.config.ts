@@ -1,5 +1,6 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
+import { catalogPlugin } from './src/tooling/vite/catalog-plugin.ts'
 import {
   contentSecurityPolicyPlugin,
   linkPreviewPlugin,
@@ -24,6 +25,7 @@ export default defineConfig(({ mode }) => ({
   plugins: [
     react(),
     markdownPlugin(),
+    catalogPlugin(),
     embedScriptPlugin(),
     browserSupportPlugin(),
     preloadPlugin(),

@@ -1,21 +1,21 @@
-// Injects faults by appending code to a worker's script. Call these functions before loading the page.
+// Injects faults by prepending code to a worker's script. Call these functions before loading the page.
 
 import type { Page } from '@playwright/test'
 
 const SIMULATION_WORKER_URL = '**/assets/worker-*.js'
 
+// The worker replaces its own handler once it has started, so these listeners do not wrap that handler.
 const ERROR_SCRIPT = `
-const handle = self.onmessage
 let requests = 0
-self.onmessage = (event) => {
-  if (++requests > 12) throw new Error('injected fault')
-  return handle(event)
-}`
+addEventListener('message', (event) => {
+  if (++requests <= 12) return
+  event.stopImmediatePropagation()
+  throw new Error('injected fault')
+})`
 
 const HANG_SCRIPT = `
-const handle = self.onmessage
 let requests = 0
-self.onmessage = (event) => ++requests > 12 ? undefined : handle(event)`
+addEventListener('message', (event) => ++requests > 12 && event.stopImmediatePropagation())`
 
 const violationScript = (fromMicros: number) => `
 const post = self.postMessage.bind(self)
@@ -43,32 +43,32 @@ self.postMessage = (reply) => {
 const RENDER_ERROR_SCRIPT = `
 addEventListener('message', () => { throw new Error('injected fault') })`
 
-async function appendToWorker(page: Page, code: string, file = SIMULATION_WORKER_URL): Promise<void> {
+async function prependToWorker(page: Page, code: string, file = SIMULATION_WORKER_URL): Promise<void> {
   await page.route(file, async (route) => {
     const response = await route.fetch()
-    await route.fulfill({ response, body: (await response.text()) + code })
+    await route.fulfill({ response, body: `{${code}\n}${await response.text()}` })
   })
 }
 
 /** Makes the simulation worker throw "injected fault" on every request after the 12th. */
-export const injectWorkerError = (page: Page): Promise<void> => appendToWorker(page, ERROR_SCRIPT)
+export const injectWorkerError = (page: Page): Promise<void> => prependToWorker(page, ERROR_SCRIPT)
 /** Makes the simulation worker ignore every request after the 12th. */
-export const injectWorkerHang = (page: Page): Promise<void> => appendToWorker(page, HANG_SCRIPT)
+export const injectWorkerHang = (page: Page): Promise<void> => prependToWorker(page, HANG_SCRIPT)
 /**
  * Makes every frame from simulated time `fromMs` on report an Election Safety violation. Long seeks advance
  * in chunks and stop at the first such frame.
  */
 export const injectSafetyViolation = (page: Page, fromMs = 200): Promise<void> =>
-  appendToWorker(page, violationScript(fromMs * 1000))
+  prependToWorker(page, violationScript(fromMs * 1000))
 /**
  * Corrupts every frame from simulated time `fromMs` on. `mutation` is JavaScript source that modifies the
  * variable `frame`.
  */
 export const injectMalformedFrames = (page: Page, fromMs: number, mutation: string): Promise<void> =>
-  appendToWorker(page, mutationScript(fromMs, mutation))
+  prependToWorker(page, mutationScript(fromMs, mutation))
 /** Makes the canvas rendering worker throw "injected fault" on every message. */
 export const injectRenderWorkerError = (page: Page): Promise<void> =>
-  appendToWorker(page, RENDER_ERROR_SCRIPT, '**/assets/render-worker-*.js')
+  prependToWorker(page, RENDER_ERROR_SCRIPT, '**/assets/render-worker-*.js')
 /** Removes the injected faults from simulation workers that start after this call. */
 export const clearWorkerFaults = (page: Page): Promise<void> => page.unroute(SIMULATION_WORKER_URL)
 /** Makes requests for the simulation worker's script fail with a 404. */

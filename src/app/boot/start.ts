@@ -1,16 +1,18 @@
 import { startSimulationWorker } from '../../engine/client/workers/simulation-client.ts'
+import { loadLanguage } from '../../services/ui-state/language.ts'
 import { initPreferences } from '../../services/ui-state/preferences.ts'
 import { rejectOldBrowser } from './browser-support.ts'
 import { showAppLoadError } from './load-error.ts'
 
 /** True in embed.html, where no worker starts until the iframe is visible. */
 const isEmbedded = 'embedded' in document.documentElement.dataset
-// Start the worker first: the browser cannot start one while the main thread is busy rendering.
-const initialWorker = isEmbedded ? null : startSimulationWorker()
 initPreferences()
 if (!rejectOldBrowser()) start().catch(showAppLoadError)
 
 async function start(): Promise<void> {
+  await loadLanguage()
+  // Start the worker first: the browser cannot start one while the main thread is busy rendering.
+  const initialWorker = isEmbedded ? null : startSimulationWorker()
   const { mountEmbed, mountApp } = await import('../main.tsx')
   await (initialWorker === null ? mountEmbed() : mountApp(initialWorker))
 }

@@ -6,10 +6,11 @@ import {
   isClusterStuckWithoutLeader,
 } from '../../analysis/queries/cluster.ts'
 import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
+import { formatList } from '../../core/i18n/join.ts'
 import { createConfiguration, hasQuorum, listVoters } from '../../core/raft/model/configuration.ts'
 import { formatClientCommand } from '../../core/raft/model/format-command.ts'
 import type { MissingCommittedEntries } from '../../core/simulation/facts.ts'
-import { formatEntryRange, formatList, formatNodeList, pluralForm } from './sentence.ts'
+import { formatEntryRange, formatNodeList, pluralForm } from './sentence.ts'
 
 /** Names an acknowledged write, as in `put x 2 (entry 3)`. One that was compacted is named by its key. */
 export const describeLostWrite = ({

@@ -1,8 +1,9 @@
 import { formatNodeName, type NodeId } from '../../core/base/ids.ts'
+import { formatList } from '../../core/i18n/join.ts'
 import { formatClientCommand } from '../../core/raft/model/format-command.ts'
 import type { Intervention, MessageId } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import { describeDuration, formatList, formatNodeList, formatPartitionGroups } from './sentence.ts'
+import { describeDuration, formatNodeList, formatPartitionGroups } from './sentence.ts'
 import { describeDiskLatency, describeSettingsChange, formatClockRate } from './settings.ts'
 import { describeClientPlace, describeSitePair, formatSiteLatency } from './sites.ts'
 

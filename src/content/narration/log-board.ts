@@ -15,11 +15,11 @@ import type { LeaderTermHistory, ReconstructedLeaderTerm } from '../../analysis/
 import type { UnreachableLogsReason } from '../../analysis/log-board/unreachable.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import { formatNodeName, logIndex, type ServerId } from '../../core/base/ids.ts'
+import { formatList } from '../../core/i18n/join.ts'
 import type { PaperSection } from '../../core/raft/model/facts.ts'
 import {
   capitalize,
   formatEntryRange,
-  formatList,
   formatNodeList,
   formatPossessiveNodeName,
   pluralForm,

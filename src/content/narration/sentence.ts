@@ -1,4 +1,5 @@
 import { formatNodeName, type LogIndex, type Micros, type NodeId } from '../../core/base/ids.ts'
+import { formatList } from '../../core/i18n/join.ts'
 import type { FactImportance } from '../../core/simulation/notable-events.ts'
 
 /** A span of text within a sentence. `strong` spans state what happened and are rendered in bold. */
@@ -49,12 +50,7 @@ export const toSentenceParts = (pieces: readonly SentencePartInput[]): readonly 
     .map((piece) => (typeof piece === 'string' ? { text: piece } : piece))
     .filter(({ text }) => text !== '')
 
-// en-GB, because en-US puts a comma before "and".
-const LIST_FORMAT = new Intl.ListFormat('en-GB')
 const PLURAL_RULES = new Intl.PluralRules('en')
-
-/** Joins items as `a, b and c`. Returns an empty string for no items. */
-export const formatList = (items: readonly string[]): string => LIST_FORMAT.format(items)
 
 /** Chooses the singular or plural form of a word to match a count. */
 export const pluralForm = (count: number, one: string, other = `${one}s`): string =>

@@ -25,15 +25,16 @@ checkWorkers()
 checkCycles()
 
 /**
- * Reports dynamic imports in worker code. A worker must be one file: WebKit reruns its entry when a chunk
- * imports it.
+ * Reports dynamic imports in worker code, other than that of the worker's `main.ts`. A worker must be one file:
+ * WebKit reruns its entry when a chunk imports it.
  */
 function checkWorkers() {
   const reachable = new Set(files.filter((path) => WORKER_CODE.test(path)))
   for (const file of reachable)
     for (const edge of imports.filter(({ from }) => from === file)) {
       if (edge.kind === 'static') reachable.add(edge.to)
-      if (edge.kind === 'dynamic') report('Dynamic import in a worker', [edge])
+      if (edge.kind === 'dynamic' && !/worker\/(.+\/)?main\.ts$/.test(edge.to))
+        report('Dynamic import in a worker', [edge])
     }
 }
 

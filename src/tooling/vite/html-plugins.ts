@@ -17,7 +17,10 @@ export const preloadPlugin = (): Plugin => ({
     order: 'post',
     async handler(_, { path, chunk, bundle = {} }) {
       const entryChunks = withStaticImports([chunk?.fileName ?? ''], bundle)
-      const lazyNames = entryChunks.flatMap(({ dynamicImports }) => dynamicImports)
+      // Catalogs are left out, because only the user's language is needed.
+      const lazyNames = entryChunks
+        .flatMap(({ dynamicImports }) => dynamicImports)
+        .filter((name) => !isCatalog(bundle[name]))
       const mainChunks = withStaticImports(lazyNames, bundle).filter(
         (lazyChunk) => !entryChunks.includes(lazyChunk),
       )
@@ -38,6 +41,9 @@ export const preloadPlugin = (): Plugin => ({
     },
   },
 })
+
+const isCatalog = (file: Rolldown.OutputBundle[string] | undefined): boolean =>
+  file?.type === 'chunk' && file.facadeModuleId?.endsWith('.po') === true
 
 /** Returns the named chunks and their transitive static imports. */
 function withStaticImports(names: readonly string[], bundle: Rolldown.OutputBundle): Rolldown.OutputChunk[] {

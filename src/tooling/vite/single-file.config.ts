@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import react from '@vitejs/plugin-react'
 import { defineConfig, type Plugin, type Rolldown } from 'vite'
+import { catalogPlugin } from './catalog-plugin.ts'
 import { buildContentSecurityPolicy } from './html-plugins.ts'
 import { markdownPlugin } from './markdown-plugin.ts'
 import { browserSupportPlugin } from './script-plugins.ts'
@@ -80,8 +81,15 @@ function textOf(file: Rolldown.OutputBundle[string] | undefined): string {
 export default defineConfig({
   base: './',
   publicDir: false,
-  plugins: [react(), markdownPlugin(), browserSupportPlugin(), inlineWorkersPlugin(), singleFilePlugin()],
-  worker: { format: 'iife' },
+  plugins: [
+    react(),
+    markdownPlugin(),
+    catalogPlugin(),
+    browserSupportPlugin(),
+    inlineWorkersPlugin(),
+    singleFilePlugin(),
+  ],
+  worker: { format: 'iife', rolldownOptions: { output: { codeSplitting: false } } },
   build: {
     outDir: 'dist-single',
     assetsInlineLimit: () => true,

@@ -1,6 +1,7 @@
 import { formatNodeName } from '../../../core/base/ids.ts'
+import { formatList } from '../../../core/i18n/join.ts'
 import type { SiteFact } from '../../../core/simulation/facts.ts'
-import { boldText, formatList, formatNodeList, pluralForm, pluralize } from '../sentence.ts'
+import { boldText, formatNodeList, pluralForm, pluralize } from '../sentence.ts'
 import { describeClientPlace, describeSitePair, formatSiteLatency } from '../sites.ts'
 import { type FactFormatters, createFactDescriptionWithSummary as withSummary } from './fact-description.ts'
 

@@ -6,12 +6,12 @@ import type { CommitObstacle } from '../../../analysis/queries/cluster.ts'
 import type { LogEntryRef } from '../../../analysis/queries/world.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
+import { formatList } from '../../../core/i18n/join.ts'
 import type { VoteRefusalReason } from '../../../core/raft/model/election-facts.ts'
 import { describeQuorumCount, describeRunningVoterShortage } from '../quorum.ts'
 import {
   capitalize,
   describeDuration,
-  formatList,
   formatNodeList,
   pluralForm,
   pluralize,

@@ -1,7 +1,8 @@
 import type { TraceFindingDetails, TraceRuleId } from '../../../analysis/trace/checks/finding.ts'
 import type { TraceConventions } from '../../../analysis/trace/normalize/conventions.ts'
 import type { RecordedEntryId } from '../../../analysis/trace/parsed-line.ts'
-import { describeDuration, formatList, pluralize } from '../sentence.ts'
+import { formatList } from '../../../core/i18n/join.ts'
+import { describeDuration, pluralize } from '../sentence.ts'
 
 /** Formats servers, indexes and terms the way the traced program writes them. */
 export function createTraceFormatter(names: readonly string[], { firstIndex, firstTerm }: TraceConventions) {

@@ -9,8 +9,8 @@ import type { MissingEvidence } from '../../../analysis/trace/checks/rules/rule.
 import { TRACE_RULES } from '../../../analysis/trace/checks/rules/rules.ts'
 import type { TraceConventions } from '../../../analysis/trace/normalize/conventions.ts'
 import type { ParsedTrace, UnreadableLine } from '../../../analysis/trace/parsing/parser.ts'
+import { formatList } from '../../../core/i18n/join.ts'
 import type { RuleId } from '../../../core/raft/model/rules.ts'
-import { formatList } from '../sentence.ts'
 import { findRuleForTraceFinding } from './algorithm-rules.ts'
 import { createTraceFormatter, TRACE_RULE_TEXT } from './findings.ts'
 

@@ -1,3 +1,5 @@
+import { activeCatalog } from '../../../core/i18n/translate.ts'
+
 /** The page's typed connection to a worker. */
 export interface WorkerPort<Request, Response> {
   postMessage(request: Request, transfer?: Transferable[]): void
@@ -48,6 +50,8 @@ export function openWorkerPort<Request, Response>(
         if (!filename) onLoadError?.()
         fail(message)
       }
+    // `startWorker` waits for this. A port leads to a worker that already has it.
+    if (!(target instanceof MessagePort)) target.postMessage(activeCatalog())
   } catch (error) {
     fail(error instanceof Error ? error.message : String(error))
   }

@@ -1,5 +1,3 @@
-import { type TrialRequest, TrialWorkerSession } from './session.ts'
+import { startWorker } from '../start-worker.ts'
 
-const session = new TrialWorkerSession()
-
-self.onmessage = ({ data }: MessageEvent<TrialRequest>) => self.postMessage(session.handle(data))
+startWorker(() => import('./main.ts'))

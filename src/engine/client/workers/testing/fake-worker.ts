@@ -6,10 +6,13 @@ export class FakeWorker<Request = unknown, Response = unknown> {
   onerror: ((event: { message?: string; filename?: string }) => void) | null = null
   readonly requests: Request[] = []
   readonly transferred: Transferable[] = []
+  /** The first message, which every worker receives before any request. */
+  catalog: unknown = null
   isTerminated = false
 
   postMessage(request: Request, transfer: Transferable[] = []): void {
-    this.requests.push(structuredClone(request))
+    if (this.catalog === null) this.catalog = request
+    else this.requests.push(structuredClone(request))
     this.transferred.push(...transfer)
   }
 

@@ -1,0 +1,30 @@
+import { activeCatalog } from './translate.ts'
+
+const listFormats = new Map<string, Intl.ListFormat>()
+/** A boundary between a Chinese character and a Latin letter or digit. */
+const SCRIPT_BOUNDARY = /(?<=\p{Script=Han})(?=[A-Za-z\d])|(?<=[A-Za-z\d])(?=\p{Script=Han})/gu
+/** Full-width punctuation includes its own space. Closing `**` markup may follow it. */
+const FULL_WIDTH_ENDING = /[。！？；：）](?:\*\*)?$/
+
+/**
+ * Joins items in the active language: `a, b and c`, or `a, b or c` for a disjunction. Returns an empty string for
+ * no items.
+ */
+export function formatList(items: readonly string[], type: Intl.ListFormatType = 'conjunction'): string {
+  const { locale } = activeCatalog()
+  const key = `${locale} ${type}`
+  // en-GB, because en-US puts a comma before "and".
+  const format = listFormats.get(key) ?? new Intl.ListFormat(locale === 'en' ? 'en-GB' : locale, { type })
+  listFormats.set(key, format)
+  const list = format.format(items)
+  return locale.startsWith('zh') ? list.replace(SCRIPT_BOUNDARY, ' ') : list
+}
+
+/** Joins whole sentences into a paragraph, with the spacing that their punctuation needs. Skips empty ones. */
+export const joinSentences = (...sentences: readonly string[]): string =>
+  sentences
+    .filter((sentence) => sentence !== '')
+    .reduce(
+      (text, next) => (text === '' || FULL_WIDTH_ENDING.test(text) ? text + next : `${text} ${next}`),
+      '',
+    )

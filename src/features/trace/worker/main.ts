@@ -1,0 +1,36 @@
+import { TraceReplay } from '../../../analysis/trace/replay/replay.ts'
+import { MAX_SERVERS, setServerNames } from '../../../core/base/ids.ts'
+import { createWorkerRequestHandler } from '../../../engine/worker/dispatcher.ts'
+import { generateExampleTrace } from './example-trace.ts'
+import type { TraceWorkerRequest, TraceWorkerResponse } from './protocol.ts'
+import { TraceReplaySession } from './replay-session.ts'
+import { buildTraceCheckResult, checkTraceAsync, parseTraceFiles } from './trace-file.ts'
+
+const respond = (response: TraceWorkerResponse) => self.postMessage(response)
+
+self.onmessage = async ({ data: job, ports: [port] }: MessageEvent<TraceWorkerRequest>) => {
+  try {
+    const files =
+      job.files === 'example'
+        ? [{ name: '', data: new TextEncoder().encode(generateExampleTrace()).buffer }]
+        : job.files
+    const { trace, lines } = await parseTraceFiles(files, job.mapping, (fractionRead) =>
+      respond({ kind: 'progress', fractionRead }),
+    )
+    const { names, events } = trace
+    // Larger clusters are still checked, but do not fit on the stage.
+    const canPlay = events.length > 0 && names.length <= MAX_SERVERS
+    const session = canPlay ? new TraceReplaySession(new TraceReplay(trace), lines) : null
+    if (session !== null && port !== undefined) {
+      // Captions for a problem's causes are written here, and the page's names do not reach a worker.
+      setServerNames(session.summary.names)
+      port.onmessage = createWorkerRequestHandler(session, (reply) => port.postMessage(reply))
+      respond({ kind: 'parsed', metadata: session.summary })
+    }
+    const verdict = await checkTraceAsync(trace)
+    const result = buildTraceCheckResult(trace, verdict, lines, session?.positionOf.bind(session))
+    respond({ kind: 'checked', result })
+  } catch {
+    respond({ kind: 'failed' })
+  }
+}

@@ -1,0 +1,32 @@
+import { matchLanguage } from '../../content/locales/languages.ts'
+import { activateCatalog, activeCatalog } from '../../core/i18n/translate.ts'
+import { safeLocalStorage } from '../storage/safe-storage.ts'
+
+const LANGUAGE_KEY = 'whitewater.language'
+/** The query parameter that selects a language, as in `?lang=zh-CN`. */
+export const LANGUAGE_PARAMETER = 'lang'
+
+/**
+ * Loads and activates the user's language: the one in the URL, else the saved one, else the browser's. Call it
+ * before importing any module with text. If the catalog cannot be downloaded, the page stays in English.
+ */
+export async function loadLanguage(): Promise<void> {
+  const chosen = [
+    new URLSearchParams(location.search).get(LANGUAGE_PARAMETER),
+    safeLocalStorage.get(LANGUAGE_KEY),
+  ]
+  const { locale, load } = matchLanguage([...chosen.filter((tag) => tag !== null), ...navigator.languages])
+  const catalog = await load().catch(() => null)
+  if (catalog !== null) activateCatalog({ locale, messages: catalog.messages })
+  document.documentElement.lang = activeCatalog().locale
+}
+
+/** Saves the user's choice of language, and reloads the page in it. */
+export function switchLanguage(locale: string): void {
+  const url = new URL(location.href)
+  // Where storage is blocked, only the URL survives the reload.
+  if (safeLocalStorage.set(LANGUAGE_KEY, locale)) url.searchParams.delete(LANGUAGE_PARAMETER)
+  else url.searchParams.set(LANGUAGE_PARAMETER, locale)
+  history.replaceState(history.state, '', url)
+  if (locale !== activeCatalog().locale) location.reload()
+}

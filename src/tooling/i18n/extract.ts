@@ -1,0 +1,72 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { parseSync, Visitor } from 'rolldown/utils'
+import { messageKey } from '../../core/i18n/translate.ts'
+
+/** The functions whose string literal argument is a message. `tInContext` takes a context first. */
+const MESSAGE_FUNCTIONS = new Set(['t', 'tInContext', 'tParts', 'tRich', 'tSentence', 'msg'])
+const NOT_SHIPPED = /\.(test|long|d)\.|\/testing\/|^tooling\//
+
+/** One call that passes a message to a translation function. */
+export interface MessageUse {
+  /** The message's key in a catalog. */
+  readonly key: string
+  readonly message: string
+  /** Empty unless the call is to `tInContext`. */
+  readonly context: string
+  /** The source file, relative to `src`. */
+  readonly file: string
+  /** The function that was called. */
+  readonly callee: string
+  /** The names of the values that the call passes, or `null` if they cannot be read from the source. */
+  readonly valueNames: readonly string[] | null
+}
+
+/** Returns every use of a message in `src` of the working directory, by file and then in source order. */
+export const extractAllMessages = (): MessageUse[] =>
+  readdirSync('src', { recursive: true, encoding: 'utf8' })
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => /\.tsx?$/.test(path) && !NOT_SHIPPED.test(path))
+    .sort()
+    .flatMap((file) => extractMessages(file, readFileSync(`src/${file}`, 'utf8')))
+
+/**
+ * Returns the uses of messages in one source file. A message that is passed as a variable is not listed: it is
+ * found where `msg` marks it.
+ * @throws If a message is computed in place, as by a template or a condition, because no catalog could list it.
+ */
+export function extractMessages(file: string, source: string): MessageUse[] {
+  const uses: MessageUse[] = []
+  new Visitor({
+    CallExpression({ callee, arguments: args }) {
+      if (callee.type !== 'Identifier' || !MESSAGE_FUNCTIONS.has(callee.name)) return
+      const [context, message, values] = callee.name === 'tInContext' ? args : [undefined, ...args]
+      if (message === undefined) return
+      if (['TemplateLiteral', 'BinaryExpression', 'ConditionalExpression'].includes(message.type))
+        throw new Error(
+          `${file}: a message must be one string literal: ${source.slice(message.start, message.end)}`,
+        )
+      if (message.type !== 'Literal') return
+      const text = {
+        message: `${message.value}`,
+        context: context?.type === 'Literal' ? `${context.value}` : '',
+      }
+      const names =
+        values?.type === 'ObjectExpression'
+          ? values.properties.map((p) =>
+              p.type === 'Property' && p.key.type === 'Identifier' ? p.key.name : null,
+            )
+          : values === undefined
+            ? []
+            : [null]
+      const valueNames = names.every((name) => name !== null) ? names : null
+      uses.push({
+        ...text,
+        key: messageKey(text.message, text.context),
+        file,
+        callee: callee.name,
+        valueNames,
+      })
+    },
+  }).visit(parseSync(file, source).program)
+  return uses
+}
