@@ -2,16 +2,16 @@ import { expect, test } from 'vitest'
 import { formatPaperSectionTitle, paperSectionUrl } from './paper-sections.ts'
 
 test.for([
-  ['§5.2', 'Raft paper, §5.2: electing a leader', 'https://raft.github.io/raft.pdf#page=5'],
+  ['§5.2', 'Raft paper, §5.2: leader election', 'https://raft.github.io/raft.pdf#page=5'],
   [
     '§5.4.2',
-    'Raft paper, §5.4.2: committing entries of earlier terms',
+    'Raft paper, §5.4.2: committing entries from previous terms',
     'https://raft.github.io/raft.pdf#page=8',
   ],
   ['Fig. 2', 'Raft paper, Fig. 2: the algorithm on one page', 'https://raft.github.io/raft.pdf#page=4'],
   [
     'Thesis §9.6',
-    'Raft dissertation, §9.6: when a server rejoins',
+    'Raft dissertation, §9.6: preventing disruptions when a server rejoins',
     'https://github.com/ongardie/dissertation/blob/master/stanford.pdf',
   ],
   ['§9', 'Raft paper, §9', 'https://raft.github.io/raft.pdf'],

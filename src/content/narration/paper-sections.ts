@@ -1,3 +1,4 @@
+import { t } from '../../core/i18n/translate.ts'
 import type { PaperSection } from '../../core/raft/model/facts.ts'
 
 /** URL of the extended version of the Raft paper. Page numbers in this file refer to that version. */
@@ -21,40 +22,40 @@ const PAGES: Readonly<Record<Exclude<PaperSection, DissertationSection>, number>
 }
 
 const TITLES: Readonly<Record<PaperSection, string>> = {
-  '§5.1': 'terms, roles and how servers talk',
-  '§5.2': 'electing a leader',
-  '§5.3': 'replicating the log',
-  '§5.4.1': 'who may be elected',
-  '§5.4.2': 'committing entries of earlier terms',
-  '§6': 'cluster membership changes',
-  '§7': 'log compaction',
-  '§8': 'serving clients',
-  'Thesis §3.10': 'leadership transfer',
-  'Thesis §4.1': 'changing one server at a time',
-  'Thesis §4.2.1': 'catching up new servers',
-  'Thesis §4.2.2': 'removing the current leader',
-  'Thesis §4.2.3': 'disruptive servers',
-  'Thesis §6.2': 'routing requests to the leader',
-  'Thesis §6.3': 'linearizable semantics',
-  'Thesis §6.4': 'read-only queries',
-  'Thesis §6.4.1': 'reads by lease',
-  'Thesis §9.6': 'when a server rejoins',
-  'Thesis §10.2.1': 'writing to the leader’s disk in parallel',
-  'Thesis §10.2.2': 'batching and pipelining',
-  'Fig. 2': 'the algorithm on one page',
-  'Fig. 3': 'the properties that always hold',
+  '§5.1': t('terms, roles and RPCs'),
+  '§5.2': t('leader election'),
+  '§5.3': t('log replication'),
+  '§5.4.1': t('the election restriction'),
+  '§5.4.2': t('committing entries from previous terms'),
+  '§6': t('cluster membership changes'),
+  '§7': t('log compaction'),
+  '§8': t('client interaction'),
+  'Thesis §3.10': t('leadership transfer'),
+  'Thesis §4.1': t('changing one server at a time'),
+  'Thesis §4.2.1': t('catching up new servers'),
+  'Thesis §4.2.2': t('removing the current leader'),
+  'Thesis §4.2.3': t('disruptive servers'),
+  'Thesis §6.2': t('routing requests to the leader'),
+  'Thesis §6.3': t('linearizable semantics'),
+  'Thesis §6.4': t('read-only queries'),
+  'Thesis §6.4.1': t('lease-based reads'),
+  'Thesis §9.6': t('preventing disruptions when a server rejoins'),
+  'Thesis §10.2.1': t('writing to the leader’s disk in parallel'),
+  'Thesis §10.2.2': t('batching and pipelining'),
+  'Fig. 2': t('the algorithm on one page'),
+  'Fig. 3': t('the safety properties'),
 }
 
 /**
- * Expands a citation such as `§5.3` to `Raft paper, §5.3: replicating the log`. A citation such as `Thesis §9.6`
+ * Expands a citation such as `§5.3` to `Raft paper, §5.3: log replication`. A citation such as `Thesis §9.6`
  * refers to the dissertation. The title is omitted for an unknown section.
  */
 export function formatPaperSectionTitle(rule: string): string {
   const title = Object.hasOwn(TITLES, rule) ? TITLES[rule as PaperSection] : undefined
   const citation = isInDissertation(rule)
-    ? `Raft dissertation, ${rule.slice(rule.indexOf('§'))}`
-    : `Raft paper, ${rule}`
-  return title === undefined ? citation : `${citation}: ${title}`
+    ? t('Raft dissertation, {section}', { section: rule.slice(rule.indexOf('§')) })
+    : t('Raft paper, {section}', { section: formatCitation(rule) })
+  return title === undefined ? citation : t('{citation}: {title}', { citation, title })
 }
 
 /** Returns the URL of the paper or dissertation for a citation such as `§5.3`, with the page if it is known. */
