@@ -1,5 +1,6 @@
 import { formatNodeName, type LogIndex, type Micros, type NodeId } from '../../core/base/ids.ts'
 import { formatList } from '../../core/i18n/join.ts'
+import { type MessageValues, t, tParts } from '../../core/i18n/translate.ts'
 import type { FactImportance } from '../../core/simulation/notable-events.ts'
 
 /** A span of text within a sentence. `strong` spans state what happened and are rendered in bold. */
@@ -7,6 +8,16 @@ export interface SentencePart {
   readonly text: string
   readonly strong?: boolean
 }
+
+/**
+ * Translates a sentence in which `<b>…</b>` marks what happened:
+ * `tSentence('{server} <b>crashed</b>.', { server: 'S1' })`.
+ */
+export const tSentence = (message: string, values: MessageValues = {}): SentencePart[] =>
+  tParts<SentencePart>(message, {
+    ...values,
+    b: (content) => ({ text: content.join(''), strong: true }),
+  }).map((part) => (typeof part === 'string' ? { text: part } : part))
 
 /** The narration of something that happens in a run: a beginner-friendly summary and a technical sentence. */
 export interface EventSentence {
@@ -71,7 +82,7 @@ export const formatPossessiveNodeName = (id: NodeId): string => `${formatNodeNam
 
 /** Formats an inclusive range of log indexes as `entry 5` or `entries 5–7`. */
 export const formatEntryRange = (first: LogIndex, last: LogIndex): string =>
-  first === last ? `entry ${first}` : `entries ${first}–${last}`
+  first === last ? t('entry {index}', { index: first }) : t('entries {first}–{last}', { first, last })
 
 const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine']
 
