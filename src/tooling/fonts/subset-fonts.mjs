@@ -5,8 +5,13 @@ import { createRequire } from 'node:module'
 // @ts-expect-error The package has no type declarations.
 import subsetFont from 'subset-font'
 
-const ASCII = String.fromCharCode(...Array.from({ length: 95 }, (_, i) => 32 + i))
-const EXTRA = '←→↑↓§✓✗–—‘’“”×·…▲●≥≤≠µ±½↵∞⌘⇧\u00a0\u2212'
+/** @type {(first: number, last: number) => string} */
+const range = (first, last) =>
+  String.fromCharCode(...Array.from({ length: last - first + 1 }, (_, i) => first + i))
+
+/** ASCII, Latin-1 and Latin Extended-A. Other scripts, such as Chinese, use the system's fonts. */
+const LATIN = range(0x20, 0x7e) + range(0xa0, 0x17f)
+const EXTRA = '←→↑↓✓✗–—‘’“”…▲●≥≤≠↵∞⌘⇧\u2212'
 
 const ARROWS = '←→↑↓✓✗▲●≥≤≠↵∞'
 
@@ -14,7 +19,7 @@ const FONTS = [
   {
     source: 'inter-ui/variable/InterVariable.woff2',
     target: 'inter.woff2',
-    characters: ASCII + EXTRA,
+    characters: LATIN + EXTRA,
     axes: { wght: { min: 400, max: 700 }, opsz: 14 },
     features: ['kern', 'mark', 'mkmk', 'tnum', 'ccmp', 'locl'],
   },
@@ -22,7 +27,7 @@ const FONTS = [
     // No `calt`: ligatures for `->` or `>=` would misrepresent the text of log entries.
     source: '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2',
     target: 'jetbrains-mono.woff2',
-    characters: ASCII + EXTRA,
+    characters: LATIN + EXTRA,
     axes: { wght: { min: 400, max: 700 } },
     features: ['kern', 'mark', 'ccmp', 'locl', 'zero'],
   },

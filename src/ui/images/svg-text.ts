@@ -1,3 +1,4 @@
+import { activeCatalog } from '../../core/i18n/translate.ts'
 import OUTLINES from '../fonts/outlines.json'
 import { formatSvgColorAttributes, formatSvgNumber } from './svg-attributes.ts'
 
@@ -19,18 +20,10 @@ const ANCHOR_OFFSETS: Readonly<Record<string, number>> = { middle: 0.5, center: 
  * Returns SVG markup for a line of text: outline paths if all glyphs are available, or else a `<text>`
  * element.
  */
-export function renderTextAsSvg({
-  text,
-  x,
-  y,
-  anchor,
-  fill,
-  alpha = 1,
-  halo,
-  ...font
-}: SvgTextOptions): string {
+export function renderTextAsSvg(options: SvgTextOptions): string {
+  const { text, x, y, anchor, fill, alpha = 1, halo, ...font } = options
   const outline = getTextOutline(text, font)
-  if (outline === null) return fill === 'none' ? '' : renderTextElement({ text, x, y, anchor, fill, ...font })
+  if (outline === null) return renderTextElement(options)
   const scale = font.size / UNITS_PER_EM
   const left = x - (ANCHOR_OFFSETS[anchor] ?? 0) * outline.width * scale
   const transform = `transform="matrix(${formatSvgNumber(scale, 5)} 0 0 ${formatSvgNumber(scale, 5)} ${formatSvgNumber(left)} ${formatSvgNumber(y)})"`
@@ -43,21 +36,30 @@ export function renderTextAsSvg({
     : `${haloPath}<path ${transform} d="${outline.path}"${formatSvgColorAttributes('fill', fill, alpha)}/>`
 }
 
-/** Returns a plain SVG `<text>` element, the fallback for characters that have no bundled outline. */
-function renderTextElement({
-  text,
-  x,
-  y,
-  anchor,
-  fill,
-  family,
-  weight,
-  size,
-}: Omit<SvgTextOptions, 'halo'>): string {
-  const textAnchor =
-    ANCHOR_OFFSETS[anchor] === 0.5 ? 'middle' : ANCHOR_OFFSETS[anchor] === 1 ? 'end' : 'start'
-  const font = family.includes('Mono') ? 'monospace' : 'sans-serif'
-  return `<text x="${formatSvgNumber(x)}" y="${formatSvgNumber(y)}" text-anchor="${textAnchor}" font-family="${font}" font-weight="${weight}" font-size="${formatSvgNumber(size)}"${formatSvgColorAttributes('fill', fill)}>${escapeXml(text)}</text>`
+/**
+ * Returns `<text>` elements, the fallback for characters that have no bundled outline, such as Chinese ones. The
+ * viewer chooses the font, so `textLength` keeps the text to the width for which it was laid out.
+ */
+function renderTextElement({ text, x, y, anchor, fill, alpha = 1, halo, ...font }: SvgTextOptions): string {
+  const context = getMeasureContext()
+  context.font = `${font.weight} ${font.size}px ${font.family}`
+  const offset = ANCHOR_OFFSETS[anchor]
+  const attributes = [
+    `x="${formatSvgNumber(x)}" y="${formatSvgNumber(y)}"`,
+    `text-anchor="${offset === 0.5 ? 'middle' : offset === 1 ? 'end' : 'start'}"`,
+    `textLength="${formatSvgNumber(context.measureText(text).width)}" lengthAdjust="spacingAndGlyphs"`,
+    `font-family="${escapeXml(font.family.replaceAll('"', "'"))}"`,
+    `font-weight="${Math.round(font.weight / 100) * 100}" font-size="${formatSvgNumber(font.size)}"`,
+    `xml:lang="${activeCatalog().locale}" xml:space="preserve"`,
+  ].join(' ')
+  const element = (paint: string) => `<text ${attributes}${paint}>${escapeXml(text)}</text>`
+  const haloElement =
+    halo === undefined
+      ? ''
+      : element(
+          ` fill="none"${formatSvgColorAttributes('stroke', halo.color)} stroke-width="${formatSvgNumber(halo.width)}" stroke-linejoin="round"`,
+        )
+  return fill === 'none' ? haloElement : haloElement + element(formatSvgColorAttributes('fill', fill, alpha))
 }
 
 /** Escapes text for use in XML content or a double-quoted attribute. */
