@@ -6,6 +6,7 @@ import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
 import { ToastRegion } from '../components/ToastRegion.tsx'
 import { IS_APPLE_DEVICE } from '../hooks/browser.ts'
+import { LanguageMenu } from './LanguageMenu.tsx'
 import { tryLeaveComparison } from './leave-comparison.ts'
 import './header.css'
 
@@ -55,8 +56,10 @@ export function SiteHeader({ children, toolbar }: Props) {
               {section.label}
             </a>
           ))}
+          <LanguageMenu className="header-nav-language" />
         </nav>
         <ToastRegion />
+        <LanguageMenu className="header-language icon" />
         <CommandButton command="page.theme" variant="quiet" className="header-theme" iconOnly>
           <Sun className="header-sun" aria-hidden="true" />
           <Moon className="header-moon" aria-hidden="true" />
