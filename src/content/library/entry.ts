@@ -1,12 +1,14 @@
 import { millis } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { buildScenario, type ScenarioOptions } from '../../core/scenario/script-builders.ts'
 import type { SettingKey } from '../../core/scenario/settings/definition.ts'
+import { withBoldEnding } from '../../core/scenario/stored-text.ts'
 import type { HighlightTarget, TourStep } from '../../core/scenario/tour-step.ts'
 import { highlightServers } from '../../core/scenario/tour-step.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 
-/** The scenario library's chapter titles, in recommended order. */
+/** The scenario library's chapter titles, in recommended order. Show them with `t`. */
 export const SCENARIO_LIBRARY_CHAPTERS = [
   'Leader election',
   'Log replication',
@@ -23,7 +25,10 @@ export const SCENARIO_LIBRARY_CHAPTERS = [
 /** The title of a chapter in the scenario library. */
 export type ScenarioLibraryChapter = (typeof SCENARIO_LIBRARY_CHAPTERS)[number]
 
-/** A built-in example scenario, with the metadata that the library lists. */
+/**
+ * A built-in example scenario, with the metadata that the library lists. The title and description are translated.
+ * The scenario's name and tour stay in English (see stored-text.ts). Links identify it by that name, so never change it.
+ */
 export interface ScenarioLibraryEntry {
   /** The example scenario's unique ID. Must never change: URLs and the CLI refer to it. */
   readonly id: string
@@ -101,8 +106,8 @@ export function scenarioToLibraryEntry(
   const { id, title, description } = info
   return {
     id,
-    title,
-    description,
+    title: t(title),
+    description: t(description),
     chapter,
     variantGroup: null,
     violatesSafety: false,
@@ -130,7 +135,7 @@ function withTour(
   scenario: Scenario,
   { description, watchFor, targets = [], steps }: TourDefinition,
 ): Scenario {
-  const intro = stepAt(scenario.view.at / 1000, `${description} **${watchFor}**`, [
+  const intro = stepAt(scenario.view.at / 1000, withBoldEnding(description, watchFor), [
     serversMentionedIn(watchFor),
     ...targets,
   ])

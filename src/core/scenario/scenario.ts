@@ -1,4 +1,5 @@
 import { type Micros, millis, type ServerId } from '../base/ids.ts'
+import { msg } from '../i18n/translate.ts'
 import { listServersAddedBy, type MessageId, type SimulationConfig } from '../simulation/script.ts'
 import { BASIC_CLUSTER_SETTINGS, DEFAULT_SETTINGS } from '../simulation/settings.ts'
 import type { TourStep } from './tour-step.ts'
@@ -78,7 +79,7 @@ const DEFAULT_SERVER_COUNT = 5
 /** The scenario that the app opens with: five servers and no script. S3 wins the first election unopposed. */
 export const DEFAULT_SCENARIO: Scenario = {
   engine: ENGINE_VERSION,
-  name: 'Fresh cluster',
+  name: msg('Fresh cluster'),
   seed: 31,
   servers: DEFAULT_SERVER_COUNT,
   settings: DEFAULT_SETTINGS,

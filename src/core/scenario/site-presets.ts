@@ -1,4 +1,5 @@
 import { millis } from '../base/ids.ts'
+import { msg, t } from '../i18n/translate.ts'
 import type { SiteLayout } from '../simulation/topology.ts'
 
 /** A ready-made layout of sites. It lists no servers, so it divides a cluster of any size evenly. */
@@ -7,25 +8,34 @@ export interface SitePreset {
   readonly layout: SiteLayout
 }
 
-const preset = (label: string, rows: Readonly<Record<string, readonly number[]>>): SitePreset => ({
+const preset = (
+  label: string,
+  rows: readonly (readonly [name: string, latenciesMs: readonly number[]])[],
+): SitePreset => ({
   label,
   layout: {
-    sites: Object.keys(rows).map((name) => ({ name, servers: [] })),
-    latencies: Object.values(rows).map((row) => row.map(millis)),
+    sites: rows.map(([name]) => ({ name, servers: [] })),
+    latencies: rows.map(([, latenciesMs]) => latenciesMs.map(millis)),
   },
 })
 
-/** Common deployments, with typical one-way latencies. Pass a `layout` to the `SetSites` intervention. */
+/**
+ * Common deployments, with typical one-way latencies. Pass a `layout` to the `SetSites` intervention. Scripts refer to
+ * the sites by their English names; show them with `translateStoredName`.
+ */
 export const SITE_PRESETS = {
-  twoDataCenters: preset('Two data centers', { East: [0.5, 10], West: [10, 0.5] }),
-  threeZones: preset('Three availability zones', {
-    'Zone A': [0.2, 1, 1],
-    'Zone B': [1, 0.2, 1],
-    'Zone C': [1, 1, 0.2],
-  }),
-  threeRegions: preset('Three regions', {
-    Virginia: [0.5, 30, 40],
-    Oregon: [30, 0.5, 65],
-    Ireland: [40, 65, 0.5],
-  }),
+  twoDataCenters: preset(t('Two data centers'), [
+    [msg('East'), [0.5, 10]],
+    [msg('West'), [10, 0.5]],
+  ]),
+  threeZones: preset(t('Three availability zones'), [
+    [msg('Zone A'), [0.2, 1, 1]],
+    [msg('Zone B'), [1, 0.2, 1]],
+    [msg('Zone C'), [1, 1, 0.2]],
+  ]),
+  threeRegions: preset(t('Three regions'), [
+    [msg('Virginia'), [0.5, 30, 40]],
+    [msg('Oregon'), [30, 0.5, 65]],
+    [msg('Ireland'), [40, 65, 0.5]],
+  ]),
 } as const

@@ -5,6 +5,7 @@ import {
   describeElectionForecast,
   formatElectionWinnersHeading,
 } from '../../content/narration/futures/answers.ts'
+import { translateStepText } from '../../core/scenario/stored-text.ts'
 import type { TourQuestion } from '../../core/scenario/tour-step.ts'
 import type { ServerViewModel } from '../../engine/protocol/protocol.ts'
 import { buildQrLandingUrl } from '../../services/sharing/join.ts'
@@ -77,7 +78,7 @@ export function HandoutSheets({ lecture, parts, fragment, onFigureSettled }: Pro
                 <PrintedStep key={number} number={number} {...captured} />
               ) : (
                 <li key={number} value={number}>
-                  <p className="handout-text">{captured.step.text}</p>
+                  <p className="handout-text">{translateStepText(captured.step.text)}</p>
                   <Suspense>
                     <FeatureSlot
                       name="experimentFigure"
@@ -136,7 +137,8 @@ function PrintedStep({
   asksQuestion,
   startsPage,
 }: PrintedStepProps) {
-  const { text, question } = step
+  const { question } = step
+  const text = translateStepText(step.text)
   const servers = frozenRun.state.getState().frame?.servers ?? []
   return (
     <li value={number} className={startsPage ? 'handout-new-page' : undefined}>

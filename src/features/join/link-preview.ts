@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react'
 import type { Lesson } from '../../content/lessons/lesson.ts'
 import type { Lecture } from '../../core/scenario/lecture.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
+import { translateStepText, translateStoredName } from '../../core/scenario/stored-text.ts'
 import { formatLectureTitle } from '../../services/lectures/lectures.ts'
 import { type LinkedScenarioSource, parseRoute, scenarioUrlFragment } from '../../services/routing/routes.ts'
 import { loadRouteContent } from '../../services/sharing/route-content.ts'
@@ -81,9 +82,9 @@ function previewScenario(
   const summary =
     first === undefined
       ? `Here is a simulated cluster of ${formatCountWithNoun(servers, 'server')}. You can watch it, and break things.`
-      : excerpt(first.text)
+      : excerpt(translateStepText(first.text))
   return {
-    title: name || 'A Raft cluster',
+    title: translateStoredName(name) || 'A Raft cluster',
     paragraphs: [RAFT_INTRODUCTION, summary],
     thumbnail: ['L1', ...Array.from({ length: servers - 1 }, () => 'f1')].join(' '),
     step:

@@ -1,6 +1,7 @@
 import { ArrowDown, ArrowUp, MousePointerClick, Trash2, X } from 'lucide-react'
 import { useEffect } from 'react'
 import { serverId } from '../../core/base/ids.ts'
+import { translateStepText } from '../../core/scenario/stored-text.ts'
 import {
   type HighlightTarget,
   MAX_TOUR_STEP_NOTES_LENGTH,
@@ -41,7 +42,7 @@ export function TourStepEditor({ index, step, count }: Props) {
     <div className="step-editor">
       <AutosaveTextField
         label="What the audience reads"
-        value={step.text}
+        value={translateStepText(step.text)}
         maxLength={MAX_TOUR_STEP_TEXT_LENGTH}
         rows={3}
         help="Words between ** and ** are bold."
@@ -193,7 +194,7 @@ function listServerAndLinkTargets(servers: number): readonly HighlightTarget[] {
 
 /** Returns the first line of a tour step's text, or of its question if it has no text. */
 export function formatTourStepLabel({ text, question }: TourStep): string {
-  const label = text.replaceAll('**', '').trim() || question?.text || 'No words yet'
+  const label = translateStepText(text).replaceAll('**', '').trim() || question?.text || 'No words yet'
   return label.split('\n', 1)[0] ?? label
 }
 

@@ -1,5 +1,6 @@
 import { SCENARIO_LIBRARY_CHAPTERS } from '../../content/library/entry.ts'
 import { type LibraryEntry, SCENARIO_LIBRARY } from '../../content/library/library.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 
@@ -10,7 +11,7 @@ interface LibraryGroup {
 
 /** The built-in scenarios, grouped by chapter. */
 export const SCENARIO_LIBRARY_GROUPS: readonly LibraryGroup[] = SCENARIO_LIBRARY_CHAPTERS.map((name) => ({
-  name,
+  name: t(name),
   entries: SCENARIO_LIBRARY.filter(({ chapter }) => chapter === name),
 }))
 

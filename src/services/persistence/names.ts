@@ -1,8 +1,11 @@
 import { revealInvisibleChars, sanitizeDisplayName } from '../../core/base/visible.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { MAX_SCENARIO_NAME_LENGTH } from '../../core/scenario/scenario.ts'
+import { translateStoredName } from '../../core/scenario/stored-text.ts'
 
-/** Returns a scenario's name for display, or "Unnamed" if it is empty. */
-export const formatScenarioTitle = (name: string): string => (name === '' ? 'Unnamed' : name)
+/** Returns a scenario's name for display, translated if it is built in, or "Unnamed" if it is empty. */
+export const formatScenarioTitle = (name: string): string =>
+  name === '' ? t('Unnamed') : translateStoredName(name)
 
 /** Truncates and cleans user input so that it is a valid scenario name. */
 export const sanitizeNameInput = (text: string): string =>
@@ -22,7 +25,7 @@ export const sanitizeMultilineInput = (text: string, maxLength: number): string 
 
 /** Converts a name to a file name: `Log repair, part 2` becomes `log-repair-part-2.whitewater.json`. */
 export const toScenarioFileName = (name: string): string =>
-  `${toFileNameStem(name) ?? 'scenario'}.whitewater.json`
+  `${toFileNameStem(translateStoredName(name)) ?? 'scenario'}.whitewater.json`
 
 /** Joins the words of a name with hyphens, in lowercase. Returns `undefined` if it has no letters or digits. */
 export const toFileNameStem = (name: string): string | undefined =>

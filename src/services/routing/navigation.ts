@@ -1,4 +1,5 @@
 // The only module that reads or writes the URL fragment and the session history.
+import { LANGUAGE_PARAMETER } from '../ui-state/language.ts'
 import { parseRoute, type Route } from './routes.ts'
 
 /** One browser navigation: a page load, a followed link, an edited URL, or Back or Forward. */
@@ -91,5 +92,10 @@ export function writeBrowserHistoryEntry(
   lastFragment = currentUrlFragment()
 }
 
-/** Returns the absolute URL of a fragment, for sharing. */
-export const toAbsoluteUrl = (fragment: string): string => location.href.replace(/#.*$/s, '') + fragment
+/** Returns the absolute URL of a fragment, for sharing. It opens in the recipient's language, not the sender's. */
+export function toAbsoluteUrl(fragment: string): string {
+  const url = new URL(location.href)
+  url.hash = ''
+  if (url.searchParams.has(LANGUAGE_PARAMETER)) url.searchParams.delete(LANGUAGE_PARAMETER)
+  return url.href + fragment
+}

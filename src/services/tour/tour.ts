@@ -3,6 +3,7 @@ import type { ElectionForecast } from '../../analysis/ask/elections.ts'
 import type { Lesson, LessonSource } from '../../content/lessons/lesson.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
+import { translateStoredName } from '../../core/scenario/stored-text.ts'
 import type { TourStep } from '../../core/scenario/tour-step.ts'
 import type { PlaybackTimePosition } from '../../engine/client/run/edit-history.ts'
 import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
@@ -106,7 +107,7 @@ export const getTourStore = memoizePerRun((run) => {
       const isOwn = entries[0]?.step === stops[0]
       tour.setState(isOwn ? createScenarioTour(scenario, index, positionAfterEdit) : NO_TOUR, true)
     } else if (entries.length > 0) {
-      const part = { title: scenario.name, notes: '', fragment: null }
+      const part = { title: translateStoredName(scenario.name), notes: '', fragment: null }
       tour.setState({ ...singleScene(scenario), entries: entries.map((entry) => ({ ...entry, part })) })
     }
   })
@@ -126,7 +127,7 @@ function createScenarioTour(
 ): Tour {
   const { name, stops } = scenario
   if (stops.length === 0) return NO_TOUR
-  const part = { title: name, notes: '', fragment: null }
+  const part = { title: translateStoredName(name), notes: '', fragment: null }
   const entries = stops.map((step) => ({ scene: 0, part, step }))
   const isAtPosition = ({ step }: TourEntry) =>
     step.at === position.at && (step.skip ?? position.skip) === (position.skip ?? step.skip)

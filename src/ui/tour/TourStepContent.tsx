@@ -8,6 +8,7 @@ import {
 } from '../../content/narration/futures/answers.ts'
 import type { GlossaryEntry } from '../../content/narration/glossary.ts'
 import { formatClientCommand, formatCommandResult } from '../../core/raft/model/format-command.ts'
+import { translateStepText } from '../../core/scenario/stored-text.ts'
 import { NO_SERVER_ANSWER, type TourQuestion } from '../../core/scenario/tour-step.ts'
 import { chooseTourAnswer, clearTourAnswer, getCorrectAnswerServers } from '../../services/tour/questions.ts'
 import { getCurrentTourPart } from '../../services/tour/tour.ts'
@@ -22,7 +23,8 @@ export function TourStepContent() {
   const step = useTour((tour) => tour.entries[tour.index]?.step)
   const isAnswerRevealed = useTour((tour) => tour.isAnswerRevealed)
   if (step === undefined) return null
-  const { text, question } = step
+  const { question } = step
+  const text = translateStepText(step.text)
   // The election results need the space, so they replace the text.
   const showsElectionResults = question?.kind === 'winners' && isAnswerRevealed
   return (

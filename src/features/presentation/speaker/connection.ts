@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { translateStepText } from '../../../core/scenario/stored-text.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { replayEditOperation } from '../../../services/actions/edit.ts'
 import { createRandomId } from '../../../services/persistence/random.ts'
@@ -97,7 +98,8 @@ function getStatus(run: Run, position: PresentationStatus['position']): Omit<Pre
   const tour = getTourStore(run).getState()
   const { entries, index, isAnswerRevealed, detourFrom } = tour
   const step = entries[index]?.step
-  const { text = '', question = null, notes = '' } = step ?? {}
+  const { question = null, notes = '' } = step ?? {}
+  const text = translateStepText(step?.text ?? '')
   const part = getCurrentTourPart(tour)
   const next = entries[index + 1] ?? detourFrom?.entries[detourFrom.index]
   return {
@@ -111,7 +113,12 @@ function getStatus(run: Run, position: PresentationStatus['position']): Omit<Pre
     stepPosition: step === undefined ? null : getTourStepPosition(step),
     isAnswerRevealed,
     notes: [part.notes, notes].filter(Boolean).join('\n\n'),
-    next: next === undefined ? '' : next.part === part ? next.step.text : `**${next.part.title}**`,
+    next:
+      next === undefined
+        ? ''
+        : next.part === part
+          ? translateStepText(next.step.text)
+          : `**${next.part.title}**`,
     isSuspended: isTourSuspended(run, tour) || activeComparison() !== null,
     isBlank: isScreenBlank(),
     hasDialog: uiStore.getState().dialog !== null,
