@@ -1,5 +1,6 @@
 import { pluralForm } from '../../content/narration/sentence.ts'
 import { formatNodeName, serverId } from '../../core/base/ids.ts'
+import { activeCatalog, t } from '../../core/i18n/translate.ts'
 import type { PlaybackSlowdown } from '../../core/scenario/scenario.ts'
 import { termColorToken } from './term-colors.ts'
 
@@ -22,14 +23,20 @@ export function formatDurationMs(micros: number): string {
 
 /** Formats a slowdown factor as a playback speed: 50 becomes "1/50×", 1 becomes "1×" and `auto` becomes "Auto". */
 export const formatPlaybackSpeed = (slowdown: PlaybackSlowdown): string =>
-  slowdown === 'auto' ? 'Auto' : slowdown === 1 ? '1×' : `1/${slowdown}×`
+  slowdown === 'auto' ? t('Auto') : slowdown === 1 ? '1×' : `1/${slowdown}×`
 
 /** Formats a number with thousands separators, for example "412,000". */
-export const formatInteger = (n: number): string => n.toLocaleString('en')
+export const formatInteger = (n: number): string => n.toLocaleString(activeCatalog().locale)
 
 /** Formats a count with its noun, spelling out 0 and 1: "no servers", "one server", "3 servers". */
 export const formatCountWithNoun = (n: number, noun: string): string =>
   `${['no', 'one'][n] ?? formatInteger(n)} ${pluralForm(n, noun)}`
+
+/** Joins self-contained phrases with commas, as in `S1, leader, term 2`. Skips those that are `false` or empty. */
+export function joinPhrases(...phrases: readonly (string | false)[]): string {
+  const [first = '', ...rest] = phrases.filter((phrase): phrase is string => Boolean(phrase))
+  return rest.reduce((phrases, phrase) => t('{phrases}, {phrase}', { phrases, phrase }), first)
+}
 
 /** Returns a server's display name: 3 becomes "S3". */
 export const formatServerName = (id: number): string => formatNodeName(serverId(id))
