@@ -47,6 +47,16 @@ const TITLES: Readonly<Record<PaperSection, string>> = {
 }
 
 /**
+ * Shows a citation such as `Thesis §9.6`, `Figure 2` or `Fig. 2` in the active language. Citations are stored in
+ * English, and the other functions in this file take that form. Text around a citation is kept as it is.
+ */
+export const formatCitation = (citation: string): string =>
+  citation
+    .replace(/Thesis (§[\d.]*\d)/g, (_, section: string) => t('Thesis {section}', { section }))
+    .replace(/Figure (\d+)/g, (_, number: string) => t('Figure {number}', { number }))
+    .replace(/Fig\. (\d+)/g, (_, number: string) => t('Fig. {number}', { number }))
+
+/**
  * Expands a citation such as `§5.3` to `Raft paper, §5.3: log replication`. A citation such as `Thesis §9.6`
  * refers to the dissertation. The title is omitted for an unknown section.
  */
