@@ -105,7 +105,7 @@ async function goOffline(page: Page, site: Site): Promise<void> {
   await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache')
 }
 
-const updateButton = (page: Page) => page.getByRole('button', { name: 'Use it now' })
+const updateButton = (page: Page) => page.getByRole('button', { name: 'Update now' })
 const expectVersion = (page: Page, version: string) =>
   expect(page.locator('html')).toHaveAttribute('data-version', version)
 

@@ -22,7 +22,7 @@ test('the single-file build runs the sandbox, lessons, log board and experiments
   await expect(page.getByText(getStepText('two-leaders', 2))).toBeVisible()
   await expect(serverButton(page, 1, 'leader')).toBeVisible()
   await page.keyboard.press('s')
-  await expect(page.getByAltText('As it will be saved')).toBeVisible()
+  await expect(page.getByAltText('Export preview')).toBeVisible()
   await page.keyboard.press('Escape')
   await page.goto(`${url}#/board`)
   await expect(page.getByText('A correct cluster can get here')).toBeVisible()

@@ -222,7 +222,7 @@ function targetsOnScreen(): Target[] {
     const [x, y] = [Math.round(box.x + box.width / 2), Math.round(box.y + box.height / 2)]
     const isOutside = box.width === 0 || x < 0 || y < 0 || x >= innerWidth || y >= innerHeight
     const name = (element.getAttribute('aria-label') ?? element.textContent ?? '').trim().slice(0, 40)
-    if (isOutside || /^Delete ‘/.test(name) || element.matches('a[href^="http"]')) return []
+    if (isOutside || /^Delete “/.test(name) || element.matches('a[href^="http"]')) return []
     return [{ x, y, name: name === '' ? element.tagName : name }]
   })
 }

@@ -10,7 +10,7 @@ import {
 import { expect, test } from '../support/test.ts'
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
-const nameField = (page: Page) => page.getByLabel('What is it called?')
+const nameField = (page: Page) => page.getByLabel('Title', { exact: true })
 const lectureNames = (page: Page) => page.locator('.lectures-list a b')
 
 const committed = (page: Page) =>
@@ -97,8 +97,8 @@ test('a lecture open in two tabs gets the edits of both', async ({ page, context
   await newLecture(page, 'Week')
   const other = await context.newPage()
   await other.goto(page.url())
-  await other.getByLabel('What is it about?').fill('Elections')
-  await expect(page.getByLabel('What is it about?')).toHaveValue('Elections')
+  await other.getByLabel('Description').fill('Elections')
+  await expect(page.getByLabel('Description')).toHaveValue('Elections')
   await nameField(page).pressSequentially(' 5 of 12')
   await expect(nameField(other)).toHaveValue('Week 5 of 12')
   await page.goto('/#/lectures')
@@ -127,9 +127,9 @@ test('a tab that missed a change to a lecture continues in a copy', async ({ pag
 test('a double-click deletes one lecture, and every deletion can be undone', async ({ page }) => {
   for (const name of ['C', 'B', 'A']) await newLecture(page, name)
   await page.goto('/#/lectures')
-  await button(page, 'Delete ‘A’').dblclick()
+  await button(page, 'Delete “A”').dblclick()
   await expect(lectureNames(page)).toHaveText(['B', 'C'])
-  await button(page, 'Delete ‘B’').click()
+  await button(page, 'Delete “B”').click()
   await button(page, 'Undo').first().dblclick()
   await button(page, 'Undo').click()
   await page.reload()
@@ -140,11 +140,11 @@ test('a double-click removes one part, and undo works after a reload', async ({ 
   await newLecture(page, 'Week')
   const parts = page.locator('.lecture-title b')
   const titles = await parts.allTextContents()
-  await button(page, /^Take out/)
+  await button(page, /^Remove “/)
     .first()
     .dblclick()
   await expect(parts).toHaveText(titles.slice(1))
-  await button(page, /^Take out/)
+  await button(page, /^Remove “/)
     .first()
     .click()
   await page.reload()
@@ -167,7 +167,7 @@ test('a lecture that does not fit in storage can be saved to a file', async ({ p
 
 test('a double-click deletes one tour step', async ({ page }) => {
   await openApp(page)
-  const text = page.getByLabel('What the audience reads')
+  const text = page.getByLabel('Step text')
   for (const words of ['First', 'Second']) {
     await page.keyboard.press('Escape')
     await runCommand(page, 'Add a tour step here')

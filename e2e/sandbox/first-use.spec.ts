@@ -36,7 +36,7 @@ const TASKS: Record<string, (page: Page) => { clicks: Locator[]; result: Locator
   }),
   'export a picture': (page) => ({
     clicks: [button(page, 'Export')],
-    result: dialogByTitle(page, 'Export').getByAltText('As it will be saved'),
+    result: dialogByTitle(page, 'Export').getByAltText('Export preview'),
   }),
   'check a trace': (page) => ({
     clicks: [page.getByRole('link', { name: 'Check your Raft' }), button(page, 'Try an example')],

@@ -95,7 +95,7 @@ test('a link preserves unsafe rules, and the warning stays until they are reset'
   await other.goto(link)
   await waitForCluster(other)
   const notice = other.getByRole('button', { name: /rules? broken/ })
-  const both = 'Commit old entries by counting, Jump between configurations'
+  const both = 'Commit old entries by counting and Jump between configurations'
   await expect(notice).toHaveAccessibleName(`2 rules broken: ${both}`)
   await notice.click()
   const label = dialogByTitle(other, 'Break a rule').getByText(

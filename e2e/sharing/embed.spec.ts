@@ -56,7 +56,7 @@ test('a host page with a strict CSP can show and control an embed', async ({ pag
   const frame = page.frameLocator('iframe')
   await expect(next(frame)).toBeVisible()
   await expect(frame.getByRole('grid', { name: 'Logs' })).toHaveCount(0)
-  await expect(frame.getByRole('link', { name: 'Open in full' })).toHaveAttribute(
+  await expect(frame.getByRole('link', { name: 'Open in Whitewater' })).toHaveAttribute(
     'href',
     './#/scenario/figure-8',
   )

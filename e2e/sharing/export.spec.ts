@@ -39,7 +39,7 @@ test('the current view exports as self-contained images', async ({ page }) => {
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 372))
   await page.getByRole('button', { name: 'Export' }).click()
   const exportDialog = dialogByTitle(page, 'Export')
-  await expect(exportDialog.getByAltText('As it will be saved')).toBeVisible()
+  await expect(exportDialog.getByAltText('Export preview')).toBeVisible()
 
   const light = (await download(page)).toString()
   // A portable SVG uses no fonts, style sheets or external resources.
@@ -70,14 +70,14 @@ test('the current view exports as self-contained images', async ({ page }) => {
     await exportDialog.getByRole('radio', { name: 'Video' }).check()
     await exportDialog.getByLabel('Speed').selectOption('1/50×')
     // Start a 30-second video, which leaves time to cancel.
-    await exportDialog.getByRole('spinbutton', { name: 'To, ms' }).fill('940')
+    await exportDialog.getByRole('spinbutton', { name: 'To (ms)' }).fill('940')
     await exportDialog.getByRole('button', { name: 'Save' }).click()
     await expect(exportDialog.getByRole('progressbar')).toBeVisible()
     await exportDialog.getByRole('button', { name: 'Cancel' }).click()
     await expect(exportDialog.getByRole('button', { name: 'Save' })).toBeFocused()
     // 0.2 s of playback, plus 1 s holding the last frame.
-    await exportDialog.getByRole('spinbutton', { name: 'From, ms' }).fill('368')
-    await exportDialog.getByRole('spinbutton', { name: 'To, ms' }).fill('372')
+    await exportDialog.getByRole('spinbutton', { name: 'From (ms)' }).fill('368')
+    await exportDialog.getByRole('spinbutton', { name: 'To (ms)' }).fill('372')
     const [video, gif] = [await exportAs('Video'), await exportAs('GIF')]
     const frames = await page.evaluate(async (data) => {
       const bytes = Uint8Array.from(atob(data), (letter) => letter.charCodeAt(0))

@@ -43,7 +43,7 @@ test('a lecture shows experiments and their runs with a clicker, in the speaker 
   const median = (await page.locator('td[data-statistic=Median]').first().textContent()) ?? ''
   const [speaker] = await Promise.all([
     page.waitForEvent('popup'),
-    page.getByRole('button', { name: 'Open the speaker’s window' }).click(),
+    page.getByRole('button', { name: 'Open the speaker window' }).click(),
   ])
   await expect(speaker.getByRole('table')).toContainText(median)
   await page.bringToFront()

@@ -26,7 +26,7 @@ async function writeTour(page: Page, scenario: string, ms: number, texts: readon
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour(scenario), ms))
   for (const text of texts) {
     await runCommand(page, 'Add a tour step here')
-    const field = dialogByTitle(page, 'Your tour').getByLabel('What the audience reads')
+    const field = dialogByTitle(page, 'Your tour').getByLabel('Step text')
     await expect(field).toBeFocused()
     await field.fill(text)
     await page.keyboard.press('Escape')
@@ -44,8 +44,8 @@ test('a lecture of three lessons and two saved scenarios can be created and pres
 
   await page.goto('/#/lectures')
   await page.getByRole('button', { name: 'New lecture' }).click()
-  await page.getByLabel('What is it called?').fill('Raft, week 5')
-  await page.getByLabel('What is it about?').fill('How servers agree. And what goes wrong.')
+  await page.getByLabel('Title', { exact: true }).fill('Raft, week 5')
+  await page.getByLabel('Description').fill('How servers agree. And what goes wrong.')
   const add = page.getByRole('region', { name: 'Add a part' })
   const choose = (name: string) => add.getByRole('button', { name }).click()
   for (const lesson of [
@@ -54,22 +54,22 @@ test('a lecture of three lessons and two saved scenarios can be created and pres
     'When is a command safe?',
   ])
     await choose(lesson)
-  await choose('Your own')
+  await choose('Your scenarios')
   await choose('A leader in the minority')
   await choose('The leader crashes')
   const parts = page.getByRole('list', { name: 'Parts' }).getByRole('listitem')
   await expect(parts).toHaveCount(5)
-  await page.getByRole('button', { name: 'Move ‘The leader crashes’ up' }).click()
-  await page.getByRole('button', { name: 'Notes for ‘The leader crashes’' }).click()
+  await page.getByRole('button', { name: 'Move “The leader crashes” up' }).click()
+  await page.getByRole('button', { name: 'Notes for “The leader crashes”' }).click()
   await page
-    .getByRole('textbox', { name: 'Notes for ‘The leader crashes’' })
+    .getByRole('textbox', { name: 'Notes for “The leader crashes”' })
     .fill('Ask who was here last week.')
 
   await page.getByRole('button', { name: 'Start lecture' }).click()
   await waitForStepText(page)
   const [speaker] = await Promise.all([
     page.waitForEvent('popup'),
-    page.getByRole('button', { name: 'Open the speaker’s window' }).click(),
+    page.getByRole('button', { name: 'Open the speaker window' }).click(),
   ])
   const notes = speaker.getByRole('complementary', { name: 'Notes' })
   await expect(notes).toContainText('Who decides who leads?')
@@ -91,8 +91,8 @@ test('a lecture of three lessons and two saved scenarios can be created and pres
     const before = await readStepText(page)
     await page.keyboard.press('x')
     await serverButton(page, 1).click()
-    await expect(tourBar(page)).toContainText('You are trying something')
-    await expect(notes).toContainText('You are trying something')
+    await expect(tourBar(page)).toContainText('You have left the tour')
+    await expect(notes).toContainText('You have left the tour')
     await expect(serverButton(speaker, 1, 'crashed')).toBeVisible()
     await press('PageUp')
     await waitForStepText(page)

@@ -89,12 +89,12 @@ test('dropping a message takes two clicks, and one key returns to the lesson', a
   await page.mouse.down()
   await page.mouse.up()
   await clusterStage(page).getByRole('button', { name: 'Drop' }).click()
-  await expect(tourBar(page)).toContainText('You are trying something')
+  await expect(tourBar(page)).toContainText('You have left the tour')
   // Playback resumes to show the consequences.
   await expect(serverButton(page, 3, 'leader')).toBeVisible({ timeout: 15_000 })
   await expect(heading(page)).toHaveText(/3 \/ \d+$/)
   await page.keyboard.press('PageDown')
-  await expect(tourBar(page)).toContainText('You are trying something')
+  await expect(tourBar(page)).toContainText('You have left the tour')
   await page.keyboard.press('PageUp')
   await expect(serverButton(page, 3, 'candidate')).toBeVisible()
   expect(await readStepText(page)).toBe(before)
@@ -154,14 +154,14 @@ test('typing a number jumps to that step, regardless of focus and earlier experi
   await presentLesson(page, 'is-a-majority-enough', 5)
   await page.keyboard.press('x')
   await serverButton(page, 3).click()
-  await expect(tourBar(page)).toContainText('You are trying something')
+  await expect(tourBar(page)).toContainText('You have left the tour')
   await page.keyboard.press('PageUp')
   await waitForStepText(page)
   await serverButton(page, 3).focus()
   await page.keyboard.press('7')
   await page.keyboard.press('Enter')
   await expect(heading(page)).toHaveText(/7 \/ \d+$/)
-  await expect(tourBar(page)).not.toContainText('You are trying something')
+  await expect(tourBar(page)).not.toContainText('You have left the tour')
 })
 
 test('the dialog that breaks a rule opens within the viewport', async ({ page }) => {
@@ -182,7 +182,7 @@ test('presentation mode has no axe violations', async ({ page }) => {
     } else if (state === 'something tried') {
       await page.keyboard.press('x')
       await serverButton(page, 3).click()
-      await expect(tourBar(page)).toContainText('You are trying something')
+      await expect(tourBar(page)).toContainText('You have left the tour')
     }
     await expectNoAxeViolations(page, state)
   }

@@ -29,7 +29,7 @@ async function openLesson(page: Page, id: string, at = 1): Promise<void> {
 test('a first-time user is offered a lesson, completes it, and is not asked again', async ({ page }) => {
   test.slow()
   await openApp(page)
-  await page.getByRole('button', { name: 'Show me, 3 min' }).click()
+  await page.getByRole('button', { name: 'Take the 3-minute tour' }).click()
   const lesson = getLesson('raft-in-three-minutes')
   await expect(page.getByRole('heading', { level: 1 })).toContainText(lesson.title)
   for (const [i, { text }] of listLessonSteps(lesson.id).entries()) {
@@ -43,7 +43,7 @@ test('a first-time user is offered a lesson, completes it, and is not asked agai
   await expect(page.locator('.learn-first')).toContainText('Review')
   await page.getByRole('link', { name: 'Explore' }).click()
   await expect(serverButton(page, 1)).toBeVisible()
-  await expect(page.getByRole('button', { name: 'Show me, 3 min' })).toHaveCount(0)
+  await expect(page.getByRole('button', { name: 'Take the 3-minute tour' })).toHaveCount(0)
 })
 
 test('digits jump to steps unless single-key shortcuts are off', async ({ page }) => {

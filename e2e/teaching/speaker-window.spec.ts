@@ -18,7 +18,7 @@ async function openSpeakerWindow(page: Page): Promise<Page> {
   await page.getByRole('button', { name: 'Present', exact: true }).click()
   const [speaker] = await Promise.all([
     page.waitForEvent('popup'),
-    page.getByRole('button', { name: 'Open the speaker’s window' }).click(),
+    page.getByRole('button', { name: 'Open the speaker window' }).click(),
   ])
   await expect(serverButton(speaker, 1)).toBeVisible({ timeout: 15_000 })
   return speaker

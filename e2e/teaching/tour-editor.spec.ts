@@ -28,7 +28,7 @@ const clickControl = (page: Page, name: string) =>
 /** Adds a tour step and types `text` over its default text. */
 async function addStep(page: Page, text: string): Promise<void> {
   await runCommand(page, 'Add a tour step here')
-  await expect(editor(page).getByLabel('What the audience reads')).toBeFocused()
+  await expect(editor(page).getByLabel('Step text')).toBeFocused()
   await page.keyboard.type(text)
   await expect(stepText(page)).toHaveText(text)
 }
@@ -44,13 +44,13 @@ test('a tour can be written, reordered, saved, played and shared', async ({ page
   await addStep(page, 'S3 leads.')
   await jumpTo(page, 'Next intervention')
   await addStep(page, 'S3 has crashed.')
-  await editor(page).getByLabel('Notes for you').fill('Ask the audience first.')
-  await editor(page).getByLabel('Kind of question').selectOption('Who can win an election now?')
+  await editor(page).getByLabel('Speaker notes').fill('Ask the audience first.')
+  await editor(page).getByLabel('Question type').selectOption('Who can win an election now?')
   await jumpTo(page, 'Next election')
   await addStep(page, 'S1 leads now.')
   await expect(rows(page)).toHaveText(['S3 leads.', 'S3 has crashed.', 'S1 leads now.'])
 
-  await editor(page).getByRole('button', { name: 'Tell it earlier' }).click()
+  await editor(page).getByRole('button', { name: 'Move up' }).click()
   await expect(rows(page)).toHaveText(['S3 leads.', 'S1 leads now.', 'S3 has crashed.'])
   await page.reload()
   await waitForCluster(page)
@@ -88,16 +88,16 @@ test('a tour can be written, reordered, saved, played and shared', async ({ page
 test('clicking an element toggles its highlight in a step', async ({ page }) => {
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('leader-crash'), 245))
   await addStep(page, 'Look here.')
-  const highlights = editor(page).getByRole('group', { name: 'What it points at' })
-  for (const removeButton of await highlights.getByRole('button', { name: /^Let go/ }).all()) {
+  const highlights = editor(page).getByRole('group', { name: 'Highlights' })
+  for (const removeButton of await highlights.getByRole('button', { name: /^Remove the highlight/ }).all()) {
     await expect(removeButton).toBeVisible()
     await highlights
-      .getByRole('button', { name: /^Let go/ })
+      .getByRole('button', { name: /^Remove the highlight/ })
       .first()
       .click()
   }
   await expect(highlights.locator('.chip')).toHaveCount(0)
-  await highlights.getByRole('button', { name: 'Click in the picture' }).click()
+  await highlights.getByRole('button', { name: 'Pick in the diagram' }).click()
   await expect(editor(page)).toBeHidden()
   await serverButton(page, 2).click()
   await serverButton(page, 4).click()
@@ -109,8 +109,8 @@ test('clicking an element toggles its highlight in a step', async ({ page }) => 
   if (link === null) throw new Error('there is no link on the stage')
   await page.mouse.click(link.x + link.width / 2, link.y + link.height / 2)
   await page.keyboard.press('Escape')
-  await expect(highlights.locator('.chip')).toHaveText(['S4', 'Entry 1 of S1', 'Link S1–S2'])
-  await expect(highlights.getByRole('button', { name: 'Click in the picture' })).toBeFocused()
+  await expect(highlights.locator('.chip')).toHaveText(['S4', 'Entry 1 on S1', 'Link S1–S2'])
+  await expect(highlights.getByRole('button', { name: 'Pick in the diagram' })).toBeFocused()
   await expect(clusterStage(page).locator('.link-highlight')).toHaveCount(1)
 })
 
@@ -125,10 +125,10 @@ test('typed text survives a reload, and a step can ask a what-if question', asyn
   await expect(stepText(page)).toHaveText('One. Two. Three.')
 
   await tourBar(page).getByRole('button', { name: 'Edit the tour' }).click()
-  await editor(page).getByLabel('Kind of question').selectOption('What if …?')
-  await expect(editor(page).getByLabel('The question')).toHaveValue('What if S3 crashes?')
+  await editor(page).getByLabel('Question type').selectOption('What if…?')
+  await expect(editor(page).getByLabel('Question text')).toHaveValue('What if S3 crashes?')
   await editor(page).getByLabel('What happens in the second cluster').selectOption({ label: 'is isolated' })
-  await expect(editor(page).getByLabel('The question')).toHaveValue('What if S1 is isolated?')
+  await expect(editor(page).getByLabel('Question text')).toHaveValue('What if S1 is isolated?')
   await page.keyboard.press('Escape')
   await tourBar(page).getByRole('button', { name: 'Compare runs' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('What if S1 is isolated?')

@@ -1,4 +1,6 @@
 import { ChevronDown, PanelRight, Settings, Split, TriangleAlert, Unlink } from 'lucide-react'
+import { formatList } from '../core/i18n/join.ts'
+import { t } from '../core/i18n/translate.ts'
 import { ClusterSizeMenu } from '../features/scenarios/ClusterSizeMenu.tsx'
 import { countUnsafeSettings, describeActiveUnsafeVariants } from '../services/actions/settings.ts'
 import { formatScenarioTitle } from '../services/persistence/names.ts'
@@ -17,13 +19,13 @@ export function ScenarioToolbar() {
         <CommandButton
           command="dialog.scenarios"
           className="scenario-name"
-          aria-label={`Scenarios: ${name}${edited ? ' · edited' : ''}`}
-          title="Open another scenario, or rename or save this one"
+          aria-label={edited ? t('Scenarios: {name} · edited', { name }) : t('Scenarios: {name}', { name })}
+          title={t('Open another scenario, or rename or save this one')}
         >
           <span>
-            <span className="scenario-hint toolbar-label">Scenarios: </span>
+            <span className="scenario-hint toolbar-label">{t('Scenarios:')} </span>
             {name}
-            {edited && <span className="scenario-hint"> · edited</span>}
+            {edited && <span className="scenario-hint"> · {t('edited')}</span>}
           </span>
           <ChevronDown aria-hidden="true" />
         </CommandButton>
@@ -36,16 +38,21 @@ export function ScenarioToolbar() {
       <CommandButton
         command="whatIf.start"
         variant="quiet"
-        aria-label="What if…"
-        title="Try a change in a second cluster, beside this one"
+        aria-label={t('What if…')}
+        title={t('Try a change in a second cluster, side by side with this one')}
       >
         <Split aria-hidden="true" />
-        <span className="toolbar-label">What if…</span>
+        <span className="toolbar-label">{t('What if…')}</span>
       </CommandButton>
       <BreakRuleButton />
-      <CommandButton command="dialog.settings" variant="quiet" aria-label="Settings" title="Settings">
+      <CommandButton
+        command="dialog.settings"
+        variant="quiet"
+        aria-label={t('Settings')}
+        title={t('Settings')}
+      >
         <Settings aria-hidden="true" />
-        <span className="toolbar-label">Settings</span>
+        <span className="toolbar-label">{t('Settings')}</span>
       </CommandButton>
       <CommandButton command="pane.side" variant="quiet" className="side-panel-toggle" iconOnly>
         <PanelRight aria-hidden="true" />
@@ -58,18 +65,24 @@ export function ScenarioToolbar() {
 function BreakRuleButton() {
   const isUnsafe = useRunState((state) => countUnsafeSettings(state) > 0)
   const names = useRunState(describeActiveUnsafeVariants).split('\n')
-  const count = names.length === 1 ? '1 rule broken' : `${names.length} rules broken`
+  const summary = t('{count, plural, one {# rule broken} other {# rules broken}}', { count: names.length })
   return (
     <CommandButton
       command="dialog.rules"
       hideShortcut
       variant="quiet"
       className={isUnsafe ? 'rules-broken' : ''}
-      aria-label={isUnsafe ? `${count}: ${names.join(', ')}` : 'Break a rule…'}
-      title={isUnsafe ? [`${count}:`, ...names].join('\n') : 'Break a rule to see why Raft needs it'}
+      aria-label={
+        isUnsafe ? t('{summary}: {rules}', { summary, rules: formatList(names) }) : t('Break a rule…')
+      }
+      title={
+        isUnsafe
+          ? [t('{summary}:', { summary }), ...names].join('\n')
+          : t('Break a rule to see why Raft needs it')
+      }
     >
       {isUnsafe ? <TriangleAlert aria-hidden="true" /> : <Unlink aria-hidden="true" />}
-      <span className="toolbar-label">{isUnsafe ? count : 'Break a rule…'}</span>
+      <span className="toolbar-label">{isUnsafe ? summary : t('Break a rule…')}</span>
     </CommandButton>
   )
 }

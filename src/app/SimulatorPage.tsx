@@ -1,6 +1,7 @@
 import { Image, Presentation } from 'lucide-react'
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
+import { t } from '../core/i18n/translate.ts'
 import { getChallengeStore } from '../services/challenges/challenge-attempt.ts'
 import { formatScenarioTitle } from '../services/persistence/names.ts'
 import { ViolationBanner } from '../ui/cluster/safety/ViolationBanner.tsx'
@@ -37,7 +38,7 @@ export function SimulatorPage() {
       <Workbench
         header={<Header />}
         toolbar={
-          <PanelErrorBoundary name="The toolbar">
+          <PanelErrorBoundary name={t('The toolbar')}>
             <ScenarioToolbar />
           </PanelErrorBoundary>
         }
@@ -54,16 +55,21 @@ export function SimulatorPage() {
 
 const Header = () => (
   <SiteHeader>
-    <CommandButton command="dialog.export" hideShortcut aria-label="Export" title="Export an image or video">
+    <CommandButton
+      command="dialog.export"
+      hideShortcut
+      aria-label={t('Export')}
+      title={t('Export an image or video')}
+    >
       <Image className="narrow-only" aria-hidden="true" />
-      <span className="wide-only">Export</span>
+      <span className="wide-only">{t('Export')}</span>
     </CommandButton>
-    <CommandButton command="presentation.toggle" hideShortcut aria-label="Present">
+    <CommandButton command="presentation.toggle" hideShortcut aria-label={t('Present')}>
       <Presentation className="narrow-only" aria-hidden="true" />
-      <span className="wide-only">Present</span>
+      <span className="wide-only">{t('Present')}</span>
     </CommandButton>
     <CommandButton command="dialog.share" variant="primary">
-      Share
+      {t('Share')}
     </CommandButton>
   </SiteHeader>
 )
@@ -90,7 +96,7 @@ function Caption({ hasTour }: { hasTour: boolean }) {
       <TourBar />
     </ToastErrorBoundary>
   ) : (
-    <PanelErrorBoundary name="The caption">
+    <PanelErrorBoundary name={t('The caption')}>
       <CaptionBar />
     </PanelErrorBoundary>
   )
@@ -105,7 +111,7 @@ function TimelineWithCurve() {
           <FeatureSlot name="aboveTimeline" presenting={false} />
         </ToastErrorBoundary>
       )}
-      <PanelErrorBoundary name="The timeline">
+      <PanelErrorBoundary name={t('The timeline')}>
         <Timeline />
       </PanelErrorBoundary>
     </>

@@ -1,5 +1,6 @@
 import { X } from 'lucide-react'
 import { useStore } from 'zustand'
+import { t } from '../core/i18n/translate.ts'
 import { courseProgressStore, dismissWelcomePrompt } from '../services/persistence/progress.ts'
 import { navigate } from '../services/routing/navigation.ts'
 import { lessonUrlFragment } from '../services/routing/routes.ts'
@@ -15,12 +16,12 @@ export function WelcomePrompt() {
     navigate(lessonUrlFragment('raft-in-three-minutes'))
   }
   return (
-    <section className="welcome-prompt" aria-label="New to Raft?">
-      <b>New to Raft?</b>
+    <section className="welcome-prompt" aria-label={t('New to Raft?')}>
+      <b>{t('New to Raft?')}</b>
       <Button variant="primary" onClick={startIntroLesson}>
-        Show me, 3 min
+        {t('Take the 3-minute tour')}
       </Button>
-      <Button variant="quiet" small label="Not now" onClick={dismissWelcomePrompt}>
+      <Button variant="quiet" small label={t('Not now')} onClick={dismissWelcomePrompt}>
         <X aria-hidden="true" />
       </Button>
     </section>

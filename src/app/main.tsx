@@ -1,5 +1,6 @@
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
+import { t } from '../core/i18n/translate.ts'
 import { reportErrorOnce } from '../engine/client/run/report-error.ts'
 import { Run } from '../engine/client/run/run.ts'
 import { type FrameSourcePort, startSimulationWorker } from '../engine/client/workers/simulation-client.ts'
@@ -8,6 +9,7 @@ import { notifyChunkLoadError } from '../services/ui-state/ui-store.ts'
 import { enableWorkerRendering } from '../ui/canvas/render-worker-client.ts'
 import { startRenderWorker } from '../ui/cluster/render-worker/start-render-worker.ts'
 import { registerFeatureModules } from '../ui/extensions/registry.ts'
+import { ignoreKeysDuringComposition } from '../ui/keyboard/composition.ts'
 import { App } from './App.tsx'
 import { enableOfflineSupport } from './offline.ts'
 import { openInitialScenarioWithAutosave } from './session.ts'
@@ -25,6 +27,8 @@ registerFeatureModules(APP_FEATURE_MODULES)
 export function mountApp(initialWorker: FrameSourcePort): void {
   const root = document.getElementById('root')
   if (root === null) return
+  document.title = t('Whitewater — watch Raft think')
+  ignoreKeysDuringComposition()
   supportPageTranslation()
   enableWorkerRendering(startRenderWorker)
   const run = new Run()
@@ -42,6 +46,8 @@ export async function mountEmbed(): Promise<void> {
   const root = document.getElementById('root')
   const { EmbedPage } = await import('../features/embed/EmbedPage.tsx')
   if (root === null) return
+  document.title = `${t('A Raft cluster')} — Whitewater`
+  ignoreKeysDuringComposition()
   supportPageTranslation()
   enableWorkerRendering(startRenderWorker)
   createRoot(root).render(

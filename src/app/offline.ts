@@ -1,3 +1,4 @@
+import { t } from '../core/i18n/translate.ts'
 import { currentRoute } from '../services/routing/navigation.ts'
 import { reloadPage } from '../services/ui-state/reload.ts'
 import { isPresenting, showToast, uiStore } from '../services/ui-state/ui-store.ts'
@@ -36,7 +37,10 @@ async function register(): Promise<void> {
 function offerUpdate(): void {
   // The speaker window is part of a running lecture.
   if (currentRoute().kind === 'speaker') return
-  showToast('There is a new version of this page.', 'plain', { label: 'Use it now', run: reloadPage })
+  showToast(t('A new version of this page is available.'), 'plain', {
+    label: t('Update now'),
+    run: reloadPage,
+  })
 }
 
 /** Runs `callback` immediately or, in presentation mode, once the presentation ends. */

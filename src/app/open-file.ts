@@ -1,3 +1,4 @@
+import { t } from '../core/i18n/translate.ts'
 import { MAX_SCENARIO_FILE_LENGTH, parseScenarioFile } from '../core/scenario/file.ts'
 import { isLectureFile } from '../core/scenario/lecture.ts'
 import type { Run } from '../engine/client/run/run.ts'
@@ -27,7 +28,13 @@ export async function openUserFile(run: Run, file: File, ...others: File[]): Pro
   }
   if (file.size > MAX_SCENARIO_FILE_LENGTH) {
     const [size, maxSize] = [(file.size / 1e6).toFixed(1), MAX_SCENARIO_FILE_LENGTH / 1e6]
-    showToast(`This file is too large for a scenario: ${size} MB, and at most ${maxSize} MB are read.`, 'bad')
+    showToast(
+      t('This file is too large for a scenario: it is {size} MB, and the limit is {maxSize} MB.', {
+        size,
+        maxSize,
+      }),
+      'bad',
+    )
     return false
   }
   const text = await file.text().catch(() => null)
@@ -42,7 +49,7 @@ export async function openUserFile(run: Run, file: File, ...others: File[]): Pro
     const warning = await describeFileReplayMismatch(checked.scenario)
     void openScenario(run, checked.scenario)
     setReplayMismatchWarning(run, warning)
-  } else showToast(checked?.sentence ?? 'This file could not be read.', 'bad')
+  } else showToast(checked?.sentence ?? t('This file could not be read.'), 'bad')
   return checked?.ok === true
 }
 

@@ -1,3 +1,4 @@
+import { t } from '../core/i18n/translate.ts'
 import type { ScenarioViewState } from '../core/scenario/scenario.ts'
 import type { Run } from '../engine/client/run/run.ts'
 import { STORAGE_TIMEOUT_MS, withTimeout } from '../services/persistence/database.ts'
@@ -86,7 +87,7 @@ function watchProgress(): void {
   addEventListener('pageshow', syncCourseProgress)
   courseProgressStore.subscribe(({ hasUnsaved }, before) => {
     if (hasUnsaved && !before.hasUnsaved)
-      showToast('Your progress could not be saved because this browser’s storage is full or turned off.')
+      showToast(t('Your progress could not be saved because this browser’s storage is full or turned off.'))
   })
 }
 
@@ -107,7 +108,7 @@ async function openInitialScenario(
       return await restoreSavedRunComparison()
     await openLinkOrResume(run, getScenarioLink(route), signal)
   } catch {
-    showToast('The page could not open what was here before. Look for it under Scenarios.', 'bad')
+    showToast(t('Your previous scenario could not be reopened. Look for it under Scenarios.'), 'bad')
   } finally {
     if (scenarioId === null && !signal.aborted)
       replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())
@@ -175,12 +176,13 @@ async function openLinkOrResume(run: Run, link: ScenarioLink | null, signal: Abo
   void lookup.then(onFound)
 }
 
-const NOT_LOADED_MESSAGE =
-  'Your saved work has not loaded yet because this browser’s storage is not responding.'
+const NOT_LOADED_MESSAGE = t(
+  'Your saved work has not loaded yet because this browser’s storage is not responding.',
+)
 
 function offerSaved(run: Run, { id, name }: SavedScenario): void {
-  showToast(`Your saved work ‘${formatScenarioTitle(name)}’ is now available.`, 'plain', {
-    label: 'Open',
+  showToast(t('Your saved work “{name}” is now available.', { name: formatScenarioTitle(name) }), 'plain', {
+    label: t('Open'),
     run: () => void openSavedScenarioById(run, id),
   })
 }
@@ -196,8 +198,8 @@ function resume(run: Run, saved: SavedScenario, link: ScenarioLink | null): void
   if (!isOpen) return
   if (toast?.text !== NOT_LOADED_MESSAGE) setToast(toast)
   if (link !== null && saved.link === link.fragment) {
-    showToast('You changed this scenario after you opened the link.', 'plain', {
-      label: 'Open the link as it was',
+    showToast(t('You changed this scenario after you opened the link.'), 'plain', {
+      label: t('Open the original'),
       run: () => void openScenarioLink(run, link),
     })
   }

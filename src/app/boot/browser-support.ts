@@ -1,4 +1,5 @@
 // This file also runs in browsers that cannot parse the application, so it uses only long-established DOM APIs.
+// Those browsers cannot load a catalog either, so the notice is in English.
 
 /** Returns true, and replaces the page with an error message, if the browser is too old to run the app. */
 export function rejectOldBrowser(): boolean {

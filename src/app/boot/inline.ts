@@ -5,4 +5,4 @@ import { showAppLoadError } from './load-error.ts'
 applyTheme()
 
 // A module script's error event fires only after the document is parsed, so this listener cannot miss it.
-document.querySelector('script[type=module]')?.addEventListener('error', showAppLoadError)
+document.querySelector('script[type=module]')?.addEventListener('error', () => showAppLoadError())

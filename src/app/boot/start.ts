@@ -1,3 +1,4 @@
+import { t } from '../../core/i18n/translate.ts'
 import { startSimulationWorker } from '../../engine/client/workers/simulation-client.ts'
 import { loadLanguage } from '../../services/ui-state/language.ts'
 import { initPreferences } from '../../services/ui-state/preferences.ts'
@@ -7,7 +8,7 @@ import { showAppLoadError } from './load-error.ts'
 /** True in embed.html, where no worker starts until the iframe is visible. */
 const isEmbedded = 'embedded' in document.documentElement.dataset
 initPreferences()
-if (!rejectOldBrowser()) start().catch(showAppLoadError)
+if (!rejectOldBrowser()) start().catch(() => showAppLoadError(t))
 
 async function start(): Promise<void> {
   await loadLanguage()

@@ -1,5 +1,6 @@
 import { CornerUpLeft, Pencil, X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { getCurrentTourPart, leaveTour } from '../../services/tour/tour.ts'
 import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
 import { WhyButton } from '../../ui/cluster/caption/WhyButton.tsx'
@@ -38,7 +39,7 @@ export function TourBar() {
     smoothScrollIntoView(bar.current, 'end')
   }, [run, entries])
   return (
-    <section className="caption-bar" aria-label="Tour" tabIndex={-1} ref={bar}>
+    <section className="caption-bar" aria-label={t('Tour')} tabIndex={-1} ref={bar}>
       {/* Events between steps change too quickly to announce. They are in the event list. */}
       <div className="caption-bar-text" aria-live={isAtStep ? 'polite' : 'off'}>
         {isAtStep ? (
@@ -61,7 +62,7 @@ export function TourBar() {
         <CommandButton command="dialog.tourEditor" variant="quiet" iconOnly>
           <Pencil aria-hidden="true" />
         </CommandButton>
-        <Button variant="quiet" label="Close the tour" onClick={() => leaveTour(run)}>
+        <Button variant="quiet" label={t('Close the tour')} onClick={() => leaveTour(run)}>
           <X aria-hidden="true" />
         </Button>
       </span>

@@ -1,4 +1,5 @@
 import { useStore } from 'zustand'
+import { t } from '../../core/i18n/translate.ts'
 import { findNextLibraryEntry } from '../../services/persistence/library.ts'
 import { openScenario } from '../../services/persistence/open-scenario.ts'
 import { navigate } from '../../services/routing/navigation.ts'
@@ -19,7 +20,10 @@ export function useTourEndAction(): TourEndAction | null {
     undoable.length > 0 ? null : findNextLibraryEntry(scenario.name),
   )
   if (next === null) return back
-  return { label: `Next: ${next.title}`, onSelect: () => void openScenario(run, next.scenario) }
+  return {
+    label: t('Next: {title}', { title: next.title }),
+    onSelect: () => void openScenario(run, next.scenario),
+  }
 }
 
 /**
@@ -33,12 +37,12 @@ export function useBackToPreviousPageAction(): TourEndAction | null {
     simulatorBackLinkStore.setState({ from: null })
     navigate(from)
   }
-  return { label: BACK_LABELS[parseRoute(from).kind] ?? 'Back to the lesson', onSelect }
+  return { label: BACK_LABELS[parseRoute(from).kind] ?? t('Back to the lesson'), onSelect }
 }
 
 const BACK_LABELS: Partial<Record<Route['kind'], string>> = {
-  assignment: 'Back to the assignment',
-  board: 'Back to the logs',
-  experiments: 'Back to the experiment',
-  practice: 'Back to the question',
+  assignment: t('Back to the assignment'),
+  board: t('Back to the logs'),
+  experiments: t('Back to the experiment'),
+  practice: t('Back to the question'),
 }

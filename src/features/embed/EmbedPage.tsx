@@ -1,9 +1,11 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Micros } from '../../core/base/ids.ts'
+import { activeCatalog } from '../../core/i18n/translate.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { pausePlayback, resumePlayback } from '../../services/actions/playback.ts'
 import { currentUrlFragment } from '../../services/routing/navigation.ts'
 import { getErrorMessage } from '../../services/ui-state/errors.ts'
+import { LANGUAGE_PARAMETER } from '../../services/ui-state/language.ts'
 import { preferencesStore } from '../../services/ui-state/preferences.ts'
 import { RunErrorBoundary } from '../../ui/errors/boundaries.tsx'
 import { FatalErrorScreen, ReloadButton } from '../../ui/errors/FatalErrorScreen.tsx'
@@ -65,10 +67,16 @@ function ActiveEmbed({ options, isVisible }: { options: EmbedOptions; isVisible:
   return (
     <RunContext value={run}>
       <RunErrorBoundary fallback={(error) => <FatalErrorScreen message={getErrorMessage(error)} />}>
-        <EmbeddedPlayer content={loaded.content} options={options} fullAppUrl={`./${fragment}`} />
+        <EmbeddedPlayer content={loaded.content} options={options} fullAppUrl={buildFullAppUrl(fragment)} />
       </RunErrorBoundary>
     </RunContext>
   )
+}
+
+/** Returns the full application's URL for a fragment. It keeps the language that the embedding page chose. */
+function buildFullAppUrl(fragment: string): string {
+  const hasLanguage = new URLSearchParams(location.search).has(LANGUAGE_PARAMETER)
+  return `./${hasLanguage ? `?${LANGUAGE_PARAMETER}=${activeCatalog().locale}` : ''}${fragment}`
 }
 
 /** Whether the iframe is in the viewport and, in a reveal.js deck, on the current slide. */

@@ -1,5 +1,6 @@
 import { ChevronLeft, ChevronRight, ExternalLink, Pause, Play } from 'lucide-react'
 import { type ReactNode, useLayoutEffect } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { LogMatrix } from '../../ui/cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../../ui/cluster/stage/ClusterStage.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
@@ -45,14 +46,14 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
   return (
     <main className={hasDebugger ? 'embed with-debugger' : options.hasLogs ? 'embed with-logs' : 'embed'}>
       <div className="embed-stage">
-        <PanelErrorBoundary name="The cluster">
+        <PanelErrorBoundary name={t('The cluster')}>
           <ClusterStage isLesson />
         </PanelErrorBoundary>
       </div>
       <DebuggerPane hasControls={options.hasControls} />
       {options.hasLogs && !hasDebugger && (
         <div className="embed-logs">
-          <PanelErrorBoundary name="The log view">
+          <PanelErrorBoundary name={t('The log view')}>
             <LogMatrix plain />
           </PanelErrorBoundary>
         </div>
@@ -68,10 +69,10 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
             href={fullAppUrl}
             target="_blank"
             rel="noreferrer"
-            title="Open in full"
+            title={t('Open in Whitewater')}
           >
             <ExternalLink aria-hidden="true" />
-            <span className="visually-hidden">Open in full</span>
+            <span className="visually-hidden">{t('Open in Whitewater')}</span>
           </a>
         </footer>
       )}
@@ -83,7 +84,7 @@ function EmbedCaption(): ReactNode {
   const isAtStep = useIsAtTourStep()
   const isLoading = useRunState(({ frame }) => frame === null)
   return (
-    <section className="embed-caption" aria-label="Now" aria-live={isAtStep ? 'polite' : 'off'}>
+    <section className="embed-caption" aria-label={t('Now')} aria-live={isAtStep ? 'polite' : 'off'}>
       {isAtStep ? <TourStepContent /> : !isLoading && <DebuggerCaption />}
     </section>
   )
@@ -99,7 +100,8 @@ function PlaybackButtons() {
         <ChevronLeft />
       </CommandButton>
       <CommandButton command="time.play" hideShortcut variant="primary" disabled={isLast && !playing}>
-        {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />} {playing ? 'Pause' : 'Play'}
+        {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}{' '}
+        {playing ? t('Pause') : t('Play')}
       </CommandButton>
       <CommandButton command="time.nextEvent" hideShortcut variant="quiet" iconOnly disabled={isLast}>
         <ChevronRight />

@@ -1,5 +1,6 @@
 import { Copy, Download } from 'lucide-react'
 import { useCallback, useEffect, useId, useRef, useState } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { pausePlayback } from '../../services/actions/playback.ts'
 import { downloadFile } from '../../services/persistence/files.ts'
@@ -30,10 +31,10 @@ import {
 import { canEncodeVideo, renderVideo, type VideoExportOptions } from './video.ts'
 import './export-dialog.css'
 
-const SECTION_LABELS = { stage: 'Servers', logs: 'Logs', timeline: 'Timeline' } as const
-const THEME_LABELS = { light: 'Light', dark: 'Dark', black: 'Black on white' } as const
+const SECTION_LABELS = { stage: t('Servers'), logs: t('Logs'), timeline: t('Timeline') } as const
+const THEME_LABELS = { light: t('Light'), dark: t('Dark'), black: t('Black on white') } as const
 const FORMATS = ['svg', 'png', 'video', 'gif'] as const
-const FORMAT_LABELS = { svg: 'SVG', png: 'PNG', video: 'Video', gif: 'GIF' } as const
+const FORMAT_LABELS = { svg: 'SVG', png: 'PNG', video: t('Video'), gif: 'GIF' } as const
 const SCALES = [1, 2, 4] as const
 
 interface ExportOptions {
@@ -73,7 +74,7 @@ export function ExportDialog() {
   // One button both starts and cancels a video export, so that it keeps the focus.
   const actions = (
     <div className="export-actions">
-      {progress !== null && <progress value={progress.done} aria-label="Making the film" />}
+      {progress !== null && <progress value={progress.done} aria-label={t('Rendering the video')} />}
       <Button
         key="main"
         variant={progress === null ? 'primary' : 'plain'}
@@ -81,42 +82,42 @@ export function ExportDialog() {
         onClick={progress?.cancel ?? save}
       >
         {progress === null && <Download aria-hidden="true" />}
-        {progress === null ? 'Save' : 'Cancel'}
+        {progress === null ? t('Save') : t('Cancel')}
       </Button>
       {!isVideo && (
         <Button onClick={() => image !== null && void copyImageToClipboard(image, scale)}>
-          <Copy aria-hidden="true" /> Copy
+          <Copy aria-hidden="true" /> {t('Copy')}
         </Button>
       )}
     </div>
   )
   return (
-    <DialogFrame title="Export" shape="wide" footer={actions}>
+    <DialogFrame title={t('Export')} shape="wide" footer={actions}>
       <div className="export-layout">
         <div className="export-preview">
           {progress !== null ? (
             <VideoPreview canvas={progress.canvas} />
           ) : (
-            image !== null && <img src={svgToDataUrl(image.svg)} alt="As it will be saved" />
+            image !== null && <img src={svgToDataUrl(image.svg)} alt={t('Export preview')} />
           )}
         </div>
         <fieldset className="export-options" disabled={progress !== null}>
           <CheckboxGroupField
-            title="Show"
+            title={t('Show')}
             options={EXPORT_IMAGE_SECTIONS}
             labels={SECTION_LABELS}
             value={sections}
             onChange={(chosen) => chosen.length > 0 && updateOptions({ sections: chosen })}
           />
           <RadioGroupField
-            title="Colors"
+            title={t('Colors')}
             options={EXPORT_IMAGE_THEMES}
             labels={THEME_LABELS}
             value={theme}
             onChange={(value) => updateOptions({ theme: value })}
           />
           <RadioGroupField
-            title="File"
+            title={t('Format')}
             options={FORMATS.filter((value) => value !== 'video' || canEncodeVideo())}
             labels={FORMAT_LABELS}
             value={format}
@@ -124,7 +125,7 @@ export function ExportDialog() {
           />
           {format === 'png' && image !== null && (
             <RadioGroupField
-              title="Size in pixels"
+              title={t('Size in pixels')}
               options={SCALES}
               labels={formatSizeLabels(image)}
               value={scale}
@@ -155,9 +156,9 @@ async function downloadImage(image: SvgImage, name: string, scale: number | null
   try {
     if (scale === null) downloadFile(name, image.svg, 'image/svg+xml')
     else downloadFile(name, await rasterizeToPng(image, scale), 'image/png')
-    showToast(`Saved as ${name}`)
+    showToast(t('Saved as {name}', { name }))
   } catch {
-    showToast('The picture could not be made. Try SVG instead.', 'bad')
+    showToast(t('The image could not be created. Try SVG instead.'), 'bad')
   }
 }
 
@@ -201,7 +202,10 @@ function useRenderedImage(
     // Deferred, because the renderer calls `flushSync`, which is not allowed inside an effect.
     const timer = setTimeout(() => {
       const renderer = new ImageRenderer(run, theme)
-      const title = `${formatScenarioTitle(run.state.getState().scenario.name)}, ${formatMillisWithoutUnit(source.now)} ms`
+      const title = t('{name}, {time} ms', {
+        name: formatScenarioTitle(run.state.getState().scenario.name),
+        time: formatMillisWithoutUnit(source.now),
+      })
       setImage(renderer.render(layOutExportImage(sections, source.frame), source, title))
       renderer.dispose()
     })
@@ -239,9 +243,10 @@ function useVideoExport(run: Run, columns: number) {
         const file = await renderVideo(run, options, { columns, canvas, signal, onProgress })
         if (file === null) return
         downloadFile(name + file.extension, file.blob, file.blob.type)
-        showToast(`Saved as ${name}${file.extension}`)
+        showToast(t('Saved as {name}', { name: name + file.extension }))
       } catch {
-        if (!signal.aborted) showToast('The film could not be made. Try a GIF, or less time.', 'bad')
+        if (!signal.aborted)
+          showToast(t('The video could not be created. Try a GIF or a shorter time range.'), 'bad')
       } finally {
         setProgress(null)
       }

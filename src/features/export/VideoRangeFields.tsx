@@ -1,4 +1,5 @@
 import { useId } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { PLAYBACK_SLOWDOWNS } from '../../core/scenario/scenario.ts'
 import { getFixedSlowdown } from '../../engine/client/run/auto-speed.ts'
 import type { Run } from '../../engine/client/run/run.ts'
@@ -31,9 +32,9 @@ export function getDefaultVideoRange(run: Run, now: number): VideoTimeRange {
 
 /** Returns a user-facing error message if a video range is empty or too long, or `null` if it is valid. */
 export function validateVideoRange({ from, to, slowdown }: VideoTimeRange): string | null {
-  if (!(from >= 0 && to > from)) return 'The film must end after it starts.'
+  if (!(from >= 0 && to > from)) return t('The end time must be after the start time.')
   if (getVideoDurationSeconds({ from, to, slowdown }) > MAX_VIDEO_SECONDS)
-    return 'A film can take three minutes. Choose less time, or more speed.'
+    return t('A video can be at most three minutes long. Choose a shorter range or a higher speed.')
   return null
 }
 
@@ -64,10 +65,10 @@ export function VideoRangeFields({
   return (
     <div className="export-option">
       <div className="export-range">
-        {field('from', 'From, ms')}
-        {field('to', 'To, ms')}
+        {field('from', t('From (ms)'))}
+        {field('to', t('To (ms)'))}
         <label htmlFor={id}>
-          Speed
+          {t('Speed')}
           <select
             id={id}
             className="field"
@@ -85,7 +86,10 @@ export function VideoRangeFields({
         </label>
       </div>
       <p className="export-note" role="status">
-        {error ?? `The film takes ${Math.round(getVideoDurationSeconds(range))} seconds.`}
+        {error ??
+          t('The video will be {seconds, plural, one {# second} other {# seconds}} long.', {
+            seconds: Math.round(getVideoDurationSeconds(range)),
+          })}
       </p>
     </div>
   )

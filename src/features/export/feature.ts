@@ -1,4 +1,5 @@
 import { lazy } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { createDialogCommand } from '../../services/commands/command.ts'
 import type { FeatureModule } from '../../ui/extensions/registry.ts'
 
@@ -6,8 +7,8 @@ import type { FeatureModule } from '../../ui/extensions/registry.ts'
 export const exportFeatureModule: FeatureModule = {
   commands: [
     {
-      ...createDialogCommand('export', 'Export an image or video', { key: 's', order: 50 }),
-      keywords: ['picture', 'screenshot', 'SVG', 'PNG', 'GIF'],
+      ...createDialogCommand('export', t('Export an image or video'), { key: 's', order: 50 }),
+      keywords: [t('picture'), t('screenshot'), 'SVG', 'PNG', 'GIF'],
     },
   ],
   dialogs: {

@@ -1,5 +1,6 @@
 import { ChevronLeft, Printer } from 'lucide-react'
 import { useEffect, useState } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { navigate } from '../../services/routing/navigation.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -23,11 +24,11 @@ export function HandoutPage({ fragment }: { fragment: string }) {
         toolbar={
           <>
             <Button variant="quiet" onClick={() => navigate(fragment)}>
-              <ChevronLeft aria-hidden="true" /> Back
+              <ChevronLeft aria-hidden="true" /> {t('Back')}
             </Button>
-            <h1>Handout</h1>
+            <h1>{t('Handout')}</h1>
             <Button variant="primary" disabled={!canPrint} onClick={() => print()}>
-              <Printer aria-hidden="true" /> Print
+              <Printer aria-hidden="true" /> {t('Print')}
             </Button>
           </>
         }
@@ -37,7 +38,7 @@ export function HandoutPage({ fragment }: { fragment: string }) {
           <HandoutSheets {...handout} onFigureSettled={(part) => setSettled((parts) => [...parts, part])} />
         ) : (
           <p className="handout-loading">
-            {handout ?? 'Simulating …'} {handout !== null && <ReloadButton />}
+            {handout ?? t('Simulating…')} {handout !== null && <ReloadButton />}
           </p>
         )}
       </main>
@@ -55,7 +56,7 @@ function useHandout(fragment: string): Handout | string | null {
   useEffect(() => {
     let isCanceled = false
     void buildHandout(fragment, mainRun)
-      .catch(() => 'The handout could not be made. Reload the page to try again.')
+      .catch(() => t('The handout could not be created. Reload the page to try again.'))
       .then((result) => {
         if (!isCanceled) setHandout(result)
       })

@@ -5,6 +5,8 @@ import {
   describeElectionForecast,
   formatElectionWinnersHeading,
 } from '../../content/narration/futures/answers.ts'
+import { formatList } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { translateStepText } from '../../core/scenario/stored-text.ts'
 import type { TourQuestion } from '../../core/scenario/tour-step.ts'
 import type { ServerViewModel } from '../../engine/protocol/protocol.ts'
@@ -12,6 +14,7 @@ import { buildQrLandingUrl } from '../../services/sharing/join.ts'
 import { createQrCode, isScannableWhenProjected } from '../../services/sharing/qr.ts'
 import type { TourPart } from '../../services/tour/tour.ts'
 import { formatServerName } from '../../ui/components/format.ts'
+import { tRich } from '../../ui/components/rich-message.ts'
 import { FeatureSlot } from '../../ui/extensions/registry.ts'
 import { TourSources } from '../../ui/tour/TourSources.tsx'
 import { TourMarkupText } from '../../ui/tour/TourStepContent.tsx'
@@ -53,8 +56,8 @@ export function HandoutSheets({ lecture, parts, fragment, onFigureSettled }: Pro
       </header>
       {questionSteps.length > 0 && (
         <section className="handout-worksheet">
-          <h2>Questions</h2>
-          <p>Answer these before you read on. The numbers refer to the steps that follow.</p>
+          <h2>{t('Questions')}</h2>
+          <p>{t('Answer these before you read on. The numbers refer to the steps that follow.')}</p>
           <ol>
             {questionSteps.map(({ number, captured }, i) => (
               <PrintedStep
@@ -70,7 +73,7 @@ export function HandoutSheets({ lecture, parts, fragment, onFigureSettled }: Pro
       )}
       {numbered.map(({ title, sources, experiment, items }, i) => (
         <section key={i} className="handout-steps">
-          <h2>{lecture === undefined ? 'Step by step' : title}</h2>
+          <h2>{lecture === undefined ? t('Step by step') : title}</h2>
           <TourSources sources={sources} />
           <ol>
             {items.map(({ number, captured }) =>
@@ -94,7 +97,7 @@ export function HandoutSheets({ lecture, parts, fragment, onFigureSettled }: Pro
       ))}
       {questionSteps.length > 0 && (
         <section className="handout-solutions">
-          <h2>Solutions</h2>
+          <h2>{t('Solutions')}</h2>
           <ol>
             {questionSteps.map(({ number, captured }) => (
               <li key={number} value={number}>
@@ -160,12 +163,12 @@ function HandoutQrCode({ to }: { to: string }) {
   if (code === null || !isScannableWhenProjected(code)) return null
   return (
     <p className="handout-qr-code">
-      See it run
+      {t('See it run')}
       <svg
         viewBox={`0 0 ${code.width} ${code.width}`}
         shapeRendering="crispEdges"
         role="img"
-        aria-label="QR code"
+        aria-label={t('QR code')}
       >
         <path d={code.path} />
       </svg>
@@ -184,7 +187,7 @@ function PrintedQuestion({ question, lesson, servers }: PrintedQuestionProps) {
   if (question.kind === 'do')
     return (
       <p className="handout-next">
-        What happens next: <b>{question.button}</b>
+        {tRich('What happens next: <b>{action}</b>', { action: question.button })}
       </p>
     )
   const options = listOptions({ question, lesson, servers })
@@ -200,7 +203,7 @@ function PrintedQuestion({ question, lesson, servers }: PrintedQuestionProps) {
           ))}
         </ul>
       )}
-      <p className="handout-answer-space">{options.length > 0 && 'Why?'}</p>
+      <p className="handout-answer-space">{options.length > 0 && t('Why?')}</p>
     </div>
   )
 }
@@ -220,14 +223,20 @@ function PrintedSolution({ step: { question }, electionForecasts, whatIfRun }: H
     <>
       <h3>{question.text}</h3>
       <p>
-        {correctAnswer !== '' && <b>{correctAnswer}. </b>}
+        {correctAnswer !== '' && <b>{t('{answer}.', { answer: correctAnswer })} </b>}
         <TourMarkupText text={getExplanation(question)} />
       </p>
       <ul>
         {question.kind === 'choice' &&
           groupWrongOptions(question).map(([reply, texts]) => (
             <li key={reply}>
-              Not {texts.map((text) => `“${text}”`).join(' or ')}: <TourMarkupText text={reply} />
+              {tRich('Not {answers}: {feedback}', {
+                answers: formatList(
+                  texts.map((text) => t('“{text}”', { text })),
+                  'disjunction',
+                ),
+                feedback: <TourMarkupText text={reply} />,
+              })}
             </li>
           ))}
         {electionForecasts
@@ -260,7 +269,7 @@ function formatCorrectAnswer(question: TourQuestion, electionForecasts: readonly
 }
 
 const formatServers = (servers: readonly number[]): string =>
-  servers.length === 0 ? 'None of them' : servers.map(formatServerName).join(', ')
+  servers.length === 0 ? t('None of them') : formatList(servers.map(formatServerName))
 
 type ChoiceQuestion = Extract<TourQuestion, { readonly kind: 'choice' }>
 

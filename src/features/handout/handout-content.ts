@@ -1,6 +1,7 @@
 import type { ElectionForecast } from '../../analysis/ask/elections.ts'
 import type { Lesson } from '../../content/lessons/lesson.ts'
 import { logIndex } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { TourStep } from '../../core/scenario/tour-step.ts'
 import { Run } from '../../engine/client/run/run.ts'
@@ -32,7 +33,7 @@ export async function loadTourForHandout(fragment: string, mainRun: Run): Promis
   if (typeof content === 'string') return content
   const parts = content.kind === 'scenario' ? toTourParts(content.scenario) : content.parts
   if (typeof parts === 'string') return parts
-  if (parts.length === 0) return 'There is nothing in this lecture yet.'
+  if (parts.length === 0) return t('There is nothing in this lecture yet.')
   if (content.kind !== 'lecture') return { parts, fragment }
   return {
     parts,
@@ -52,7 +53,7 @@ async function loadFromMainRun(mainRun: Run): Promise<HandoutSource | string> {
 
 const toTourParts = (scenario: Scenario): readonly TourPartWithScenarios[] | string =>
   scenario.stops.length === 0
-    ? 'This scenario has no tour steps. Add some, then print it.'
+    ? t('This scenario has no tour steps. Add some, then print it.')
     : [{ title: formatScenarioTitle(scenario.name), notes: '', fragment: null, scenes: [scenario] }]
 
 /** A tour step with the simulation results needed to print it. */

@@ -1,5 +1,7 @@
 import { Fragment, useId } from 'react'
 import { useStore } from 'zustand'
+import { t, tInContext } from '../../core/i18n/translate.ts'
+import { UI_COMMAND_GROUP_LABELS } from '../../services/commands/command.ts'
 import { getKeyCapLabels } from '../../services/commands/keys.ts'
 import { preferencesStore, setSingleKeyShortcuts } from '../../services/ui-state/preferences.ts'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
@@ -23,7 +25,7 @@ function listShortcutRows(): readonly ShortcutRow[] {
         ? []
         : [
             {
-              group,
+              group: UI_COMMAND_GROUP_LABELS[group],
               description: label,
               shortcuts: helpKeys.map((key) => getKeyCapLabels(key, IS_APPLE_DEVICE)),
             },
@@ -36,7 +38,7 @@ export function KeyboardShortcutsDialog() {
   const rows = listShortcutRows()
   const groups = [...new Set(rows.map(({ group }) => group))]
   return (
-    <DialogFrame title="Keyboard shortcuts" shape="wide">
+    <DialogFrame title={t('Keyboard shortcuts')} shape="wide">
       <SingleKeySwitch />
       <div className="keys">
         {groups.map((group) => (
@@ -67,8 +69,12 @@ function SingleKeySwitch() {
   return (
     <div className="keys-single">
       <div>
-        <b id={id}>Single-key shortcuts</b>
-        <p>Turn them off if you dictate, or if you press keys by accident. The other keys still work.</p>
+        <b id={id}>{t('Single-key shortcuts')}</b>
+        <p>
+          {t(
+            'Turn these off if you use voice input or tend to press keys by accident. Other shortcuts still work.',
+          )}
+        </p>
       </div>
       <OnOffSwitch labelId={id} value={isOn} disabled={false} onCommit={setSingleKeyShortcuts} />
     </div>
@@ -82,7 +88,9 @@ function ShortcutList({ shortcuts }: Pick<ShortcutRow, 'shortcuts'>) {
       : shortcuts
   return shown.map((shortcut, i) => (
     <Fragment key={shortcut.join()}>
-      {i > 0 && <span className="keys-or">{shortcuts.length > 3 ? 'to' : 'or'}</span>}
+      {i > 0 && (
+        <span className="keys-or">{shortcuts.length > 3 ? tInContext('range of keys', 'to') : t('or')}</span>
+      )}
       {shortcut.map((cap) => (
         <kbd className="keys-cap" key={cap}>
           {cap}

@@ -1,9 +1,10 @@
+import { t } from '../../core/i18n/translate.ts'
 import { createDialogCommand } from '../../services/commands/command.ts'
 import type { FeatureModule } from '../../ui/extensions/registry.ts'
 import { KeyboardShortcutsDialog } from './KeyboardShortcutsDialog.tsx'
 
 /** Registers the dialog that lists the keyboard shortcuts. */
 export const helpFeatureModule: FeatureModule = {
-  commands: [createDialogCommand('shortcuts', 'Show keyboard shortcuts', { key: '?', order: 60 })],
+  commands: [createDialogCommand('shortcuts', t('Show keyboard shortcuts'), { key: '?', order: 60 })],
   dialogs: { shortcuts: KeyboardShortcutsDialog },
 }

@@ -1,6 +1,7 @@
 import { Dialog } from '@base-ui/react/dialog'
 import { QrCodeIcon, X } from 'lucide-react'
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef, useState } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { pausePlayback } from '../../services/actions/playback.ts'
 import { downloadCurrentScenario } from '../../services/persistence/files.ts'
 import { onNavigation } from '../../services/routing/navigation.ts'
@@ -53,7 +54,7 @@ export function QrCodeDialog() {
           {isShown && <QrCodeFigure code={code} url={url} />}
           <div className="join-text">
             <PreviewHeading preview={preview} />
-            {isShown && <p>Scan the code with your phone’s camera.</p>}
+            {isShown && <p>{t('Scan the code with your phone’s camera.')}</p>}
             {target !== null && !isShown && (
               <DenseCodeWarning
                 length={url.length}
@@ -64,7 +65,7 @@ export function QrCodeDialog() {
           </div>
           <Dialog.Close
             render={
-              <Button variant="quiet" label="Close" hotkey="Esc" className="join-close">
+              <Button variant="quiet" label={t('Close')} hotkey="Esc" className="join-close">
                 <X aria-hidden="true" />
               </Button>
             }
@@ -105,15 +106,13 @@ function PreviewHeading({ preview }: { preview: LinkPreview | string | null }) {
     <>
       <Dialog.Title className="join-title">{title}</Dialog.Title>
       {step !== null && (
-        <p className="join-step">
-          Step {step.at} of {step.of}
-        </p>
+        <p className="join-step">{t('Step {number} of {total}', { number: step.at, total: step.of })}</p>
       )}
     </>
   )
 }
 
-const DEFAULT_HEADING = { title: 'Join', step: null } as const
+const DEFAULT_HEADING = { title: t('Join'), step: null } as const
 
 function QrCodeFigure({ code: { path, width }, url }: { code: QrCode; url: string }) {
   const displayUrl = url.replace(/^https?:\/\//, '')
@@ -125,7 +124,7 @@ function QrCodeFigure({ code: { path, width }, url }: { code: QrCode; url: strin
         viewBox={`0 0 ${width} ${width}`}
         shapeRendering="crispEdges"
         role="img"
-        aria-label="QR code"
+        aria-label={t('QR code')}
       >
         <path d={path} />
       </svg>
@@ -153,22 +152,24 @@ function DenseCodeWarning({ length, onShowOriginal, onShowAnyway }: DenseCodeWar
   return (
     <>
       <p>
-        This scenario is too long for a code that the whole room can read. Its link has{' '}
-        {formatInteger(length)} characters.
+        {t(
+          'This scenario’s link has {length} characters, which makes the QR code too dense to scan from across a room.',
+          { length: formatInteger(length) },
+        )}
       </p>
       <div className="join-actions">
         {onShowOriginal !== null && (
           <Button variant="primary" onClick={onShowOriginal}>
-            Show the code of the original scenario
+            {t('Show the code for the original scenario')}
           </Button>
         )}
         <Button
           variant={onShowOriginal === null ? 'primary' : 'plain'}
           onClick={() => void downloadCurrentScenario(run)}
         >
-          Save to a file, and send that
+          {t('Save to a file instead')}
         </Button>
-        {onShowAnyway !== null && <Button onClick={onShowAnyway}>Show the fine code anyway</Button>}
+        {onShowAnyway !== null && <Button onClick={onShowAnyway}>{t('Show the code anyway')}</Button>}
       </div>
     </>
   )
@@ -182,7 +183,7 @@ export function StandaloneQrCodeDialog() {
 
 /** Toolbar button that shows the QR code for the audience. */
 export const QrCodeButton = () => (
-  <CommandButton command="dialog.qrCode" variant="quiet" className="join-button" label="Show a QR code">
+  <CommandButton command="dialog.qrCode" variant="quiet" className="join-button" label={t('Show a QR code')}>
     <QrCodeIcon aria-hidden="true" />
   </CommandButton>
 )

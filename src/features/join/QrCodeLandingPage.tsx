@@ -1,4 +1,5 @@
 import { useEffect } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { lessonUrlFragment } from '../../services/routing/routes.ts'
 import { ClusterThumbnail } from '../../ui/course/ClusterThumbnail.tsx'
 import { ReloadButton } from '../../ui/errors/FatalErrorScreen.tsx'
@@ -11,7 +12,7 @@ const FIRST_LESSON = lessonUrlFragment('raft-in-three-minutes')
 /** The page that opens when a QR code is scanned. Summarizes the shared content and links to it. */
 export function QrCodeLandingPage({ to }: { to: string }) {
   const preview = useLinkPreview(to)
-  const title = typeof preview === 'string' ? 'This address does not work' : preview?.title
+  const title = typeof preview === 'string' ? t('This link does not work') : preview?.title
   useEffect(() => {
     if (title !== undefined) document.title = `${title} — Whitewater`
   }, [title])
@@ -22,9 +23,9 @@ export function QrCodeLandingPage({ to }: { to: string }) {
           <h1>{title}</h1>
           <p>{preview}</p>
           <ReloadButton />
-          <p>Scan the code once more, or see first what this is about.</p>
+          <p>{t('Scan the code again, or start with a short introduction.')}</p>
           <a className="button primary" href={FIRST_LESSON}>
-            Raft in three minutes
+            {t('Raft in three minutes')}
           </a>
         </>
       ) : (
@@ -44,11 +45,11 @@ function PreviewCard({ preview: { title, paragraphs, thumbnail, step, start }, t
         <p key={paragraph}>{paragraph}</p>
       ))}
       <a className="button primary" href={to}>
-        {isLater ? `Join at step ${step.at} of ${step.of}` : 'Start'}
+        {isLater ? t('Join at step {number} of {total}', { number: step.at, total: step.of }) : t('Start')}
       </a>
       {isLater && start !== null && (
         <a className="join-start" href={start}>
-          Or start at the beginning
+          {t('Or start at the beginning')}
         </a>
       )}
     </>

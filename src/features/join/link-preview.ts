@@ -1,12 +1,13 @@
 import { useEffect, useState } from 'react'
 import type { Lesson } from '../../content/lessons/lesson.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { Lecture } from '../../core/scenario/lecture.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { translateStepText, translateStoredName } from '../../core/scenario/stored-text.ts'
 import { formatLectureTitle } from '../../services/lectures/lectures.ts'
 import { type LinkedScenarioSource, parseRoute, scenarioUrlFragment } from '../../services/routing/routes.ts'
 import { loadRouteContent } from '../../services/sharing/route-content.ts'
-import { formatCountWithNoun } from '../../ui/components/format.ts'
 
 /** A summary of a link's content, written for people who are new to Raft. */
 export interface LinkPreview {
@@ -21,7 +22,7 @@ export interface LinkPreview {
   readonly start: string | null
 }
 
-const RAFT_INTRODUCTION = 'Raft keeps the same list on several servers, even when some of them crash.'
+const RAFT_INTRODUCTION = t('Raft keeps the same log on several servers, even when some of them crash.')
 
 /**
  * Loads and summarizes the content at a URL fragment. Resolves to a user-facing error message if the fragment
@@ -41,18 +42,21 @@ export async function loadLinkPreview(fragment: string): Promise<LinkPreview | s
 }
 
 const LOG_BOARD_PREVIEW: LinkPreview = {
-  title: 'Log board',
-  paragraphs: [RAFT_INTRODUCTION, 'Here are the lists of some servers. See what can happen to them next.'],
+  title: t('Log board'),
+  paragraphs: [
+    RAFT_INTRODUCTION,
+    t('Here are the logs of several servers. See what can happen to them next.'),
+  ],
   thumbnail: 'L2 f2 f1 f2 f1',
   step: null,
   start: null,
 }
 
 const EXPERIMENT_PREVIEW: LinkPreview = {
-  title: 'An experiment',
+  title: t('An experiment'),
   paragraphs: [
     RAFT_INTRODUCTION,
-    'This experiment simulates a cluster many times and plots the results. You can watch any run.',
+    t('This experiment simulates a cluster many times and plots the results. You can watch any run.'),
   ],
   thumbnail: 'L1 f1 f1 f1 f1',
   step: null,
@@ -64,13 +68,16 @@ const describeLesson = ({ title, chapter, description, thumbnail }: Lesson) => (
   paragraphs:
     chapter === null
       ? [description]
-      : [RAFT_INTRODUCTION, 'This lesson answers one question about it, step by step.'],
+      : [RAFT_INTRODUCTION, t('This lesson answers one question about it, step by step.')],
   thumbnail,
 })
 
 const describeLecture = (lecture: Lecture) => ({
   title: formatLectureTitle(lecture),
-  paragraphs: [lecture.about || RAFT_INTRODUCTION, 'Follow the lecture here, and try everything yourself.'],
+  paragraphs: [
+    lecture.about || RAFT_INTRODUCTION,
+    t('Follow the lecture here, and try everything yourself.'),
+  ],
   thumbnail: 'L1 f1 f1 f1 f1',
 })
 
@@ -81,10 +88,13 @@ function previewScenario(
   const [first] = stops
   const summary =
     first === undefined
-      ? `Here is a simulated cluster of ${formatCountWithNoun(servers, 'server')}. You can watch it, and break things.`
+      ? t(
+          'This is a simulated cluster of {servers, plural, one {# server} other {# servers}}. You can watch it run and break things.',
+          { servers },
+        )
       : excerpt(translateStepText(first.text))
   return {
-    title: translateStoredName(name) || 'A Raft cluster',
+    title: translateStoredName(name) || t('A Raft cluster'),
     paragraphs: [RAFT_INTRODUCTION, summary],
     thumbnail: ['L1', ...Array.from({ length: servers - 1 }, () => 'f1')].join(' '),
     step:
@@ -96,14 +106,13 @@ function previewScenario(
 }
 
 /** Returns the first two sentences of a step's text, without bold markup or citations. */
-const excerpt = (text: string): string =>
-  text
-    .replace(/\*\*| \([^)]*(§|D )\d[^)]*\)/g, '')
-    .split(/(?<=[.?!])\s+/)
-    .slice(0, 2)
-    .join(' ')
+function excerpt(text: string): string {
+  const plain = text.replace(/\*\*|( \(|（)[^)）]*(§|D )\d[^)）]*[)）]/g, '')
+  const sentences = plain.split(/(?<=[.?!])\s+|(?<=[。？！])(?!”)\s*/)
+  return joinSentences(...sentences.slice(0, 2))
+}
 
-const LOAD_ERROR_MESSAGE = 'It could not be loaded. Check the connection, then reload the page.'
+const LOAD_ERROR_MESSAGE = t('This could not be loaded. Check your connection, then reload the page.')
 
 /**
  * Loads a summary of the content at a URL fragment. Returns `null` while loading, or a message on failure.

@@ -1,6 +1,7 @@
 import { ChevronDown, ChevronUp, Download, Link, NotebookPen, Printer, Redo2, Undo2, X } from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
 import { useStore } from 'zustand'
+import { t } from '../../core/i18n/translate.ts'
 import {
   encodeLectureLink,
   type Lecture,
@@ -35,7 +36,6 @@ import {
 import { copyTextToClipboard } from '../../services/sharing/share.ts'
 import { showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { formatCountWithNoun } from '../../ui/components/format.ts'
 import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
 import { useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
 import { LectureStorageWarning, PresentLectureButton } from './controls.tsx'
@@ -53,18 +53,20 @@ export function LectureEditor({ id }: { id: string }) {
     const isAbsent = !isPartial && !unreadable.some((record) => record.id === id)
     return (
       <CourseLayout
-        title={isAbsent ? 'This lecture is not in this browser' : 'This lecture could not be loaded'}
+        title={isAbsent ? t('This lecture is not in this browser') : t('This lecture could not be loaded')}
       >
         {isAbsent ? (
           <p className="learn-about">
-            Lectures stay in the browser they were made in. A file or a link brings them elsewhere.
+            {t(
+              'Lectures are stored in the browser where they were created. Use a file or a link to open one elsewhere.',
+            )}
           </p>
         ) : (
           <LectureStorageWarning />
         )}
         <div className="lectures-actions">
           <Button variant="primary" onClick={() => navigate(LECTURES_URL_FRAGMENT)}>
-            Your lectures
+            {t('Your lectures')}
           </Button>
         </div>
       </CourseLayout>
@@ -72,23 +74,23 @@ export function LectureEditor({ id }: { id: string }) {
   }
   const { lecture } = saved
   return (
-    <CourseLayout title="Your lecture">
+    <CourseLayout title={t('Your lecture')}>
       <div className="lecture-editor">
-        <section aria-label="The lecture">
+        <section aria-label={t('The lecture')}>
           <TitleFields id={id} lecture={lecture} />
           <div className="lecture-bar">
             <p>{describeLectureLength(lecture)}</p>
             <HistoryButtons saved={saved} />
             <Button onClick={() => downloadLecture(lecture)}>
-              <Download aria-hidden="true" /> Save to file
+              <Download aria-hidden="true" /> {t('Save to file')}
             </Button>
             <CopyLinkButton lecture={lecture} />
             <Button onClick={() => navigate(handoutUrlFragment(lecturePlaybackUrlFragment(id)))}>
-              <Printer aria-hidden="true" /> Handout
+              <Printer aria-hidden="true" /> {t('Handout')}
             </Button>
             <PresentLectureButton id={id} lecture={lecture} />
           </div>
-          <ol className="lecture-entries" aria-label="Parts">
+          <ol className="lecture-entries" aria-label={t('Parts')}>
             {lecture.parts.map((part, i) => (
               <PartRow
                 key={`${i} ${part.kind === 'own' ? part.scenario.name : part.kind === 'experiment' ? part.source : part.id}`}
@@ -100,7 +102,7 @@ export function LectureEditor({ id }: { id: string }) {
             ))}
           </ol>
           {lecture.parts.length === 0 && (
-            <p className="lecture-empty">Choose the first part from the list.</p>
+            <p className="lecture-empty">{t('Choose the first part from the list.')}</p>
           )}
         </section>
         <LecturePartPicker lectureId={id} parts={lecture.parts} />
@@ -125,7 +127,7 @@ function HistoryButtons({ saved: { id, undo, redo } }: { saved: SavedLecture }) 
     <>
       <Button
         variant="quiet"
-        label="Undo"
+        label={t('Undo')}
         disabled={undo.length === 0}
         onClick={() => undoOrRedoLecture(id, 'undo')}
       >
@@ -133,7 +135,7 @@ function HistoryButtons({ saved: { id, undo, redo } }: { saved: SavedLecture }) 
       </Button>
       <Button
         variant="quiet"
-        label="Redo"
+        label={t('Redo')}
         disabled={redo.length === 0}
         onClick={() => undoOrRedoLecture(id, 'redo')}
       >
@@ -148,17 +150,17 @@ function TitleFields({ id, lecture: { name, about } }: { id: string; lecture: Le
   const field = useId()
   return (
     <div className="lecture-names">
-      <label htmlFor={`${field} name`}>What is it called?</label>
+      <label htmlFor={`${field} name`}>{t('Title')}</label>
       <input
         id={`${field} name`}
         className="field"
         maxLength={MAX_SCENARIO_NAME_LENGTH}
         autoComplete="off"
-        placeholder="Distributed systems, week 5"
+        placeholder={t('Distributed systems, week 5')}
         value={name}
         onChange={({ currentTarget }) => updateLecture(id, { name: currentTarget.value }, 'name')}
       />
-      <label htmlFor={`${field} about`}>What is it about? Two sentences for those who open the link.</label>
+      <label htmlFor={`${field} about`}>{t('Description (shown to anyone who opens the link)')}</label>
       <textarea
         id={`${field} about`}
         className="field"
@@ -190,7 +192,7 @@ function PartRow({ lectureId, index, part, partCount }: PartRowProps) {
   const [isEditingNotes, setEditingNotes] = useState(false)
   const field = useId()
   const resolved = resolveLecturePart(part)
-  const title = resolved?.title ?? 'A part that this version does not have'
+  const title = resolved?.title ?? t('Not available in this version')
   return (
     <li className="lecture-entry">
       <span className="lecture-number">{index + 1}</span>
@@ -198,22 +200,27 @@ function PartRow({ lectureId, index, part, partCount }: PartRowProps) {
         <b>{title}</b>
         <span>
           {resolved === null
-            ? 'It is left out.'
-            : `${part.kind === 'experiment' ? 'An experiment' : formatCountWithNoun(countTourSteps(resolved), 'step')}, about ${resolved.minutes} min`}
+            ? t('This part will be skipped.')
+            : part.kind === 'experiment'
+              ? t('An experiment, about {minutes} min', { minutes: resolved.minutes })
+              : t('{steps, plural, one {# step} other {# steps}}, about {minutes} min', {
+                  steps: countTourSteps(resolved),
+                  minutes: resolved.minutes,
+                })}
         </span>
       </span>
       <Button
         variant="quiet"
         aria-expanded={isEditingNotes}
         aria-controls={field}
-        label={`Notes for ‘${title}’`}
+        label={t('Notes for “{title}”', { title })}
         onClick={() => setEditingNotes(!isEditingNotes)}
       >
         <NotebookPen aria-hidden="true" data-full={part.notes === '' ? undefined : ''} />
       </Button>
       <Button
         variant="quiet"
-        label={`Move ‘${title}’ up`}
+        label={t('Move “{title}” up', { title })}
         disabled={index === 0}
         onClick={() => moveLecturePart(lectureId, index, -1)}
       >
@@ -221,7 +228,7 @@ function PartRow({ lectureId, index, part, partCount }: PartRowProps) {
       </Button>
       <Button
         variant="quiet"
-        label={`Move ‘${title}’ down`}
+        label={t('Move “{title}” down', { title })}
         disabled={index === partCount - 1}
         onClick={() => moveLecturePart(lectureId, index, 1)}
       >
@@ -230,7 +237,7 @@ function PartRow({ lectureId, index, part, partCount }: PartRowProps) {
       <Button
         variant="quiet"
         singleClick
-        label={`Take out ‘${title}’`}
+        label={t('Remove “{title}”', { title })}
         onClick={() => updateLecturePart(lectureId, index, null)}
       >
         <X aria-hidden="true" />
@@ -241,8 +248,8 @@ function PartRow({ lectureId, index, part, partCount }: PartRowProps) {
           className="field"
           rows={2}
           maxLength={MAX_LECTURE_NOTES_LENGTH}
-          aria-label={`Notes for ‘${title}’`}
-          placeholder="Only you see this, in the speaker’s window."
+          aria-label={t('Notes for “{title}”', { title })}
+          placeholder={t('Only you can see these notes, in the speaker window.')}
           value={part.notes}
           onChange={({ currentTarget }) =>
             updateLecturePart(lectureId, index, {
@@ -258,7 +265,7 @@ function PartRow({ lectureId, index, part, partCount }: PartRowProps) {
 
 const CopyLinkButton = ({ lecture }: { lecture: Lecture }) => (
   <Button onClick={() => void copyLectureLink(lecture)}>
-    <Link aria-hidden="true" /> Copy link
+    <Link aria-hidden="true" /> {t('Copy link')}
   </Button>
 )
 
@@ -270,14 +277,18 @@ async function copyLectureLink(lecture: Lecture): Promise<void> {
   const link = encodeLectureLink(lecture).then((text) => toAbsoluteUrl(lecturePlaybackUrlFragment(text)))
   if (!fitsShareUrlLimit(await link)) {
     showToast(
-      'This lecture is too long for a link: it holds large scenarios of your own. Send it as a file.',
+      t('This lecture is too long for a link because it contains large custom scenarios. Send it as a file.'),
       'bad',
       {
-        label: 'Save to file',
+        label: t('Save to file'),
         run: () => downloadLecture(lecture),
       },
     )
   } else if (await copyTextToClipboard(link))
-    showToast('Link copied. Whoever opens it can follow the lecture.')
-  else showToast('This browser does not let the page copy. Save the lecture to a file instead.', 'bad')
+    showToast(t('Link copied. Anyone who opens it can follow the lecture.'))
+  else
+    showToast(
+      t('This browser does not allow the page to copy the link. Save the lecture to a file instead.'),
+      'bad',
+    )
 }

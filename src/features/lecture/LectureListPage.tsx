@@ -1,6 +1,7 @@
 import { FolderOpen, Plus, Trash2 } from 'lucide-react'
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
+import { t } from '../../core/i18n/translate.ts'
 import type { Lecture } from '../../core/scenario/lecture.ts'
 import { describeLectureLength } from '../../services/lectures/lecture-parts.ts'
 import type { SavedLecture } from '../../services/lectures/lecture-repository.ts'
@@ -33,25 +34,26 @@ export function LectureListPage() {
   const rows = [...(all ?? []), ...deleted].sort((a, b) => b.savedAt - a.savedAt || a.id.localeCompare(b.id))
   const createAndEdit = (lecture = EMPTY_LECTURE) => navigate(lectureEditorUrlFragment(addLecture(lecture)))
   return (
-    <CourseLayout title="Give a lecture">
+    <CourseLayout title={t('Give a lecture')}>
       <p className="learn-about">
-        Combine lessons and your own scenarios into a lecture. Then show it on a projector, with a clicker or
-        the space bar. Each can be stopped, changed and tried live.
+        {t(
+          'Combine lessons and your own scenarios into a lecture. Then present it on a projector, with a clicker or the space bar. You can pause any scenario and experiment with it live.',
+        )}
       </p>
       <div className="lectures-actions">
         <Button variant="primary" singleClick onClick={() => createAndEdit()}>
-          <Plus aria-hidden="true" /> New lecture
+          <Plus aria-hidden="true" /> {t('New lecture')}
         </Button>
         <Button singleClick onClick={() => createAndEdit(RAFT_IN_45_MINUTES)}>
-          Start from “Raft in 45 minutes”
+          {t('Start from “Raft in 45 minutes”')}
         </Button>
         <Button variant="quiet" onClick={pickFile}>
-          <FolderOpen aria-hidden="true" /> Open file…
+          <FolderOpen aria-hidden="true" /> {t('Open file…')}
         </Button>
       </div>
       {rows.length > 0 && (
-        <section aria-label="Your lectures">
-          <h2>Your lectures</h2>
+        <section aria-label={t('Your lectures')}>
+          <h2>{t('Your lectures')}</h2>
           <ul className="lectures-list">
             {rows.map((saved) => (
               <LectureRow key={saved.id} saved={saved} isDeleted={deleted.includes(saved)} />
@@ -60,13 +62,13 @@ export function LectureListPage() {
         </section>
       )}
       <LectureStorageWarning />
-      <h2>Homework</h2>
+      <h2>{t('Homework')}</h2>
       <p className="learn-about">
-        Send your students an assignment link, then grade the result files that they hand in.
+        {t('Send your students an assignment link, then grade the result files that they hand in.')}
       </p>
       <div className="lectures-actions">
-        <Button onClick={() => navigate(HOMEWORK_URL_FRAGMENT)}>Assign homework</Button>
-        <Button onClick={() => navigate(GRADING_URL_FRAGMENT)}>Grade homework</Button>
+        <Button onClick={() => navigate(HOMEWORK_URL_FRAGMENT)}>{t('Assign homework')}</Button>
+        <Button onClick={() => navigate(GRADING_URL_FRAGMENT)}>{t('Grade homework')}</Button>
       </div>
     </CourseLayout>
   )
@@ -81,10 +83,10 @@ function LectureRow({ saved, isDeleted }: { saved: SavedLecture; isDeleted: bool
       <li>
         <p className="lectures-deleted">
           <b>{title}</b>
-          <span>Deleted</span>
+          <span>{t('Deleted')}</span>
         </p>
         <Button key="action" singleClick onClick={() => void restoreLecture(saved)}>
-          Undo
+          {t('Undo')}
         </Button>
       </li>
     )
@@ -100,7 +102,7 @@ function LectureRow({ saved, isDeleted }: { saved: SavedLecture; isDeleted: bool
         key="action"
         singleClick
         variant="quiet"
-        label={`Delete ‘${title}’`}
+        label={t('Delete “{title}”', { title })}
         onClick={() => removeLecture(saved)}
       >
         <Trash2 aria-hidden="true" />
@@ -115,17 +117,17 @@ const lessonPart = (id: string, notes = '') => ({ kind: 'lesson', id, notes }) a
 
 /** An introductory lecture that users can present as is or use as a template. */
 const RAFT_IN_45_MINUTES: Lecture = {
-  name: 'Raft in 45 minutes',
-  about: 'How several servers keep the same list, even when some of them crash.',
+  name: t('Raft in 45 minutes'),
+  about: t('How several servers keep the same log, even when some of them crash.'),
   parts: [
-    lessonPart('raft-in-three-minutes', 'Ask first: who has lost data because one machine died?'),
+    lessonPart('raft-in-three-minutes', t('Ask first: who has lost data because one machine died?')),
     lessonPart('who-decides-who-leads'),
     lessonPart('two-ask-at-once'),
-    lessonPart('two-leaders', 'Ask the audience for a show of hands before you show the answer.'),
+    lessonPart('two-leaders', t('Ask the audience for a show of hands before you show the answer.')),
     lessonPart('when-is-a-command-safe'),
-    lessonPart('which-can-win', 'Give two minutes to neighbours to agree on an answer.'),
+    lessonPart('which-can-win', t('Give students two minutes to agree on an answer with a neighbor.')),
     lessonPart('whose-log-is-right'),
-    lessonPart('is-a-majority-enough', 'This is Figure 8 of the paper, and the question of most exams.'),
+    lessonPart('is-a-majority-enough', t('This is Figure 8 of the paper, and a common exam question.')),
     lessonPart('empty-entry'),
   ],
 }

@@ -2,6 +2,8 @@ import { Plus } from 'lucide-react'
 import { type SyntheticEvent, useEffect, useId, useState } from 'react'
 import { BUILT_IN_EXPERIMENTS } from '../../content/experiments/built-in.ts'
 import { COURSE_LESSONS } from '../../content/lessons/course/course.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { LecturePart } from '../../core/scenario/lecture.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
@@ -22,23 +24,28 @@ interface Props {
   readonly parts: readonly LecturePart[]
 }
 
-const SOURCES = ['Lessons', 'Scenarios', 'Experiments', 'Your own'] as const
-type Source = (typeof SOURCES)[number]
+const SOURCES = [
+  { id: 'lessons', label: t('Lessons') },
+  { id: 'scenarios', label: t('Scenarios') },
+  { id: 'experiments', label: t('Experiments') },
+  { id: 'own', label: t('Your scenarios') },
+] as const
+type Source = (typeof SOURCES)[number]['id']
 
 /** Lists the lessons, library scenarios, experiments and saved scenarios that can be added to a lecture. */
 export function LecturePartPicker({ lectureId, parts }: Props) {
-  const [source, setSource] = useState<Source>('Lessons')
+  const [source, setSource] = useState<Source>('lessons')
   return (
-    <section className="lecture-add" aria-label="Add a part">
-      <h2>Add a part</h2>
-      <fieldset className="lecture-sources" aria-label="From">
-        {SOURCES.map((item) => (
-          <button key={item} type="button" aria-pressed={source === item} onClick={() => setSource(item)}>
-            {item}
+    <section className="lecture-add" aria-label={t('Add a part')}>
+      <h2>{t('Add a part')}</h2>
+      <fieldset className="lecture-sources" aria-label={t('Source')}>
+        {SOURCES.map(({ id, label }) => (
+          <button key={id} type="button" aria-pressed={source === id} onClick={() => setSource(id)}>
+            {label}
           </button>
         ))}
       </fieldset>
-      {source === 'Your own' ? (
+      {source === 'own' ? (
         <UserScenarioList lectureId={lectureId} />
       ) : (
         <ul>
@@ -52,7 +59,7 @@ export function LecturePartPicker({ lectureId, parts }: Props) {
           ))}
         </ul>
       )}
-      {source === 'Experiments' && <ExperimentLinkForm lectureId={lectureId} />}
+      {source === 'experiments' && <ExperimentLinkForm lectureId={lectureId} />}
     </section>
   )
 }
@@ -67,7 +74,7 @@ const SCENARIOS = SCENARIO_LIBRARY_GROUPS.flatMap(({ entries }) =>
 const EXPERIMENTS = BUILT_IN_EXPERIMENTS.map(
   ({ id }) => ({ kind: 'experiment', source: id, title: '', notes: '' }) as const,
 )
-const BUILT_IN_PARTS = { Lessons: LESSONS, Scenarios: SCENARIOS, Experiments: EXPERIMENTS }
+const BUILT_IN_PARTS = { lessons: LESSONS, scenarios: SCENARIOS, experiments: EXPERIMENTS }
 
 const getBuiltInKey = (part: LecturePart): string | null =>
   part.kind === 'own' ? null : `${part.kind} ${part.kind === 'experiment' ? part.source : part.id}`
@@ -82,7 +89,7 @@ function ExperimentLinkForm({ lectureId }: { lectureId: string }) {
     const route = parseRoute(link.trim().replace(/^[^#]*/, ''))
     if (route.kind !== 'experiments' || route.source === null)
       return setError(
-        'This is not a link to an experiment. Choose Share on the Experiments page to copy one.',
+        t('This is not a link to an experiment. Choose Share on the Experiments page to copy one.'),
       )
     try {
       addLecturePart(lectureId, await createExperimentPart(route.source))
@@ -94,7 +101,7 @@ function ExperimentLinkForm({ lectureId }: { lectureId: string }) {
   }
   return (
     <form className="lecture-link" onSubmit={add}>
-      <label htmlFor={field}>Link to your own experiment</label>
+      <label htmlFor={field}>{t('Link to your own experiment')}</label>
       <input
         id={field}
         className="field"
@@ -102,7 +109,7 @@ function ExperimentLinkForm({ lectureId }: { lectureId: string }) {
         value={link}
         onChange={({ currentTarget }) => setLink(currentTarget.value)}
       />
-      <Button onClick={add}>Add</Button>
+      <Button onClick={add}>{t('Add')}</Button>
       {error !== null && <p role="alert">{error}</p>}
     </form>
   )
@@ -129,9 +136,12 @@ function UserScenarioList({ lectureId }: { lectureId: string }) {
         })}
       </ul>
       <p className="lecture-hint">
-        {scenarios.length === 0 && 'None of your scenarios has a tour yet. '}
-        To make a scenario part of a lecture, open it, go to an important moment, and choose “Add a tour step
-        here” under Scenarios.
+        {joinSentences(
+          scenarios.length === 0 ? t('None of your scenarios has a tour yet.') : '',
+          t(
+            'To make a scenario part of a lecture, open it, go to an important moment, and choose “Add a tour step here” under Scenarios.',
+          ),
+        )}
       </p>
     </>
   )
@@ -155,8 +165,10 @@ function PartOption({
         <span>
           <b>{resolved.title}</b>
           <span>
-            {part.kind === 'experiment' ? 'An experiment' : `${countTourSteps(resolved)} steps`}
-            {isIncluded && ' · already in it'}
+            {part.kind === 'experiment'
+              ? t('An experiment')
+              : t('{count, plural, one {# step} other {# steps}}', { count: countTourSteps(resolved) })}
+            {isIncluded && ` · ${t('already added')}`}
           </span>
         </span>
       </button>

@@ -1,5 +1,6 @@
 import { useCallback, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
+import { t } from '../../core/i18n/translate.ts'
 import type { Lecture } from '../../core/scenario/lecture.ts'
 import { countTourSteps, resolveLectureParts } from '../../services/lectures/lecture-parts.ts'
 import { lectureStore, loadLectureByIdOrLink } from '../../services/lectures/lectures.ts'
@@ -48,12 +49,12 @@ function LectureTour({ source, lecture, step }: LecturePlayerProps & { lecture: 
   const isOwn = useStore(lectureStore, ({ all }) => all?.some(({ id }) => id === source) === true)
   // A link holds the encoded lecture, which has a period where a saved lecture's ID has none.
   const [showsTitle, setShowsTitle] = useState(step === 1 && source.includes('.'))
-  if (parts.length === 0) return <LectureUnavailable reason="There is nothing in this lecture yet." />
+  if (parts.length === 0) return <LectureUnavailable reason={t('There is nothing in this lecture yet.')} />
   if (showsTitle)
     return <LectureTitlePage lecture={lecture} parts={parts} onStart={() => setShowsTitle(false)} />
   const home = isOwn
-    ? { label: 'To your lecture', fragment: lectureEditorUrlFragment(source) }
-    : { label: 'All lectures', fragment: LECTURES_URL_FRAGMENT }
+    ? { label: t('Back to your lecture'), fragment: lectureEditorUrlFragment(source) }
+    : { label: t('All lectures'), fragment: LECTURES_URL_FRAGMENT }
   return (
     <TourPage parts={parts} initialStep={step} onStepChange={onStepChange} home={home} endAction={null} />
   )
@@ -61,10 +62,10 @@ function LectureTour({ source, lecture, step }: LecturePlayerProps & { lecture: 
 
 const LectureUnavailable = ({ reason }: { reason: string }) => (
   <main className="lesson-missing">
-    <h1>This lecture cannot be shown</h1>
+    <h1>{t('This lecture cannot be shown')}</h1>
     <p>{reason}</p>
     <Button variant="primary" onClick={() => navigate(LECTURES_URL_FRAGMENT)}>
-      All lectures
+      {t('All lectures')}
     </Button>
   </main>
 )

@@ -1,3 +1,4 @@
+import { t } from '../../core/i18n/translate.ts'
 import type { Lecture } from '../../core/scenario/lecture.ts'
 import { describeLectureLength } from '../../services/lectures/lecture-parts.ts'
 import { formatLectureTitle } from '../../services/lectures/lectures.ts'
@@ -24,9 +25,9 @@ export function LectureTitlePage({ lecture, parts, onStart }: Props) {
       <div className="lecture-title-page">
         {lecture.about !== '' && <p>{lecture.about}</p>}
         <Button variant="primary" onClick={onStart}>
-          Start lecture
+          {t('Start lecture')}
         </Button>
-        <h2>Contents</h2>
+        <h2>{t('Contents')}</h2>
         <p>{describeLectureLength(lecture)}</p>
         <ul>
           {parts.map((part, i) => (

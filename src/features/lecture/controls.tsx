@@ -1,5 +1,6 @@
 import { Presentation } from 'lucide-react'
 import { useStore } from 'zustand'
+import { t } from '../../core/i18n/translate.ts'
 import type { Lecture } from '../../core/scenario/lecture.ts'
 import { countTourSteps, resolveLectureParts } from '../../services/lectures/lecture-parts.ts'
 import { lectureStore } from '../../services/lectures/lectures.ts'
@@ -8,7 +9,6 @@ import { navigate } from '../../services/routing/navigation.ts'
 import { lecturePlaybackUrlFragment } from '../../services/routing/routes.ts'
 import { startPresenting } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { formatCountWithNoun } from '../../ui/components/format.ts'
 
 /** Button that starts presenting a lecture from its first step. Disabled if the lecture is empty. */
 export function PresentLectureButton({ id, lecture }: { id: string; lecture: Lecture }) {
@@ -20,10 +20,10 @@ export function PresentLectureButton({ id, lecture }: { id: string; lecture: Lec
   return (
     <Button
       variant="primary"
-      disabledReason={isEmpty ? 'Add a lesson, a scenario or an experiment first.' : null}
+      disabledReason={isEmpty ? t('Add a lesson, a scenario or an experiment first.') : null}
       onClick={present}
     >
-      <Presentation aria-hidden="true" /> Start lecture
+      <Presentation aria-hidden="true" /> {t('Start lecture')}
     </Button>
   )
 }
@@ -34,16 +34,18 @@ export function LectureStorageWarning() {
   if (isPartial)
     return (
       <p className="learn-about">
-        This browser’s storage is not responding. Saved lectures will appear when it does.
+        {t('This browser’s storage is not responding. Saved lectures will appear when it does.')}
       </p>
     )
   if (unreadable.length === 0) return null
   return (
     <div className="lectures-actions lectures-unreadable">
       <p>
-        This browser has {formatCountWithNoun(unreadable.length, 'saved lecture')} that the page cannot read.
+        {t('{count, plural, one {# lecture} other {# lectures}} saved in this browser could not be read.', {
+          count: unreadable.length,
+        })}
       </p>
-      <Button onClick={() => downloadUnreadableRecords(unreadable)}>Save to file</Button>
+      <Button onClick={() => downloadUnreadableRecords(unreadable)}>{t('Save to file')}</Button>
     </div>
   )
 }

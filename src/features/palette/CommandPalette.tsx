@@ -3,6 +3,7 @@ import { Dialog } from '@base-ui/react/dialog'
 import { Search, X } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
 import type { CourseSearchResult } from '../../content/lessons/course/search.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { shortcutFromKeyEvent } from '../../services/commands/keys.ts'
 import {
   closeDialog,
@@ -68,7 +69,7 @@ function PaletteDialog() {
         <Dialog.Backdrop className="dialog-backdrop" />
         <Dialog.Popup
           className="dialog palette"
-          aria-label="Command palette"
+          aria-label={t('Command palette')}
           // A dialog that a command opens keeps the focus.
           finalFocus={() => uiStore.getState().dialog === null}
         >
@@ -86,21 +87,21 @@ function PaletteDialog() {
             <div className="palette-search">
               <Search aria-hidden="true" />
               <Autocomplete.Input
-                aria-label="Search"
-                placeholder="Search actions, settings, scenarios, lessons and terms"
+                aria-label={t('Search')}
+                placeholder={t('Search actions, settings, scenarios, lessons and terms')}
               />
               <Dialog.Close
                 render={
-                  <Button variant="quiet" label="Close" hotkey="Esc">
+                  <Button variant="quiet" label={t('Close')} hotkey="Esc">
                     <X aria-hidden="true" />
                   </Button>
                 }
               />
             </div>
             <Autocomplete.Empty className="palette-empty">
-              Nothing matches “{query.trim()}”.
+              {t('Nothing matches “{query}”.', { query: query.trim() })}
             </Autocomplete.Empty>
-            <Autocomplete.List className="palette-results" aria-label="Results">
+            <Autocomplete.List className="palette-results" aria-label={t('Results')}>
               {(item: PaletteItem) => (
                 <Autocomplete.Item
                   key={`${item.category} ${item.label}`}
@@ -115,7 +116,7 @@ function PaletteDialog() {
                       {item.shortcut}
                     </span>
                   )}
-                  <span className="palette-category">{item.category}</span>
+                  <span className="palette-category">{t(item.category)}</span>
                   {item.detail && <span className="palette-detail">{item.detail}</span>}
                 </Autocomplete.Item>
               )}

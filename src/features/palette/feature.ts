@@ -1,3 +1,4 @@
+import { t } from '../../core/i18n/translate.ts'
 import { openDialog } from '../../services/ui-state/ui-store.ts'
 import type { FeatureModule } from '../../ui/extensions/registry.ts'
 import { CommandPalette, PALETTE_SHORTCUT } from './CommandPalette.tsx'
@@ -7,10 +8,10 @@ export const commandPaletteFeatureModule: FeatureModule = {
   commands: [
     {
       id: 'dialog.palette',
-      label: 'Search actions, settings and lessons',
+      label: t('Search actions, settings and lessons'),
       // The palette listens for its own shortcut, which also works in text fields and dialogs.
       helpKeys: [PALETTE_SHORTCUT],
-      group: 'Page',
+      group: 'page',
       order: -1,
       run: () => openDialog('palette'),
     },

@@ -6,18 +6,17 @@ import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
 import { GLOSSARY } from '../../content/narration/glossary.ts'
 import { REQUIREMENT_BY_UNSAFE_VARIANT } from '../../content/narration/requirements.ts'
 import { formatNodeName } from '../../core/base/ids.ts'
+import { activeCatalog, msg, t } from '../../core/i18n/translate.ts'
 import type { SettingKey } from '../../core/scenario/settings/definition.ts'
 import { UNSAFE_RAFT_VARIANTS } from '../../core/scenario/settings/unsafe-variants.ts'
+import { translateStoredName } from '../../core/scenario/stored-text.ts'
+import type { Intervention } from '../../core/simulation/script.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { addIntervention, canEditRun } from '../../services/actions/edit.ts'
 import { SETTINGS_PAGES } from '../../services/actions/settings.ts'
-import { type LabeledIntervention, listClientPlaces, listSiteActions } from '../../services/actions/sites.ts'
+import { listClientPlaces, listSiteActions } from '../../services/actions/sites.ts'
 import type { UiCommandId } from '../../services/commands/command.ts'
-import {
-  CLUSTER_SIZES,
-  formatClusterSize,
-  startClusterOfSize,
-} from '../../services/persistence/cluster-size.ts'
+import { CLUSTER_SIZES, startClusterOfSize } from '../../services/persistence/cluster-size.ts'
 import { currentRoute, navigate } from '../../services/routing/navigation.ts'
 import {
   GRADING_URL_FRAGMENT,
@@ -37,21 +36,25 @@ import { tryLeaveComparison } from '../../ui/workspace/leave-comparison.ts'
 import { listSimulationTabs } from '../../ui/workspace/SidePanel.tsx'
 import { SIMULATION_STATE_TABS } from '../../ui/workspace/StatePane.tsx'
 
+/** The kinds of palette items. They stay in English as identifiers, and are shown with `t`. */
+const CATEGORIES = [
+  msg('Action'),
+  msg('Server'),
+  msg('Site'),
+  msg('Client'),
+  msg('Panel'),
+  msg('Page'),
+  msg('Setting'),
+  msg('Rule'),
+  msg('Scenario'),
+  msg('Lesson'),
+  msg('Outage'),
+  msg('Glossary'),
+] as const
+
 /** One result in the command palette. */
 export interface PaletteItem {
-  readonly category:
-    | 'Action'
-    | 'Server'
-    | 'Site'
-    | 'Client'
-    | 'Panel'
-    | 'Page'
-    | 'Setting'
-    | 'Rule'
-    | 'Scenario'
-    | 'Lesson'
-    | 'Outage'
-    | 'Glossary'
+  readonly category: (typeof CATEGORIES)[number]
   readonly label: string
   /** A second line of text, which is searched with a lower priority than the label. */
   readonly detail?: string
@@ -63,20 +66,20 @@ export interface PaletteItem {
 }
 
 const HOMEWORK_PAGES = [
-  { label: 'Assign homework', fragment: HOMEWORK_URL_FRAGMENT, keywords: ['assignment', 'teach'] },
-  { label: 'Grade homework', fragment: GRADING_URL_FRAGMENT, keywords: ['result files', 'scores'] },
+  { label: t('Assign homework'), fragment: HOMEWORK_URL_FRAGMENT, keywords: [t('assignment'), t('teach')] },
+  { label: t('Grade homework'), fragment: GRADING_URL_FRAGMENT, keywords: [t('result files'), t('scores')] },
 ]
 
 const OUTAGES_PAGE = {
-  label: 'Outages',
+  label: t('Outages'),
   fragment: OUTAGES_URL_FRAGMENT,
-  keywords: ['incidents', 'postmortems'],
+  keywords: [t('incidents'), t('postmortems')],
 }
 
 const PRACTICE_PAGE = {
-  label: 'Practice',
+  label: t('Practice'),
   fragment: PRACTICE_URL_FRAGMENT,
-  keywords: ['quiz', 'exercises', 'questions', 'exam'],
+  keywords: [t('quiz'), t('exercises'), t('questions'), t('exam')],
 }
 
 /** Lists everything that the palette offers in the current view, in the order shown for an empty search. */
@@ -89,7 +92,7 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
   const items = [
     ...actions.map(
       ({ id, label, keywords, shortcut }): PaletteItem => ({
-        category: 'Action',
+        category: t('Action'),
         label,
         keywords,
         shortcut,
@@ -99,7 +102,7 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
     ...(hasWorkbench && canEditRun(run) ? listWorkbenchItems(run) : []),
     ...[...SITE_SECTIONS, PRACTICE_PAGE, OUTAGES_PAGE, ...HOMEWORK_PAGES].map(
       ({ label, fragment, keywords }): PaletteItem => ({
-        category: 'Page',
+        category: t('Page'),
         label,
         keywords,
         run: () => goTo(fragment),
@@ -108,7 +111,7 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
     ...listSettingItems(offers('dialog.settings')),
     ...SCENARIO_LIBRARY.map(
       ({ id, title, description, scenario }): PaletteItem => ({
-        category: 'Scenario',
+        category: t('Scenario'),
         label: title,
         detail: description,
         keywords: [scenario.name, id.replaceAll('-', ' ')],
@@ -118,7 +121,7 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
     ...listLessonItems(lessons),
     ...GLOSSARY.map(
       ({ word, forms, definition }): PaletteItem => ({
-        category: 'Glossary',
+        category: t('Glossary'),
         label: word,
         detail: definition,
         keywords: forms,
@@ -126,10 +129,25 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
     ),
     ...(offers('tool.crash') ? [...listServerItems(run), ...listPlaceItems(run)] : []),
   ]
-  return items.filter(
-    ({ category }) => canNavigate || !['Page', 'Scenario', 'Lesson', 'Outage'].includes(category),
+  return withEnglishKeywords(items).filter(
+    ({ category }) => canNavigate || ![t('Page'), t('Scenario'), t('Lesson'), t('Outage')].includes(category),
   )
 }
+
+/** Lets the English originals of translated labels and keywords find an item too. */
+function withEnglishKeywords(items: readonly PaletteItem[]): PaletteItem[] {
+  const originals = new Map(Object.entries(activeCatalog().messages).map(([key, text]) => [text, key]))
+  return items.map((item) => {
+    const { label, keywords = [] } = item
+    return {
+      ...item,
+      keywords: [...keywords, ...[label, ...keywords].flatMap((text) => originals.get(text) ?? [])],
+    }
+  })
+}
+
+const formatTargetedAction = (target: string, action: string): string =>
+  t('{target}: {action}', { target, action })
 
 /** Lists the enabled actions of every server, such as "S2: Crash". */
 function listServerItems(run: Run): PaletteItem[] {
@@ -138,12 +156,16 @@ function listServerItems(run: Run): PaletteItem[] {
   return frame.servers.flatMap((server) =>
     listServerActions(run, frame, server).flatMap(({ label, disabledReason, onSelect }): PaletteItem[] => {
       if (disabledReason !== null) return []
-      const action = `${formatNodeName(server.id)}: ${label}`
-      if (typeof onSelect === 'function') return [{ category: 'Server', label: action, run: onSelect }]
+      const action = formatTargetedAction(formatNodeName(server.id), label)
+      if (typeof onSelect === 'function') return [{ category: t('Server'), label: action, run: onSelect }]
       // A choice that is not a setting completes its action's label.
       return onSelect
         .filter(({ checked }) => checked === null)
-        .map((choice) => ({ category: 'Server', label: `${action} ${choice.label}`, run: choice.onSelect }))
+        .map((choice) => ({
+          category: t('Server'),
+          label: `${action} ${choice.label}`,
+          run: choice.onSelect,
+        }))
     }),
   )
 }
@@ -152,19 +174,25 @@ function listServerItems(run: Run): PaletteItem[] {
 function listPlaceItems(run: Run): PaletteItem[] {
   const { frame } = run.state.getState()
   if (frame === null || frame.end !== null) return []
-  const toItem =
-    (category: 'Site' | 'Client', prefix: string) =>
-    ({ label, intervention }: LabeledIntervention): PaletteItem => ({
-      category,
-      label: `${prefix} ${label}`,
-      run: () => addIntervention(run, intervention),
-    })
+  const toItem = (category: 'Site' | 'Client', label: string, intervention: Intervention): PaletteItem => ({
+    category,
+    label,
+    run: () => addIntervention(run, intervention),
+  })
   return [
     ...frame.topology.sites.flatMap((site) =>
-      listSiteActions(frame, site).map(toItem('Site', `${site.name}:`)),
+      listSiteActions(frame, site).map(({ label, intervention }) =>
+        toItem(t('Site'), formatTargetedAction(translateStoredName(site.name), label), intervention),
+      ),
     ),
     ...frame.clients.flatMap(({ id }) =>
-      listClientPlaces(frame, id).map(toItem('Client', `Place ${formatNodeName(id)}`)),
+      listClientPlaces(frame, id).map(({ label, intervention }) =>
+        toItem(
+          t('Client'),
+          t('Place {client} {place}', { client: formatNodeName(id), place: label }),
+          intervention,
+        ),
+      ),
     ),
   ]
 }
@@ -173,11 +201,15 @@ function listPlaceItems(run: Run): PaletteItem[] {
 function listWorkbenchItems(run: Run): PaletteItem[] {
   return [
     ...listSimulationTabs().map(
-      ({ id, label }): PaletteItem => ({ category: 'Panel', label, run: () => openAndScrollToSidePanel(id) }),
+      ({ id, label }): PaletteItem => ({
+        category: t('Panel'),
+        label,
+        run: () => openAndScrollToSidePanel(id),
+      }),
     ),
     ...SIMULATION_STATE_TABS.map(
       ({ id, label, keywords }): PaletteItem => ({
-        category: 'Panel',
+        category: t('Panel'),
         label,
         keywords,
         run: () => openAndScrollToStateTab(id),
@@ -185,9 +217,9 @@ function listWorkbenchItems(run: Run): PaletteItem[] {
     ),
     ...CLUSTER_SIZES.map(
       (size): PaletteItem => ({
-        category: 'Action',
-        label: `Start a new cluster with ${formatClusterSize(size)}`,
-        keywords: ['cluster size'],
+        category: t('Action'),
+        label: t('Start a new cluster with {size, plural, one {# server} other {# servers}}', { size }),
+        keywords: [t('cluster size')],
         run: () => startClusterOfSize(run, size),
       }),
     ),
@@ -207,19 +239,19 @@ function listSettingItems(hasSettings: boolean): PaletteItem[] {
   const settings = SETTINGS_PAGES.flatMap(({ sections }) => sections).flatMap(({ name, rows }) =>
     rows.map(
       ({ key, label, about }): PaletteItem => ({
-        category: 'Setting',
+        category: t('Setting'),
         label,
         detail: about,
-        keywords: [key, name],
+        keywords: [key, t(name)],
         run: open('settings', key),
       }),
     ),
   )
   const rules = UNSAFE_RAFT_VARIANTS.map(
     ({ id, key, label }): PaletteItem => ({
-      category: 'Rule',
+      category: t('Rule'),
       label: REQUIREMENT_BY_UNSAFE_VARIANT[id] ?? label,
-      detail: `Break it: ${label}`,
+      detail: t('Break it: {label}', { label }),
       run: open('rules', key),
     }),
   )
@@ -230,21 +262,21 @@ function listLessonItems(lessons: readonly Lesson[]): PaletteItem[] {
   return lessons.flatMap(
     ({ id, title, description, chapter, keywords = [], sources = [] }): PaletteItem[] => [
       {
-        category: 'Lesson',
+        category: t('Lesson'),
         label: title,
         keywords,
         run: () => goTo(lessonUrlFragment(id)),
         ...(chapter === 'Outages' && {
-          category: 'Outage',
+          category: t('Outage'),
           detail: description,
           keywords: [id.replaceAll('-', ' '), ...keywords, ...sources.map(({ publisher }) => publisher)],
         }),
       },
       ...RAFT_FAQ.filter(({ lesson, text }) => lesson === id && text !== title).map(
         ({ text, step }): PaletteItem => ({
-          category: 'Lesson',
+          category: t('Lesson'),
           label: text,
-          detail: `Step ${step} of “${title}”`,
+          detail: t('Step {step} of “{title}”', { step, title }),
           run: () => goTo(lessonUrlFragment(id, step)),
         }),
       ),
@@ -257,19 +289,26 @@ const SEARCH_OPTIONS = {
     'label',
     { key: 'keywords', maxRanking: rankings.STARTS_WITH },
     { key: 'detail', maxRanking: rankings.CONTAINS },
-    { key: 'category', maxRanking: rankings.CONTAINS },
+    { key: ({ category }: PaletteItem) => t(category), maxRanking: rankings.CONTAINS },
   ],
   threshold: rankings.CONTAINS,
   // Ties keep the given order instead of the alphabetical one.
   baseSort: (a: { index: number }, b: { index: number }) => a.index - b.index,
 }
 
-/** Returns the items that contain every word of `query`, in any order. Whole-phrase matches come first. */
+/**
+ * Returns the items that contain every word of `query`, in any order. Whole-phrase matches come first. Chinese
+ * has no spaces between words, so each of its characters counts as one.
+ */
 export function searchPaletteItems(items: readonly PaletteItem[], query: string): readonly PaletteItem[] {
-  const words = query.split(/\s+/).filter(Boolean)
+  const words = query.match(/\p{Script=Han}|[^\s\p{Script=Han}]+/gu) ?? []
   if (words.length === 0) return items
-  const byWords = words.reduceRight((found, word) => matchSorter(found, word, SEARCH_OPTIONS), [...items])
-  return [...new Set([...matchSorter(byWords, words.join(' '), SEARCH_OPTIONS), ...byWords])]
+  const byWords = words.reduceRight<PaletteItem[]>(
+    (found, word) => matchSorter(found, word, SEARCH_OPTIONS),
+    [...items],
+  )
+  const phrase = query.trim().replace(/\s+/g, ' ')
+  return [...new Set([...matchSorter(byWords, phrase, SEARCH_OPTIONS), ...byWords])]
 }
 
 /** Appends the lessons that a search of their text found, unless `items` already lists them by title. */
@@ -283,7 +322,7 @@ export function withLessonMatches(
     ...items,
     ...unlisted.map(
       ({ lesson, step, text }): PaletteItem => ({
-        category: lesson.chapter === 'Outages' ? 'Outage' : 'Lesson',
+        category: lesson.chapter === 'Outages' ? t('Outage') : t('Lesson'),
         label: lesson.title,
         detail: text,
         run: () => goTo(lessonUrlFragment(lesson.id, step)),

@@ -1,5 +1,7 @@
 import { NotebookText } from 'lucide-react'
 import { type ReactNode, useRef } from 'react'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { formatScenarioTitle } from '../../services/persistence/names.ts'
 import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
 import {
@@ -13,6 +15,7 @@ import { TermSeekBar } from '../../ui/cluster/playback/TermSeekBar.tsx'
 import { ViolationBanner } from '../../ui/cluster/safety/ViolationBanner.tsx'
 import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
 import { Button } from '../../ui/components/Button.tsx'
+import { tRich } from '../../ui/components/rich-message.ts'
 import { ToastRegion } from '../../ui/components/ToastRegion.tsx'
 import { DebuggerCaption } from '../../ui/debugger/DebuggerPane.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '../../ui/errors/boundaries.tsx'
@@ -70,7 +73,7 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
                     <FeatureSlot name="aboveTimeline" presenting />
                   </ToastErrorBoundary>
                 )}
-                <PanelErrorBoundary name="The timeline">
+                <PanelErrorBoundary name={t('The timeline')}>
                   <Timeline />
                 </PanelErrorBoundary>
               </div>
@@ -112,7 +115,7 @@ function PresentationCaption({ endAction }: { endAction: TourEndAction | null })
   const box = useRef<HTMLDivElement>(null)
   useShrinkTextToFit(box)
   return (
-    <section className="presentation-caption" aria-label={hasSteps ? 'Tour' : 'What happened'}>
+    <section className="presentation-caption" aria-label={hasSteps ? t('Tour') : t('What happened')}>
       {/* Between steps, captions change too fast for a screen reader. */}
       <div
         className="presentation-caption-content"
@@ -153,7 +156,7 @@ function StepCaption() {
         <CaptionButton onClick={() => revealAnswerOrAdvanceTour(run)}>{question.button}</CaptionButton>
       )}
       {question?.kind === 'what if' && !isAnswerRevealed && (
-        <CaptionButton onClick={() => revealAnswerOrAdvanceTour(run)}>Compare runs</CaptionButton>
+        <CaptionButton onClick={() => revealAnswerOrAdvanceTour(run)}>{t('Compare runs')}</CaptionButton>
       )}
     </>
   )
@@ -164,9 +167,9 @@ function DetourCaption() {
   const run = useRun()
   return (
     <>
-      <p className="presentation-exploring">You are trying something</p>
+      <p className="presentation-exploring">{t('You have left the tour')}</p>
       <DebuggerCaption />
-      <CaptionButton onClick={() => void returnToTourStep(run)}>Back to the tour</CaptionButton>
+      <CaptionButton onClick={() => void returnToTourStep(run)}>{t('Back to the tour')}</CaptionButton>
     </>
   )
 }
@@ -175,10 +178,10 @@ function EndCaption({ endAction }: { endAction: TourEndAction | null }) {
   const recap = useTour((tour) => getCurrentTourPart(tour).lesson?.recap)
   return (
     <>
-      <h2>The end</h2>
+      <h2>{t('The end')}</h2>
       {recap !== undefined && (
         <p className="step-text">
-          <TourMarkupText text={recap.join(' ')} />
+          <TourMarkupText text={joinSentences(...recap)} />
         </p>
       )}
       {endAction !== null && <CaptionButton onClick={endAction.onSelect}>{endAction.label}</CaptionButton>}
@@ -213,7 +216,7 @@ function PresentationFooter({ typedStep }: FooterProps) {
       <PresentationControls nextLabel={nextLabel} hasCluster={hasCluster}>
         <BackToExperimentButton />
         {hasCluster && <FeatureSlot name="tourToolbar" />}
-        <Button variant="quiet" label="Open the speaker’s window" onClick={openNotes}>
+        <Button variant="quiet" label={t('Open the speaker window')} onClick={openNotes}>
           <NotebookText aria-hidden="true" />
         </Button>
       </PresentationControls>
@@ -227,7 +230,7 @@ function PresentationFooter({ typedStep }: FooterProps) {
       </h1>
       {typedStep !== '' && (
         <p className="presentation-typed" role="status">
-          Go to step <b>{typedStep}</b> <kbd>Enter</kbd>
+          {tRich('Go to step <b>{number}</b> <kbd>Enter</kbd>', { number: typedStep })}
         </p>
       )}
     </footer>
@@ -236,5 +239,5 @@ function PresentationFooter({ typedStep }: FooterProps) {
 
 function openNotes(): void {
   if (!openSpeakerWindow())
-    showToast('The browser did not open the window. Allow pop-up windows for this page.', 'bad')
+    showToast(t('The browser did not open the window. Allow pop-up windows for this page.'), 'bad')
 }

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { seekToAdjacentEventOfKind } from '../../services/actions/playback.ts'
 import { createPresentationKeyBindings, type UiCommand } from '../../services/commands/command.ts'
@@ -23,35 +24,40 @@ import { useTourExperiment } from '../../ui/hooks/use-tour.ts'
 import { useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
 import { experimentControlOwnsKey } from '../../ui/tour/TourExperiment.tsx'
 
-const group = 'Present mode'
+const group = 'presentation'
 
 /** The keyboard commands of presentation mode. Most get their handler from the view being presented. */
 export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
   {
     id: 'presentation.toggle',
-    label: 'Enter or leave present mode',
+    label: t('Enter or leave present mode'),
     keys: ['p'],
-    group: 'Page',
+    group: 'page',
     order: 30,
     run: togglePresenting,
   },
   {
     id: 'presentation.next',
-    label: 'Show the answer, or go to the next step',
+    label: t('Show the answer, or go to the next step'),
     keys: ['PageDown'],
     helpKeys: ['PageDown', 'Space'],
     group,
   },
-  { id: 'presentation.back', label: 'Back, also from what you tried', keys: ['PageUp'], group },
+  { id: 'presentation.back', label: t('Go back, or return to the tour'), keys: ['PageUp'], group },
   {
     id: 'presentation.goToStep',
-    label: 'Go to step 12',
+    label: t('Go to step 12'),
     keys: [...'0123456789'],
     helpKeys: ['12+Enter'],
     keyboardOnly: true,
     group,
   },
-  { id: 'presentation.blank', label: 'Black screen, until any key', keys: ['b', '.'], group },
+  {
+    id: 'presentation.blank',
+    label: t('Blank the screen until the next key press'),
+    keys: ['b', '.'],
+    group,
+  },
 ]
 
 const STEP_NUMBER_TIMEOUT_MS = 4000
@@ -123,7 +129,8 @@ export function usePresentationCommands(): string {
 
 function goToStepNumber(run: Run, stepNumber: number): void {
   const { length } = getTourStore(run).getState().entries
-  if (stepNumber > length) showToast(`There are ${length} steps.`)
+  if (stepNumber > length)
+    showToast(t('{length, plural, one {There is only # step.} other {There are only # steps.}}', { length }))
   else void jumpToTourStep(run, stepNumber - 1)
 }
 

@@ -1,4 +1,5 @@
 import { useEffect, useId, useRef, useState } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { sanitizeMultilineInput } from '../../services/persistence/names.ts'
 
 interface Props {
@@ -44,7 +45,7 @@ export function AutosaveTextField({ label, value, maxLength, rows, help, placeho
       {rows === undefined ? <input {...field} autoComplete="off" /> : <textarea {...field} rows={rows} />}
       <p id={`${id}-help`} aria-live="polite">
         {isNearlyFull
-          ? `There is room for ${remaining === 1 ? 'one more character' : `${remaining} more characters`}.`
+          ? t('{remaining, plural, one {# character} other {# characters}} left', { remaining })
           : help}
       </p>
     </div>

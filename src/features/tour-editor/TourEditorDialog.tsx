@@ -1,5 +1,7 @@
 import { MessageSquarePlus } from 'lucide-react'
 import { findHighlightTargetsForFact } from '../../content/narration/fact-highlights.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { addTourStep, type TourStepDraft } from '../../services/tour/step-editing.ts'
 import { previewTourFromStep } from '../../services/tour/tour.ts'
@@ -25,18 +27,18 @@ export function TourEditorDialog() {
   if (isPointing) return null
   return (
     <DialogFrame
-      title="Your tour"
+      title={t('Your tour')}
       shape="side"
       initialFocus={focusedElementInList}
       footer={
         <CommandButton command="tour.addStep">
-          <MessageSquarePlus aria-hidden="true" /> Add a tour step here
+          <MessageSquarePlus aria-hidden="true" /> {t('Add a tour step here')}
         </CommandButton>
       }
     >
       {steps.length === 0 && (
         <p className="step-list-empty">
-          There are no steps yet. Go to an important moment and add one there.
+          {t('There are no steps yet. Go to an important moment and add one there.')}
         </p>
       )}
       <ol className="step-list">
@@ -77,5 +79,8 @@ export function addAndEditTourStep(run: Run): void {
 function initialStepContent(run: Run): TourStepDraft {
   const { record, text } = getCaptionStore(run).getState()
   if (record === null || text === null) return { text: '', targets: [] }
-  return { text: `${text.headline} ${text.detail}`.trim(), targets: findHighlightTargetsForFact(record.fact) }
+  return {
+    text: joinSentences(text.headline, text.detail),
+    targets: findHighlightTargetsForFact(record.fact),
+  }
 }

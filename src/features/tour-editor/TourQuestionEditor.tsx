@@ -3,6 +3,7 @@ import { currentLeader } from '../../analysis/queries/cluster.ts'
 import { describeIntervention } from '../../content/narration/interventions.ts'
 import { formatMessageTitle } from '../../content/narration/messages.ts'
 import { formatNodeName, type Micros, millis, serverId } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import {
   MAX_QUESTION_OPTIONS,
   MAX_TOUR_STEP_TEXT_LENGTH,
@@ -23,10 +24,10 @@ import { AutosaveTextField } from './AutosaveTextField.tsx'
 type Kind = keyof typeof TOUR_QUESTION_TEMPLATES
 
 const KINDS: readonly { readonly kind: Kind; readonly name: string }[] = [
-  { kind: 'choice', name: 'Choose an answer' },
-  { kind: 'servers', name: 'Choose servers' },
-  { kind: 'winners', name: 'Who can win an election now?' },
-  { kind: 'number', name: 'Say a number' },
+  { kind: 'choice', name: t('Multiple choice') },
+  { kind: 'servers', name: t('Choose servers') },
+  { kind: 'winners', name: t('Who can win an election now?') },
+  { kind: 'number', name: t('Enter a number') },
 ]
 
 /** The value that stands for "What if …?" in the menu of question kinds. */
@@ -41,10 +42,10 @@ export function TourQuestionEditor({ index, step: { at, question } }: { index: n
     updateTourStep(run, index, { question }, coalesce)
   return (
     <fieldset className="step-question">
-      <legend>A question</legend>
+      <legend>{t('Question')}</legend>
       <select
         className="field"
-        aria-label="Kind of question"
+        aria-label={t('Question type')}
         value={question?.kind ?? ''}
         onChange={({ currentTarget: { value } }) => {
           const kind = KINDS.find((item) => item.kind === value)?.kind
@@ -54,18 +55,18 @@ export function TourQuestionEditor({ index, step: { at, question } }: { index: n
           })
         }}
       >
-        <option value="">No question</option>
+        <option value="">{t('No question')}</option>
         {KINDS.map(({ kind, name }) => (
           <option key={kind} value={kind}>
             {name}
           </option>
         ))}
-        {isFeatureSlotFilled('comparisonView') && <option value={WHAT_IF}>What if …?</option>}
-        {question?.kind === 'do' && <option value="do">Something to do</option>}
+        {isFeatureSlotFilled('comparisonView') && <option value={WHAT_IF}>{t('What if…?')}</option>}
+        {question?.kind === 'do' && <option value="do">{t('Task')}</option>}
       </select>
       {question !== null && (
         <AutosaveTextField
-          label="The question"
+          label={t('Question text')}
           value={question.text}
           maxLength={MAX_TOUR_STEP_TEXT_LENGTH}
           onSave={(text, coalesce) => change({ ...question, text }, coalesce)}
@@ -75,7 +76,7 @@ export function TourQuestionEditor({ index, step: { at, question } }: { index: n
       {question?.kind === 'servers' && <CorrectServers question={question} change={change} />}
       {question?.kind === 'number' && (
         <AutosaveTextField
-          label="The right number"
+          label={t('Correct number')}
           value={String(question.right)}
           maxLength={9}
           onSave={(text, coalesce) =>
@@ -85,11 +86,15 @@ export function TourQuestionEditor({ index, step: { at, question } }: { index: n
       )}
       {question?.kind === 'what if' && <WhatIfFields at={at} question={question} change={change} />}
       {question?.kind === 'winners' && (
-        <p>The cluster answers: each server tries to become leader, in its own copy of this moment.</p>
+        <p>
+          {t(
+            'The answer is simulated: each server tries to become leader in its own copy of the cluster at this moment.',
+          )}
+        </p>
       )}
       {question !== null && 'reply' in question && (
         <AutosaveTextField
-          label="What you say after the answer"
+          label={t('Explanation shown after the answer')}
           value={question.reply}
           maxLength={MAX_TOUR_STEP_TEXT_LENGTH}
           rows={2}
@@ -123,7 +128,7 @@ function ChoiceOptions({
         {options.map(({ text, reply }, i) => (
           <li key={i}>
             <AutosaveTextField
-              label={`Answer ${i + 1}`}
+              label={t('Answer {number}', { number: i + 1 })}
               value={text}
               maxLength={MAX_TOUR_STEP_TEXT_LENGTH}
               onSave={(to, coalesce) => updateOption(i, { text: to }, coalesce)}
@@ -132,13 +137,18 @@ function ChoiceOptions({
               aria-pressed={right === i}
               onClick={() => change({ ...question, right: right === i ? null : i })}
             >
-              <Check aria-hidden="true" /> Right
+              <Check aria-hidden="true" /> {t('Correct')}
             </Button>
-            <Button variant="quiet" singleClick label={`Remove answer ${i + 1}`} onClick={() => remove(i)}>
+            <Button
+              variant="quiet"
+              singleClick
+              label={t('Remove answer {number}', { number: i + 1 })}
+              onClick={() => remove(i)}
+            >
               <X aria-hidden="true" />
             </Button>
             <AutosaveTextField
-              label={`What you say to answer ${i + 1}`}
+              label={t('Feedback for answer {number}', { number: i + 1 })}
               value={reply}
               maxLength={MAX_TOUR_STEP_TEXT_LENGTH}
               onSave={(to, coalesce) => updateOption(i, { reply: to }, coalesce)}
@@ -150,12 +160,12 @@ function ChoiceOptions({
         variant="quiet"
         disabledReason={
           options.length === MAX_QUESTION_OPTIONS
-            ? `A question has at most ${MAX_QUESTION_OPTIONS} answers.`
+            ? t('A question can have at most {limit} answers.', { limit: MAX_QUESTION_OPTIONS })
             : null
         }
         onClick={() => change({ ...question, options: [...options, { text: '', reply: '' }] })}
       >
-        <Plus aria-hidden="true" /> Another answer
+        <Plus aria-hidden="true" /> {t('Add an answer')}
       </Button>
     </>
   )
@@ -177,7 +187,7 @@ function CorrectServers({
   }
   return (
     <fieldset className="step-servers">
-      <legend>Which are right?</legend>
+      <legend>{t('Correct servers')}</legend>
       {Array.from({ length: servers }, (_, i) => i + 1).map((id) => (
         <Button key={id} aria-pressed={right.some((server) => server === id)} onClick={() => toggle(id)}>
           {formatServerName(id)}
@@ -220,7 +230,7 @@ function WhatIfFields({ at, question, change }: WhatIfFieldsProps) {
   return (
     <>
       <div className="step-field">
-        <label htmlFor="what-if-act">What happens in the second cluster</label>
+        <label htmlFor="what-if-act">{t('What happens in the second cluster')}</label>
         <select
           id="what-if-act"
           className="field"
@@ -240,7 +250,7 @@ function WhatIfFields({ at, question, change }: WhatIfFieldsProps) {
         </select>
       </div>
       <div className="step-field">
-        <label htmlFor="what-if-time">For how long both clusters are shown</label>
+        <label htmlFor="what-if-time">{t('Comparison length')}</label>
         <select
           id="what-if-time"
           className="field"
@@ -280,7 +290,8 @@ function defaultWhatIfQuestion(run: Run, at: Micros): WhatIfStepQuestion | null 
   }
 }
 
-const defaultQuestionText = (act: Intervention): string => `What if ${describeIntervention(act)}?`
+const defaultQuestionText = (act: Intervention): string =>
+  t('What if {intervention}?', { intervention: describeIntervention(act) })
 
 interface InterventionGroup {
   readonly name: string
@@ -291,17 +302,24 @@ interface InterventionGroup {
 function listInterventions({ servers, inFlightMessages, cuts }: Frame): readonly InterventionGroup[] {
   const messages = inFlightMessages.map(
     ({ name, message: { kind, from, to } }): InterventionGroup['options'][number] => [
-      `${formatMessageTitle(kind)} ${formatNodeName(from)} → ${formatNodeName(to)} is lost`,
+      t('{kind} {from} → {to} is lost', {
+        kind: formatMessageTitle(kind),
+        from: formatNodeName(from),
+        to: formatNodeName(to),
+      }),
       { kind: 'Drop', message: name },
     ],
   )
-  const heal: InterventionGroup = { name: 'Network', options: [['the network heals', { kind: 'Heal' }]] }
+  const heal: InterventionGroup = {
+    name: t('Network'),
+    options: [[t('the network heals'), { kind: 'Heal' }]],
+  }
   return [
     ...servers.map((server) => ({
       name: formatNodeName(server.id),
       options: listPossibleServerInterventions(server),
     })),
-    ...(messages.length === 0 ? [] : [{ name: 'Messages', options: messages }]),
+    ...(messages.length === 0 ? [] : [{ name: t('Messages'), options: messages }]),
     ...(cuts.length === 0 ? [] : [heal]),
   ]
 }

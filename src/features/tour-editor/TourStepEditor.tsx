@@ -1,6 +1,7 @@
 import { ArrowDown, ArrowUp, MousePointerClick, Trash2, X } from 'lucide-react'
 import { useEffect } from 'react'
 import { serverId } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { translateStepText } from '../../core/scenario/stored-text.ts'
 import {
   type HighlightTarget,
@@ -41,21 +42,21 @@ export function TourStepEditor({ index, step, count }: Props) {
   return (
     <div className="step-editor">
       <AutosaveTextField
-        label="What the audience reads"
+        label={t('Step text')}
         value={translateStepText(step.text)}
         maxLength={MAX_TOUR_STEP_TEXT_LENGTH}
         rows={3}
-        help="Words between ** and ** are bold."
+        help={t('Words between ** and ** are bold.')}
         onSave={write('text')}
       />
       <StepTargetsField step={step} />
       <TourQuestionEditor index={index} step={step} />
       <AutosaveTextField
-        label="Notes for you"
+        label={t('Speaker notes')}
         value={step.notes}
         maxLength={MAX_TOUR_STEP_NOTES_LENGTH}
         rows={2}
-        help="Only the speaker sees them. A link does not have them; a file does."
+        help={t('Only the speaker sees these. They are saved in files, but not in links.')}
         onSave={write('notes')}
       />
       <VisiblePanelsField index={index} shows={step.shows} />
@@ -65,8 +66,8 @@ export function TourStepEditor({ index, step, count }: Props) {
 }
 
 const OPTIONAL_PANELS: readonly { readonly panel: TourPanelId; readonly name: string }[] = [
-  { panel: 'logs', name: 'Logs' },
-  { panel: 'timeline', name: 'Timeline' },
+  { panel: 'logs', name: t('Logs') },
+  { panel: 'timeline', name: t('Timeline') },
 ]
 
 /** Checkboxes for the panels (logs, timeline) that a tour step shows in presentation mode. */
@@ -74,7 +75,7 @@ function VisiblePanelsField({ index, shows }: { index: number; shows: TourStep['
   const run = useRun()
   return (
     <fieldset className="step-inline-fields">
-      <legend>On the big screen, also show</legend>
+      <legend>{t('In present mode, also show')}</legend>
       {OPTIONAL_PANELS.map(({ panel, name }) => (
         <label key={panel}>
           <input
@@ -100,26 +101,28 @@ function StepActions({ index, count }: { index: number; count: number }) {
   return (
     <div className="step-position">
       <Button
-        label="Tell it earlier"
-        disabledReason={index === 0 ? 'This is already the first step.' : null}
+        label={t('Move up')}
+        disabledReason={index === 0 ? t('This is already the first step.') : null}
         onClick={() => reorderTourStep(run, index, -1)}
       >
         <ArrowUp aria-hidden="true" />
       </Button>
       <Button
-        label="Tell it later"
-        disabledReason={index === count - 1 ? 'This is already the last step.' : null}
+        label={t('Move down')}
+        disabledReason={index === count - 1 ? t('This is already the last step.') : null}
         onClick={() => reorderTourStep(run, index, 1)}
       >
         <ArrowDown aria-hidden="true" />
       </Button>
       <Button
-        disabledReason={isAtStep ? 'It is at this moment already. Go to another one first.' : null}
+        disabledReason={
+          isAtStep ? t('The step is already at this moment. Go to another moment first.') : null
+        }
         onClick={() => moveTourStepToPlayhead(run, index)}
       >
-        Move it to this moment
+        {t('Move to this moment')}
       </Button>
-      <Button singleClick label="Delete the step" onClick={() => deleteTourStep(run, index)}>
+      <Button singleClick label={t('Delete the step')} onClick={() => deleteTourStep(run, index)}>
         <Trash2 aria-hidden="true" />
       </Button>
     </div>
@@ -140,7 +143,7 @@ function StepTargetsField({ step }: { step: TourStep }) {
   }
   return (
     <fieldset className="step-highlights">
-      <legend>What it points at</legend>
+      <legend>{t('Highlights')}</legend>
       {step.targets.map((target) => (
         <span key={JSON.stringify(target)} className="chip">
           {formatTarget(target)}
@@ -148,7 +151,7 @@ function StepTargetsField({ step }: { step: TourStep }) {
             variant="quiet"
             small
             singleClick
-            label={`Let go of ${formatTarget(target)}`}
+            label={t('Remove the highlight on {target}', { target: formatTarget(target) })}
             onClick={() => toggleTourStepHighlight(run, target)}
           >
             <X aria-hidden="true" />
@@ -157,18 +160,18 @@ function StepTargetsField({ step }: { step: TourStep }) {
       ))}
       <div>
         <Button onClick={startPicking}>
-          <MousePointerClick aria-hidden="true" /> Click in the picture
+          <MousePointerClick aria-hidden="true" /> {t('Pick in the diagram')}
         </Button>
         <select
           className="field"
-          aria-label="Point at a server or a link"
+          aria-label={t('Highlight a server or a link')}
           value=""
           onChange={({ currentTarget }) => {
             const target = others[Number(currentTarget.value)]
             if (target !== undefined) toggleTourStepHighlight(run, target)
           }}
         >
-          <option value="">or choose …</option>
+          <option value="">{t('or choose…')}</option>
           {others.map((target, i) => (
             <option key={formatTarget(target)} value={i}>
               {formatTarget(target)}
@@ -194,7 +197,7 @@ function listServerAndLinkTargets(servers: number): readonly HighlightTarget[] {
 
 /** Returns the first line of a tour step's text, or of its question if it has no text. */
 export function formatTourStepLabel({ text, question }: TourStep): string {
-  const label = translateStepText(text).replaceAll('**', '').trim() || question?.text || 'No words yet'
+  const label = translateStepText(text).replaceAll('**', '').trim() || question?.text || t('No text yet')
   return label.split('\n', 1)[0] ?? label
 }
 
@@ -204,12 +207,15 @@ function formatTarget(target: HighlightTarget): string {
       return formatServerName(target.server)
     case 'entry':
       return target.server === null
-        ? `Entry ${target.index}`
-        : `Entry ${target.index} of ${formatServerName(target.server)}`
+        ? t('Entry {index}', { index: target.index })
+        : t('Entry {index} on {server}', { index: target.index, server: formatServerName(target.server) })
     case 'link':
-      return `Link ${formatServerName(target.from)}–${formatServerName(target.to)}`
+      return t('Link {from}–{to}', { from: formatServerName(target.from), to: formatServerName(target.to) })
     case 'message':
-      return `Message from ${endpointName(target.message.from)} to ${endpointName(target.message.to)}`
+      return t('Message from {from} to {to}', {
+        from: endpointName(target.message.from),
+        to: endpointName(target.message.to),
+      })
   }
 }
 

@@ -1,3 +1,4 @@
+import { t } from '../../core/i18n/translate.ts'
 import { canEditRun } from '../../services/actions/edit.ts'
 import { createDialogCommand } from '../../services/commands/command.ts'
 import { canOpenDialog } from '../../services/ui-state/ui-store.ts'
@@ -7,10 +8,10 @@ import { addAndEditTourStep, TourEditorDialog } from './TourEditorDialog.tsx'
 /** Registers the editor for the steps and questions of a guided tour. */
 export const tourEditorFeatureModule: FeatureModule = {
   commands: [
-    createDialogCommand('tourEditor', 'Edit the tour'),
+    createDialogCommand('tourEditor', t('Edit the tour')),
     {
       id: 'tour.addStep',
-      label: 'Add a tour step here',
+      label: t('Add a tour step here'),
       enabled: (run) => canEditRun(run) && canOpenDialog('tourEditor'),
       run: addAndEditTourStep,
     },

@@ -200,7 +200,7 @@ const comparisonBindings = (comparison: RunComparison): ViewCommandHandler[] => 
   ),
   { id: 'time.nextEvent', run: () => stepComparedRunsByEvent(comparison, 1) },
   { id: 'time.previousEvent', run: () => stepComparedRunsByEvent(comparison, -1) },
-  ...BUILT_IN_UI_COMMANDS.filter(({ group }) => group === 'Time').map(({ id, run }) => ({
+  ...BUILT_IN_UI_COMMANDS.filter(({ group }) => group === 'time').map(({ id, run }) => ({
     id,
     run: () => run?.(comparison.original),
   })),

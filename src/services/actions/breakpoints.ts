@@ -1,4 +1,5 @@
 import { getRuleSectionTitle } from '../../content/algorithm/rule-text.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { RuleId } from '../../core/raft/model/rules.ts'
 import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
 import { setToast, type ToastMessage, uiStore } from '../ui-state/ui-store.ts'
@@ -25,9 +26,9 @@ const announceBreakpointHits = memoizePerRun((run) => {
   run.state.subscribe(({ ruleStop }, before) => {
     if (ruleStop === before.ruleStop) return
     if (ruleStop?.isBreakpoint) {
-      const action = { label: 'Clear breakpoints', run: () => clearBreakpoints(run) }
+      const action = { label: t('Clear breakpoints'), run: () => clearBreakpoints(run) }
       toast = {
-        text: `Paused at a breakpoint (${getRuleSectionTitle(ruleStop.rule)}).`,
+        text: t('Paused at a breakpoint ({rule}).', { rule: getRuleSectionTitle(ruleStop.rule) }),
         tone: 'plain',
         action,
       }

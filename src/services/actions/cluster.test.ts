@@ -73,7 +73,7 @@ describe('a membership change', () => {
     const command = { kind: 'ChangeMembers', add: ids(4, 5), remove: [] }
     const asking = { ...frame, clients: [{ open: [{ command }] } as never] }
     expect(whyCannotChangeMembers(ids(1, 2, 3, 4, 5), ids(1, 2, 3), asking)).toBe(
-      'S4, S5 are already being added.',
+      'S4 and S5 are already being added.',
     )
   })
 })
@@ -95,6 +95,6 @@ describe('leadership', () => {
     )
     expect(
       whyCannotTransferLeadership(leaderFrame({ leaderState: leaderState && { ...leaderState, transfer } })),
-    ).toBe('S1 is already handing over to S2.')
+    ).toBe('S1 is already transferring leadership to S2.')
   })
 })

@@ -1,4 +1,6 @@
 import { formatNodeName, MAX_SERVERS, type ServerId, serverId } from '../../core/base/ids.ts'
+import { formatList } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { ServerPair } from '../../engine/client/run/state.ts'
 import type { Frame, ServerViewModel } from '../../engine/protocol/protocol.ts'
@@ -19,7 +21,7 @@ export function crashOrRestartServer(run: Run, id: number): void {
 /** Crashes every server that is up or paused at the same instant, as one undoable edit. */
 export function crashAllServers(run: Run): void {
   const running = run.state.getState().frame?.servers.filter(({ state }) => state !== 'down') ?? []
-  if (running.length === 0) showToast('Every server is already down.')
+  if (running.length === 0) showToast(t('Every server is already down.'))
   else
     addInterventions(
       run,
@@ -30,7 +32,7 @@ export function crashAllServers(run: Run): void {
 /** Restarts every server that is down at the same instant, as one undoable edit. */
 export function restartAllServers(run: Run): void {
   const crashed = run.state.getState().frame?.servers.filter(({ state }) => state === 'down') ?? []
-  if (crashed.length === 0) showToast('No server is down.')
+  if (crashed.length === 0) showToast(t('No server is down.'))
   else
     addInterventions(
       run,
@@ -40,8 +42,13 @@ export function restartAllServers(run: Run): void {
 
 /** Returns a message explaining why a server's election timeout cannot be forced, or `null` if it can. */
 export function whyCannotTriggerElectionTimeout({ id, state, role }: ServerViewModel): string | null {
-  if (state !== 'up') return `${formatNodeName(id)} is ${state}.`
-  return role === 'leader' ? `${formatNodeName(id)} is the leader: a leader has no election timer.` : null
+  const server = formatNodeName(id)
+  if (state !== 'up') return describeUnavailableServer(server, state)
+  return role === 'leader' ? t('{server} is the leader, so it has no election timer.', { server }) : null
+}
+
+function describeUnavailableServer(server: string, state: 'down' | 'paused'): string {
+  return state === 'down' ? t('{server} is down.', { server }) : t('{server} is paused.', { server })
 }
 
 /**
@@ -103,18 +110,22 @@ export function setLinkCut(run: Run, link: ServerPair, wanted: LinkCut): void {
 
 /** Adds an intervention that restores all cut links, or shows a toast if there are none. */
 export function healAllLinks(run: Run): void {
-  if (run.state.getState().frame?.cuts.length === 0) showToast('No link is cut.')
+  if (run.state.getState().frame?.cuts.length === 0) showToast(t('No link is cut.'))
   else addIntervention(run, { kind: 'Heal' })
 }
 
 /** Returns a message explaining why a server cannot transfer leadership, or `null` if it can. */
 export function whyCannotTransferLeadership(server: ServerViewModel): string | null {
   const { id, state, role, leaderState } = server
-  if (state !== 'up') return `${formatNodeName(id)} is ${state}.`
-  if (role !== 'leader' || leaderState === null) return `${formatNodeName(id)} is not the leader.`
+  const name = formatNodeName(id)
+  if (state !== 'up') return describeUnavailableServer(name, state)
+  if (role !== 'leader' || leaderState === null) return t('{server} is not the leader.', { server: name })
   if (leaderState.transfer !== null)
-    return `${formatNodeName(id)} is already handing over to ${formatNodeName(leaderState.transfer.to)}.`
-  return listLeadershipTransferTargets(server).length === 0 ? 'There is no other member.' : null
+    return t('{server} is already transferring leadership to {target}.', {
+      server: name,
+      target: formatNodeName(leaderState.transfer.to),
+    })
+  return listLeadershipTransferTargets(server).length === 0 ? t('There is no other member.') : null
 }
 
 /** Lists the servers that a leader can transfer leadership to: all other voters, in id order. */
@@ -158,14 +169,19 @@ export function whyCannotChangeMembers(
 ): string | null {
   const { add, remove } = diffMembership(wanted, members)
   const changes = add.length + remove.length
-  if (frame.end !== null) return 'The run has ended.'
-  if (changes === 0) return 'The cluster already has these members.'
-  if (wanted.length === 0) return 'A cluster needs at least one member.'
+  if (frame.end !== null) return t('The run has ended.')
+  if (changes === 0) return t('The cluster already has these members.')
+  if (wanted.length === 0) return t('A cluster needs at least one member.')
   const joining = listJoiningServers(frame)
   if (remove.length === 0 && add.every((id) => joining.includes(id)))
-    return `${add.map(formatNodeName).join(', ')} ${add.length === 1 ? 'is' : 'are'} already being added.`
+    return t('{count, plural, one {{servers} is} other {{servers} are}} already being added.', {
+      count: add.length,
+      servers: formatList(add.map(formatNodeName)),
+    })
   if (changes > 1 && frame.settings.membership === 'single')
-    return 'The rules allow one server at a time. Joint consensus changes several at once.'
+    return t(
+      'Single-server changes add or remove one server at a time. Use joint consensus to change several at once.',
+    )
   return null
 }
 
@@ -185,7 +201,7 @@ export function requestMembershipChange(
 export function addServerToCluster(run: Run, as: 'voter' | 'learner' = 'voter'): void {
   const { frame } = run.state.getState()
   const id = frame === null ? null : getNextServerId(frame)
-  if (id === null) return showToast(`A cluster has at most ${MAX_SERVERS} servers.`)
+  if (id === null) return showToast(t('A cluster can have at most {limit} servers.', { limit: MAX_SERVERS }))
   addIntervention(
     run,
     as === 'learner' ? { kind: 'AddLearner', server: id } : { kind: 'ChangeMembers', add: [id], remove: [] },

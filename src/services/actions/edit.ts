@@ -1,5 +1,6 @@
 import { type Draft, produceWithPatches } from 'immer'
 import type { Micros } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { MAX_SCRIPT_LENGTH, type Scenario } from '../../core/scenario/scenario.ts'
 import type { TourStep } from '../../core/scenario/tour-step.ts'
 import type { Intervention, ScriptItem } from '../../core/simulation/script.ts'
@@ -33,7 +34,9 @@ export function addInterventions(run: Run, interventions: readonly Intervention[
   if (frame.end !== null) return
   if (frame.scriptDone + interventions.length > MAX_SCRIPT_LENGTH) {
     return showToast(
-      `A script holds at most ${MAX_SCRIPT_LENGTH} interventions: go on from an earlier moment.`,
+      t('A script holds at most {limit} interventions. Continue from an earlier moment.', {
+        limit: MAX_SCRIPT_LENGTH,
+      }),
       'bad',
     )
   }
@@ -54,7 +57,7 @@ export function addInterventions(run: Run, interventions: readonly Intervention[
   if (scenario.stops.length > 0 && isPresenting()) return
   if (replaced > 0) notifyReplaced(run, replaced)
   else if (run.state.getState().scenario.stops.length < scenario.stops.length)
-    showUndoToast(run, 'Your change ended the tour here.')
+    showUndoToast(run, t('Your change ended the tour here.'))
 }
 
 /** Delays the interventions scheduled for the given time by `count` events, so that new ones fit before them. */
@@ -75,12 +78,16 @@ function truncateTourSteps(
 }
 
 function notifyReplaced(run: Run, count: number): void {
-  const replaced = count === 1 ? 'one later intervention' : `${count} later interventions`
-  showUndoToast(run, `Your change replaced ${replaced}.`)
+  showUndoToast(
+    run,
+    t('Your change replaced {count, plural, one {# later intervention} other {# later interventions}}.', {
+      count,
+    }),
+  )
 }
 
 const showUndoToast = (run: Run, text: string): void =>
-  showToast(text, 'plain', { label: 'Undo', run: () => undoEdit(run) })
+  showToast(text, 'plain', { label: t('Undo'), run: () => undoEdit(run) })
 
 /** Renames the run's scenario, as an undoable edit. */
 export function renameScenario(run: Run, name: string): void {

@@ -1,4 +1,5 @@
 import { formatNodeName, type LogIndex, type Micros, type ServerId } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { RuleId } from '../../core/raft/model/rules.ts'
 import { PLAYBACK_SLOWDOWNS, type PlaybackSlowdown } from '../../core/scenario/scenario.ts'
 import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
@@ -83,11 +84,19 @@ export function stepPlaybackByTime(run: Run, by: number): void {
   })
 }
 
-const LANDMARK_NAMES: Readonly<Record<Landmark, string>> = {
-  notable: 'main event',
-  election: 'election',
-  commit: 'commit',
-  act: 'intervention',
+const NO_EARLIER_LANDMARK: Readonly<Record<Landmark, string>> = {
+  notable: t('There is no earlier main event.'),
+  election: t('There is no earlier election.'),
+  commit: t('There is no earlier commit.'),
+  act: t('There is no earlier intervention.'),
+}
+
+/** The messages for a search ahead that found nothing up to `time`, in milliseconds. */
+const NO_LATER_LANDMARK: Readonly<Record<Landmark, (time: string) => string>> = {
+  notable: (time) => t('There are no more main events up to {time} ms.', { time }),
+  election: (time) => t('There are no more elections up to {time} ms.', { time }),
+  commit: (time) => t('There are no more commits up to {time} ms.', { time }),
+  act: (time) => t('There are no more interventions up to {time} ms.', { time }),
 }
 
 /**
@@ -111,8 +120,8 @@ export function seekToAdjacentEventOfKind(
     const events =
       found.length === 0 ? null : direction * Math.min(...found.map((count) => count * direction))
     if (events !== null) void run.player.seek({ kind: 'events', events })
-    else if (direction === -1) showToast(`There is no earlier ${LANDMARK_NAMES[landmark]}.`)
-    else showToast(`No further ${LANDMARK_NAMES[landmark]} up to ${(searchedTo / 1000).toFixed(0)} ms.`)
+    else if (direction === -1) showToast(NO_EARLIER_LANDMARK[landmark])
+    else showToast(NO_LATER_LANDMARK[landmark]((searchedTo / 1000).toFixed(0)))
   })
 }
 
@@ -129,10 +138,12 @@ export function seekToRuleEffect(run: Run, rule: RuleId, direction: 1 | -1): Pro
     if (events !== null) {
       void run.player.seek({ kind: 'events', events })
       run.state.setState({ ruleStop: { rule, event: events - 1, isBreakpoint: false } })
-    } else if (direction === -1) showToast('This rule did not take effect earlier in this run.')
+    } else if (direction === -1) showToast(t('This rule did not take effect earlier in this run.'))
     else
       showToast(
-        `This rule does not take effect between now and ${(searchedTo / 1000).toFixed(0)} ms, which is as far as the search went.`,
+        t('This rule does not take effect between now and {time} ms, which is as far as the search went.', {
+          time: (searchedTo / 1000).toFixed(0),
+        }),
       )
   })
 }
@@ -154,7 +165,12 @@ export function seekToLogEntryAppend(
     if (response === null || isCancelled()) return
     void run.player.seek({ kind: 'events', events: response.event + 1 })
     if (response.event < 0)
-      showToast(`${formatNodeName(server)} had ${entryLabel} on its disk from the start.`)
+      showToast(
+        t('{server} had {entryLabel} on its disk from the start.', {
+          server: formatNodeName(server),
+          entryLabel,
+        }),
+      )
   })
 }
 

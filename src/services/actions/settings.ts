@@ -1,3 +1,4 @@
+import { t } from '../../core/i18n/translate.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import type { SettingDefinition, SettingGroup, SettingKey } from '../../core/scenario/settings/definition.ts'
 import { SETTING_DEFINITIONS } from '../../core/scenario/settings/table.ts'
@@ -27,9 +28,9 @@ export interface SettingsPage {
 
 /** The tabs of the settings dialog. The switches that break a rule have their own dialog. */
 export const SETTINGS_PAGES: readonly [SettingsPage, ...SettingsPage[]] = [
-  { title: 'Network and timing', sections: buildSections('Timing', 'Network', 'Clients') },
+  { title: t('Network and timing'), sections: buildSections('Timing', 'Network', 'Clients') },
   {
-    title: 'Raft options',
+    title: t('Raft options'),
     sections: buildSections(
       'Elections',
       'Log compaction',

@@ -1,5 +1,6 @@
 import { describeClientPlace } from '../../content/narration/sites.ts'
 import type { ClientId } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import { CLIENT_IDS, type ClientPlace, type Site, type Topology } from '../../core/simulation/topology.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
@@ -15,10 +16,10 @@ export function listSiteActions({ servers, topology }: Frame, site: Site): reado
   const isDown = site.servers.map((id) => servers[id - 1]?.state === 'down')
   const isDisconnected = topology.disconnected.includes(site.name)
   const all = [
-    ['Crash', 'CrashSite', isDown.includes(false)],
-    ['Restart', 'RestartSite', isDown.includes(true)],
-    ['Disconnect', 'DisconnectSite', !isDisconnected && topology.sites.length > 1],
-    ['Reconnect', 'ReconnectSite', isDisconnected],
+    [t('Crash'), 'CrashSite', isDown.includes(false)],
+    [t('Restart'), 'RestartSite', isDown.includes(true)],
+    [t('Disconnect'), 'DisconnectSite', !isDisconnected && topology.sites.length > 1],
+    [t('Reconnect'), 'ReconnectSite', isDisconnected],
   ] as const
   return all.flatMap(([label, kind, applies]) =>
     applies ? [{ label, intervention: { kind, site: site.name } }] : [],
@@ -51,7 +52,7 @@ export const listInterventionsToCopySites = ({
 
 /** Names a client's place in a list of choices, such as `in West` or `next to S4`. */
 export const formatClientPlace = (place: ClientPlace | null): string =>
-  place === null ? 'outside the network' : describeClientPlace(place)
+  place === null ? t('outside the network') : describeClientPlace(place)
 
 /** Lists every place that a client can have, labeled by `formatClientPlace`. */
 export function listClientPlaces(

@@ -1,3 +1,4 @@
+import { t } from '../../core/i18n/translate.ts'
 import type { SITE_PRESETS } from '../../core/scenario/site-presets.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { canEditRun } from '../actions/edit.ts'
@@ -22,6 +23,15 @@ export type UiCommandId =
   | `dialog.${NonNullable<DialogId>}`
   | `presentation.${'toggle' | 'next' | 'back' | 'goToStep' | 'blank'}`
 
+/** The headings under which commands are listed, by group. */
+export const UI_COMMAND_GROUP_LABELS = {
+  time: t('Time'),
+  servers: t('Servers'),
+  stage: t('Cluster'),
+  page: t('Page'),
+  presentation: t('Present mode'),
+} as const
+
 /** A user action, such as play or undo, defined once for its buttons, shortcuts and help entry. */
 export interface UiCommand {
   readonly id: UiCommandId
@@ -31,7 +41,7 @@ export interface UiCommand {
   /** The command's keyboard shortcuts. Buttons display the first one. */
   readonly keys?: readonly Shortcut[]
   /** The command's section in the keyboard help dialog. If omitted, the command is not listed. */
-  readonly group?: 'Time' | 'Servers' | 'Stage' | 'Page' | 'Present mode'
+  readonly group?: keyof typeof UI_COMMAND_GROUP_LABELS
   /** The command's ascending sort key in the keyboard help dialog. Defaults to 0. */
   readonly order?: number
   /** The shortcuts to list in the keyboard help dialog, if they differ from `keys`. */
@@ -87,7 +97,7 @@ export const createDialogCommand = (
 ): UiCommand => ({
   id: `dialog.${dialog}`,
   label,
-  ...(shortcut && { keys: [shortcut.key], group: 'Page', order: shortcut.order }),
+  ...(shortcut && { keys: [shortcut.key], group: 'page', order: shortcut.order }),
   enabled: canEditRun,
   run: () => openDialog(dialog),
 })

@@ -1,3 +1,4 @@
+import { t } from '../../core/i18n/translate.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Landmark } from '../../engine/protocol/protocol.ts'
 import { clearBreakpoints } from '../actions/breakpoints.ts'
@@ -38,134 +39,139 @@ const inGroup = (group: NonNullable<UiCommand['group']>, commands: readonly UiCo
 
 /** The built-in UI commands, such as play, crash and undo. Feature modules register the others. */
 export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
-  ...inGroup('Time', [
-    { id: 'time.play', label: 'Play or pause', keys: ['Space'], run: togglePlayback },
+  ...inGroup('time', [
+    { id: 'time.play', label: t('Play or pause'), keys: ['Space'], run: togglePlayback },
     {
       id: 'time.nextEvent',
-      label: 'Next event',
+      label: t('Next event'),
       keys: ['ArrowRight'],
       run: (run) => stepPlaybackByEvent(run, 1),
     },
     {
       id: 'time.previousEvent',
-      label: 'Previous event',
+      label: t('Previous event'),
       keys: ['ArrowLeft'],
       run: (run) => stepPlaybackByEvent(run, -1),
     },
     {
       id: 'time.nextMainEvent',
-      label: 'Next main event',
+      label: t('Next main event'),
       keys: ['Shift+ArrowRight', 'PageDown'],
       run: (run) => stepToAdjacentTourStepOrEvent(run, 1),
     },
     {
       id: 'time.previousMainEvent',
-      label: 'Previous main event',
+      label: t('Previous main event'),
       keys: ['Shift+ArrowLeft', 'PageUp'],
       run: (run) => stepToAdjacentTourStepOrEvent(run, -1),
     },
-    { id: 'time.slower', label: 'Slower', keys: ['['], run: (run) => stepPlaybackSpeed(run, 1) },
-    { id: 'time.faster', label: 'Faster', keys: [']'], run: (run) => stepPlaybackSpeed(run, -1) },
-    { id: 'time.start', label: 'Go to the start', keys: ['Home'], run: seekToStart },
+    { id: 'time.slower', label: t('Slower'), keys: ['['], run: (run) => stepPlaybackSpeed(run, 1) },
+    { id: 'time.faster', label: t('Faster'), keys: [']'], run: (run) => stepPlaybackSpeed(run, -1) },
+    { id: 'time.start', label: t('Go to the start'), keys: ['Home'], run: seekToStart },
     {
       id: 'time.end',
-      label: 'Go to the latest moment',
+      label: t('Go to the latest moment'),
       keys: ['End'],
       run: (run) => seekToEnd(run, run.records.knownTo),
     },
     {
       id: 'time.why',
-      label: 'Why? List the causes of this event',
+      label: t('Why? List the causes of this event'),
       keys: ['y'],
       run: (run) => toggleCauseList(run),
     },
   ]),
-  { id: 'time.autoSpeed', label: 'Use Auto speed', run: (run) => setPlaybackSlowdown(run, 'auto') },
-  ...createJumpCommands('Election', 'election'),
-  ...createJumpCommands('Commit', 'commit'),
-  ...createJumpCommands('Intervention', 'act'),
-  ...inGroup('Servers', [
+  { id: 'time.autoSpeed', label: t('Use Auto speed'), run: (run) => setPlaybackSlowdown(run, 'auto') },
+  ...createJumpCommands('Election', 'election', t('Previous election'), t('Next election')),
+  ...createJumpCommands('Commit', 'commit', t('Previous commit'), t('Next commit')),
+  ...createJumpCommands('Intervention', 'act', t('Previous intervention'), t('Next intervention')),
+  ...inGroup('servers', [
     {
       id: 'cluster.selectServer',
-      label: 'Select a server',
+      label: t('Select a server'),
       keys: [...'123456789'],
       keyboardOnly: true,
       run: selectByDigit,
     },
     {
       id: 'tool.crash',
-      label: 'Crash or restart a server',
+      label: t('Crash or restart a server'),
       keys: ['x'],
       enabled: canEditRun,
       run: (run) => toggleStageTool(run, 'crash'),
     },
     {
       id: 'tool.timeout',
-      label: 'Make a server time out and start an election',
+      label: t('Make a server time out and start an election'),
       keys: ['t'],
       enabled: canEditRun,
       run: (run) => toggleStageTool(run, 'timeout'),
     },
     {
       id: 'cluster.isolate',
-      label: 'Isolate or reconnect the selected server',
+      label: t('Isolate or reconnect the selected server'),
       keys: ['i'],
       enabled: canEditRun,
       run: isolateSelected,
     },
   ]),
-  ...inGroup('Stage', [
-    { id: 'tool.select', label: 'Return to the Select tool', keys: ['v'], run: resetStageTool },
+  ...inGroup('stage', [
+    { id: 'tool.select', label: t('Return to the Select tool'), keys: ['v'], run: resetStageTool },
     {
       id: 'tool.partition',
-      label: 'Draw a partition',
+      label: t('Draw a partition'),
       keys: ['c'],
       enabled: canEditRun,
       run: (run) => toggleStageTool(run, 'partition'),
     },
     {
       id: 'tool.members',
-      label: 'Change the members',
+      label: t('Change the members'),
       keys: ['m'],
       enabled: canEditRun,
       run: (run) => toggleStageTool(run, 'members'),
     },
-    { id: 'cluster.heal', label: 'Heal the network', keys: ['h'], enabled: canEditRun, run: healAllLinks },
+    { id: 'cluster.heal', label: t('Heal the network'), keys: ['h'], enabled: canEditRun, run: healAllLinks },
     {
       id: 'cluster.powerCut',
-      label: 'Power cut: crash all servers',
+      label: t('Power cut: crash all servers'),
       enabled: canEditRun,
       run: crashAllServers,
     },
-    { id: 'cluster.restartAll', label: 'Restart all servers', enabled: canEditRun, run: restartAllServers },
+    {
+      id: 'cluster.restartAll',
+      label: t('Restart all servers'),
+      enabled: canEditRun,
+      run: restartAllServers,
+    },
     // The button toggles the input, but Enter never closes it.
     {
       id: 'tool.command',
-      label: 'Send a client command',
+      label: t('Send a client command'),
       keys: ['Enter'],
       enabled: canEditRun,
       run: (run, shortcut) =>
         shortcut === undefined ? toggleStageTool(run, 'command') : openClientCommandInput(run),
     },
   ]),
-  ...inGroup('Page', [
+  ...inGroup('page', [
     {
       id: 'page.undo',
-      label: 'Undo',
+      label: t('Undo'),
       keys: ['Control+z'],
       enabled: (run) => run.state.getState().undoable.length > 0,
       run: undoEdit,
     },
     {
       id: 'page.redo',
-      label: 'Redo',
+      label: t('Redo'),
       keys: ['Control+Shift+z', 'Control+y'],
       enabled: (run) => run.state.getState().redoable.length > 0,
       run: redoEdit,
     },
     {
       id: 'page.cancel',
-      label: 'Close a tool, a selection or a dialog',
+      label: t('Exit a tool, clear the selection or close a dialog'),
       keys: ['Escape'],
       order: 100,
       keyboardOnly: true,
@@ -174,43 +180,48 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
   ]),
   {
     id: 'time.clearBreakpoints',
-    label: 'Clear all breakpoints',
+    label: t('Clear all breakpoints'),
     enabled: (run) => run.state.getState().breakpoints.length > 0,
     run: clearBreakpoints,
   },
   {
     id: 'cluster.addLearner',
-    label: 'Add a learner',
-    keywords: ['non-voting member', 'read replica'],
+    label: t('Add a learner'),
+    keywords: [t('non-voting member'), t('read replica')],
     enabled: canEditRun,
     run: (run) => addServerToCluster(run, 'learner'),
   },
-  { id: 'page.theme', label: 'Switch between light and dark', run: toggleTheme },
-  { id: 'pane.state', label: 'Show or hide the logs and variables' },
-  { id: 'pane.side', label: 'Show or hide the side panel' },
-  { id: 'pane.timeline', label: 'Show or hide the timeline' },
-  { id: 'pane.reset', label: 'Reset the layout' },
+  { id: 'page.theme', label: t('Switch between light and dark'), run: toggleTheme },
+  { id: 'pane.state', label: t('Show or hide the logs and variables') },
+  { id: 'pane.side', label: t('Show or hide the side panel') },
+  { id: 'pane.timeline', label: t('Show or hide the timeline') },
+  { id: 'pane.reset', label: t('Reset the layout') },
   // Lessons have these too, but the workbench has its own panes.
-  ...inGroup('Present mode', [
-    { id: 'debugger.algorithm', label: 'Show or hide the algorithm', keys: ['a'] },
-    { id: 'debugger.variables', label: 'Show or hide the variables', keys: ['d'] },
-    { id: 'debugger.stateMachines', label: 'Show or hide the state machines', keys: ['k'] },
+  ...inGroup('presentation', [
+    { id: 'debugger.algorithm', label: t('Show or hide the algorithm'), keys: ['a'] },
+    { id: 'debugger.variables', label: t('Show or hide the variables'), keys: ['d'] },
+    { id: 'debugger.stateMachines', label: t('Show or hide the state machines'), keys: ['k'] },
   ]),
   {
     id: 'tour.next',
-    label: 'Next step',
+    label: t('Next step'),
     keys: ['Space', 'Enter', 'ArrowRight', 'Shift+ArrowRight', 'PageDown'],
   },
-  { id: 'tour.back', label: 'Previous step', keys: ['ArrowLeft', 'Shift+ArrowLeft', 'PageUp'] },
-  { id: 'tour.goToStep', label: 'Go to a step', keyboardOnly: true, keys: [...'123456789'] },
+  { id: 'tour.back', label: t('Previous step'), keys: ['ArrowLeft', 'Shift+ArrowLeft', 'PageUp'] },
+  { id: 'tour.goToStep', label: t('Go to a step'), keyboardOnly: true, keys: [...'123456789'] },
 ]
 
 /** Creates the commands that seek to the previous and the next event of one kind. */
-function createJumpCommands(name: 'Election' | 'Commit' | 'Intervention', landmark: Landmark): UiCommand[] {
+function createJumpCommands(
+  name: 'Election' | 'Commit' | 'Intervention',
+  landmark: Landmark,
+  previousLabel: string,
+  nextLabel: string,
+): UiCommand[] {
   const jump = (direction: 1 | -1) => (run: Run) => void seekToAdjacentEventOfKind(run, landmark, direction)
   return [
-    { id: `time.previous${name}`, label: `Previous ${name.toLowerCase()}`, run: jump(-1) },
-    { id: `time.next${name}`, label: `Next ${name.toLowerCase()}`, run: jump(1) },
+    { id: `time.previous${name}`, label: previousLabel, run: jump(-1) },
+    { id: `time.next${name}`, label: nextLabel, run: jump(1) },
   ]
 }
 
@@ -242,6 +253,6 @@ function selectByDigit(run: Run, digit?: string): void {
 
 function isolateSelected(run: Run): void {
   const server = getSelectedServerId(run)
-  if (server === null) showToast('Select a server first.')
+  if (server === null) showToast(t('Select a server first.'))
   else toggleServerIsolation(run, server)
 }

@@ -2,6 +2,7 @@ import { findBuiltInExperiment } from '../../content/experiments/built-in.ts'
 import { COURSE_LESSONS } from '../../content/lessons/course/course.ts'
 import type { Lesson } from '../../content/lessons/lesson.ts'
 import { micros } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { Lecture, LecturePart } from '../../core/scenario/lecture.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { findLibraryEntry } from '../persistence/library.ts'
@@ -49,10 +50,10 @@ function resolveExperimentPart({
   const builtIn = findBuiltInExperiment(source)
   // An encoded experiment, unlike an ID, contains a period.
   if (builtIn === undefined && !source.includes('.')) return null
-  const text = builtIn?.finding ?? 'Each point of the plot is one simulated run.'
+  const text = builtIn?.finding ?? t('Each point of the plot is one simulated run.')
   const step = { at: micros(0), skip: null, text, targets: [], shows: [], question: null, notes: '' }
   return {
-    title: builtIn?.title ?? (title || 'Experiment'),
+    title: builtIn?.title ?? (title || t('Experiment')),
     scenes: [{ ...DEFAULT_SCENARIO, stops: [step] }],
     experiment: source,
     notes,
@@ -93,9 +94,9 @@ export function describeLectureLength(lecture: Lecture): string {
   const resolved = resolveLectureParts(lecture)
   const sum = (of: (part: ResolvedLecturePart) => number) =>
     resolved.reduce((total, part) => total + of(part), 0)
-  const steps = sum(countTourSteps)
-  const parts = `${lecture.parts.length} ${lecture.parts.length === 1 ? 'part' : 'parts'}`
-  return lecture.parts.length === 0
-    ? 'Nothing in it yet'
-    : `${parts}, ${steps} ${steps === 1 ? 'step' : 'steps'}, about ${sum(({ minutes }) => minutes)} minutes`
+  if (lecture.parts.length === 0) return t('No parts yet')
+  return t(
+    '{parts, plural, one {# part} other {# parts}}, {steps, plural, one {# step} other {# steps}}, about {minutes, plural, one {# minute} other {# minutes}}',
+    { parts: lecture.parts.length, steps: sum(countTourSteps), minutes: sum(({ minutes }) => minutes) },
+  )
 }

@@ -71,7 +71,7 @@ test('removed parts and deleted lectures can be restored', async () => {
 test('refuses parts beyond the maximum', async () => {
   const id = addLecture({ ...lecture, parts: [] })
   for (let i = 0; i <= MAX_LECTURE_PARTS; i++) addLecturePart(id, part(`p${i}`))
-  expect(uiStore.getState().toast?.text).toBe('A lecture has at most 40 parts.')
+  expect(uiStore.getState().toast?.text).toBe('A lecture can have at most 40 parts.')
   await reload()
   expect(findSaved(id)?.lecture.parts).toHaveLength(MAX_LECTURE_PARTS)
 })

@@ -1,3 +1,4 @@
+import { t } from '../../core/i18n/translate.ts'
 import { MAX_SCENARIO_FILE_LENGTH } from '../../core/scenario/file.ts'
 import {
   decodeLectureLink,
@@ -130,9 +131,9 @@ export function undoOrRedoLecture(id: string, direction: 'undo' | 'redo'): void 
   const patch = entry?.[direction].at(-1)
   if (entry === undefined || patch === undefined) return
   const lecture = applyLecturePatch(entry.lecture, patch)
-  if (lecture === null) return showToast('This step of the lecture’s history is damaged.', 'bad')
+  if (lecture === null) return showToast(t('This step of the lecture’s history is damaged.'), 'bad')
   const opposite = direction === 'undo' ? 'redo' : 'undo'
-  // Dismiss any "Put it back" toast, whose action may no longer apply.
+  // Dismiss the toast about a removed part, whose action may no longer apply.
   if (uiStore.getState().toast?.tone === 'plain') setToast(null)
   saveVersion({
     ...entry,
@@ -153,7 +154,7 @@ export function updateLecturePart(id: string, index: number, part: LecturePart |
   if (part !== null) return updateLecture(id, { parts: parts.with(index, part) }, `part ${index}`)
   updateLecture(id, { parts: parts.toSpliced(index, 1) })
   const putBack = () => addLecturePart(id, previous, index)
-  showToast('Taken out of the lecture.', 'plain', { label: 'Put it back', run: putBack })
+  showToast(t('Removed from the lecture.'), 'plain', { label: t('Restore'), run: putBack })
 }
 
 /**
@@ -162,12 +163,13 @@ export function updateLecturePart(id: string, index: number, part: LecturePart |
  */
 export function addLecturePart(id: string, part: LecturePart, index = partsOf(id).length): void {
   const parts = partsOf(id).toSpliced(index, 0, part)
-  if (parts.length > MAX_LECTURE_PARTS) showToast(`A lecture has at most ${MAX_LECTURE_PARTS} parts.`, 'bad')
+  if (parts.length > MAX_LECTURE_PARTS)
+    showToast(t('A lecture can have at most {limit} parts.', { limit: MAX_LECTURE_PARTS }), 'bad')
   else if (
     serializeLecture({ name: '', about: '', parts }).length >
     MAX_SCENARIO_FILE_LENGTH - RESERVED_TEXT_LENGTH
   )
-    showToast('This scenario is too large for the lecture.', 'bad')
+    showToast(t('This scenario is too large for the lecture.'), 'bad')
   else updateLecture(id, { parts })
 }
 
@@ -202,7 +204,7 @@ export async function restoreLecture(entry: SavedLecture): Promise<void> {
 }
 
 /** Returns a lecture's name, or a placeholder if it is empty. */
-export const formatLectureTitle = ({ name }: Lecture): string => (name === '' ? 'Unnamed lecture' : name)
+export const formatLectureTitle = ({ name }: Lecture): string => (name === '' ? t('Untitled lecture') : name)
 
 const lectureById = (id: string) => lectureStore.getState().all?.find((entry) => entry.id === id)
 
@@ -237,7 +239,7 @@ function switchToCopy(entry: SavedLecture, copyId: string): void {
   lectureStore.setState(({ all }) => ({ all: [{ ...entry, id: copyId }, ...without(all, copyId)] }))
   if (currentUrlFragment() === lectureEditorUrlFragment(entry.id))
     navigate(lectureEditorUrlFragment(copyId), { replace: true })
-  showToast('Another tab has changed this lecture too. Both versions are saved under Your lectures.')
+  showToast(t('Another tab has changed this lecture too. Both versions are saved under Your lectures.'))
   void loadSavedLectures()
 }
 
@@ -254,15 +256,15 @@ export async function loadLectureByIdOrLink(idOrEncoded: string): Promise<Lectur
   const { all, unreadable, isPartial } = lectureStore.getState()
   const saved = all?.find(({ id }) => id === idOrEncoded)
   if (saved !== undefined) return saved.lecture
-  if (isPartial) return 'This browser’s storage is not responding. Reload the page to try again.'
+  if (isPartial) return t('This browser’s storage is not responding. Reload the page to try again.')
   if (unreadable.some(({ id }) => id === idOrEncoded))
-    return 'It is damaged, or was saved by a newer version of Whitewater.'
-  return 'It was made in another browser. Ask for a link or a file.'
+    return t('It is damaged, or was saved by a newer version of Whitewater.')
+  return t('It was created in another browser. Ask its author for a link or a file.')
 }
 
 /** Downloads a lecture as a file, including the speaker's notes. */
 export function downloadLecture(lecture: Lecture): void {
   const name = toScenarioFileName(lecture.name === '' ? 'lecture' : lecture.name)
   downloadFile(name, serializeLecture(lecture))
-  showToast(`Saved as ${name}`)
+  showToast(t('Saved as {name}', { name }))
 }

@@ -1,5 +1,6 @@
 import { unreachable } from '../../core/base/assert.ts'
 import { type ServerId, serverId } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { SelectedServerOrMessage } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { ClusterDiagramTool, ServerPair } from '../../engine/client/run/state.ts'
@@ -127,7 +128,7 @@ export function toPartitionGroups(groups: readonly number[]): readonly (readonly
 /** Partitions the network as drafted with the partition tool, or shows a hint if there is only one group. */
 export function applyDraftPartition(run: Run): void {
   const groups = toPartitionGroups(run.state.getState().draftPartition)
-  if (groups === null) return showToast('First click the servers on one side.')
+  if (groups === null) return showToast(t('First click the servers on one side.'))
   addIntervention(run, { kind: 'Partition', groups })
   resetStageTool(run)
 }

@@ -1,3 +1,4 @@
+import { t } from '../../core/i18n/translate.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { notifyChunkLoadError, showToast } from './ui-store.ts'
 
@@ -17,10 +18,14 @@ export const isChunkLoadError = (error: unknown): boolean =>
 export function notifyUnexpectedError(run: Run, error: unknown): void {
   if (isChunkLoadError(error)) return notifyChunkLoadError()
   const restart = () => run.restart()
-  showToast(`A part of this page failed: “${getErrorMessage(error)}”. Your scenario is safe.`, 'bad', {
-    label: 'Start it again here',
-    run: restart,
-  })
+  showToast(
+    t('Part of this page failed: “{error}”. Your scenario is safe.', { error: getErrorMessage(error) }),
+    'bad',
+    {
+      label: t('Restart from here'),
+      run: restart,
+    },
+  )
 }
 
 /** Shows a toast for uncaught exceptions and unhandled rejections, which React error boundaries do not see. */

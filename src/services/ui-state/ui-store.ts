@@ -1,5 +1,6 @@
 import { useStore } from 'zustand'
 import type { Micros } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { Scenario, ScenarioViewState } from '../../core/scenario/scenario.ts'
 import type { SettingKey } from '../../core/scenario/settings/definition.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
@@ -154,7 +155,7 @@ export function openDialog(dialog: DialogId, focusedSetting: SettingKey | null =
 
 /** Explains that an action is unavailable during a comparison. */
 export const notifyComparisonOpen = (): void =>
-  showToast('Keep one of the two runs, or close the comparison first.')
+  showToast(t('Keep one of the two runs, or close the comparison first.'))
 
 /** Whether a dialog is allowed in the current mode. */
 export const canOpenDialog = (dialog: DialogId): boolean => allowsDialog(store.getState().mode, dialog)
@@ -208,8 +209,8 @@ export function showToast(
  * new deployment.
  */
 export function notifyChunkLoadError(): void {
-  showToast('A part of this page could not be loaded. Check the connection, then reload the page.', 'bad', {
-    label: 'Reload',
+  showToast(t('Part of this page could not be loaded. Check your connection, then reload the page.'), 'bad', {
+    label: t('Reload'),
     run: reloadPage,
   })
 }

@@ -1,5 +1,6 @@
 import type { ComponentProps, ReactNode } from 'react'
 import { useStore } from 'zustand'
+import { t } from '../../core/i18n/translate.ts'
 import { isSingleKeyShortcut } from '../../services/commands/keys.ts'
 import { preferencesStore } from '../../services/ui-state/preferences.ts'
 import { showToast } from '../../services/ui-state/ui-store.ts'
@@ -45,7 +46,12 @@ export function Button({
   const singleKeys = useStore(preferencesStore, (state) => state.singleKeys)
   const isOff = !singleKeys && isSingleKeyShortcut(hotkey ?? '')
   const hint = isOff ? undefined : hotkey
-  const title = label === undefined ? rest.title : hint === undefined ? label : `${label} (${hint})`
+  const title =
+    label === undefined
+      ? rest.title
+      : hint === undefined
+        ? label
+        : t('{label} ({shortcut})', { label, shortcut: hint })
   const showDisabledReason = disabledReason === null ? undefined : () => showToast(disabledReason)
   return (
     <button

@@ -1,6 +1,7 @@
 import { Dialog } from '@base-ui/react/dialog'
 import { X } from 'lucide-react'
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { closeDialog } from '../../services/ui-state/ui-store.ts'
 import { useIsSmallScreen } from '../hooks/browser.ts'
 import { Button } from './Button.tsx'
@@ -57,7 +58,7 @@ export function DialogFrame({ title, description, shape, footer, initialFocus, c
             <Dialog.Title className="dialog-title">{title}</Dialog.Title>
             <Dialog.Close
               render={
-                <Button variant="quiet" label="Close" hotkey="Esc">
+                <Button variant="quiet" label={t('Close')} hotkey="Esc">
                   <X aria-hidden="true" />
                 </Button>
               }

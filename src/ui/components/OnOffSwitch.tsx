@@ -1,3 +1,5 @@
+import { tInContext } from '../../core/i18n/translate.ts'
+
 import './switch.css'
 
 interface SwitchProps {
@@ -12,7 +14,7 @@ interface SwitchProps {
 /** An on/off radio group, labeled by the element with the ID `labelId`. */
 export function OnOffSwitch({
   labelId,
-  labels = { on: 'on', off: 'off' },
+  labels = { on: tInContext('switch', 'on'), off: tInContext('switch', 'off') },
   value,
   disabled,
   onCommit,

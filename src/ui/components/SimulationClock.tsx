@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { onThrottledTick } from '../../engine/client/run/throttled-stores.ts'
 import { setElementText } from './dom.ts'
@@ -22,7 +23,7 @@ export function SimulationClock({ run }: { run: Run }) {
   return (
     <div className="transport-clock">
       <div className="transport-digits">
-        <span className="visually-hidden">Simulated time </span>
+        <span className="visually-hidden">{t('Simulated time')} </span>
         <span ref={time} translate="no">
           0.0
         </span>{' '}

@@ -1,5 +1,6 @@
 import { X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { setToast, type ToastMessage, uiStore, useUiState } from '../../services/ui-state/ui-store.ts'
 import { Button } from './Button.tsx'
 import './toast.css'
@@ -49,7 +50,7 @@ function ToastCard({ toast }: { toast: ToastMessage }) {
           {action.label}
         </Button>
       )}
-      <Button small variant="quiet" label="Close" onClick={dismiss}>
+      <Button small variant="quiet" label={t('Close')} onClick={dismiss}>
         <X aria-hidden="true" />
       </Button>
     </div>

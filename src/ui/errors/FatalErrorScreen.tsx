@@ -1,4 +1,5 @@
 import { useEffect } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { pausePlayback } from '../../services/actions/playback.ts'
 import { downloadScenarioBackup } from '../../services/persistence/files.ts'
 import { openDefaultScenario } from '../../services/persistence/open-scenario.ts'
@@ -21,8 +22,8 @@ export function FatalErrorScreen({ message }: { message: string }) {
   if (isChunkLoadError(message))
     return (
       <div className="failure" role="alert">
-        <h2>This page could not be loaded</h2>
-        <p>The site may have been updated. Check the connection, then reload the page.</p>
+        <h2>{t('This page could not be loaded')}</h2>
+        <p>{t('The site may have been updated. Check your connection, then reload the page.')}</p>
         <div className="failure-actions">
           <ReloadButton />
         </div>
@@ -30,14 +31,14 @@ export function FatalErrorScreen({ message }: { message: string }) {
     )
   return (
     <div className="failure" role="alert">
-      <h2>The simulation stopped working</h2>
-      <p>Your scenario is safe. The fault is in this page, and it says: “{message}”</p>
+      <h2>{t('The simulation stopped working')}</h2>
+      <p>{t('Your scenario is safe. This is a bug in the page, which reported: “{message}”', { message })}</p>
       <div className="failure-actions">
         <button type="button" className="button primary" onClick={() => run.restart()}>
-          Start it again here
+          {t('Restart from here')}
         </button>
         <button type="button" className="button" onClick={() => downloadScenarioBackup(run)}>
-          Save the scenario
+          {t('Save the scenario')}
         </button>
         {!isLesson && (
           <button
@@ -48,7 +49,7 @@ export function FatalErrorScreen({ message }: { message: string }) {
               void openDefaultScenario(run)
             }}
           >
-            Open a fresh cluster
+            {t('Open a fresh cluster')}
           </button>
         )}
         <ReloadButton />
@@ -60,6 +61,6 @@ export function FatalErrorScreen({ message }: { message: string }) {
 /** Reloads the page. Offered after a chunk fails to load, because a redeploy may have replaced it. */
 export const ReloadButton = () => (
   <button type="button" className="button" onClick={reloadPage}>
-    Reload
+    {t('Reload')}
   </button>
 )

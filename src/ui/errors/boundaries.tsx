@@ -1,5 +1,6 @@
 import { type ReactNode, Suspense } from 'react'
 import { ErrorBoundary } from 'react-error-boundary'
+import { t } from '../../core/i18n/translate.ts'
 import { notifyUnexpectedError } from '../../services/ui-state/errors.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import './failure.css'
@@ -40,9 +41,9 @@ function PanelError({ name }: { name: string }) {
   const run = useRun()
   return (
     <div className="panel-failure" role="alert">
-      <p>{name} stopped working. Your scenario is safe.</p>
+      <p>{t('{name} stopped working. Your scenario is safe.', { name })}</p>
       <button type="button" className="button small" onClick={() => run.restart()}>
-        Start it again here
+        {t('Restart from here')}
       </button>
     </div>
   )

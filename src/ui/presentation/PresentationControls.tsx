@@ -1,5 +1,6 @@
 import { ChevronLeft, ChevronRight, Pause, Play, X } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
+import { t, tInContext } from '../../core/i18n/translate.ts'
 import { pausePlayback, setPlaying } from '../../services/actions/playback.ts'
 import { toggleBlankScreen } from '../../services/ui-state/ui-store.ts'
 import { CommandButton } from '../components/CommandButton.tsx'
@@ -16,15 +17,20 @@ interface Props {
 }
 
 /** The presenter's buttons in present mode: back, play or pause, next, the debugger and exit. */
-export function PresentationControls({ nextLabel = 'Next', hasCluster = true, children }: Props) {
+export function PresentationControls({ nextLabel = t('Next'), hasCluster = true, children }: Props) {
   const playing = useRunState((state) => state.playing)
   return (
     <div className="presentation-controls">
-      <CommandButton command="presentation.back" variant="quiet" label="Back">
+      <CommandButton command="presentation.back" variant="quiet" label={tInContext('previous step', 'Back')}>
         <ChevronLeft aria-hidden="true" />
       </CommandButton>
       {hasCluster && (
-        <CommandButton command="time.play" hideShortcut variant="quiet" label={playing ? 'Pause' : 'Play'}>
+        <CommandButton
+          command="time.play"
+          hideShortcut
+          variant="quiet"
+          label={playing ? t('Pause') : t('Play')}
+        >
           {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
         </CommandButton>
       )}
@@ -33,7 +39,7 @@ export function PresentationControls({ nextLabel = 'Next', hasCluster = true, ch
       </CommandButton>
       {hasCluster && <DebuggerButton />}
       {children}
-      <CommandButton command="presentation.toggle" variant="quiet" label="Leave present mode">
+      <CommandButton command="presentation.toggle" variant="quiet" label={t('Leave present mode')}>
         <X aria-hidden="true" />
       </CommandButton>
     </div>
@@ -61,7 +67,7 @@ export function PresentationBlackout() {
     <button
       type="button"
       className="presentation-blank"
-      aria-label="Show the screen again"
+      aria-label={t('Show the screen again')}
       ref={(button) => button?.focus()}
       onClick={toggleBlankScreen}
     />

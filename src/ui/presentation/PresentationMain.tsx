@@ -1,4 +1,5 @@
 import { type ReactNode, useRef } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
 import { DebuggerPane, useDebuggerTab } from '../debugger/DebuggerPane.tsx'
@@ -44,7 +45,7 @@ export function PresentationMain({ logs, algorithm, children }: Props) {
       </div>
       <div className="presentation-pane" data-side-dialog-container>
         <div className="presentation-logs" ref={logsBox}>
-          <PanelErrorBoundary name="The log view">
+          <PanelErrorBoundary name={t('The log view')}>
             <LogMatrix large plain={logs !== 'full'} maxRowsHeightPx={height - LOG_HEADER_RATIO * width} />
           </PanelErrorBoundary>
         </div>

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
 import { type SidePanelId, selectSidePanelTab, useUiState } from '../../services/ui-state/ui-store.ts'
 import { AlgorithmPanel } from '../cluster/algorithm/AlgorithmPanel.tsx'
@@ -14,25 +15,25 @@ import { useRunState, useThrottledRunState } from '../hooks/run-context.ts'
 import '../cluster/panels/panels.css'
 
 /** The side panel tab that lists past events. */
-export const EVENTS_PANEL: SidePanelTabDefinition = { id: 'events', label: 'Events', Body: EventListPanel }
+export const EVENTS_PANEL: SidePanelTabDefinition = { id: 'events', label: t('Events'), Body: EventListPanel }
 
 /** Tabs in display order. The first is the default. */
 export type SidePanelTabs = readonly [SidePanelTabDefinition, ...SidePanelTabDefinition[]]
 
 /** Returns the side panel tabs of a simulation, including those that features add. */
 export const listSimulationTabs = (): SidePanelTabs => [
-  { id: 'algorithm', label: 'Algorithm', Body: AlgorithmPanel },
+  { id: 'algorithm', label: t('Algorithm'), Body: AlgorithmPanel },
   EVENTS_PANEL,
-  { id: 'queue', label: 'Queue', Body: UpcomingEventsPanel },
-  { id: 'details', label: 'Details', Body: SelectionDetails },
+  { id: 'queue', label: t('Queue'), Body: UpcomingEventsPanel },
+  { id: 'details', label: t('Details'), Body: SelectionDetails },
   ...listFeatureModules().flatMap(({ panels }) => panels ?? []),
-  { id: 'safety', label: 'Safety', Body: SafetyPanel },
+  { id: 'safety', label: t('Safety'), Body: SafetyPanel },
 ]
 
 /** The tabbed column at the side of the workbench, with `children` below. Side dialogs open on top of it. */
 export const SidePanel = ({ tabs, children }: { tabs: SidePanelTabs; children: ReactNode }) => (
-  <aside className="panels side-panel" aria-label="Side panel" data-side-dialog-container>
-    <PanelErrorBoundary name="The panel">
+  <aside className="panels side-panel" aria-label={t('Side panel')} data-side-dialog-container>
+    <PanelErrorBoundary name={t('The panel')}>
       <Panels panels={tabs} />
     </PanelErrorBoundary>
     {children}
@@ -48,7 +49,7 @@ function Panels({ panels }: { panels: SidePanelTabs }) {
   )
   const { id: open, Body } = panels.find(({ id }) => id === requested) ?? panels[0]
   return (
-    <Tabs name="Panels" tabs={tabs} open={open} onOpen={selectSidePanelTab}>
+    <Tabs name={t('Panels')} tabs={tabs} open={open} onOpen={selectSidePanelTab}>
       <ToastErrorBoundary>
         <Body />
       </ToastErrorBoundary>
@@ -62,6 +63,6 @@ function SelectionDetails() {
 }
 
 function getSafetyWarning({ end, safety, events }: Frame): string | null {
-  if (end !== null) return 'The run ends here'
-  return safety.pauseEvents.includes(events - 1) ? 'A safety property is violated here' : null
+  if (end !== null) return t('The run ends here')
+  return safety.pauseEvents.includes(events - 1) ? t('A safety property is violated here') : null
 }

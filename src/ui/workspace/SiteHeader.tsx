@@ -1,5 +1,6 @@
 import { Menu as MenuIcon, Moon, Search, Sun } from 'lucide-react'
 import { type ReactNode, useId, useState } from 'react'
+import { t, tInContext } from '../../core/i18n/translate.ts'
 import { currentRoute } from '../../services/routing/navigation.ts'
 import { getSiteSection, SITE_SECTIONS } from '../../services/routing/routes.ts'
 import { Button } from '../components/Button.tsx'
@@ -35,14 +36,19 @@ export function SiteHeader({ children, toolbar }: Props) {
         <Button
           variant="quiet"
           className="header-menu-button"
-          label="Menu"
+          label={t('Menu')}
           aria-expanded={isMenuOpen}
           aria-controls={navigationId}
           onClick={() => setMenuOpen(!isMenuOpen)}
         >
           <MenuIcon aria-hidden="true" />
         </Button>
-        <nav id={navigationId} className="header-nav" aria-label="Site" data-open={isMenuOpen || undefined}>
+        <nav
+          id={navigationId}
+          className="header-nav"
+          aria-label={tInContext('website', 'Site')}
+          data-open={isMenuOpen || undefined}
+        >
           {SITE_SECTIONS.map((section) => (
             <a
               key={section.fragment}
@@ -64,9 +70,9 @@ export function SiteHeader({ children, toolbar }: Props) {
           <Sun className="header-sun" aria-hidden="true" />
           <Moon className="header-moon" aria-hidden="true" />
         </CommandButton>
-        <CommandButton command="dialog.palette" className="header-search" aria-label="Search">
+        <CommandButton command="dialog.palette" className="header-search" aria-label={t('Search')}>
           <Search aria-hidden="true" />
-          <span className="wide-only">Search</span>
+          <span className="wide-only">{t('Search')}</span>
           <span className="key" aria-hidden="true">
             {IS_APPLE_DEVICE ? '⌘K' : 'Ctrl K'}
           </span>

@@ -2,6 +2,7 @@ import { ChevronLeft } from 'lucide-react'
 import { type ReactNode, useLayoutEffect, useState } from 'react'
 import { Group, Panel, Separator, usePanelRef } from 'react-resizable-panels'
 import { useStore } from 'zustand'
+import { t } from '../../core/i18n/translate.ts'
 import { type PaneId, paneStore, resetPanes, updatePane } from '../../services/ui-state/panes.ts'
 
 /** The fixed properties of a resizable pane. */
@@ -59,7 +60,7 @@ export function SplitPane({ pane, isOpen, neighbor, children }: Props) {
       </Panel>
       <Separator
         className="pane-separator"
-        aria-label={`Resize ${name}`}
+        aria-label={t('Resize {name}', { name })}
         disableDoubleClick
         onDoubleClick={() => resetPanes([id])}
       />
@@ -84,7 +85,7 @@ export function SplitPane({ pane, isOpen, neighbor, children }: Props) {
 const CLIP = { overflow: 'clip' } as const
 
 function ExpandButton({ pane: { id, name } }: Pick<Props, 'pane'>) {
-  const label = `Show ${name}`
+  const label = t('Show {name}', { name })
   return (
     <button
       type="button"

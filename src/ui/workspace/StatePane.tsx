@@ -1,4 +1,5 @@
 import { type ComponentType, useRef } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { type StateTabId, selectStateTab, useUiState } from '../../services/ui-state/ui-store.ts'
 import { ClientsPanel } from '../cluster/clients/ClientsPanel.tsx'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
@@ -20,7 +21,7 @@ export function StatePane() {
   const servers = useRunState(({ frame, scenario }) => frame?.servers.length ?? scenario.servers)
   return (
     <div className="state-pane" ref={box}>
-      <PanelErrorBoundary name="The log view">
+      <PanelErrorBoundary name={t('The log view')}>
         <LogMatrix maxRowsHeightPx={height - FIXED_HEIGHT_PX - servers * VARIABLES_ROW_HEIGHT_PX} />
       </PanelErrorBoundary>
       <StateTabs />
@@ -35,7 +36,7 @@ type StateTab = TabDefinition<StateTabId> & {
 
 const VARIABLES_TAB: StateTab = {
   id: 'variables',
-  label: 'Variables',
+  label: t('Variables'),
   Body: VariablesTable,
   keywords: ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied', 'nextIndex', 'matchIndex'],
 }
@@ -45,11 +46,11 @@ export const SIMULATION_STATE_TABS: readonly StateTab[] = [
   VARIABLES_TAB,
   {
     id: 'stateMachines',
-    label: 'State machines',
+    label: t('State machines'),
     Body: StateMachinesTable,
-    keywords: ['key-value store', 'compare'],
+    keywords: [t('key-value store'), t('compare')],
   },
-  { id: 'clients', label: 'Clients', Body: ClientsPanel, keywords: ['commands', 'replies'] },
+  { id: 'clients', label: t('Clients'), Body: ClientsPanel, keywords: [t('commands'), t('replies')] },
 ]
 
 /** Tabs with every server's variables and state machine, and the clients. A trace records only the variables. */
@@ -58,9 +59,9 @@ export function StateTabs() {
   const requested = useUiState((state) => state.stateTab)
   const { id: open, Body } = tabs.find(({ id }) => id === requested) ?? VARIABLES_TAB
   return (
-    <section className="panels state-tabs" aria-label="State">
-      <Tabs name="State" tabs={tabs} open={open} onOpen={selectStateTab}>
-        <PanelErrorBoundary name="The table">
+    <section className="panels state-tabs" aria-label={t('State')}>
+      <Tabs name={t('State')} tabs={tabs} open={open} onOpen={selectStateTab}>
+        <PanelErrorBoundary name={t('The table')}>
           <Body />
         </PanelErrorBoundary>
       </Tabs>

@@ -1,6 +1,7 @@
 import { ChevronDown, ChevronUp } from 'lucide-react'
 import { type ReactNode, useLayoutEffect } from 'react'
 import { useStore } from 'zustand'
+import { t } from '../../core/i18n/translate.ts'
 import type { ViewCommandHandler } from '../../services/commands/command.ts'
 import { PANE_IDS, type PaneId, paneStore, resetPanes, updatePane } from '../../services/ui-state/panes.ts'
 import { isSideDialog, selectSidePanelTab, useUiState } from '../../services/ui-state/ui-store.ts'
@@ -34,7 +35,7 @@ interface Props {
 
 const SIDE_PANE: PaneDefinition = {
   id: 'side',
-  name: 'the side panel',
+  name: t('the side panel'),
   orientation: 'horizontal',
   defaultSize: '26.5%',
   minSizePx: 316,
@@ -42,7 +43,7 @@ const SIDE_PANE: PaneDefinition = {
 }
 const STATE_PANE: PaneDefinition = {
   id: 'state',
-  name: 'the logs and variables',
+  name: t('the logs and variables'),
   orientation: 'horizontal',
   defaultSize: '50%',
   minSizePx: 250,
@@ -51,7 +52,7 @@ const STATE_PANE: PaneDefinition = {
 const NARROW_STATE_PANE: PaneDefinition = { ...STATE_PANE, defaultSize: '30%' }
 const TIMELINE_PANE: PaneDefinition = {
   id: 'timeline',
-  name: 'the timeline',
+  name: t('the timeline'),
   orientation: 'vertical',
   defaultSize: '190px',
   minSizePx: 120,
@@ -79,15 +80,15 @@ export function Workbench(props: Props) {
   const cluster = <div className="app-stage">{stage}</div>
   const playback = (
     <div className="workbench-playback">
-      <PanelErrorBoundary name="The playback bar">
+      <PanelErrorBoundary name={t('The playback bar')}>
         <PlaybackBar>
           <CommandButton
             command="pane.timeline"
             className="workbench-timeline-toggle"
-            aria-label="Timeline"
+            aria-label={t('Timeline')}
             aria-expanded={isOpen.timeline}
           >
-            <span>Timeline</span>
+            <span>{t('Timeline')}</span>
             {isOpen.timeline ? <ChevronDown aria-hidden="true" /> : <ChevronUp aria-hidden="true" />}
           </CommandButton>
         </PlaybackBar>
@@ -107,7 +108,7 @@ export function Workbench(props: Props) {
             {caption}
             {playback}
             {isOpen.timeline && lanes}
-            <PanelErrorBoundary name="The log view">
+            <PanelErrorBoundary name={t('The log view')}>
               <LogMatrix maxRowsHeightPx={0} />
             </PanelErrorBoundary>
             {prompt}

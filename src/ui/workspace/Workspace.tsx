@@ -1,4 +1,5 @@
 import { type PropsWithChildren, useContext, useEffect } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import {
   activeComparison,
   closeDialog,
@@ -49,7 +50,10 @@ export function DialogAndFileDropOverlays() {
   return (
     <>
       <ActiveDialog />
-      <FileDropZone text="Drop the file to open it" onFile={(...files) => void openFile?.(run, ...files)} />
+      <FileDropZone
+        text={t('Drop the file to open it')}
+        onFile={(...files) => void openFile?.(run, ...files)}
+      />
     </>
   )
 }

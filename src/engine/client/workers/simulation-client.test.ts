@@ -30,7 +30,7 @@ const sendRequest = () => client.request({ kind: 'find', what: 'notable', from: 
 const wait = (seconds: number) => {
   for (let i = 0; i < seconds * 60; i++) client.advanceWatchdog(1000 / 60)
 }
-const FAILED = 'no answer for 10 seconds'
+const FAILED = 'no response for 10 seconds'
 
 test('reports a timeout once after ten seconds without a response', () => {
   void sendRequest()

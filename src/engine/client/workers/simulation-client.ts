@@ -1,3 +1,4 @@
+import { t } from '../../../core/i18n/translate.ts'
 import { type EncodedWorkerResponse, WorkerResponseDecoder } from '../../protocol/encoding.ts'
 import type {
   WorkerRequest,
@@ -42,7 +43,7 @@ export class SimulationWorkerClient {
       settle?.reject(new Error(data.message))
       this.fail(data.message)
     }
-    port.onerror = ({ message }) => this.fail(message || 'the simulation could not be started')
+    port.onerror = ({ message }) => this.fail(message || t('the simulation could not be started'))
   }
 
   request<Kind extends WorkerRequest['kind']>(
@@ -63,7 +64,7 @@ export class SimulationWorkerClient {
     const before = this.silentMs
     this.silentMs += ms
     if (before < RESPONSE_TIMEOUT_MS && this.silentMs >= RESPONSE_TIMEOUT_MS)
-      this.onFailure(`no answer for ${RESPONSE_TIMEOUT_MS / 1000} seconds`)
+      this.onFailure(t('no response for {seconds} seconds', { seconds: RESPONSE_TIMEOUT_MS / 1000 }))
   }
 
   private resetWatchdog(): void {

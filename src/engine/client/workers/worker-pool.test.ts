@@ -45,7 +45,7 @@ test('reports a crash once and keeps the other workers running', () => {
   worker(0).onmessage?.({ data: 'at work' })
   worker(0).crash('injected error')
   worker(0).crash('a second fault')
-  expect(failed).toEqual(['0 One of the background workers broke off: injected error. 1 left'])
+  expect(failed).toEqual(['0 A background worker stopped unexpectedly: injected error. 1 left'])
   expect(worker(0).isTerminated).toBe(true)
   pool.post(0, { first: 9, stride: 9 })
   expect(worker(0).requests).toHaveLength(1)
@@ -57,7 +57,7 @@ test('reports a script that fails to load', () => {
   start(1)
   worker(0).onerror?.({})
   expect(failed).toEqual([
-    '0 A background worker could not be started: a part of this page did not load. 0 left',
+    '0 A background worker could not be started because part of this page did not load. 0 left',
   ])
 })
 

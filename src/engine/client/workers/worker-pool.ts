@@ -1,3 +1,4 @@
+import { t } from '../../../core/i18n/translate.ts'
 import type { WorkerPort } from './worker-port.ts'
 
 interface WorkerPoolOptions<Job, Report> {
@@ -50,7 +51,12 @@ export function startWorkerPool<Job, Report>(options: WorkerPoolOptions<Job, Rep
   }
 }
 
-const describeFailure = (reason: string, hasReported: boolean): string =>
-  hasReported
-    ? `One of the background workers broke off${reason ? `: ${reason}` : ' without saying why'}.`
-    : `A background worker could not be started: ${reason || 'a part of this page did not load'}.`
+function describeFailure(reason: string, hasReported: boolean): string {
+  if (hasReported)
+    return reason
+      ? t('A background worker stopped unexpectedly: {reason}.', { reason })
+      : t('A background worker stopped unexpectedly.')
+  return reason
+    ? t('A background worker could not be started: {reason}.', { reason })
+    : t('A background worker could not be started because part of this page did not load.')
+}

@@ -1,4 +1,4 @@
-import { activeCatalog } from '../../../core/i18n/translate.ts'
+import { activeCatalog, t } from '../../../core/i18n/translate.ts'
 
 /** The page's typed connection to a worker. */
 export interface WorkerPort<Request, Response> {
@@ -43,7 +43,7 @@ export function openWorkerPort<Request, Response>(
   try {
     target = create()
     target.onmessage = (event: MessageEvent<Response>) => port.onmessage?.(event)
-    target.onmessageerror = () => fail('an answer did not arrive whole')
+    target.onmessageerror = () => fail(t('a response could not be read'))
     if ('onerror' in target)
       target.onerror = ({ message, filename }) => {
         // An exception inside the worker has a source file, and a failed download has none.

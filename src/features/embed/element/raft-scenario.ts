@@ -3,6 +3,9 @@ const SCRIPT_URL = new URL(
   document.currentScript instanceof HTMLScriptElement ? document.currentScript.src : location.href,
 )
 
+/** The attributes that are passed to the iframe as query parameters. */
+const OPTIONS = ['theme', 'lang', 'controls', 'logs', 'panel', 'autoplay', 'from', 'to']
+
 /** CSS selector for the reveal.js slides that are not currently shown, including nested ones. */
 const HIDDEN_SLIDE = ['.slides > section', '.slides > section > section']
   .map((slide) => `.reveal ${slide}:not(.present)`)
@@ -13,7 +16,7 @@ const HIDDEN_SLIDE = ['.slides > section', '.slides > section > section']
  * loaded iframe. See docs/embed.md.
  */
 class RaftScenario extends HTMLElement {
-  static readonly observedAttributes = ['src', 'theme', 'controls', 'logs', 'panel', 'autoplay', 'from', 'to']
+  static readonly observedAttributes = ['src', ...OPTIONS]
   private frame: HTMLIFrameElement | null = null
   private lastId = 0
 
@@ -93,7 +96,7 @@ class RaftScenario extends HTMLElement {
    */
   private buildFrameUrl(): string {
     const url = new URL('embed.html', SCRIPT_URL)
-    for (const name of ['theme', 'controls', 'logs', 'panel', 'autoplay', 'from', 'to']) {
+    for (const name of OPTIONS) {
       const value = this.getAttribute(name)
       // An attribute without a value means yes, like `autoplay` on a video.
       if (value !== null) url.searchParams.set(name, value || 'yes')

@@ -1,5 +1,6 @@
 import type { CSSProperties } from 'react'
 import { clusterLearners, listLeaders } from '../../../analysis/queries/cluster.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import { formatEntryPayload } from '../../../core/raft/model/format-command.ts'
 import type { LogEntry } from '../../../core/raft/model/log.ts'
 import type { Frame, PeerViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
@@ -37,7 +38,7 @@ export function layOutLogsImage({ servers }: Frame, maxWidth: number): LogsImage
   const longest = Math.max(0, ...servers.map(({ lastIndex }) => lastIndex))
   const maxLabelLength = Math.max(
     0,
-    ...servers.flatMap(({ entries }) => entries.map((entry) => formatEntryLabel(entry).length)),
+    ...servers.flatMap(({ entries }) => entries.map((entry) => countColumns(formatEntryLabel(entry)))),
   )
   const columnWidth = Math.min(
     MAX_COLUMN_WIDTH_PX,
@@ -59,6 +60,16 @@ const formatEntryLabel = ({ command }: LogEntry): string =>
     ? formatCompactConfiguration(command.configuration)
     : formatEntryPayload(command)
 
+/** Returns the width of monospaced text in columns. A Chinese character takes two. */
+const countColumns = (text: string): number => text.length + (text.match(/\p{Script=Han}/gu)?.length ?? 0)
+
+function truncateToColumns(text: string, columns: number): string {
+  if (countColumns(text) <= columns) return text
+  const kept = [...text]
+  while (kept.length > 0 && countColumns(kept.join('')) >= columns) kept.pop()
+  return `${kept.join('')}…`
+}
+
 /** Renders the last entries of every server's log as a static SVG for export. */
 export function LogsImage({ frame, layout }: { frame: Frame; layout: LogsImageLayout }) {
   const { servers } = frame
@@ -68,7 +79,7 @@ export function LogsImage({ frame, layout }: { frame: Frame; layout: LogsImageLa
   const leader = listLeaders(servers)[0] ?? null
   return (
     <svg className="logs-image" width={width} height={height}>
-      <title>Logs</title>
+      <title>{t('Logs')}</title>
       {Array.from({ length: columns }, (_, i) => (
         <text key={i} className="index" x={NAME_WIDTH_PX + (i + 0.5) * columnWidth - CELL_GAP_PX / 2} y={14}>
           {first + i}
@@ -89,11 +100,11 @@ export function LogsImage({ frame, layout }: { frame: Frame; layout: LogsImageLa
         <g transform={`translate(${NAME_WIDTH_PX} ${height - 6})`}>
           <path className="next" d="M0 0h10l-5-6z" />
           <text className="key" x={14}>
-            next entry to send
+            {t('next entry to send')}
           </text>
           <circle className="match" cx={136} cy={-3} r={3} />
           <text className="key" x={144}>
-            known to match
+            {t('known to match')}
           </text>
         </g>
       )}
@@ -117,7 +128,7 @@ function ServerLabel({
       {leads && <path transform="translate(27 10) scale(0.6)" d={CROWN_SVG_PATH} />}
       {(state !== 'up' || isLearner) && (
         <text className="state" x={4} y={33}>
-          {{ down: 'off', paused: 'paused', up: 'learner' }[state]}
+          {{ down: t('down'), paused: t('paused'), up: t('learner') }[state]}
         </text>
       )}
     </g>
@@ -147,7 +158,10 @@ function Row({ server, view }: { server: ServerViewModel; view: VisibleRange }) 
           <text className="label" x={NAME_WIDTH_PX + 8} y={20} style={{ textAnchor: 'start' }}>
             {base - first < 1
               ? `…${snapshot.lastIncludedIndex}`
-              : `snapshot to ${snapshot.lastIncludedIndex}, term ${snapshot.lastIncludedTerm}`}
+              : t('snapshot to {index}, term {term}', {
+                  index: snapshot.lastIncludedIndex,
+                  term: snapshot.lastIncludedTerm,
+                })}
           </text>
         </g>
       )}
@@ -179,9 +193,7 @@ function Cell({ server, entry, x, width }: CellProps) {
   const isDoomed = pendingTruncationIndex !== null && index >= pendingTruncationIndex
   const isWritten = index <= getLastIndexOnDisk(server)
   const status = !isWritten ? 'unwritten' : index <= commitIndex ? 'committed' : 'open'
-  const label = formatEntryLabel(entry)
-  const maxChars = Math.floor((width - 8) / CHAR_WIDTH_PX)
-  const shown = label.length > maxChars ? `${label.slice(0, maxChars - 1)}…` : label
+  const shown = truncateToColumns(formatEntryLabel(entry), Math.floor((width - 8) / CHAR_WIDTH_PX))
   return (
     <g style={{ '--term': termColor(term) } as CSSProperties}>
       <rect className={status} x={x} width={width} height={CELL_HEIGHT_PX} rx={5} />

@@ -1,6 +1,7 @@
 import { flushSync } from 'react-dom'
 import { createRoot, type Root } from 'react-dom/client'
 import { findServerWithCurrentMembership } from '../../../analysis/queries/cluster.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { showToast } from '../../../services/ui-state/ui-store.ts'
@@ -252,8 +253,8 @@ export async function copyImageToClipboard(image: SvgImage, scale: number): Prom
     // Safari allows clipboard writes only synchronously in the click handler, so pass the promise without
     // awaiting it.
     await navigator.clipboard.write([new ClipboardItem({ 'image/png': rasterizeToPng(image, scale) })])
-    showToast('Picture copied')
+    showToast(t('Image copied'))
   } catch {
-    showToast('This browser does not let the page copy pictures. Save it instead.', 'bad')
+    showToast(t('This browser does not allow the page to copy images. Save the image instead.'), 'bad')
   }
 }

@@ -1,3 +1,4 @@
+import { t } from '../../../core/i18n/translate.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Context2D } from '../../../ui/canvas/renderer.ts'
 import { timelineCamera } from '../../../ui/cluster/timeline/camera.ts'
@@ -117,7 +118,7 @@ export class TimelineImageRenderer {
       for (let server = 1; server <= servers; server++)
         context.fillText(formatServerName(server), 4, serverLaneY(layout, server))
       context.font = `500 10.5px ${palette['font-ui']}`
-      context.fillText('Term', 4, layout.bandTop + layout.bandHeight / 2)
+      context.fillText(t('Term'), 4, layout.bandTop + layout.bandHeight / 2)
     }
     const pastWidth = formatSvgNumber(
       Math.max(0, Math.min(view.width, (now - view.start) / view.microsPerPixel)),

@@ -1,6 +1,7 @@
 import { matchSorter } from 'match-sorter'
 import { type ReactNode, useState } from 'react'
-import type { UiCommandId } from '../../../services/commands/command.ts'
+import { t } from '../../../core/i18n/translate.ts'
+import { UI_COMMAND_GROUP_LABELS, type UiCommandId } from '../../../services/commands/command.ts'
 import { getSelectedServerId, selectServer } from '../../../services/selection/selection.ts'
 import { listServerActions } from '../../../ui/cluster/actions/server-actions.ts'
 import { Button } from '../../../ui/components/Button.tsx'
@@ -28,18 +29,21 @@ export function SpeakerCommands({
   )
   const groups = [...new Set(matches.map(({ group }) => group))]
   return (
-    <section className="speaker-commands" aria-label="Commands">
+    <section className="speaker-commands" aria-label={t('Commands')}>
       <input
         className="field"
         type="search"
-        aria-label="Filter commands"
-        placeholder="Filter commands"
+        aria-label={t('Filter commands')}
+        placeholder={t('Filter commands')}
         value={query}
         onChange={({ target }) => setQuery(target.value)}
       />
       {query === '' && experiment === null && <ServerActions />}
       {groups.map((group) => (
-        <CommandGroup key={group ?? ''} name={group ?? 'Other'}>
+        <CommandGroup
+          key={group ?? ''}
+          name={group === undefined ? t('Other') : UI_COMMAND_GROUP_LABELS[group]}
+        >
           {matches
             .filter((command) => command.group === group)
             .map(({ id, label, isEnabled }) => (
@@ -49,7 +53,7 @@ export function SpeakerCommands({
             ))}
         </CommandGroup>
       ))}
-      {matches.length === 0 && <p>No command matches.</p>}
+      {matches.length === 0 && <p>{t('No matching commands.')}</p>}
     </section>
   )
 }
@@ -74,7 +78,7 @@ function ServerActions() {
   const actions = server && listServerActions(run, frame, server).filter(({ kind }) => kind !== 'what if')
   return (
     <>
-      <CommandGroup name="Act on a server">
+      <CommandGroup name={t('Server actions')}>
         {frame.servers.map(({ id }) => (
           <Button
             key={id}
@@ -87,7 +91,10 @@ function ServerActions() {
         ))}
       </CommandGroup>
       {server && (
-        <fieldset className="speaker-buttons" aria-label={`Actions for ${formatServerName(server.id)}`}>
+        <fieldset
+          className="speaker-buttons"
+          aria-label={t('Actions for {server}', { server: formatServerName(server.id) })}
+        >
           {actions?.map(({ kind, label, disabledReason, onSelect }) =>
             typeof onSelect === 'function' ? (
               <Button key={kind} small disabledReason={disabledReason} onClick={onSelect}>

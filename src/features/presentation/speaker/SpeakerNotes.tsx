@@ -4,6 +4,8 @@ import {
   describeElectionForecast,
   describeElectionWinners,
 } from '../../../content/narration/futures/answers.ts'
+import { formatList } from '../../../core/i18n/join.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { TourQuestion } from '../../../core/scenario/tour-step.ts'
 import type { Position } from '../../../engine/protocol/protocol.ts'
 import { formatServerName } from '../../../ui/components/format.ts'
@@ -17,7 +19,7 @@ export function SpeakerNotes({ status }: { status: PresentationStatus }) {
   if (stepCount === 0)
     return (
       <div className="prompter">
-        <h1>This scenario has no tour steps or notes.</h1>
+        <h1>{t('This scenario has no tour steps or notes.')}</h1>
       </div>
     )
   const isAsking = !isSuspended && question !== null && question.kind !== 'do'
@@ -25,11 +27,11 @@ export function SpeakerNotes({ status }: { status: PresentationStatus }) {
     <div className="prompter">
       <h1>{title}</h1>
       {notes !== '' && <p className="prompter-notes">{notes}</p>}
-      <section aria-label="Now">
-        <h2>Now</h2>
+      <section aria-label={t('Now')}>
+        <h2>{t('Now')}</h2>
         <p>
           {isSuspended ? (
-            'You are trying something. “Back” returns to the lecture.'
+            t('You have left the tour. Choose “Back to the lecture” to continue.')
           ) : (
             <TourMarkupText text={text} />
           )}
@@ -37,8 +39,8 @@ export function SpeakerNotes({ status }: { status: PresentationStatus }) {
         {isAsking && <p className="prompter-question">{question.text}</p>}
       </section>
       {isAsking && (
-        <section className="prompter-answer" aria-label="Answer">
-          <h2>{status.isAnswerRevealed ? 'Answer' : 'Answer (not shown to the audience yet)'}</h2>
+        <section className="prompter-answer" aria-label={t('Answer')}>
+          <h2>{status.isAnswerRevealed ? t('Answer') : t('Answer (not shown to the audience yet)')}</h2>
           {question.kind === 'winners' && (
             <ElectionWinners key={status.stepNumber} position={JSON.stringify(stepPosition)} />
           )}
@@ -51,9 +53,9 @@ export function SpeakerNotes({ status }: { status: PresentationStatus }) {
             ))}
         </section>
       )}
-      <section aria-label="Next">
-        <h2>Next</h2>
-        <p>{next === '' ? 'This is the last step.' : <TourMarkupText text={next} />}</p>
+      <section aria-label={t('Next')}>
+        <h2>{t('Next')}</h2>
+        <p>{next === '' ? t('This is the last step.') : <TourMarkupText text={next} />}</p>
       </section>
     </div>
   )
@@ -68,7 +70,7 @@ function listAnswerParagraphs(question: Exclude<TourQuestion, { kind: 'do' }>): 
         .filter((_, i) => i === (question.right ?? i))
         .map(({ text, reply }) => `**${text}** · ${reply}`.replace(/ · $/, ''))
     case 'servers':
-      return [`**${question.right.map(formatServerName).join(', ') || 'None of them'}**`, question.reply]
+      return [`**${formatList(question.right.map(formatServerName)) || t('None of them')}**`, question.reply]
     case 'number':
       return [`**${question.right}**`, question.reply]
     default:
@@ -91,7 +93,7 @@ function ElectionWinners({ position }: { position: string }) {
       if (answer !== null) setFound({ scenario, forecasts: answer.electionForecasts })
     })
   }, [run, scenario, position])
-  if (found?.scenario !== scenario) return <p>Simulating the elections…</p>
+  if (found?.scenario !== scenario) return <p>{t('Simulating the elections…')}</p>
   return (
     <>
       <p>

@@ -1,5 +1,6 @@
 import { ChevronLeft, ChevronRight, MonitorOff } from 'lucide-react'
-import { Suspense, useEffect, useState } from 'react'
+import { Suspense, useEffect, useId, useState } from 'react'
+import { activeCatalog, t, tInContext } from '../../../core/i18n/translate.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import { pausePlayback } from '../../../services/actions/playback.ts'
@@ -8,6 +9,7 @@ import { LogMatrix } from '../../../ui/cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../../../ui/cluster/stage/ClusterStage.tsx'
 import { Button } from '../../../ui/components/Button.tsx'
 import { CommandButton } from '../../../ui/components/CommandButton.tsx'
+import { tRich } from '../../../ui/components/rich-message.ts'
 import { ToastRegion } from '../../../ui/components/ToastRegion.tsx'
 import { PanelErrorBoundary } from '../../../ui/errors/boundaries.tsx'
 import { FeatureSlot } from '../../../ui/extensions/registry.ts'
@@ -70,13 +72,13 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
             <div className="speaker-stage">
               <ClusterStage />
             </div>
-            <PanelErrorBoundary name="The log view">
+            <PanelErrorBoundary name={t('The log view')}>
               <LogMatrix />
             </PanelErrorBoundary>
           </main>
         )}
         <div className="speaker-side" data-side-dialog-container>
-          <aside className="speaker-notes" aria-label="Notes">
+          <aside className="speaker-notes" aria-label={t('Notes')}>
             <SpeakerClock />
             <SpeakerNotes status={status} />
           </aside>
@@ -92,8 +94,12 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
 
 const Disconnected = () => (
   <main className="speaker-missing">
-    <h1>The lecture is not open</h1>
-    <p>This window shows notes and the next step while the lecture runs in another window of this browser.</p>
+    <h1>{t('The lecture is not open')}</h1>
+    <p>
+      {t(
+        'This window shows notes and the next step while the lecture runs in another window of this browser.',
+      )}
+    </p>
   </main>
 )
 
@@ -109,14 +115,14 @@ function SpeakerClock() {
   }, [])
   const seconds = Math.max(0, Math.floor((now - startedAt) / SECOND_MS))
   const elapsed = `${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, '0')}`
-  const time = new Date(now).toLocaleTimeString('en', {
+  const time = new Date(now).toLocaleTimeString(activeCatalog().locale, {
     hour: '2-digit',
     minute: '2-digit',
     hourCycle: 'h23',
   })
   return (
     <div className="speaker-clock">
-      <button type="button" title="Start again from 0:00" onClick={() => setStartedAt(Date.now())}>
+      <button type="button" title={t('Reset the timer')} onClick={() => setStartedAt(Date.now())}>
         {elapsed}
       </button>
       <span>{time}</span>
@@ -132,6 +138,7 @@ function SpeakerControls({
   status: PresentationStatus
   send: (command: PresenterCommand) => void
 }) {
+  const stepMenuId = useId()
   const remote = (id: UiCommandId) => ({ id, run: () => send({ kind: 'command', id }) })
   useKeyboardCommands({
     bindings: [
@@ -145,31 +152,38 @@ function SpeakerControls({
   return (
     <footer className="speaker-controls">
       <CommandButton command="presentation.back">
-        <ChevronLeft aria-hidden="true" /> {isSuspended ? 'Back to the lecture' : 'Back'}
+        <ChevronLeft aria-hidden="true" />{' '}
+        {isSuspended ? t('Back to the lecture') : tInContext('previous step', 'Back')}
       </CommandButton>
       <CommandButton command="presentation.next" variant="primary">
-        {hasOpenQuestion ? 'Show the answer' : 'Next'} <ChevronRight aria-hidden="true" />
+        {hasOpenQuestion ? t('Show the answer') : t('Next')} <ChevronRight aria-hidden="true" />
       </CommandButton>
       <CommandButton command="presentation.blank" aria-pressed={isBlank}>
-        <MonitorOff aria-hidden="true" /> Blank the screen
+        <MonitorOff aria-hidden="true" /> {t('Blank the screen')}
       </CommandButton>
-      {hasDialog && <Button onClick={() => send({ kind: 'closeDialog' })}>Close the projected dialog</Button>}
+      {hasDialog && (
+        <Button onClick={() => send({ kind: 'closeDialog' })}>{t('Close the projected dialog')}</Button>
+      )}
       {stepCount > 0 && (
-        <label>
-          Step{' '}
-          <select
-            value={stepNumber}
-            onChange={({ currentTarget }) =>
-              send({ kind: 'goToStep', stepNumber: Number(currentTarget.value) })
-            }
-          >
-            {Array.from({ length: stepCount }, (_, i) => (
-              <option key={i} value={i + 1}>
-                {i + 1}
-              </option>
-            ))}
-          </select>{' '}
-          of {stepCount}
+        <label htmlFor={stepMenuId}>
+          {tRich('Step {number} of {total}', {
+            total: stepCount,
+            number: (
+              <select
+                id={stepMenuId}
+                value={stepNumber}
+                onChange={({ currentTarget }) =>
+                  send({ kind: 'goToStep', stepNumber: Number(currentTarget.value) })
+                }
+              >
+                {Array.from({ length: stepCount }, (_, i) => (
+                  <option key={i} value={i + 1}>
+                    {i + 1}
+                  </option>
+                ))}
+              </select>
+            ),
+          })}
         </label>
       )}
     </footer>

@@ -36,7 +36,7 @@ describe('server actions', () => {
   test('give a reason when disabled', () => {
     expect(actionsOn({})('time out').disabledReason).toBeNull()
     expect(actionsOn({ role: 'leader' })('time out').disabledReason).toBe(
-      'S1 is the leader: a leader has no election timer.',
+      'S1 is the leader, so it has no election timer.',
     )
     expect(actionsOn({ state: 'down' })('pause').disabledReason).toBe('S1 is down.')
     expect(actionsOn({})('transfer').disabledReason).toBe('S1 is not the leader.')
