@@ -3,7 +3,7 @@ import { encodeScenarioLink } from '../../core/scenario/link.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { waitForScenarioToExport } from '../../engine/client/run/view-state.ts'
 import { loadLectureByIdOrLink } from '../lectures/lectures.ts'
-import { currentRoute, currentUrlFragment, toAbsoluteUrl } from '../routing/navigation.ts'
+import { currentRoute, currentUrlFragment } from '../routing/navigation.ts'
 import { lecturePlaybackUrlFragment, qrLandingUrlFragment } from '../routing/routes.ts'
 import { getTourStore } from '../tour/tour.ts'
 import { findBuiltInScenarioUrlFragment, findUneditedScenarioUrlFragment } from './library-links.ts'
@@ -67,5 +67,9 @@ async function lectureStepFragment(run: Run, lectureRef: string, stepNumber: num
   return `${part.fragment}/${index - entries.findIndex((other) => other.part === part) + 1}`
 }
 
-/** Returns the absolute URL to put in a QR code: a landing page that leads to the fragment `to`. */
-export const buildQrLandingUrl = (to: string): string => toAbsoluteUrl(qrLandingUrlFragment(to))
+/**
+ * Returns the absolute URL to put in a QR code: a landing page that leads to the fragment `to`. Unlike other shared
+ * links, it keeps a `?lang=` parameter, so that the audience sees the same words as on the projector or handout.
+ */
+export const buildQrLandingUrl = (to: string): string =>
+  location.href.replace(/#.*$/s, '') + qrLandingUrlFragment(to)

@@ -8,6 +8,7 @@ import { formatCompactConfiguration } from '../../../ui/cluster/selectors/member
 import { getLastIndexOnDisk, isCoveredBySnapshot } from '../../../ui/cluster/selectors/storage.ts'
 import { CROWN_SVG_PATH } from '../../../ui/cluster/stage/diagram/ServerGlyph.tsx'
 import { formatServerName, termColor } from '../../../ui/components/format.ts'
+import { estimateTextWidthEm } from '../../../ui/components/text-width.ts'
 
 const NAME_WIDTH_PX = 58
 const HEADER_HEIGHT_PX = 24
@@ -61,7 +62,7 @@ const formatEntryLabel = ({ command }: LogEntry): string =>
     : formatEntryPayload(command)
 
 /** Returns the width of monospaced text in columns. A Chinese character takes two. */
-const countColumns = (text: string): number => text.length + (text.match(/\p{Script=Han}/gu)?.length ?? 0)
+const countColumns = (text: string): number => 2 * estimateTextWidthEm(text, 0.5)
 
 function truncateToColumns(text: string, columns: number): string {
   if (countColumns(text) <= columns) return text
