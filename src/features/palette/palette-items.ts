@@ -92,7 +92,7 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
   const items = [
     ...actions.map(
       ({ id, label, keywords, shortcut }): PaletteItem => ({
-        category: t('Action'),
+        category: 'Action',
         label,
         keywords,
         shortcut,
@@ -102,7 +102,7 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
     ...(hasWorkbench && canEditRun(run) ? listWorkbenchItems(run) : []),
     ...[...SITE_SECTIONS, PRACTICE_PAGE, OUTAGES_PAGE, ...HOMEWORK_PAGES].map(
       ({ label, fragment, keywords }): PaletteItem => ({
-        category: t('Page'),
+        category: 'Page',
         label,
         keywords,
         run: () => goTo(fragment),
@@ -111,7 +111,7 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
     ...listSettingItems(offers('dialog.settings')),
     ...SCENARIO_LIBRARY.map(
       ({ id, title, description, scenario }): PaletteItem => ({
-        category: t('Scenario'),
+        category: 'Scenario',
         label: title,
         detail: description,
         keywords: [scenario.name, id.replaceAll('-', ' ')],
@@ -121,7 +121,7 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
     ...listLessonItems(lessons),
     ...GLOSSARY.map(
       ({ word, forms, definition }): PaletteItem => ({
-        category: t('Glossary'),
+        category: 'Glossary',
         label: word,
         detail: definition,
         keywords: forms,
@@ -130,7 +130,7 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
     ...(offers('tool.crash') ? [...listServerItems(run), ...listPlaceItems(run)] : []),
   ]
   return withEnglishKeywords(items).filter(
-    ({ category }) => canNavigate || ![t('Page'), t('Scenario'), t('Lesson'), t('Outage')].includes(category),
+    ({ category }) => canNavigate || !['Page', 'Scenario', 'Lesson', 'Outage'].includes(category),
   )
 }
 
@@ -157,12 +157,12 @@ function listServerItems(run: Run): PaletteItem[] {
     listServerActions(run, frame, server).flatMap(({ label, disabledReason, onSelect }): PaletteItem[] => {
       if (disabledReason !== null) return []
       const action = formatTargetedAction(formatNodeName(server.id), label)
-      if (typeof onSelect === 'function') return [{ category: t('Server'), label: action, run: onSelect }]
+      if (typeof onSelect === 'function') return [{ category: 'Server', label: action, run: onSelect }]
       // A choice that is not a setting completes its action's label.
       return onSelect
         .filter(({ checked }) => checked === null)
         .map((choice) => ({
-          category: t('Server'),
+          category: 'Server',
           label: `${action} ${choice.label}`,
           run: choice.onSelect,
         }))
@@ -182,13 +182,13 @@ function listPlaceItems(run: Run): PaletteItem[] {
   return [
     ...frame.topology.sites.flatMap((site) =>
       listSiteActions(frame, site).map(({ label, intervention }) =>
-        toItem(t('Site'), formatTargetedAction(translateStoredName(site.name), label), intervention),
+        toItem('Site', formatTargetedAction(translateStoredName(site.name), label), intervention),
       ),
     ),
     ...frame.clients.flatMap(({ id }) =>
       listClientPlaces(frame, id).map(({ label, intervention }) =>
         toItem(
-          t('Client'),
+          'Client',
           t('Place {client} {place}', { client: formatNodeName(id), place: label }),
           intervention,
         ),
@@ -202,14 +202,14 @@ function listWorkbenchItems(run: Run): PaletteItem[] {
   return [
     ...listSimulationTabs().map(
       ({ id, label }): PaletteItem => ({
-        category: t('Panel'),
+        category: 'Panel',
         label,
         run: () => openAndScrollToSidePanel(id),
       }),
     ),
     ...SIMULATION_STATE_TABS.map(
       ({ id, label, keywords }): PaletteItem => ({
-        category: t('Panel'),
+        category: 'Panel',
         label,
         keywords,
         run: () => openAndScrollToStateTab(id),
@@ -217,7 +217,7 @@ function listWorkbenchItems(run: Run): PaletteItem[] {
     ),
     ...CLUSTER_SIZES.map(
       (size): PaletteItem => ({
-        category: t('Action'),
+        category: 'Action',
         label: t('Start a new cluster with {size, plural, one {# server} other {# servers}}', { size }),
         keywords: [t('cluster size')],
         run: () => startClusterOfSize(run, size),
@@ -239,7 +239,7 @@ function listSettingItems(hasSettings: boolean): PaletteItem[] {
   const settings = SETTINGS_PAGES.flatMap(({ sections }) => sections).flatMap(({ name, rows }) =>
     rows.map(
       ({ key, label, about }): PaletteItem => ({
-        category: t('Setting'),
+        category: 'Setting',
         label,
         detail: about,
         keywords: [key, t(name)],
@@ -249,7 +249,7 @@ function listSettingItems(hasSettings: boolean): PaletteItem[] {
   )
   const rules = UNSAFE_RAFT_VARIANTS.map(
     ({ id, key, label }): PaletteItem => ({
-      category: t('Rule'),
+      category: 'Rule',
       label: REQUIREMENT_BY_UNSAFE_VARIANT[id] ?? label,
       detail: t('Break it: {label}', { label }),
       run: open('rules', key),
@@ -262,19 +262,19 @@ function listLessonItems(lessons: readonly Lesson[]): PaletteItem[] {
   return lessons.flatMap(
     ({ id, title, description, chapter, keywords = [], sources = [] }): PaletteItem[] => [
       {
-        category: t('Lesson'),
+        category: 'Lesson',
         label: title,
         keywords,
         run: () => goTo(lessonUrlFragment(id)),
         ...(chapter === 'Outages' && {
-          category: t('Outage'),
+          category: 'Outage',
           detail: description,
           keywords: [id.replaceAll('-', ' '), ...keywords, ...sources.map(({ publisher }) => publisher)],
         }),
       },
       ...RAFT_FAQ.filter(({ lesson, text }) => lesson === id && text !== title).map(
         ({ text, step }): PaletteItem => ({
-          category: t('Lesson'),
+          category: 'Lesson',
           label: text,
           detail: t('Step {step} of “{title}”', { step, title }),
           run: () => goTo(lessonUrlFragment(id, step)),
@@ -322,7 +322,7 @@ export function withLessonMatches(
     ...items,
     ...unlisted.map(
       ({ lesson, step, text }): PaletteItem => ({
-        category: lesson.chapter === 'Outages' ? t('Outage') : t('Lesson'),
+        category: lesson.chapter === 'Outages' ? 'Outage' : 'Lesson',
         label: lesson.title,
         detail: text,
         run: () => goTo(lessonUrlFragment(lesson.id, step)),
