@@ -72,7 +72,7 @@ test('a command is sent to a server', async ({ page }) => {
   await clusterStage(page).getByRole('button', { name: 'Send a command to S3' }).click()
   await clusterStage(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
   await page.keyboard.press('Enter')
-  await expect(clusterStage(page).getByRole('button', { name: 'Client C1, 1 command open' })).toBeVisible()
+  await expect(clusterStage(page).getByRole('button', { name: 'Client C1, 1 command pending' })).toBeVisible()
 })
 
 test('all text in the sandbox is at least 20 px', async ({ page }) => {

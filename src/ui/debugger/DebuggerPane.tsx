@@ -1,6 +1,7 @@
 import { ChevronLeft, ChevronRight, ListChecks, X } from 'lucide-react'
 import type { ComponentType, ReactNode } from 'react'
 import { useStore } from 'zustand'
+import { t } from '../../core/i18n/translate.ts'
 import { getCauseListStore } from '../../services/actions/causes.ts'
 import type { ViewCommandHandler } from '../../services/commands/command.ts'
 import { hasActiveStageToolOrSelection } from '../../services/commands/core-commands.ts'
@@ -27,10 +28,10 @@ import '../cluster/panels/panels.css'
 import './debugger.css'
 
 const TABS: readonly (TabDefinition<DebuggerTab> & { readonly Body: ComponentType })[] = [
-  { id: 'algorithm', label: 'Algorithm', Body: AlgorithmPanel },
-  { id: 'variables', label: 'Variables', Body: VariablesTable },
-  { id: 'state-machines', label: 'State machines', Body: StateMachinesTable },
-  { id: 'causes', label: 'Why?', Body: CauseListPanel },
+  { id: 'algorithm', label: t('Algorithm'), Body: AlgorithmPanel },
+  { id: 'variables', label: t('Variables'), Body: VariablesTable },
+  { id: 'state-machines', label: t('State machines'), Body: StateMachinesTable },
+  { id: 'causes', label: t('Why?'), Body: CauseListPanel },
 ]
 
 interface Props {
@@ -54,7 +55,7 @@ export function DebuggerPane({
   if (tab === undefined) return null
   const content = (
     <div className="debugger-body">
-      <PanelErrorBoundary key={tab.id} name="The panel">
+      <PanelErrorBoundary key={tab.id} name={t('The panel')}>
         {tab.id === 'algorithm' ? algorithm : <tab.Body />}
       </PanelErrorBoundary>
     </div>
@@ -70,11 +71,16 @@ export function DebuggerPane({
             <CommandButton command="time.nextEvent" variant="quiet" small iconOnly hideShortcut>
               <ChevronRight aria-hidden="true" />
             </CommandButton>
-            <Button variant="quiet" small label="Close the panel" onClick={() => setDebuggerTab(run, null)}>
+            <Button
+              variant="quiet"
+              small
+              label={t('Close the panel')}
+              onClick={() => setDebuggerTab(run, null)}
+            >
               <X aria-hidden="true" />
             </Button>
           </div>
-          <Tabs name="Panels" tabs={TABS} open={tab.id} onOpen={(id) => setDebuggerTab(run, id)}>
+          <Tabs name={t('Panels')} tabs={TABS} open={tab.id} onOpen={(id) => setDebuggerTab(run, id)}>
             {content}
           </Tabs>
         </>
@@ -85,7 +91,7 @@ export function DebuggerPane({
   )
 }
 
-const DEBUGGER_LABEL = 'Algorithm and variables'
+const DEBUGGER_LABEL = t('Algorithm and variables')
 
 /** The icon button that opens and closes the debugger pane. */
 export function DebuggerButton() {
@@ -112,7 +118,7 @@ export function DebuggerCaption() {
   const hasBegun = useRunState(({ frame }) => frame !== null && frame.events > 0)
   const button = (
     <Button className="why-button" aria-expanded={isOpen} onClick={() => toggleDebuggerTab(run, 'causes')}>
-      Why?
+      {t('Why?')}
     </Button>
   )
   return <EventCaption whyButton={hasBegun && button} />

@@ -1,4 +1,5 @@
 import { createStore } from 'zustand/vanilla'
+import { t } from '../../core/i18n/translate.ts'
 import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
 import { getCauseListStore, openCauseList } from '../../services/actions/causes.ts'
 import { hasUnrevealedAnswer } from '../../services/tour/questions.ts'
@@ -29,7 +30,7 @@ export function whyCannotShowDebugger(run: Run): string | null {
   const isAsking =
     hasUnrevealedAnswer(tour) && (tour.isAnimating || tour.isSeeking || isAtTourStep(run, tour))
   return isAsking
-    ? 'This panel could give away the answer, so it stays closed until the answer is shown.'
+    ? t('This panel could give away the answer, so it stays closed until the answer is shown.')
     : null
 }
 

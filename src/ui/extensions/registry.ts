@@ -71,7 +71,7 @@ export interface ServerAction {
   /** The action's identifier, unique among a server's actions. */
   readonly kind: string
   readonly label: string
-  /** A self-contained label, such as "Send a command to S1". Defaults to `label` plus the server's name. */
+  /** A self-contained label, such as "Send a command to S1". Defaults to `label`. */
   readonly fullLabel?: string
   /** The key that applies the action to the selected server. */
   readonly hotkey?: string | undefined

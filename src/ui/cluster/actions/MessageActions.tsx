@@ -1,6 +1,7 @@
 import { CopyPlus, FastForward, Hourglass, Trash2 } from 'lucide-react'
 import { memo } from 'react'
 import { millis } from '../../../core/base/ids.ts'
+import { t, tInContext } from '../../../core/i18n/translate.ts'
 import type { MessageId } from '../../../core/simulation/script.ts'
 import { addIntervention } from '../../../services/actions/edit.ts'
 import { Button } from '../../components/Button.tsx'
@@ -22,17 +23,27 @@ export const MessageActions = memo(function MessageActions({ message: name, show
   const { from, to, n, copy } = name
   const message: MessageId = { from, to, n, copy }
   const actions = [
-    ['Drop', 'Drop the message', Trash2, { kind: 'Drop', message }],
-    ['Hold', 'Hold the message for another 50 ms', Hourglass, { kind: 'Delay', message, by: MESSAGE_DELAY }],
-    ['Duplicate', 'Send a second copy', CopyPlus, { kind: 'Duplicate', message }],
-    ['Deliver', 'Deliver the message now', FastForward, { kind: 'Deliver', message }],
+    [t('Drop'), t('Drop the message'), Trash2, { kind: 'Drop', message }],
+    [
+      t('Hold'),
+      t('Hold the message for another 50 ms'),
+      Hourglass,
+      { kind: 'Delay', message, by: MESSAGE_DELAY },
+    ],
+    [
+      tInContext('message action', 'Duplicate'),
+      t('Send a second copy'),
+      CopyPlus,
+      { kind: 'Duplicate', message },
+    ],
+    [t('Deliver'), t('Deliver the message now'), FastForward, { kind: 'Deliver', message }],
   ] as const
   const buttons = actions.map(([label, title, Icon, intervention]) => (
     <Button
       key={label}
       variant="quiet"
       {...(showLabels ? { title } : { small: true, label })}
-      singleClick={label === 'Drop' || label === 'Deliver'}
+      singleClick={intervention.kind === 'Drop' || intervention.kind === 'Deliver'}
       onClick={() => addIntervention(run, intervention)}
     >
       {showLabels ? label : <Icon />}

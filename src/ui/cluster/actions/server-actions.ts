@@ -1,5 +1,6 @@
 import { clusterLearners } from '../../../analysis/queries/cluster.ts'
 import { formatNodeName, type Micros, millis, type ServerId } from '../../../core/base/ids.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { Intervention } from '../../../core/simulation/script.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame, ServerViewModel } from '../../../engine/protocol/protocol.ts'
@@ -36,46 +37,51 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
   const { id, state } = server
   const isDown = state === 'down'
   const isIsolated = isServerIsolated(frame, id)
+  const name = formatNodeName(id)
   const all: ServerAction[] = [
     {
       kind: 'crash',
-      label: isDown ? 'Restart' : 'Crash',
+      label: isDown ? t('Restart') : t('Crash'),
+      fullLabel: isDown ? t('Restart {server}', { server: name }) : t('Crash {server}', { server: name }),
       hotkey: getShortcutHint('tool.crash'),
       disabledReason: null,
       onSelect: () => crashOrRestartServer(run, id),
     },
     {
       kind: 'pause',
-      label: state === 'paused' ? 'Resume' : 'Pause',
-      disabledReason: isDown ? `${formatNodeName(id)} is down.` : null,
+      label: state === 'paused' ? t('Resume') : t('Pause'),
+      fullLabel:
+        state === 'paused' ? t('Resume {server}', { server: name }) : t('Pause {server}', { server: name }),
+      disabledReason: isDown ? t('{server} is down.', { server: name }) : null,
       onSelect: () => addIntervention(run, { kind: state === 'paused' ? 'Resume' : 'Pause', server: id }),
     },
     {
       kind: 'time out',
-      label: 'Time out',
+      label: t('Time out'),
+      fullLabel: t('Time out {server}', { server: name }),
       hotkey: getShortcutHint('tool.timeout'),
       disabledReason: whyCannotTriggerElectionTimeout(server),
       onSelect: () => triggerElectionTimeout(run, id),
     },
     {
       kind: 'isolate',
-      label: isIsolated ? 'Heal all' : 'Isolate',
-      ...(isIsolated && { fullLabel: 'Heal all links' }),
+      label: isIsolated ? t('Heal all') : t('Isolate'),
+      fullLabel: isIsolated ? t('Heal all links') : t('Isolate {server}', { server: name }),
       hotkey: getShortcutHint('cluster.isolate'),
-      disabledReason: frame.servers.length === 1 ? 'There is no other server.' : null,
+      disabledReason: frame.servers.length === 1 ? t('There is no other server.') : null,
       onSelect: () => toggleServerIsolation(run, id),
     },
     {
       kind: 'command',
-      label: 'Command',
-      fullLabel: `Send a command to ${formatNodeName(id)}`,
+      label: t('Command'),
+      fullLabel: t('Send a command to {server}', { server: name }),
       hotkey: getShortcutHint('tool.command'),
       disabledReason: null,
       onSelect: () => openClientCommandInput(run),
     },
     {
       kind: 'transfer',
-      label: 'Transfer leadership to',
+      label: t('Transfer leadership to'),
       disabledReason: whyCannotTransferLeadership(server),
       onSelect: listLeadershipTransferTargets(server).map((to) => ({
         label: formatNodeName(to),
@@ -88,8 +94,8 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
     ...listFeatureModules().flatMap((feature) => feature.serverActions?.(run, server) ?? []),
     {
       kind: 'links',
-      label: 'Cut or restore links',
-      disabledReason: frame.servers.length === 1 ? 'There is no other server.' : null,
+      label: t('Cut or restore links'),
+      disabledReason: frame.servers.length === 1 ? t('There is no other server.') : null,
       onSelect: listServerNetworkLinks(frame, id).map(({ from, to, isCut }) => ({
         label: `${formatNodeName(from)} → ${formatNodeName(to)}`,
         checked: isCut,
@@ -99,12 +105,12 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
     ...listPlacementActions(run, frame, id),
     {
       kind: 'disk',
-      label: 'Disk latency',
+      label: t('Disk latency'),
       disabledReason: null,
       onSelect: withCurrentValue(DISK_LATENCY_CHOICES, server.diskLatency).map((latency) => ({
         label:
           latency === null
-            ? `cluster’s, ${formatDurationMs(frame.settings.diskLatency)}`
+            ? t('Cluster default ({latency})', { latency: formatDurationMs(frame.settings.diskLatency) })
             : formatDurationMs(latency),
         checked: latency === server.diskLatency,
         onSelect: () => addIntervention(run, { kind: 'SetDisk', server: id, latency }),
@@ -113,7 +119,7 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
     stallAction(run, server),
     {
       kind: 'clock',
-      label: 'Clock speed',
+      label: t('Clock speed'),
       disabledReason: null,
       onSelect: withCurrentValue(CLOCK_RATE_CHOICES, server.clockRate).map((rate) => ({
         label: `${rate / 10} %`,
@@ -123,19 +129,21 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
     },
     {
       kind: 'forget vote',
-      label: 'Restart without its vote',
+      label: t('Restart without its vote'),
       disabledReason: null,
       onSelect: () => addIntervention(run, { kind: 'RestartWithout', server: id, loses: 'vote' }),
     },
     loseTailAction(run, server),
     {
       kind: 'lose disk',
-      label: 'Restart with an empty disk',
+      label: t('Restart with an empty disk'),
       disabledReason: null,
       onSelect: () => addIntervention(run, { kind: 'RestartWithout', server: id, loses: 'disk' }),
     },
   ]
-  return frame.end === null ? all : all.map((action) => ({ ...action, disabledReason: 'The run has ended.' }))
+  return frame.end === null
+    ? all
+    : all.map((action) => ({ ...action, disabledReason: t('The run has ended.') }))
 }
 
 /**
@@ -148,11 +156,11 @@ export function listPossibleServerInterventions({
   role,
 }: ServerViewModel): readonly (readonly [string, Intervention])[] {
   const all: readonly (readonly [string, Intervention, boolean])[] = [
-    ['crashes', { kind: 'Crash', server }, state !== 'down'],
-    ['restarts', { kind: 'Restart', server }, state === 'down'],
-    ['is paused', { kind: 'Pause', server }, state === 'up'],
-    ['times out', { kind: 'TimeOut', server }, state === 'up' && role !== 'leader'],
-    ['is isolated', { kind: 'Isolate', server }, true],
+    [t('crashes'), { kind: 'Crash', server }, state !== 'down'],
+    [t('restarts'), { kind: 'Restart', server }, state === 'down'],
+    [t('is paused'), { kind: 'Pause', server }, state === 'up'],
+    [t('times out'), { kind: 'TimeOut', server }, state === 'up' && role !== 'leader'],
+    [t('is isolated'), { kind: 'Isolate', server }, true],
   ]
   return all.flatMap(([label, intervention, isPossible]) =>
     isPossible ? [[label, intervention] as const] : [],
@@ -172,8 +180,8 @@ function listPlacementActions(run: Run, { topology, clients }: Frame, server: Se
     onSelect: () => addIntervention(run, { kind: 'PlaceClient', client, place: { kind: 'server', server } }),
   }))
   return [
-    { kind: 'site', label: 'Move to site', disabledReason: null, onSelect: sites },
-    { kind: 'client', label: 'Place a client here', disabledReason: null, onSelect: neighbors },
+    { kind: 'site', label: t('Move to site'), disabledReason: null, onSelect: sites },
+    { kind: 'client', label: t('Place a client here'), disabledReason: null, onSelect: neighbors },
   ].filter(({ onSelect }) => onSelect.length > 0)
 }
 
@@ -191,7 +199,7 @@ function listFollowerReadActions(
   return [
     {
       kind: 'read',
-      label: `Read ${key} from this server`,
+      label: t('Read {key} from this server', { key }),
       disabledReason: null,
       onSelect: () => addIntervention(run, { kind: 'Command', server: id, command: { kind: 'Get', key } }),
     },
@@ -208,21 +216,21 @@ function listMembershipActions(run: Run, frame: Frame, id: ServerId): ServerActi
   // The leader decides whether a learner is ready, and the caption reports its reason.
   if (clusterLearners(frame.servers).includes(id))
     return [
-      request('promote', 'Promote to voter', { kind: 'PromoteLearner', server: id }),
-      request('membership', 'Remove from the cluster', { kind: 'ChangeMembers', add: [], remove: [id] }),
+      request('promote', t('Promote to voter'), { kind: 'PromoteLearner', server: id }),
+      request('membership', t('Remove from the cluster'), { kind: 'ChangeMembers', add: [], remove: [id] }),
     ]
   const members = getLatestVoterIds(frame)
   const isMember = members.includes(id)
   const newMembers = isMember ? members.filter((member) => member !== id) : [...members, id]
   const change: ServerAction = {
     kind: 'membership',
-    label: isMember ? 'Remove from the cluster' : 'Add to the cluster',
+    label: isMember ? t('Remove from the cluster') : t('Add to the cluster'),
     disabledReason: whyCannotChangeMembers(newMembers, members, frame),
     onSelect: () => requestMembershipChange(run, newMembers, members),
   }
   return isMember
     ? [change]
-    : [change, request('learner', 'Add as a learner', { kind: 'AddLearner', server: id })]
+    : [change, request('learner', t('Add as a learner'), { kind: 'AddLearner', server: id })]
 }
 
 /** The durations offered for a disk stall, in seconds. */
@@ -232,13 +240,13 @@ function stallAction(run: Run, { id: server, stalledUntil }: ServerViewModel): S
   const stall = (seconds: number) => () =>
     addIntervention(run, { kind: 'StallDisk', server, duration: millis(1000 * seconds) })
   if (stalledUntil !== null)
-    return { kind: 'stall', label: 'End the disk stall', disabledReason: null, onSelect: stall(0) }
+    return { kind: 'stall', label: t('End the disk stall'), disabledReason: null, onSelect: stall(0) }
   const choices = STALL_SECONDS.map((seconds) => ({
     label: `${seconds} s`,
     checked: null,
     onSelect: stall(seconds),
   }))
-  return { kind: 'stall', label: 'Stall the disk for', disabledReason: null, onSelect: choices }
+  return { kind: 'stall', label: t('Stall the disk for'), disabledReason: null, onSelect: choices }
 }
 
 /** The numbers of entries offered for a lost log tail. */
@@ -248,10 +256,10 @@ function loseTailAction(run: Run, server: ServerViewModel): ServerAction {
   const available = getLastIndexOnDisk(server) - (server.snapshot?.lastIncludedIndex ?? 0)
   return {
     kind: 'lose tail',
-    label: available > 0 ? 'Restart without its last' : 'Restart without its last entry',
-    disabledReason: available > 0 ? null : 'Its disk has no entries to lose.',
+    label: available > 0 ? t('Restart without') : t('Restart without its last entry'),
+    disabledReason: available > 0 ? null : t('Its disk has no entries to lose.'),
     onSelect: TAIL_LENGTHS.filter((count) => count <= available).map((count) => ({
-      label: count === 1 ? 'entry' : `${count} entries`,
+      label: t('{count, plural, one {its last entry} other {its last # entries}}', { count }),
       checked: null,
       onSelect: () => addIntervention(run, { kind: 'RestartWithoutTail', server: server.id, count }),
     })),

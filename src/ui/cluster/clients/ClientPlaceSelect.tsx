@@ -1,4 +1,5 @@
 import { type ClientId, formatNodeName } from '../../../core/base/ids.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { addIntervention } from '../../../services/actions/edit.ts'
 import { formatClientPlace, listClientPlaces } from '../../../services/actions/sites.ts'
@@ -21,7 +22,7 @@ export function ClientPlaceSelect({ frame, client, className }: Props) {
   return (
     <select
       className={className}
-      aria-label={`Location of ${formatNodeName(client)}`}
+      aria-label={t('Location of {client}', { client: formatNodeName(client) })}
       disabled={frame.end !== null}
       value={formatClientPlace(frame.topology.clients[client] ?? null)}
       onChange={({ target }) => choose(target.selectedIndex)}

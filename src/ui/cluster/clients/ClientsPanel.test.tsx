@@ -36,5 +36,5 @@ test.for<[string, Partial<ClientOperation>]>([
   ['done, from S3 after 80 ms', { state: 'answered' }],
   ['gave up after 80 ms; the command may still take effect', { state: 'given up' }],
 ])('a command is %s', ([text, changes]) => {
-  expect(textOf(changes)).toContain(`put x 3${text}`)
+  expect(textOf(changes)).toContain(`x←3${text}`)
 })

@@ -1,16 +1,18 @@
-import { memo, useEffect, useRef, useState } from 'react'
+import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
 import { unreachable } from '../../../core/base/assert.ts'
 import { type ClientId, formatNodeName, type ServerId, serverId } from '../../../core/base/ids.ts'
-import { formatClientCommand, formatCommandResult } from '../../../core/raft/model/format-command.ts'
+import { t } from '../../../core/i18n/translate.ts'
+import { formatCommandResult } from '../../../core/raft/model/format-command.ts'
 import type { ClientOperation } from '../../../core/simulation/clients.ts'
 import type { ClientViewModel, Frame } from '../../../engine/protocol/protocol.ts'
 import { addIntervention } from '../../../services/actions/edit.ts'
 import { seekToEvent } from '../../../services/actions/playback.ts'
 import { Button } from '../../components/Button.tsx'
-import { formatDurationMs } from '../../components/format.ts'
+import { formatDurationMs, joinPhrases } from '../../components/format.ts'
+import { tRich } from '../../components/rich-message.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
-import { isStaleRead } from '../selectors/messages.ts'
+import { formatCommandAsInLog, isStaleRead } from '../selectors/messages.ts'
 import { ClientPlaceSelect } from './ClientPlaceSelect.tsx'
 import { CommandBox } from './CommandBox.tsx'
 import './clients.css'
@@ -39,11 +41,11 @@ function ManualClient({ frame, client }: { frame: Frame; client: ClientViewModel
   return (
     <section>
       <h3>
-        C1, your commands <KnownLeader client={client} />
+        {t('C1, your commands')} <KnownLeader client={client} />
       </h3>
       <div className="clients-route">
         <label className="clients-to">
-          Send to
+          {t('Send to')}{' '}
           <select
             className="panel-select small"
             value={server ?? ''}
@@ -51,8 +53,8 @@ function ManualClient({ frame, client }: { frame: Frame; client: ClientViewModel
           >
             <option value="">
               {client.leader === null
-                ? 'any server'
-                : `the leader it knows, ${formatNodeName(client.leader)}`}
+                ? t('any server')
+                : t('its last known leader, {leader}', { leader: formatNodeName(client.leader) })}
             </option>
             {frame.servers.map(({ id }) => (
               <option key={id} value={id}>
@@ -63,19 +65,20 @@ function ManualClient({ frame, client }: { frame: Frame; client: ClientViewModel
         </label>
         <Location frame={frame} client={client} />
       </div>
-      <CommandBox id="command-box" name="Command for the cluster" server={server} />
-      <OperationList client={client} emptyText="No command sent yet. Try put x 3." />
+      <CommandBox id="command-box" name={t('Command for the cluster')} server={server} />
+      <OperationList client={client} emptyText={t('No commands sent yet. Try put x 3.')} />
     </section>
   )
 }
 
 function SteadyClient({ frame, client }: { frame: Frame; client: ClientViewModel }) {
   const rate = frame.settings.clientRate
-  const emptyText = rate === 0 ? 'It is off. Set a rate to start it.' : 'Its first command is due soon.'
+  const emptyText =
+    rate === 0 ? t('This client is off. Set a rate to start it.') : t('Its first command is due soon.')
   return (
     <section>
       <h3>
-        C2, a steady stream <KnownLeader client={client} />
+        {t('C2, a steady stream')} <KnownLeader client={client} />
       </h3>
       <RateSlider rate={rate} />
       <Location frame={frame} client={client} />
@@ -87,7 +90,7 @@ function SteadyClient({ frame, client }: { frame: Frame; client: ClientViewModel
 function Location({ frame, client }: { frame: Frame; client: ClientViewModel }) {
   return (
     <div className="clients-to">
-      Location
+      {t('Location')}
       <ClientPlaceSelect frame={frame} client={client.id} className="panel-select small" />
     </div>
   )
@@ -95,7 +98,11 @@ function Location({ frame, client }: { frame: Frame; client: ClientViewModel }) 
 
 function KnownLeader({ client: { leader } }: { client: ClientViewModel }) {
   return (
-    <small>{leader === null ? 'knows no leader' : `thinks ${formatNodeName(leader)} is the leader`}</small>
+    <small>
+      {leader === null
+        ? t('no known leader')
+        : t('thinks {leader} is the leader', { leader: formatNodeName(leader) })}
+    </small>
   )
 }
 
@@ -103,7 +110,10 @@ function OperationList({ client, emptyText }: { client: ClientViewModel; emptyTe
   const { open, done } = client
   if (open.length + done.length === 0) return <p className="clients-empty">{emptyText}</p>
   return (
-    <ol className="clients-operations" aria-label={`Commands of ${formatNodeName(client.id)}`}>
+    <ol
+      className="clients-operations"
+      aria-label={t('Commands from {client}', { client: formatNodeName(client.id) })}
+    >
       {open.map((operation) => (
         <ClientOperationRow key={operation.serial} client={client.id} operation={operation} />
       ))}
@@ -132,7 +142,7 @@ export const ClientOperationRow = memo(function ClientOperationRow({ client, ope
       <span className="operation-mark" aria-hidden="true">
         {STATUS_SYMBOLS[state]}
       </span>
-      <span className="mono operation-command">{formatClientCommand(command)}</span>
+      <span className="mono operation-command">{formatCommandAsInLog(command)}</span>
       <span className="operation-state">
         <OperationStatus client={client} operation={operation} />
       </span>
@@ -140,19 +150,19 @@ export const ClientOperationRow = memo(function ClientOperationRow({ client, ope
         <Button
           small
           variant="quiet"
-          title="Time out this request now"
+          title={t('Time out this request now')}
           onClick={() => addIntervention(run, { kind: 'ClientTimeOut', client, serial })}
         >
-          {state === 'waiting' ? 'Time out' : 'Try now'}
+          {state === 'waiting' ? t('Time out') : t('Retry now')}
         </Button>
       ) : (
         <Button
           small
           variant="quiet"
-          title="Go to the moment it finished"
+          title={t('Go to the moment it finished')}
           onClick={() => seekToEvent(run, cause + 1)}
         >
-          Show
+          {t('Show')}
         </Button>
       )}
     </li>
@@ -181,39 +191,41 @@ const STATUS_SYMBOLS: Readonly<Record<ClientOperation['state'], string>> = {
 function OperationStatus({ client, operation }: OperationRowProps) {
   const run = useRun()
   const { state, server, attempt, issuedAt, dueAt, result, command } = operation
-  const sessionSuffix = operation.session === null ? '' : `, session ${operation.session}`
-  const attemptSuffix = attempt > 1 ? `, attempt ${attempt}${sessionSuffix}` : ''
+  const name = formatNodeName(server)
+  const duration = formatDurationMs(dueAt - issuedAt)
+  const withAttempt = (status: ReactNode) =>
+    attempt > 1 ? tRich('{status}, {attempt}', { status, attempt: describeAttempt(operation) }) : status
   switch (state) {
     case 'waiting':
-      return (
-        <>
-          waiting <ElapsedTime at={issuedAt} /> for {formatNodeName(server)}
-          {attemptSuffix}
-        </>
+      return withAttempt(
+        tRich('waiting {duration} for {server}', { duration: <ElapsedTime at={issuedAt} />, server: name }),
       )
     case 'backing off':
-      return (
-        <>
-          knows no leader{attemptSuffix}; will retry in <Countdown at={dueAt} />
-        </>
+      return withAttempt(
+        tRich('no known leader; will retry in {duration}', { duration: <Countdown at={dueAt} /> }),
       )
     case 'no session':
-      return 'waiting for a session'
-    case 'answered':
-      return (
-        <>
-          {isStaleRead(run, client, operation) && <b className="operation-stale">stale: </b>}
-          {result === null ? 'done' : formatCommandResult(command, result)}, from {formatNodeName(server)}{' '}
-          after {formatDurationMs(dueAt - issuedAt)}
-          {attemptSuffix}
-        </>
+      return t('waiting for a session')
+    case 'answered': {
+      const reply = joinPhrases(
+        result === null ? t('done') : formatCommandResult(command, result),
+        t('from {server} after {duration}', { server: name, duration }),
       )
+      if (!isStaleRead(run, client, operation)) return withAttempt(reply)
+      const warning = (text: ReactNode) => <b className="operation-stale">{text}</b>
+      return withAttempt(tRich('<warning>stale: </warning>{reply}', { warning, reply }))
+    }
     case 'given up':
-      return `gave up after ${formatDurationMs(dueAt - issuedAt)}; the command may still take effect`
+      return t('gave up after {duration}; the command may still take effect', { duration })
     default:
       return unreachable(state)
   }
 }
+
+const describeAttempt = ({ attempt, session }: ClientOperation): string =>
+  session === null
+    ? t('attempt {attempt}', { attempt })
+    : t('attempt {attempt}, session {session}', { attempt, session })
 
 const MAX_COMMANDS_PER_SECOND = 100
 
@@ -236,7 +248,7 @@ function RateSlider({ rate }: { rate: number }) {
   const shown = dragged ?? rate
   return (
     <label className="steady-rate">
-      <span>Rate</span>
+      <span>{t('Rate')}</span>
       <input
         ref={slider}
         type="range"
@@ -244,10 +256,10 @@ function RateSlider({ rate }: { rate: number }) {
         max={Math.max(MAX_COMMANDS_PER_SECOND, rate)}
         step={1}
         value={shown}
-        aria-valuetext={`${shown} commands per second`}
+        aria-valuetext={t('{rate, plural, one {# command} other {# commands}} per second', { rate: shown })}
         onChange={(event) => setDragged(Number(event.target.value))}
       />
-      <output className="mono">{shown === 0 ? 'off' : `${shown} per s`}</output>
+      <output className="mono">{shown === 0 ? t('off') : t('{rate} per s', { rate: shown })}</output>
     </label>
   )
 }

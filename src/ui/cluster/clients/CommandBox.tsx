@@ -2,6 +2,7 @@ import { CornerDownLeft } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
 import { parseClientCommand } from '../../../content/narration/parse-command.ts'
 import type { ServerId } from '../../../core/base/ids.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import { addIntervention } from '../../../services/actions/edit.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import '../../components/controls.css'
@@ -28,7 +29,7 @@ interface Props {
  * Text input that parses a client command such as `put x 3` and sends it. An empty input sends the
  * command that its placeholder suggests. The arrow keys recall earlier commands.
  */
-export function CommandBox({ server, name, submitLabel = 'Send', onEscape, id }: Props) {
+export function CommandBox({ server, name, submitLabel = t('Send'), onEscape, id }: Props) {
   const run = useRun()
   const ownId = useId()
   const inputId = id ?? ownId
@@ -45,7 +46,7 @@ export function CommandBox({ server, name, submitLabel = 'Send', onEscape, id }:
     const parsed = parseClientCommand(line)
     if (!parsed.ok) return setError(parsed.sentence)
     if (run.state.getState().frame?.end !== null)
-      return setError('The run has ended. Go back to an earlier moment first.')
+      return setError(t('The run has ended. Go back to an earlier moment first.'))
     addIntervention(run, { kind: 'Command', server, command: parsed.command })
     if (commandHistory.at(-1) !== line) commandHistory.push(line)
     if (commandHistory.length > MAX_HISTORY_LENGTH) commandHistory.shift()
@@ -103,7 +104,7 @@ export function CommandBox({ server, name, submitLabel = 'Send', onEscape, id }:
         className={error === null ? 'clients-help' : 'panel-error'}
         role={error === null ? undefined : 'alert'}
       >
-        {error ?? 'put x 3 · get x · delete x · cas x 3 5; ↑ brings back the last one'}
+        {error ?? t('put x 3 · get x · delete x · cas x 3 5; ↑ recalls the last command')}
       </p>
     </form>
   )

@@ -1,6 +1,7 @@
-import { memo, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { memo, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { formatMessageTitle, summarizeMessage } from '../../../content/narration/messages.ts'
 import { formatNodeName, type NodeId } from '../../../core/base/ids.ts'
+import { t, tInContext } from '../../../core/i18n/translate.ts'
 import { formatEntryPayload } from '../../../core/raft/model/format-command.ts'
 import type { LogEntry } from '../../../core/raft/model/log.ts'
 import type { Message } from '../../../core/raft/model/messages.ts'
@@ -12,6 +13,7 @@ import { pausePlayback, seekToEvent, seekToTime } from '../../../services/action
 import { setSelection } from '../../../services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit, termColor } from '../../components/format.ts'
+import { tRich } from '../../components/rich-message.ts'
 import { FeatureSlot } from '../../extensions/registry.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { Countdown } from '../panels/Countdown.tsx'
@@ -48,11 +50,11 @@ export function MessagePanel() {
       <div className="inspector-actions">
         {flight !== null && flight.cause >= 0 && (
           <button type="button" className="panel-link" onClick={() => seekToEvent(run, flight.cause + 1)}>
-            Go to the moment it was sent
+            {t('Go to the moment it was sent')}
           </button>
         )}
         <button type="button" className="panel-link" onClick={() => setSelection(run, null)}>
-          Choose another message
+          {t('Choose another message')}
         </button>
       </div>
     </div>
@@ -93,7 +95,9 @@ const InFlightDetails = memo(function InFlightDetails({
     <>
       <Title flight={flight} />
       {isQueued ? (
-        <p>It has arrived and waits until {formatNodeName(message.to)} resumes.</p>
+        <p>
+          {t('It has arrived and is queued until {server} resumes.', { server: formatNodeName(message.to) })}
+        </p>
       ) : (
         <>
           <MessageProgress flight={flight} />
@@ -119,7 +123,7 @@ function Title({ flight }: { flight: InFlightMessage }) {
         {formatNodeName(message.from)} → {formatNodeName(message.to)}
       </span>
       <span>{`${label === title ? '' : label}${detail}`.trim()}</span>
-      {name.copy > 0 && <span className="chip">copy {name.copy}</span>}
+      {name.copy > 0 && <span className="chip">{t('copy {copy}', { copy: name.copy })}</span>}
     </header>
   )
 }
@@ -137,8 +141,8 @@ function NotInFlightDetails({ name, lastKnown }: { name: MessageId; lastKnown: I
       )}
       <div className="panel-empty">
         <p>
-          <b>It is not in flight now.</b>
-          {record === undefined ? 'The run so far has not sent it.' : describeDelivery(record, now)}
+          <b>{t('This message is not in flight.')}</b>
+          {record === undefined ? t('It has not been sent in this run yet.') : describeDelivery(record, now)}
         </p>
         {record !== undefined && <SeekButtons record={record} />}
       </div>
@@ -148,11 +152,17 @@ function NotInFlightDetails({ name, lastKnown }: { name: MessageId; lastKnown: I
 }
 
 function describeDelivery({ sentAt, endsAt, lost, to }: MessageRecord, now: number): string {
-  if (now < sentAt) return `It is sent at ${formatMillisWithoutUnit(sentAt)} ms.`
-  if (lost)
-    return `It was sent at ${formatMillisWithoutUnit(sentAt)} ms and lost at ${formatMillisWithoutUnit(endsAt)} ms.`
-  return `It was sent at ${formatMillisWithoutUnit(sentAt)} ms and reached ${formatNodeName(to)} at ${formatMillisWithoutUnit(endsAt)} ms.`
+  const [sent, end] = [formatTime(sentAt), formatTime(endsAt)]
+  if (now < sentAt) return t('It will be sent at {sent}.', { sent })
+  if (lost) return t('It was sent at {sent} and lost at {end}.', { sent, end })
+  return t('It was sent at {sent} and reached {recipient} at {end}.', {
+    sent,
+    end,
+    recipient: formatNodeName(to),
+  })
 }
+
+const formatTime = (micros: number): string => `${formatMillisWithoutUnit(micros)} ms`
 
 function SeekButtons({ record }: { record: MessageRecord }) {
   const run = useRun()
@@ -164,18 +174,18 @@ function SeekButtons({ record }: { record: MessageRecord }) {
     <span className="panel-actions">
       {record.event >= 0 && (
         <Button small onClick={() => seekToEvent(run, record.event + 1)}>
-          Go to the moment it was sent
+          {t('Go to the moment it was sent')}
         </Button>
       )}
       <Button small onClick={seekToDelivery}>
-        Go to the moment it {record.lost ? 'was lost' : 'arrived'}
+        {record.lost ? t('Go to the moment it was lost') : t('Go to the moment it arrived')}
       </Button>
     </span>
   )
 }
 
 const formatEndpoints = ({ from, to }: MessageId): string =>
-  `Message ${formatNodeName(from as NodeId)} → ${formatNodeName(to as NodeId)}`
+  t('Message {from} → {to}', { from: formatNodeName(from as NodeId), to: formatNodeName(to as NodeId) })
 
 function MessagePicker({ frame }: { frame: Frame }) {
   const script = useThrottledRunState((state) => state.scenario.script)
@@ -185,14 +195,14 @@ function MessagePicker({ frame }: { frame: Frame }) {
   if (messages.length === 0) {
     return (
       <div className="panel">
-        <p className="panel-empty">No message is in flight. Step forward until one is sent.</p>
+        <p className="panel-empty">{t('No messages are in flight. Step forward until one is sent.')}</p>
       </div>
     )
   }
   return (
     <div className="inspector-choice">
-      <p>Choose a message, here or on the stage.</p>
-      <ol className="upcoming-list" aria-label="Messages in flight">
+      <p>{t('Choose a message, here or on the stage.')}</p>
+      <ol className="upcoming-list" aria-label={t('Messages in flight')}>
         {messages.map((next) => (
           <UpcomingEventRow key={next.flight.serial} next={next} script={script} selected={false} />
         ))}
@@ -212,7 +222,7 @@ function MessageProgress({ flight }: { flight: InFlightMessage }) {
       }),
     [flight, run.player.onTick],
   )
-  const { message, sentAt, at, lost } = flight
+  const { message, at, lost } = flight
   return (
     <div className="message-progress">
       <span className="mono">{formatNodeName(message.from)}</span>
@@ -229,26 +239,32 @@ function MessageProgress({ flight }: { flight: InFlightMessage }) {
         )}
       </div>
       <span className="mono">{formatNodeName(message.to)}</span>
-      <p>
-        Sent at <span className="mono">{formatMillisWithoutUnit(sentAt)} ms</span>,{' '}
-        {lost === null ? 'arrives' : lost === 'Cut' ? 'is dropped at the cut link' : 'is lost on the way'} at{' '}
-        <span className="mono">{formatMillisWithoutUnit(at)} ms</span>, in{' '}
-        <span className="mono">
-          <Countdown at={at} />
-        </span>
-      </p>
+      <p>{describeSchedule(flight)}</p>
     </div>
   )
+}
+
+function describeSchedule({ sentAt, at, lost }: InFlightMessage): ReactNode {
+  const mono = (content: ReactNode) => <span className="mono">{content}</span>
+  const times = {
+    sent: mono(formatTime(sentAt)),
+    end: mono(formatTime(at)),
+    remaining: mono(<Countdown at={at} />),
+  }
+  if (lost === null) return tRich('Sent at {sent}, arrives at {end}, in {remaining}', times)
+  return lost === 'Cut'
+    ? tRich('Sent at {sent}, will be dropped by the cut link at {end}, in {remaining}', times)
+    : tRich('Sent at {sent}, will be lost in transit at {end}, in {remaining}', times)
 }
 
 const MessageContents = memo(function MessageContents({ message }: { message: Message }) {
   return (
     <section>
-      <h3>Contents</h3>
+      <h3>{tInContext('of a message', 'Contents')}</h3>
       <dl className="inspector-fields">
         {listMessageFields(message).map(({ name, value, note }) => (
           <div key={name}>
-            <dt>{name}</dt>
+            <dt translate="no">{name}</dt>
             <dd>
               {value}
               {note !== undefined && <small>{note}</small>}
@@ -264,11 +280,12 @@ const MessageContents = memo(function MessageContents({ message }: { message: Me
 function Entries({ entries }: { entries: readonly LogEntry[] }) {
   return (
     <div>
-      <dt>entries[]</dt>
+      <dt translate="no">entries[]</dt>
       <dd>
         {entries.length === 0 ? (
           <>
-            none<small>a heartbeat</small>
+            {t('none')}
+            <small>{t('a heartbeat')}</small>
           </>
         ) : (
           <ol className="message-entries">
@@ -276,7 +293,7 @@ function Entries({ entries }: { entries: readonly LogEntry[] }) {
               <li
                 key={index}
                 style={{ borderColor: termColor(term) }}
-                title={`Entry ${index} of term ${term}`}
+                title={t('Entry {index}, from term {term}', { index, term })}
               >
                 <small>{index}</small>
                 <b style={{ color: termColor(term) }}>{term}</b>

@@ -19,10 +19,10 @@ test('the tally counts only voters, and each set separately in joint consensus (
   const id = serverId(1)
   const peers = votes([2, 5]).filter((peer) => peer.id !== id)
   expect(formatVoteTally({ id, peers, members: members([1, 2, 3, 4], null) })).toBe(
-    '2 of the 3 it needs, its own included',
+    '2 of the 3 it needs, including its own',
   )
   expect(formatVoteTally({ id, peers, members: members([1, 2, 3], [3, 4, 5]) })).toBe(
-    '2 of 2 in C-old and 1 of 2 in C-new, its own included',
+    '2 of 2 in C-old and 1 of 2 in C-new, including its own',
   )
   expect(formatVoteTally({ id, peers, members: members([2, 3, 4], null) })).toBe('1 of the 2 it needs')
 })

@@ -1,8 +1,10 @@
 import type { ReactNode } from 'react'
 import { formatNodeName, type Micros } from '../../../core/base/ids.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import { majoritySize } from '../../../core/raft/model/configuration.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
 import type { PeerViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
+import { joinPhrases } from '../../components/format.ts'
 import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
 
 interface Props {
@@ -27,13 +29,13 @@ export function PeersTable({ server, settings }: Props) {
   return (
     <section>
       <h3>
-        {isLeader ? 'Its followers' : role === 'candidate' ? 'Votes' : 'Pre-votes'}{' '}
-        <small>{isLeader ? 'in memory, reset by each election' : formatVoteTally(server)}</small>
+        {isLeader ? t('Followers') : role === 'candidate' ? t('Votes') : t('Pre-votes')}{' '}
+        <small>{isLeader ? t('in memory, reset after each election') : formatVoteTally(server)}</small>
       </h3>
       <table className={columns.length > 5 ? 'inspector-peers many' : 'inspector-peers'}>
         <thead>
           <tr>
-            <th scope="col">Server</th>
+            <th scope="col">{t('Server')}</th>
             {columns.map(({ name }) => (
               <th key={name} scope="col">
                 {name}
@@ -66,40 +68,47 @@ function leaderColumns({ lastIndex, peers, state }: ServerViewModel, settings: S
       render: ({ matchIndex }) => (
         <>
           {matchIndex}
-          {matchIndex === lastIndex && <span className="inspector-full"> all</span>}
+          {matchIndex === lastIndex && <span className="inspector-full"> {t('all')}</span>}
         </>
       ),
     },
   ]
   if (settings.pipeline > 0 || peers.some(({ mode }) => mode === 'snapshot'))
-    columns.push({ name: 'mode', render: formatReplicationMode })
+    columns.push({ name: t('mode'), render: formatReplicationMode })
   if (settings.pipeline > 0)
-    columns.push({ name: 'in flight', render: ({ inFlight }) => `${inFlight}/${settings.pipeline}` })
+    columns.push({ name: t('in flight'), render: ({ inFlight }) => `${inFlight}/${settings.pipeline}` })
   if (settings.checkQuorum || settings.reads === 'lease')
     columns.push({
-      name: 'heard ago',
-      render: ({ heardAt }) => (heardAt < 0 ? <None>never</None> : <ElapsedTime at={heardAt} />),
+      name: t('since reply'),
+      render: ({ heardAt }) => (heardAt < 0 ? <None>{t('never')}</None> : <ElapsedTime at={heardAt} />),
     })
   return [
     ...columns,
     {
-      name: 'heartbeat in',
+      name: t('heartbeat in'),
       render: ({ heartbeatDue }) => <TimerCountdown at={heartbeatDue} isRunning={isRunning} />,
     },
-    { name: 'retry in', render: ({ retryDue }) => <TimerCountdown at={retryDue} isRunning={isRunning} /> },
+    { name: t('retry in'), render: ({ retryDue }) => <TimerCountdown at={retryDue} isRunning={isRunning} /> },
   ]
 }
 
 const candidateColumns = ({ state }: ServerViewModel): Column[] => [
-  { name: 'answer', render: ({ vote }) => <span className="inspector-vote">{VOTE_LABELS[vote]}</span> },
-  { name: 'retry in', render: ({ retryDue }) => <TimerCountdown at={retryDue} isRunning={state === 'up'} /> },
+  { name: t('reply'), render: ({ vote }) => <span className="inspector-vote">{VOTE_LABELS[vote]}</span> },
+  {
+    name: t('retry in'),
+    render: ({ retryDue }) => <TimerCountdown at={retryDue} isRunning={state === 'up'} />,
+  },
 ]
 
-const VOTE_LABELS = { awaited: '… awaited', granted: '✓ granted', refused: '✗ refused' } as const
+const VOTE_LABELS = { awaited: t('… pending'), granted: t('✓ granted'), refused: t('✗ refused') } as const
+
+const MODE_LABELS = { probe: t('probe'), replicate: t('replicate'), snapshot: t('snapshot') } as const
 
 /** Formats a follower's replication mode, such as `probe`, `replicate` or `snapshot 40 of 116 B`. */
 export const formatReplicationMode = ({ mode, sending }: Pick<PeerViewModel, 'mode' | 'sending'>): string =>
-  sending === null ? mode : `${mode} ${sending.offset} of ${sending.bytes} B`
+  sending === null
+    ? MODE_LABELS[mode]
+    : t('snapshot {offset} of {bytes} B', { offset: sending.offset, bytes: sending.bytes })
 
 /** Formats a candidate's vote count, such as `2 of the 3 it needs`. Joint consensus has one per voter set. */
 export function formatVoteTally({
@@ -111,14 +120,21 @@ export function formatVoteTally({
   const grants = (voter: number) =>
     voter === id || peers.some((peer) => peer.id === voter && peer.vote === 'granted')
   const countVotes = (set: readonly number[]) => set.filter(grants).length
-  const own = voters.includes(id) || next?.includes(id) === true ? ', its own included' : ''
-  if (next === null) return `${countVotes(voters)} of the ${majoritySize(voters)} it needs${own}`
-  return `${countVotes(voters)} of ${majoritySize(voters)} in C-old and ${countVotes(next)} of ${majoritySize(next)} in C-new${own}`
+  const counts = { votes: countVotes(voters), needed: majoritySize(voters) }
+  const tally =
+    next === null
+      ? t('{votes} of the {needed} it needs', counts)
+      : t('{votes} of {needed} in C-old and {newVotes} of {newNeeded} in C-new', {
+          ...counts,
+          newVotes: countVotes(next),
+          newNeeded: majoritySize(next),
+        })
+  return joinPhrases(tally, (voters.includes(id) || next?.includes(id) === true) && t('including its own'))
 }
 
 const None = ({ children }: { children: ReactNode }) => <span className="inspector-empty">{children}</span>
 
 function TimerCountdown({ at, isRunning }: { at: Micros; isRunning: boolean }) {
   if (at === Infinity) return <None>–</None>
-  return isRunning ? <Countdown at={at} /> : <None>stopped</None>
+  return isRunning ? <Countdown at={at} /> : <None>{t('stopped')}</None>
 }

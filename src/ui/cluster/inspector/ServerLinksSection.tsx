@@ -2,6 +2,7 @@ import { ChevronRight, SlidersHorizontal } from 'lucide-react'
 import { type FormEvent, useId, useState } from 'react'
 import { describeLinkSettings } from '../../../content/narration/settings.ts'
 import { formatNodeName, micros, type ServerId } from '../../../core/base/ids.ts'
+import { t, tInContext } from '../../../core/i18n/translate.ts'
 import type { NetworkLinkSettings } from '../../../core/simulation/settings.ts'
 import { getSiteLatency, toLatencyRange } from '../../../core/simulation/topology.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
@@ -23,8 +24,10 @@ export function ServerLinksSection({ frame, server }: Props) {
   return (
     <details className="inspector-links">
       <summary>
-        <ChevronRight aria-hidden="true" /> Links{' '}
-        <small>{cuts === 0 ? 'none cut' : `${cuts} of ${links.length} cut`}</small>
+        <ChevronRight aria-hidden="true" /> {t('Links')}{' '}
+        <small>
+          {cuts === 0 ? t('none cut') : t('{count} of {total} cut', { count: cuts, total: links.length })}
+        </small>
       </summary>
       <ul>
         {links.map(({ from, to, isCut }) => {
@@ -68,16 +71,23 @@ function LinkRow({ name, from, to, cut, overrides, cluster, open, onOpen }: Link
     <li>
       <span className="mono inspector-link-name">{name}</span>
       <span className="inspector-link-state" data-cut={cut ? '' : undefined}>
-        {cut ? 'cut' : overrides === null ? 'works' : describeLinkSettings(overrides)}
+        {cut ? t('cut') : overrides === null ? t('connected') : describeLinkSettings(overrides)}
       </span>
       <Button
         small
         onClick={() => addIntervention(run, { kind: cut ? 'Mend' : 'Cut', from, to })}
-        aria-label={`${cut ? 'Restore' : 'Cut'} ${name}`}
+        aria-label={cut ? t('Restore {link}', { link: name }) : t('Cut {link}', { link: name })}
       >
-        {cut ? 'Restore' : 'Cut'}
+        {' '}
+        {cut ? tInContext('network link', 'Restore') : t('Cut')}
       </Button>
-      <Button small variant="quiet" label={`Settings of ${name}`} aria-expanded={open} onClick={onOpen}>
+      <Button
+        small
+        variant="quiet"
+        label={t('Settings for {link}', { link: name })}
+        aria-expanded={open}
+        onClick={onOpen}
+      >
         <SlidersHorizontal />
       </Button>
       {open && <LinkForm from={from} to={to} overrides={overrides} cluster={cluster} onDone={onOpen} />}
@@ -101,13 +111,13 @@ type Key = keyof NetworkLinkSettings
  */
 const FIELDS: readonly { key: Key; label: string; unit: string; scale: number; min: number; max: number }[] =
   [
-    { key: 'latencyMin', label: 'Shortest latency', unit: 'ms', scale: 1000, min: 0.1, max: 60_000 },
-    { key: 'latencyMax', label: 'Longest latency', unit: 'ms', scale: 1000, min: 0.1, max: 60_000 },
-    { key: 'loss', label: 'Dropped', unit: '%', scale: 10_000, min: 0, max: 100 },
-    { key: 'duplicate', label: 'Duplicated', unit: '%', scale: 10_000, min: 0, max: 100 },
+    { key: 'latencyMin', label: t('Minimum latency'), unit: 'ms', scale: 1000, min: 0.1, max: 60_000 },
+    { key: 'latencyMax', label: t('Maximum latency'), unit: 'ms', scale: 1000, min: 0.1, max: 60_000 },
+    { key: 'loss', label: tInContext('rate', 'Dropped'), unit: '%', scale: 10_000, min: 0, max: 100 },
+    { key: 'duplicate', label: tInContext('rate', 'Duplicated'), unit: '%', scale: 10_000, min: 0, max: 100 },
     {
       key: 'reorder',
-      label: 'Delayed past later messages',
+      label: t('Reordered'),
       unit: '%',
       scale: 10_000,
       min: 0,
@@ -156,11 +166,11 @@ function LinkForm({ from, to, overrides, cluster, onDone }: LinkFormProps) {
       ))}
       <span className="panel-actions">
         <button type="submit" className="button primary small">
-          Apply
+          {t('Apply')}
         </button>
         {overrides !== null && (
           <Button small onClick={reset}>
-            Use the cluster’s settings
+            {t('Use the cluster’s settings')}
           </Button>
         )}
       </span>

@@ -1,12 +1,16 @@
 import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
+import { formatList } from '../../../core/i18n/join.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { Frame, ServerViewModel } from '../../../engine/protocol/protocol.ts'
 import { selectServer } from '../../../services/selection/selection.ts'
 import { selectSidePanelTab } from '../../../services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
-import { termColor } from '../../components/format.ts'
+import { joinPhrases, termColor } from '../../components/format.ts'
+import { tRich } from '../../components/rich-message.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
-import { getMembershipStatus, type MembershipStatus } from '../selectors/members.ts'
+import { describeMembershipSource, getMembershipStatus } from '../selectors/members.ts'
+import { ROLE_TITLES } from '../selectors/roles.ts'
 import { logIndexesInViolation, serversInViolation } from '../selectors/violations.ts'
 import { PeersTable } from './PeersTable.tsx'
 import { ServerLinksSection } from './ServerLinksSection.tsx'
@@ -65,15 +69,21 @@ function Inspector({ frame, server }: { frame: Frame; server: ServerViewModel })
 function ViolationNote({ violation, server }: { violation: Frame['violation']; server: number }) {
   if (violation === null || !serversInViolation(violation).includes(server)) return null
   const indexes = logIndexesInViolation(violation)
-  const entries =
-    indexes.length === 0
-      ? ''
-      : `, about ${indexes.length === 1 ? 'entry' : 'entries'} ${indexes.join(' and ')}`
+  const property = SAFETY_PROPERTY_TEXT[violation.kind].name
   return (
     <p className="panel-blame">
-      <b>{SAFETY_PROPERTY_TEXT[violation.kind].name}</b> is violated here{entries}.{' '}
+      {indexes.length === 0
+        ? tRich('<b>{property}</b> is violated here.', { property })
+        : tRich(
+            '<b>{property}</b> is violated here, at {count, plural, one {index} other {indexes}} {indexes}.',
+            {
+              property,
+              count: indexes.length,
+              indexes: formatList(indexes.map(String)),
+            },
+          )}{' '}
       <Button small onClick={() => selectSidePanelTab('safety')}>
-        See Safety
+        {t('Open Safety')}
       </Button>
     </p>
   )
@@ -81,36 +91,33 @@ function ViolationNote({ violation, server }: { violation: Frame['violation']; s
 
 function ServerStatusLine({ frame, server }: { frame: Frame; server: ServerViewModel }) {
   const { role, state, currentTerm, waitingCount } = server
-  if (state === 'down') return <span>Crashed: its memory is lost, its disk is kept</span>
-  const label = `${describeRole(role, getMembershipStatus(frame.servers, server))}, term ${currentTerm}`
-  const queueText = waitingCount === 1 ? 'one message waits' : `${waitingCount} messages wait`
+  if (state === 'down') return <span>{t('Crashed: only what was flushed to disk survives')}</span>
+  const label = joinPhrases(describeRole(frame, server), t('term {term}', { term: currentTerm }))
   return (
     <>
       <span style={role === 'leader' ? { color: termColor(currentTerm), fontWeight: 600 } : undefined}>
         {label}
       </span>
-      {state === 'paused' && <span className="chip">Paused, {queueText}</span>}
+      {state === 'paused' && (
+        <span className="chip">
+          {t('Paused, {count, plural, one {# message} other {# messages}} queued', { count: waitingCount })}
+        </span>
+      )}
     </>
   )
 }
 
-const ROLE_LABELS = {
-  follower: 'Follower',
-  'pre-candidate': 'Pre-candidate: asks whether it could win',
-  candidate: 'Candidate',
-  leader: 'Leader',
-} as const
-
 /** Combines the server's role and membership status into one label. */
-function describeRole(
-  role: ServerViewModel['role'],
-  { membership, countedBy }: { readonly membership: MembershipStatus; readonly countedBy: string },
-): string {
-  const name = ROLE_LABELS[role]
+function describeRole({ servers }: Frame, server: ServerViewModel): string {
+  const { id, role } = server
+  const { membership, countedBy } = getMembershipStatus(servers, server)
+  const name = role === 'pre-candidate' ? t('Pre-candidate: asks whether it could win') : ROLE_TITLES[role]
   if (membership === 'learner' || membership === 'joining')
-    return role === 'follower' ? 'Learner (non-voting)' : `${name}, non-voting`
-  if (membership === 'outside') return role === 'follower' ? 'Not a member' : `${name}, not a member`
-  return countedBy === '' ? name : `${name}, member for ${countedBy}`
+    return role === 'follower' ? t('Learner (non-voting)') : joinPhrases(name, t('non-voting'))
+  if (membership === 'outside')
+    return role === 'follower' ? t('Not a member') : joinPhrases(name, t('not a member'))
+  if (countedBy.length === 0) return name
+  return joinPhrases(name, t('member per {source}', { source: describeMembershipSource(id, countedBy) }))
 }
 
 function ServerPicker({ frame }: { frame: Frame }) {
@@ -119,8 +126,8 @@ function ServerPicker({ frame }: { frame: Frame }) {
     <div className="panel">
       <div className="panel-empty">
         <p>
-          <b>No server is selected.</b>
-          Choose one here or on the stage to see its state and act on it.
+          <b>{t('No server is selected.')}</b>
+          {t('Choose one here or on the stage to see its state and act on it.')}
         </p>
         <span className="panel-actions">
           {frame.servers.map(({ id }) => (

@@ -8,11 +8,14 @@ import {
   type Micros,
   type ServerId,
 } from '../../../core/base/ids.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import { isLearner, isVoter, majoritySize } from '../../../core/raft/model/configuration.ts'
 import type { Frame, LeaderViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
-import { formatDurationMs, termColor } from '../../components/format.ts'
+import { formatDurationMs, joinPhrases, termColor } from '../../components/format.ts'
+import { tRich } from '../../components/rich-message.ts'
 import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
 import { formatServerIdRanges } from '../selectors/members.ts'
+import { ROLE_NAMES } from '../selectors/roles.ts'
 import { getLastIndexOnDisk } from '../selectors/storage.ts'
 
 /** Shows the "Persistent state on all servers" from Figure 2 of the Raft paper. */
@@ -24,11 +27,15 @@ export function PersistentStateSection({ frame, server }: { frame: Frame; server
     <section>
       <h3>
         <HardDrive aria-hidden="true" />{' '}
-        {isAllOnDisk ? 'On disk' : `On disk, or ${cache === null ? 'being written' : 'in the page cache'}`}{' '}
+        {isAllOnDisk
+          ? t('On disk')
+          : cache === null
+            ? t('On disk, or being written')
+            : t('On disk, or in the page cache')}{' '}
         <small>
           {isAllOnDisk
-            ? 'currentTerm, votedFor and log[] survive a crash'
-            : 'only what is on disk survives a crash'}
+            ? t('currentTerm, votedFor and log[] survive a crash')
+            : t('only what is on disk survives a crash')}
         </small>
       </h3>
       <dl className="inspector-fields">
@@ -41,25 +48,25 @@ export function PersistentStateSection({ frame, server }: { frame: Frame; server
           <TermValue term={lastTerm} />
         </Field>
         {latency > 0 && (
-          <Field name="disk latency">
+          <Field name={t('disk latency')}>
             {formatDurationMs(latency)}
-            {diskLatency !== null && <small>this disk only</small>}
+            {diskLatency !== null && <small>{t('this disk only')}</small>}
           </Field>
         )}
         {stalledUntil !== null && (
-          <Field name="disk stall">
+          <Field name={t('disk stall')}>
             <Countdown at={stalledUntil} />
-            <small>left</small>
+            <small>{t('remaining')}</small>
           </Field>
         )}
         {cache !== null && (
           <>
-            <Field name="synced">
-              up to {cache.syncedIndex}
-              <small>of {lastIndex}</small>
+            <Field name={t('synced')}>
+              {t('up to {index}', { index: cache.syncedIndex })}
+              <small>{t('of {total}', { total: lastIndex })}</small>
             </Field>
-            <Field name="flush in">
-              {stalledUntil === null ? <Countdown at={cache.flushAt} /> : 'stalled'}
+            <Field name={t('flush in')}>
+              {stalledUntil === null ? <Countdown at={cache.flushAt} /> : t('stalled')}
             </Field>
           </>
         )}
@@ -74,21 +81,22 @@ export function PersistentStateSection({ frame, server }: { frame: Frame; server
  */
 export function VolatileStateSection({ frame, server }: { frame: Frame; server: ServerViewModel }) {
   const { role, leaderId, commitIndex, lastApplied, clockRate, state } = server
-  const lost = state === 'down' ? 'lost in the crash; this is what it restarts with' : 'lost in a crash'
+  const lost =
+    state === 'down' ? t('lost in the crash; these are its values on restart') : t('lost in a crash')
   return (
     <section>
       <h3>
-        <MemoryStick aria-hidden="true" /> In memory <small>{lost}</small>
+        <MemoryStick aria-hidden="true" /> {t('In memory')} <small>{lost}</small>
       </h3>
       <dl className="inspector-fields">
-        <Field name="role">{role}</Field>
+        <Field name={t('role')}>{ROLE_NAMES[role]}</Field>
         <Field name="leaderId">{nameOrNone(leaderId)}</Field>
         <Field name="commitIndex">{commitIndex}</Field>
         <Field name="lastApplied">{lastApplied}</Field>
-        <Field name="election timer">
+        <Field name={t('election timer')}>
           <ElectionTimer server={server} />
         </Field>
-        <Field name="clock">{clockRate / 10} %</Field>
+        <Field name={t('clock')}>{clockRate / 10} %</Field>
         <LeaderHeardField frame={frame} server={server} />
       </dl>
     </section>
@@ -96,13 +104,13 @@ export function VolatileStateSection({ frame, server }: { frame: Frame; server: 
 }
 
 function ElectionTimer({ server: { state, role, electionDue } }: { server: ServerViewModel }) {
-  if (state === 'down') return 'off'
-  if (state === 'paused') return 'stopped'
-  if (role === 'leader' || electionDue === Infinity) return 'none'
+  if (state === 'down') return t('off')
+  if (state === 'paused') return t('stopped')
+  if (role === 'leader' || electionDue === Infinity) return t('none')
   return (
     <>
       <Countdown at={electionDue} />
-      <small>left</small>
+      <small>{t('remaining')}</small>
     </>
   )
 }
@@ -112,10 +120,12 @@ export function KeyValueStoreSection({ server: { store, lastApplied } }: { serve
   return (
     <section>
       <h3>
-        Key-value store <small>the result of entries 1 to lastApplied</small>
+        {t('Key-value store')} <small>{t('the result of applying entries 1 to lastApplied')}</small>
       </h3>
       {store.length === 0 ? (
-        <p className="inspector-empty">{lastApplied === 0 ? 'Empty: no entry is applied yet.' : 'Empty.'}</p>
+        <p className="inspector-empty">
+          {lastApplied === 0 ? t('Empty: no entries have been applied yet.') : t('Empty.')}
+        </p>
       ) : (
         <ul className="inspector-store">
           {store.map(([key, value]) => (
@@ -133,7 +143,7 @@ function TermValue({ term }: { term: number }) {
   return term === 0 ? '0' : <b style={{ color: termColor(term) }}>{term}</b>
 }
 
-const nameOrNone = (id: ServerId | null): string => (id === null ? 'none' : formatNodeName(id))
+const nameOrNone = (id: ServerId | null): string => (id === null ? t('none') : formatNodeName(id))
 
 /** Shows the server's snapshot and any snapshot that it is receiving (Raft §7). */
 export function SnapshotSection({ server: { snapshot, incoming } }: { server: ServerViewModel }) {
@@ -141,11 +151,11 @@ export function SnapshotSection({ server: { snapshot, incoming } }: { server: Se
   return (
     <section>
       <h3>
-        Snapshot{' '}
+        {t('Snapshot')}{' '}
         <small>
           {snapshot === null
-            ? 'incomplete, so still in memory'
-            : 'on disk, covers the entries up to its last one'}
+            ? t('incomplete, so still in memory')
+            : t('on disk, covers the entries up to lastIncludedIndex')}
         </small>
       </h3>
       <dl className="inspector-fields">
@@ -156,25 +166,27 @@ export function SnapshotSection({ server: { snapshot, incoming } }: { server: Se
               <b style={{ color: termColor(snapshot.lastIncludedTerm) }}>{snapshot.lastIncludedTerm}</b>
             </Field>
             {snapshot.lastCompactedIndex < snapshot.lastIncludedIndex && (
-              <Field name="retained">
+              <Field name={t('retained')}>
                 {formatEntryRange(logIndex(snapshot.lastCompactedIndex + 1), snapshot.lastIncludedIndex)}
-                <small>still in the log</small>
+                <small>{t('still in the log')}</small>
               </Field>
             )}
-            <Field name="size">{snapshot.bytes} B</Field>
-            <Field name="store">
+            <Field name={t('size')}>{snapshot.bytes} B</Field>
+            <Field name={t('store')}>
               {snapshot.store.length === 0
-                ? 'empty'
+                ? t('empty')
                 : snapshot.store.map(([key, value]) => `${key} = ${value}`).join(', ')}
             </Field>
-            <Field name="sessions">{snapshot.sessions}</Field>
-            <Field name="voters">{formatServerIdRanges(snapshot.voters)}</Field>
+            <Field name={t('sessions')}>{snapshot.sessions}</Field>
+            <Field name={t('voters')}>{formatServerIdRanges(snapshot.voters)}</Field>
           </>
         )}
         {incoming !== null && (
-          <Field name="received">
-            {incoming.received} of {incoming.bytes} B
-            <small>of the leader’s snapshot, up to entry {incoming.lastIncludedIndex}</small>
+          <Field name={t('received')}>
+            {t('{received} of {bytes} B', { received: incoming.received, bytes: incoming.bytes })}
+            <small>
+              {t('of the leader’s snapshot, up to entry {index}', { index: incoming.lastIncludedIndex })}
+            </small>
           </Field>
         )}
       </dl>
@@ -190,20 +202,24 @@ export function PendingDiskWriteSection({ server }: { server: ServerViewModel })
   return (
     <section>
       <h3>
-        Being written to disk <small>a crash now loses it</small>
+        {t('Being written to disk')} <small>{t('a crash now would lose it')}</small>
       </h3>
       <dl className="inspector-fields">
-        <Field name="done in">
-          {stalledUntil !== null ? 'stalled' : state === 'up' ? <Countdown at={until} /> : 'stopped'}
+        <Field name={t('done in')}>
+          {stalledUntil !== null ? t('stalled') : state === 'up' ? <Countdown at={until} /> : t('stopped')}
         </Field>
-        <Field name="log on disk">
-          up to {getLastIndexOnDisk(server)}
-          <small>of {lastIndex}</small>
+        <Field name={t('log on disk')}>
+          {t('up to {index}', { index: getLastIndexOnDisk(server) })}
+          <small>{t('of {total}', { total: lastIndex })}</small>
         </Field>
-        <Field name="term on disk">{durableTerm}</Field>
-        <Field name="held">
+        <Field name={t('term on disk')}>{durableTerm}</Field>
+        <Field name={t('held')}>
           {held}
-          <small>{held === 1 ? 'message waits' : 'messages wait'} for this write</small>
+          <small>
+            {t('{count, plural, one {message is} other {messages are}} waiting for this write', {
+              count: held,
+            })}
+          </small>
         </Field>
       </dl>
     </section>
@@ -213,52 +229,56 @@ export function PendingDiskWriteSection({ server }: { server: ServerViewModel })
 /** Shows the server's cluster configuration (Raft §6). Hidden until membership changes. */
 export function MembershipSection({ frame, server }: { frame: Frame; server: ServerViewModel }) {
   const { members, leaderState, id } = server
-  const { index, voters, next, learners, committed } = members
+  const { index, voters, next, learners } = members
   const catchUpLeader = findCatchUpLeaderFor(frame, id)
   const isInitial = index === 0 && voters.length === frame.servers.length
   if (isInitial && leaderState?.change == null) return null
-  const source = voters.length === 0 ? 'not known yet' : 'as the cluster started'
+  const source = describeConfigurationSource(members)
   const change = leaderState?.change ?? null
   return (
     <section>
       <h3>
-        Members{' '}
+        {t('Members')}{' '}
         <small>
-          {index === 0 ? source : `set by entry ${index}, ${committed ? 'committed' : 'not committed here'}`}
-          {next !== null && '; decisions need majorities of both C-old and C-new'}
+          {next === null
+            ? source
+            : joinPhrases(source, t('decisions need majorities of both C-old and C-new'))}
         </small>
       </h3>
       <dl className="inspector-fields">
         {voters.length === 0 ? (
-          <Field name="voters">none known</Field>
+          <Field name={t('voters')}>{t('none known')}</Field>
         ) : (
-          <VoterSetField name={next === null ? 'voters' : 'C-old'} set={voters} />
+          <VoterSetField name={next === null ? t('voters') : 'C-old'} set={voters} />
         )}
         {next !== null && <VoterSetField name="C-new" set={next} />}
         {learners !== undefined && (
-          <Field name="learners">
+          <Field name={t('learners')}>
             {formatServerIdRanges(learners)}
-            <small>in no majority</small>
+            <small>{t('not counted toward a majority')}</small>
           </Field>
         )}
-        <Field name="its own vote">{describeOwnVote(server, catchUpLeader !== null)}</Field>
+        <Field name={t('its own vote')}>{describeOwnVote(server, catchUpLeader !== null)}</Field>
         {catchUpLeader !== null && (
-          <Field name="learns from">
+          <Field name={t('catching up from')}>
             {formatNodeName(catchUpLeader.id)}
             <small>
-              round {catchUpLeader.round}, up to entry {catchUpLeader.upTo}
+              {t('round {round}, up to entry {index}', {
+                round: catchUpLeader.round,
+                index: catchUpLeader.upTo,
+              })}
             </small>
           </Field>
         )}
         {change !== null && (
           <>
-            <Field name="catching up">
+            <Field name={t('catching up')}>
               {formatServerIdRanges(change.learners)}
-              <small>round {change.round}</small>
+              <small>{t('round {round}', { round: change.round })}</small>
             </Field>
-            <Field name="round ends at">entry {change.upTo}</Field>
-            <Field name="target">{formatServerIdRanges(change.target)}</Field>
-            <Field name="abandoned in">
+            <Field name={t('round ends at')}>{t('entry {index}', { index: change.upTo })}</Field>
+            <Field name={t('target')}>{formatServerIdRanges(change.target)}</Field>
+            <Field name={t('gives up in')}>
               <Deadline at={change.due} server={server} />
             </Field>
           </>
@@ -268,18 +288,23 @@ export function MembershipSection({ frame, server }: { frame: Frame; server: Ser
   )
 }
 
+function describeConfigurationSource({ index, voters, committed }: ServerViewModel['members']): string {
+  if (index === 0) return voters.length === 0 ? t('not known yet') : t('initial configuration')
+  return committed
+    ? t('set by entry {index}, committed', { index })
+    : t('set by entry {index}, not committed here', { index })
+}
+
 function describeOwnVote({ id, members }: ServerViewModel, isCatchingUp: boolean): string {
-  if (isVoter(members, id)) return 'counts'
-  if (isLearner(members, id)) return 'none: a learner'
-  return isCatchingUp ? 'none yet' : 'none: not a member'
+  if (isVoter(members, id)) return t('counts')
+  if (isLearner(members, id)) return t('none: a learner')
+  return isCatchingUp ? t('none yet') : t('none: not a member')
 }
 
 const VoterSetField = ({ name, set }: { name: string; set: readonly ServerId[] }) => (
   <Field name={name}>
     {formatServerIdRanges(set)}
-    <small>
-      majority {majoritySize(set)} of {set.length}
-    </small>
+    <small>{t('majority {majority} of {total}', { majority: majoritySize(set), total: set.length })}</small>
   </Field>
 )
 
@@ -292,7 +317,7 @@ export function LeaderStateSection({ server }: { server: ServerViewModel }) {
   return (
     <section>
       <h3>
-        In office <small>in memory, leaders only</small>
+        {t('Leader state')} <small>{t('in memory, leaders only')}</small>
       </h3>
       <dl className="inspector-fields">
         {fields.map(([name, value]) => (
@@ -302,11 +327,11 @@ export function LeaderStateSection({ server }: { server: ServerViewModel }) {
         ))}
         {leaderState.reads.map(({ client, serial, key, index, follower }) => (
           <Field key={`${client} ${serial} ${follower}`} name={`get ${key}`}>
-            {index === null ? 'held' : `readIndex ${index}`}
+            {index === null ? t('held') : `readIndex ${index}`}
             <small>
               {index === null
-                ? 'until an entry of its own term is committed'
-                : `for ${formatNodeName(follower ?? client)}, until ${describeQuorum(server)} answers`}
+                ? t('until an entry from its current term is committed')
+                : describeReadQuorum(server, formatNodeName(follower ?? client))}
             </small>
           </Field>
         ))}
@@ -321,15 +346,19 @@ export function FollowerReadsSection({ server: { followerReads = [] } }: { serve
   return (
     <section>
       <h3>
-        Follower reads <small>not answered yet</small>
+        {t('Follower reads')} <small>{t('not answered yet')}</small>
       </h3>
       <dl className="inspector-fields">
         {followerReads.map(({ client, serial, key, leader, index }) => (
           <Field key={`${client} ${serial}`} name={`get ${key}`}>
-            {index === null ? 'no readIndex yet' : `readIndex ${index}`}
+            {index === null ? t('no readIndex yet') : `readIndex ${index}`}
             <small>
-              for {formatNodeName(client)}, until{' '}
-              {index === null ? `${formatNodeName(leader)} replies` : 'that entry is applied'}
+              {index === null
+                ? t('for {client}, until {leader} replies', {
+                    client: formatNodeName(client),
+                    leader: formatNodeName(leader),
+                  })
+                : t('for {client}, until that entry is applied', { client: formatNodeName(client) })}
             </small>
           </Field>
         ))}
@@ -338,44 +367,51 @@ export function FollowerReadsSection({ server: { followerReads = [] } }: { serve
   )
 }
 
-/** Describes the quorum that a server needs: one majority, or two in joint consensus (Raft §6). */
-const describeQuorum = ({ members }: ServerViewModel): string =>
-  members.next === null ? 'a majority' : 'a majority of C-old and one of C-new'
+/** Says what a leader's read waits for: one majority, or two in joint consensus (Raft §6). */
+const describeReadQuorum = ({ members }: ServerViewModel, reader: string): string =>
+  members.next === null
+    ? t('for {reader}, until a majority replies', { reader })
+    : t('for {reader}, until majorities of both C-old and C-new reply', { reader })
 
 function leaderFields(leaderState: LeaderViewModel, server: ServerViewModel): [string, ReactNode][] {
   const { transfer, leaseUntil, quorumDue, batchDue, batchFrom } = leaderState
   const fields: [string, ReactNode][] = []
   const until = (at: Micros) => <Deadline at={at} server={server} />
-  if (leaseUntil !== null) fields.push(['lease left', until(leaseUntil)])
-  if (quorumDue !== Infinity) fields.push(['CheckQuorum in', until(quorumDue)])
+  if (leaseUntil !== null) fields.push([t('lease left'), until(leaseUntil)])
+  if (quorumDue !== Infinity) fields.push([t('CheckQuorum in'), until(quorumDue)])
   if (batchDue !== Infinity) {
     const collected = server.lastIndex - batchFrom + 1
     fields.push([
-      'batch',
+      t('batch'),
       <>
         {collected}
         <small>
-          {collected === 1 ? 'entry' : 'entries'}, sent in {until(batchDue)}
+          {tRich('{count, plural, one {entry} other {entries}}, sent in {duration}', {
+            count: collected,
+            duration: until(batchDue),
+          })}
         </small>
       </>,
     ])
   }
   if (transfer !== null) {
-    const progress = transfer.told ? 'TimeoutNow was sent' : 'its log catches up first'
+    const progress = transfer.told
+      ? t('TimeoutNow was sent; new commands are held')
+      : t('its log must catch up first; new commands are held')
     fields.push([
-      'hands over to',
+      t('transferring to'),
       <>
         {formatNodeName(transfer.to)}
-        <small>{progress}; new commands wait</small>
+        <small>{progress}</small>
       </>,
     ])
-    fields.push(['abandoned in', until(transfer.due)])
+    fields.push([t('gives up in'), until(transfer.due)])
   }
   return fields
 }
 
 const Deadline = ({ at, server: { state } }: { at: Micros; server: ServerViewModel }) =>
-  state === 'up' ? <Countdown at={at} /> : 'stopped'
+  state === 'up' ? <Countdown at={at} /> : t('stopped')
 
 /**
  * Shows the time since the server last heard from a leader, if that affects its voting (Thesis §4.2.3, §9.6).
@@ -386,10 +422,12 @@ function LeaderHeardField({ frame, server }: { frame: Frame; server: ServerViewM
   const isRelevant = preVote || checkQuorum || reads === 'lease'
   if (!isRelevant || role === 'leader' || state === 'down' || heardAt < 0) return null
   return (
-    <Field name="leader heard">
+    <Field name={t('last leader contact')}>
       <ElapsedTime at={heardAt} />
       <small>
-        ago; for {formatDurationMs(frame.settings.electionTimeoutMin)} it refuses other candidates
+        {t('ago; it refuses other candidates for {duration} after each contact', {
+          duration: formatDurationMs(frame.settings.electionTimeoutMin),
+        })}
       </small>
     </Field>
   )
@@ -401,15 +439,17 @@ export function ClientSessionsSection({ server: { sessions } }: { server: Server
   return (
     <section>
       <h3>
-        Sessions <small>the same on all servers that applied the same entries</small>
+        {t('Sessions')} <small>{t('the same on all servers that applied the same entries')}</small>
       </h3>
       <dl className="inspector-fields">
         {sessions.map(({ session, client, usedAt, answers }) => (
-          <Field key={session} name={`session ${session}`}>
+          <Field key={session} name={t('session {session}', { session })}>
             {formatNodeName(client)}
             <small>
-              last used by entry {usedAt}; answers kept:{' '}
-              {answers.length === 0 ? 'none' : answers.map((serial) => `#${serial}`).join(' ')}
+              {t('last used by entry {index}; cached replies: {serials}', {
+                index: usedAt,
+                serials: answers.length === 0 ? t('none') : answers.map((serial) => `#${serial}`).join(' '),
+              })}
             </small>
           </Field>
         ))}

@@ -1,9 +1,11 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
-import { describeMembershipRefusal, formatClientCommand } from '../../../core/raft/model/format-command.ts'
+import { t } from '../../../core/i18n/translate.ts'
+import { describeMembershipRefusal } from '../../../core/raft/model/format-command.ts'
 import type { ClientReply, Message } from '../../../core/raft/model/messages.ts'
 import type { Snapshot } from '../../../core/raft/model/state-machine.ts'
 import { formatCompactConfiguration } from '../selectors/members.ts'
+import { formatCommandAsInLog } from '../selectors/messages.ts'
 
 /** A message field formatted for display. `note` explains fields that are not in the paper. */
 export interface MessageField {
@@ -19,7 +21,9 @@ export function listMessageFields(message: Message): readonly MessageField[] {
 
 function leaderField({ kind, leader }: Message): MessageField {
   const note =
-    kind === 'ClientReply' ? 'the server the client should ask' : 'the leader as the sender knows it'
+    kind === 'ClientReply'
+      ? t('the server the client should ask')
+      : t('the leader, as far as the sender knows')
   return { name: 'leader', value: formatLeader(leader), note }
 }
 
@@ -31,13 +35,13 @@ function kindSpecificFields(message: Message): MessageField[] {
         field('candidateId', formatNodeName(message.candidateId)),
         field('lastLogIndex', message.lastLogIndex),
         field('lastLogTerm', message.lastLogTerm),
-        ...(message.transfer ? [field('transfer', true, 'the leader asked for this election')] : []),
+        ...(message.transfer ? [field('transfer', true, t('the leader asked for this election'))] : []),
       ]
     case 'RequestVoteReply':
       return [
         field('term', message.term),
         field('voteGranted', message.voteGranted),
-        field('requestTerm', message.requestTerm, 'the term of the request it answers'),
+        field('requestTerm', message.requestTerm, t('the term of the request it answers')),
       ]
     case 'AppendEntries':
       return [
@@ -46,13 +50,13 @@ function kindSpecificFields(message: Message): MessageField[] {
         field('prevLogIndex', message.prevLogIndex),
         field('prevLogTerm', message.prevLogTerm),
         field('leaderCommit', message.leaderCommit),
-        field('rpcId', message.rpcId, 'pairs the answer with this request'),
+        field('rpcId', message.rpcId, t('pairs the reply with this request')),
       ]
     case 'AppendEntriesReply':
       return appendReplyFields(message)
     case 'PreVote':
       return [
-        field('term', message.term, 'the term of the planned election'),
+        field('term', message.term, t('the term of the proposed election')),
         field('candidateId', formatNodeName(message.candidateId)),
         field('lastLogIndex', message.lastLogIndex),
         field('lastLogTerm', message.lastLogTerm),
@@ -61,7 +65,7 @@ function kindSpecificFields(message: Message): MessageField[] {
       return [
         field('term', message.term),
         field('voteGranted', message.voteGranted),
-        field('requestTerm', message.requestTerm, 'the term of the planned election'),
+        field('requestTerm', message.requestTerm, t('the term of the proposed election')),
       ]
     case 'InstallSnapshot':
       return [
@@ -69,20 +73,24 @@ function kindSpecificFields(message: Message): MessageField[] {
         field('leaderId', formatNodeName(message.leaderId)),
         field('lastIncludedIndex', message.lastIncludedIndex),
         field('lastIncludedTerm', message.lastIncludedTerm),
-        field('offset', message.offset, `of ${message.snapshot.bytes} bytes`),
-        field('data[]', `${message.bytes} bytes`),
+        field(
+          'offset',
+          message.offset,
+          t('of {count, plural, one {# byte} other {# bytes}}', { count: message.snapshot.bytes }),
+        ),
+        field('data[]', t('{count, plural, one {# byte} other {# bytes}}', { count: message.bytes })),
         field('done', message.done),
-        field('rpcId', message.rpcId, 'pairs the answer with this request'),
+        field('rpcId', message.rpcId, t('pairs the reply with this request')),
         ...snapshotFields(message.snapshot),
       ]
     case 'InstallSnapshotReply':
       return [
         field('term', message.term),
         field('lastIncludedIndex', message.lastIncludedIndex),
-        field('received', message.received, 'bytes so far'),
+        field('received', message.received, t('bytes so far')),
         field('done', message.done),
-        field('rpcId', message.rpcId, 'the request it answers'),
-        field('requestTerm', message.requestTerm, 'the term of that request'),
+        field('rpcId', message.rpcId, t('the request it answers')),
+        field('requestTerm', message.requestTerm, t('the term of that request')),
       ]
     case 'TimeoutNow':
       return [field('term', message.term)]
@@ -90,31 +98,31 @@ function kindSpecificFields(message: Message): MessageField[] {
       return [
         field('term', message.term),
         field('client', formatNodeName(message.client)),
-        field('serial', message.serial, `identifies its get ${message.key}`),
+        field('serial', message.serial, t('identifies the client’s read of {key}', { key: message.key })),
       ]
     case 'ReadIndexReply':
       return [
         field('term', message.term),
-        field('readIndex', message.readIndex ?? 'refused', 'the entry to apply before answering'),
+        field('readIndex', message.readIndex ?? t('refused'), t('the entry to apply before replying')),
         field('client', formatNodeName(message.client)),
-        field('serial', message.serial, 'identifies its get'),
+        field('serial', message.serial, t('identifies the client’s read')),
       ]
     case 'ClientRequest':
       return [
-        field('command', formatClientCommand(message.command)),
-        field('serial', message.serial, 'which of the client’s commands'),
+        field('command', formatCommandAsInLog(message.command)),
+        field('serial', message.serial, t('the command’s sequence number')),
         ...(message.session === null
           ? []
           : [
-              field('session', message.session, 'the entry that opened it'),
-              field('firstOpen', message.firstOpen, 'answers before it are no longer needed'),
+              field('session', message.session, t('the entry that opened it')),
+              field('firstOpen', message.firstOpen, t('earlier replies are no longer needed')),
             ]),
       ]
     case 'ClientReply':
       return [
         field('result', describeResult(message)),
-        field('serial', message.serial, 'the command it answers'),
-        ...(message.result === null ? [] : [field('upTo', message.upTo, 'the last entry it reflects')]),
+        field('serial', message.serial, t('the command it answers')),
+        ...(message.result === null ? [] : [field('upTo', message.upTo, t('the last entry it reflects'))]),
       ]
     default:
       return unreachable(message)
@@ -126,15 +134,17 @@ function appendReplyFields(message: Message & { kind: 'AppendEntriesReply' }): M
   const fields = [
     field('term', term),
     field('success', success),
-    field('rpcId', rpcId, 'the request it answers'),
-    field('requestTerm', requestTerm, 'the term of that request'),
-    field('prevLogIndex', prevLogIndex, 'of that request'),
+    field('rpcId', rpcId, t('the request it answers')),
+    field('requestTerm', requestTerm, t('the term of that request')),
+    field('prevLogIndex', prevLogIndex, t('from that request')),
   ]
-  if (success) fields.push(field('lastVouchedIndex', lastVouchedIndex, 'the logs agree up to here'))
+  if (success) fields.push(field('lastVouchedIndex', lastVouchedIndex, t('the logs match up to here')))
   if (conflict === null) return fields
   const { conflictTerm, conflictIndex } = conflict
-  const note = conflictTerm === null ? 'where its log ends, plus 1' : 'its first index of that term'
-  fields.push(field('conflictTerm', conflictTerm ?? 'none', 'the term it has at prevLogIndex (end of §5.3)'))
+  const note = conflictTerm === null ? t('its last index plus 1') : t('its first index in that term')
+  fields.push(
+    field('conflictTerm', conflictTerm ?? t('none'), t('the term it has at prevLogIndex (end of §5.3)')),
+  )
   fields.push(field('conflictIndex', conflictIndex, note))
   return fields
 }
@@ -143,32 +153,35 @@ function field(name: string, value: string | number | boolean, note?: string): M
   return note === undefined ? { name, value: String(value) } : { name, value: String(value), note }
 }
 
-const formatLeader = (id: ServerId | null): string => (id === null ? 'none known' : formatNodeName(id))
+const formatLeader = (id: ServerId | null): string => (id === null ? t('none known') : formatNodeName(id))
 
 const snapshotFields = ({ store, sessions, configuration }: Snapshot): MessageField[] => [
   field(
     'store',
-    store.size === 0 ? 'empty' : [...store].map(([key, value]) => `${key} = ${value}`).join(', '),
+    store.size === 0 ? t('empty') : [...store].map(([key, value]) => `${key} = ${value}`).join(', '),
   ),
   field('sessions', sessions.size),
   field('members', formatCompactConfiguration(configuration.configuration)),
 ]
 
 function describeResult({ result, leader, from }: ClientReply): string {
-  if (result === null) return leader === from ? 'none: not now, ask again' : 'none: it is not the leader'
+  if (result === null)
+    return leader === from ? t('none: not now, retry later') : t('none: it is not the leader')
   switch (result.kind) {
     case 'Done':
-      return 'done'
+      return t('done')
     case 'Found':
-      return result.value === null ? 'no such key' : result.value
+      return result.value === null ? t('no such key') : result.value
     case 'SessionOpened':
-      return `session ${result.session}`
+      return t('session {session}', { session: result.session })
     case 'SessionExpired':
-      return 'not done: the session has expired'
+      return t('not done: the session has expired')
     case 'ChangeRefused':
-      return `not done: ${describeMembershipRefusal(result.why)}`
+      return t('not done: {reason}', { reason: describeMembershipRefusal(result.why) })
     case 'Mismatch':
-      return result.value === null ? 'not done: no such key' : `not done: it is ${result.value}`
+      return result.value === null
+        ? t('not done: no such key')
+        : t('not done: the value is {value}', { value: result.value })
     default:
       return unreachable(result)
   }

@@ -2,11 +2,12 @@ import { Crown } from 'lucide-react'
 import { type CSSProperties, memo, type PointerEvent, type ReactNode, useEffect, useId, useRef } from 'react'
 import { isRunningLeader, listLeaders } from '../../../analysis/queries/cluster.ts'
 import { logIndex } from '../../../core/base/ids.ts'
+import { t, tInContext } from '../../../core/i18n/translate.ts'
 import type { HighlightTarget } from '../../../core/scenario/tour-step.ts'
 import type { Frame, PeerViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
 import { selectAndOpenSidePanel } from '../../../services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
-import { formatServerName, termColor } from '../../components/format.ts'
+import { formatServerName, joinPhrases, termColor } from '../../components/format.ts'
 import { useElementSize, useMediaQuery } from '../../hooks/browser.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { serializeHighlightedEntries, useHighlightTargets } from '../caption/highlights.ts'
@@ -65,7 +66,7 @@ interface LogComparison {
 export function LogMatrix({ large = false, plain = false, comparison, maxRowsHeightPx }: Props) {
   const isWaiting = useRunState(({ frame }) => frame === null)
   return (
-    <section className={large ? 'logs large' : 'logs'} aria-label={comparison?.label ?? 'Logs'}>
+    <section className={large ? 'logs large' : 'logs'} aria-label={comparison?.label ?? t('Logs')}>
       {isWaiting ? (
         <LoadingState />
       ) : (
@@ -79,17 +80,17 @@ function LoadingState() {
   return (
     <>
       <Heading />
-      <p className="logs-empty">Waiting for the first moment of the simulation.</p>
+      <p className="logs-empty">{t('Waiting for the simulation to start.')}</p>
     </>
   )
 }
 
-const NOTE = 'color is the term; filled is committed'
+const NOTE = t('color shows the term; filled means committed')
 
 function Heading({ children }: { children?: ReactNode }) {
   return (
     <div className="logs-header">
-      <h2>Logs</h2>
+      <h2>{t('Logs')}</h2>
       <span className="logs-note" title={NOTE}>
         {NOTE}
       </span>
@@ -101,14 +102,17 @@ function Heading({ children }: { children?: ReactNode }) {
 /** Explains the nextIndex and matchIndex markers. */
 function MarkerLegend({ isPipelined }: { isPipelined: boolean }) {
   return (
-    <span className="logs-legend" title="What the leader keeps of each follower: nextIndex and matchIndex">
-      <i className="next" /> next
+    <span
+      className="logs-legend"
+      title={t('What the leader tracks for each follower: nextIndex and matchIndex')}
+    >
+      <i className="next" /> {tInContext('nextIndex marker', 'next')}
       {isPipelined && (
         <>
-          <i className="next probe" /> probing
+          <i className="next probe" /> {t('probing')}
         </>
       )}
-      <i className="match" /> match
+      <i className="match" /> {tInContext('matchIndex marker', 'match')}
     </span>
   )
 }
@@ -186,7 +190,7 @@ function Matrix({ large, plain, comparison, maxRowsHeightPx }: Required<Props>) 
         )}
         {!isAtHead && (
           <Button small className="logs-follow" onClick={() => scroll.scrollTo(columns * sizes.columnWidth)}>
-            Follow the head
+            {t('Follow new entries')}
           </Button>
         )}
       </Heading>
@@ -212,7 +216,7 @@ function Matrix({ large, plain, comparison, maxRowsHeightPx }: Required<Props>) 
             className={longest === 0 ? 'logs-grid empty' : 'logs-grid'}
             ref={track}
             {...gridAttributes(activeCellId && idPrefix + activeCellId)}
-            aria-label={comparison?.label ?? 'Logs'}
+            aria-label={comparison?.label ?? t('Logs')}
             aria-rowcount={servers.length + 1}
             aria-colcount={columns}
             style={{
@@ -249,7 +253,7 @@ function Matrix({ large, plain, comparison, maxRowsHeightPx }: Required<Props>) 
                   visible={visible}
                   active={active?.server === server.id ? active.index : null}
                   highlighted={serializeHighlightedEntries(comparison?.differences ?? highlights, server.id)}
-                  highlightLabel={comparison ? ', differs from the other run' : ''}
+                  highlightLabel={comparison ? t('differs from the other run') : ''}
                   idPrefix={idPrefix}
                 />
               ))}
@@ -259,10 +263,10 @@ function Matrix({ large, plain, comparison, maxRowsHeightPx }: Required<Props>) 
         {longest === 0 && !servers.some(({ unknown }) => unknown?.includes('log')) && (
           <p className="logs-empty">
             {hasEnded
-              ? 'No entries were made.'
+              ? t('No entries were appended.')
               : run.isRecorded
-                ? 'No entries yet.'
-                : 'No entries yet: send a command.'}
+                ? t('No entries yet.')
+                : t('No entries yet: send a command.')}
           </p>
         )}
       </div>
@@ -338,9 +342,9 @@ const RowHeader = memo(function RowHeader({
   const label = useThrottledRunState(({ frame }) => describeLog(frame, id, plain))
   const tag =
     membership === 'learner' || membership === 'joining'
-      ? 'learner'
+      ? t('learner')
       : membership === 'outside'
-        ? membership
+        ? tInContext('not a cluster member', 'outside')
         : null
   return (
     <button
@@ -364,23 +368,29 @@ const RowHeader = memo(function RowHeader({
 function describeLog(frame: Frame | null, id: ServerViewModel['id'], plain: boolean): string {
   const server = frame?.servers.find((candidate) => candidate.id === id)
   if (frame === null || server === undefined) return formatServerName(id)
-  const { state, lastIndex, commitIndex, snapshot } = server
+  const { state, lastIndex, commitIndex, snapshot, unknown = [] } = server
   const leader = latestLeader(frame.servers)
   const peer = plain ? null : findPeer(leader, id)
-  const role =
-    state === 'down'
-      ? ', crashed'
-      : `${state === 'paused' ? ', paused' : ''}${server === leader ? ', leader' : ''}`
-  if (server.unknown?.includes('log')) return `${formatServerName(id)}${role}: log unknown`
-  const commit = server.unknown?.includes('commit') ? 'commitIndex unknown' : `committed up to ${commitIndex}`
-  const base = snapshot === null ? '' : `snapshot up to ${snapshot.lastIncludedIndex}, `
-  const entries = `entries ${(snapshot?.lastCompactedIndex ?? 0) + 1} to ${lastIndex}`
-  const length =
+  const name = joinPhrases(
+    formatServerName(id),
+    state === 'down' && t('crashed'),
+    state === 'paused' && t('paused'),
+    server === leader && t('leader'),
+  )
+  const first = (snapshot?.lastCompactedIndex ?? 0) + 1
+  const contents =
     lastIndex === 0
-      ? 'no entries'
-      : `${base}${lastIndex === snapshot?.lastCompactedIndex ? '' : `${entries}, `}${commit}`
-  const peerIndexes = peer === null ? '' : `, nextIndex ${peer.nextIndex}, matchIndex ${peer.matchIndex}`
-  return `${formatServerName(id)}${role}: ${length}${peerIndexes}`
+      ? t('no entries')
+      : joinPhrases(
+          snapshot !== null && t('snapshot up to {index}', { index: snapshot.lastIncludedIndex }),
+          first <= lastIndex && t('entries {first} to {last}', { first, last: lastIndex }),
+          unknown.includes('commit')
+            ? t('commitIndex unknown')
+            : t('committed up to {index}', { index: commitIndex }),
+        )
+  const peerIndexes = peer === null ? [] : [`nextIndex ${peer.nextIndex}`, `matchIndex ${peer.matchIndex}`]
+  const log = unknown.includes('log') ? t('log unknown') : joinPhrases(contents, ...peerIndexes)
+  return t('{server}: {log}', { server: name, log })
 }
 
 /** Returns the leader with the highest term, or `null` if there is none. */

@@ -1,9 +1,11 @@
 import { type CSSProperties, memo } from 'react'
+import { t } from '../../../core/i18n/translate.ts'
 import type { EntryPayload } from '../../../core/raft/model/commands.ts'
 import { formatEntryPayload } from '../../../core/raft/model/format-command.ts'
 import type { LogEntry } from '../../../core/raft/model/log.ts'
 import type { PeerViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
-import { formatServerName, termColor } from '../../components/format.ts'
+import { formatServerName, joinPhrases, termColor } from '../../components/format.ts'
+import { estimateTextWidthEm } from '../../components/text-width.ts'
 import { formatCompactConfiguration } from '../selectors/members.ts'
 import { getLastIndexOnDisk, isCoveredBySnapshot } from '../selectors/storage.ts'
 import { logCellElementId, logCellOffsetStyle } from './cell-navigation.ts'
@@ -30,7 +32,7 @@ export interface LogRowProps {
   readonly active: number | null
   /** Space-separated log indexes to highlight. */
   readonly highlighted: string
-  /** Text to append to the accessible name of a highlighted cell. */
+  /** A phrase to append to the accessible name of a highlighted cell. */
   readonly highlightLabel: string
   /** Keeps the DOM IDs of the cells unique on a page with two log matrices. */
   readonly idPrefix: string
@@ -51,14 +53,13 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
     >
       {props.server.unknown?.includes('log') && (
         <td className="logs-behind" style={{ left: left + columnWidth + 4 }}>
-          log unknown
+          {t('log unknown')}
         </td>
       )}
       {isScrolledPast(props) && (
-        <td
-          className="logs-behind"
-          style={{ left: left + columnWidth + 4 }}
-        >{`← ends with entry ${lastIndex}`}</td>
+        <td className="logs-behind" style={{ left: left + columnWidth + 4 }}>
+          {t('← ends with entry {index}', { index: lastIndex })}
+        </td>
       )}
       {(snapshot !== null || incoming !== null) && <SnapshotCells {...props} />}
       {entries.map((entry) => (
@@ -150,10 +151,10 @@ const willBeTruncated = ({ index }: LogEntry, truncateFrom: number | null): bool
 type CellStatus = 'committed' | 'open' | 'open unknown' | 'doomed'
 
 const STATUS_LABELS: Readonly<Record<CellStatus, string>> = {
-  committed: 'committed',
-  open: 'not committed here',
-  'open unknown': 'commitIndex unknown',
-  doomed: 'about to be erased',
+  committed: t('committed'),
+  open: t('not committed here'),
+  'open unknown': t('commitIndex unknown'),
+  doomed: t('about to be erased'),
 }
 
 const payloadText = (payload: EntryPayload): string =>
@@ -161,12 +162,11 @@ const payloadText = (payload: EntryPayload): string =>
     ? formatCompactConfiguration(payload.configuration)
     : formatEntryPayload(payload)
 
-/** The text that precedes the payload in a log cell's tooltip, for entries that are not client commands. */
-const PAYLOAD_PREFIXES: Partial<Readonly<Record<EntryPayload['kind'], string>>> = {
-  NoOp: '',
-  OpenSession: 'opens a ',
-  Configuration: 'members ',
-}
+/** The kinds of entries that are not client commands. */
+const INTERNAL_KINDS: readonly EntryPayload['kind'][] = ['NoOp', 'OpenSession', 'Configuration']
+
+/** Returns a text's width as a number of Latin letters in a log cell's monospaced font. */
+const countLetterWidths = (text: string): number => Math.round(estimateTextWidthEm(text, 0.6) / 0.6)
 
 /** The longest command, in characters, that always fits in a log cell. */
 const MAX_UNCLIPPED_CHARS = 3
@@ -178,8 +178,28 @@ const MAX_CONFIGURATION_CHARS = { below: 7, beside: 6 } as const
 /** Replaces a cluster configuration's text with "joint" or "members" if it is too long for a log cell. */
 function abbreviateConfiguration(text: string, isSingleLine: boolean): string {
   if (text.length <= MAX_CONFIGURATION_CHARS[isSingleLine ? 'beside' : 'below']) return text
-  if (text.includes('+')) return 'joint'
-  return isSingleLine ? text : 'members'
+  if (text.includes('+')) return t('joint')
+  return isSingleLine ? text : t('members')
+}
+
+/** Describes a log cell for its tooltip and for screen readers. */
+function describeCell(props: CellProps): string {
+  const { server, index, term, text, kind, status, isWritten, isRetained, isHighlighted, highlightLabel } =
+    props
+  const command =
+    kind === 'OpenSession'
+      ? t('opens a session')
+      : kind === 'Configuration'
+        ? t('members {members}', { members: text })
+        : text
+  return joinPhrases(
+    t('{server}, entry {index}: {command}', { server: formatServerName(server), index, command }),
+    term === 0 ? t('term unknown') : t('term {term}', { term }),
+    STATUS_LABELS[status],
+    !isWritten && t('not on its disk yet'),
+    isRetained && t('retained behind the snapshot'),
+    isHighlighted && highlightLabel,
+  )
 }
 
 interface CellProps extends Pick<LogRowProps, 'highlightLabel' | 'idPrefix'> {
@@ -215,10 +235,10 @@ const Cell = memo(function Cell(props: CellProps) {
     isHighlighted,
   } = props
   const shown = kind === 'Configuration' ? abbreviateConfiguration(text, isSingleLine) : text
-  const label = `${formatServerName(server)}, entry ${index}: ${PAYLOAD_PREFIXES[kind] ?? ''}${text}, term ${term || 'unknown'}, ${STATUS_LABELS[status]}${isWritten ? '' : ', not on its disk yet'}${isRetained ? ', retained behind the snapshot' : ''}${isHighlighted ? props.highlightLabel : ''}`
+  const label = describeCell(props)
   return (
     <td
-      className={`logs-cell ${status}${text.length > MAX_UNCLIPPED_CHARS ? ' long' : ''}${isWritten ? '' : ' unwritten'}${isRetained ? ' retained' : ''}${kind in PAYLOAD_PREFIXES ? ' internal' : ''}${isActive ? ' active' : ''}${isHighlighted ? ' highlighted' : ''}`}
+      className={`logs-cell ${status}${countLetterWidths(text) > MAX_UNCLIPPED_CHARS ? ' long' : ''}${isWritten ? '' : ' unwritten'}${isRetained ? ' retained' : ''}${INTERNAL_KINDS.includes(kind) ? ' internal' : ''}${isActive ? ' active' : ''}${isHighlighted ? ' highlighted' : ''}`}
       id={props.idPrefix + logCellElementId(server, index)}
       aria-colindex={index}
       aria-label={label}
@@ -230,7 +250,7 @@ const Cell = memo(function Cell(props: CellProps) {
           ...logCellOffsetStyle((index - 1) * columnWidth),
           '--logs-term': termColor(term),
           '--logs-digits': `${term}`.length,
-          '--logs-letters': shown.length,
+          '--logs-letters': countLetterWidths(shown),
         } as CSSProperties
       }
     >
@@ -277,10 +297,14 @@ function SnapshotCells(props: SnapshotCellsProps) {
             left: Math.max(left + columnWidth, lastIndex * columnWidth) + 3,
             width: 4 * columnWidth - 6,
           }}
-          title={`Receives a snapshot up to entry ${incoming.lastIncludedIndex}`}
+          title={t('Receiving a snapshot up to entry {index}', { index: incoming.lastIncludedIndex })}
         >
           <s style={{ width: `${(100 * incoming.received) / Math.max(1, incoming.bytes)}%` }} />
-          {`snapshot to ${incoming.lastIncludedIndex}: ${incoming.received}/${incoming.bytes} B`}
+          {t('snapshot to {index}: {received}/{bytes} B', {
+            index: incoming.lastIncludedIndex,
+            received: incoming.received,
+            bytes: incoming.bytes,
+          })}
         </td>
       )}
     </>
@@ -304,7 +328,12 @@ function SnapshotCell({
   const from = Math.max(0, left - SNAPSHOT_OVERSCAN_COLUMNS * columnWidth)
   // If the block's end is scrolled out of view, its label sticks to the left edge.
   const isClipped = last * columnWidth > left + visible * columnWidth
-  const label = `${formatServerName(server.id)}: snapshot of entries 1 to ${covered}, the last of term ${term}, ${bytes} bytes`
+  const label = t('{server}: snapshot of entries 1 to {index}, the last from term {term}, {bytes} bytes', {
+    server: formatServerName(server.id),
+    index: covered,
+    term,
+    bytes,
+  })
   return (
     <td
       className={active === last ? 'logs-snapshot active' : 'logs-snapshot'}
@@ -326,7 +355,9 @@ function SnapshotCell({
       }
     >
       <span className={isClipped ? 'cut' : undefined}>
-        {isClipped ? `snapshot to ${covered}, term ${term}` : last > 2 && 'snapshot'}
+        {isClipped
+          ? t('snapshot to {index}, term {term}', { index: covered, term })
+          : last > 2 && t('snapshot')}
       </span>
       {!isClipped && (
         <div>

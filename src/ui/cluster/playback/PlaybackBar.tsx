@@ -1,6 +1,7 @@
 import { Menu } from '@base-ui/react/menu'
 import { ChevronDown, ChevronLeft, ChevronRight, Ellipsis, Pause, Play, Redo2, Undo2 } from 'lucide-react'
 import { type ReactNode, useRef } from 'react'
+import { t } from '../../../core/i18n/translate.ts'
 import { PLAYBACK_SLOWDOWNS, type PlaybackSlowdown } from '../../../core/scenario/scenario.ts'
 import { canEditRun } from '../../../services/actions/edit.ts'
 import { setPlaybackSlowdown } from '../../../services/actions/playback.ts'
@@ -24,7 +25,7 @@ export function PlaybackBar({ children }: { readonly children?: ReactNode }) {
   const bar = useRef<HTMLElement>(null)
   const isNarrow = useElementSize(bar, { width: Infinity }).width < NARROW_BAR_WIDTH_PX
   return (
-    <section className="transport playback-bar" aria-label="Playback" data-narrow={isNarrow} ref={bar}>
+    <section className="transport playback-bar" aria-label={t('Playback')} data-narrow={isNarrow} ref={bar}>
       <StepButtons />
       <SimulationClock run={run} />
       <SpeedMenu />
@@ -58,7 +59,7 @@ function StepButtons() {
       <CommandButton
         command="time.play"
         className="transport-play"
-        label={playing ? 'Pause' : 'Play'}
+        label={playing ? t('Pause') : t('Play')}
         disabled={hasEnded && !playing}
       >
         {playing ? <Pause fill="currentColor" strokeWidth={0} /> : <Play fill="currentColor" />}
@@ -77,8 +78,12 @@ function SpeedMenu() {
   const current = useRunState((state) => state.slowdown)
   const name = formatPlaybackSpeed(current)
   const trigger = (
-    <Button className="playback-speed" aria-label={`Speed ${name}`} title="Slower ([), faster (])">
-      <span>Speed</span> <b>{name}</b>
+    <Button
+      className="playback-speed"
+      aria-label={t('Speed {speed}', { speed: name })}
+      title={t('Slower ([), faster (])')}
+    >
+      <span>{t('Speed')}</span> <b>{name}</b>
       <ChevronDown aria-hidden="true" />
     </Button>
   )
@@ -87,10 +92,9 @@ function SpeedMenu() {
       <Menu.RadioGroup value={current} onValueChange={(speed) => setPlaybackSlowdown(run, speed)}>
         {SPEEDS.map((speed) => (
           <Menu.RadioItem key={speed} className="menu-item" value={speed} closeOnClick>
-            {formatPlaybackSpeed(speed)}
-            {speed === 1 && ' (real time)'}
+            {speed === 1 ? t('1× (real time)') : formatPlaybackSpeed(speed)}
             <Menu.RadioItemIndicator className="menu-indicator">✓</Menu.RadioItemIndicator>
-            {speed === 'auto' && <small>Slows down for messages that matter</small>}
+            {speed === 'auto' && <small>{t('Slows down for messages that matter')}</small>}
           </Menu.RadioItem>
         ))}
       </Menu.RadioGroup>
@@ -101,12 +105,12 @@ function SpeedMenu() {
 function JumpMenu({ isNarrow }: { isNarrow: boolean }) {
   const run = useRun()
   const trigger = isNarrow ? (
-    <Button variant="quiet" label="More playback controls">
+    <Button variant="quiet" label={t('More playback controls')}>
       <Ellipsis aria-hidden="true" />
     </Button>
   ) : (
     <Button variant="quiet">
-      Jump to
+      {t('Jump to')}
       <ChevronDown aria-hidden="true" />
     </Button>
   )
@@ -121,9 +125,9 @@ function JumpMenu({ isNarrow }: { isNarrow: boolean }) {
       <CommandMenuItem command="time.nextCommit" />
       <CommandMenuItem
         command="time.previousIntervention"
-        {...(run.isRecorded && { label: 'Previous crash' })}
+        {...(run.isRecorded && { label: t('Previous crash') })}
       />
-      <CommandMenuItem command="time.nextIntervention" {...(run.isRecorded && { label: 'Next crash' })} />
+      <CommandMenuItem command="time.nextIntervention" {...(run.isRecorded && { label: t('Next crash') })} />
       {isNarrow && canEditRun(run) && (
         <>
           <Menu.Separator className="menu-separator" />

@@ -1,4 +1,5 @@
 import { type PointerEvent, useEffect, useRef, useState } from 'react'
+import { t } from '../../../core/i18n/translate.ts'
 import { onThrottledTick } from '../../../engine/client/run/throttled-stores.ts'
 import { seekToTime } from '../../../services/actions/playback.ts'
 import type { Tour } from '../../../services/tour/tour.ts'
@@ -45,7 +46,7 @@ export function TermSeekBar() {
       ref={bar}
       role="slider"
       tabIndex={0}
-      aria-label="Simulated time"
+      aria-label={t('Simulated time')}
       aria-valuemin={0}
       aria-valuenow={0}
       onPointerDown={(event) => {

@@ -82,7 +82,11 @@ describe('membership status', () => {
   const statuses = (servers: readonly ServerView[]) =>
     [...servers]
       .sort((a, b) => a.id - b.id)
-      .map((subject) => Object.values(getMembershipStatus(servers, subject)).filter(Boolean).join(' to '))
+      .map((subject) => {
+        const { membership, countedBy } = getMembershipStatus(servers, subject)
+        const names = countedBy.map((id) => (id === subject.id ? 'itself' : `S${id}`))
+        return names.length === 0 ? membership : `${membership} to ${names.join(', ')}`
+      })
 
   test.for<[string, ServerView, readonly string[]]>([
     [

@@ -4,9 +4,11 @@ import {
   listLeaders,
 } from '../../../analysis/queries/cluster.ts'
 import type { ServerId } from '../../../core/base/ids.ts'
+import { formatList } from '../../../core/i18n/join.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import { type Configuration, isLearner, majoritySize } from '../../../core/raft/model/configuration.ts'
 import type { MembershipViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
-import { formatServerName } from '../../components/format.ts'
+import { formatServerName, joinPhrases } from '../../components/format.ts'
 
 /**
  * A server's place in the cluster configuration. During joint consensus (Raft §6), a voter is in the `old`
@@ -34,31 +36,34 @@ function statusSeenBy({ members, leaderState }: ServerView, id: ServerId): Membe
 
 /**
  * Returns whether a server is a voter, a learner or outside the cluster. If the servers disagree, `countedBy`
- * names those that consider it a member, such as "S3" or "itself".
+ * lists those that consider it a member.
  */
 export function getMembershipStatus(
   servers: readonly ServerView[],
   server: ServerView,
-): { membership: MembershipStatus; countedBy: string } {
+): { membership: MembershipStatus; countedBy: readonly ServerId[] } {
   const leaders = listLeaders(servers)
   const source = findServerWithCurrentMembership(servers)
-  if (source === null) return { membership: 'voter', countedBy: '' }
+  if (source === null) return { membership: 'voter', countedBy: [] }
   const observers = [source, ...leaders.filter((leader) => leader !== source)]
   const including = observers.filter((observer) => statusSeenBy(observer, server.id) !== 'outside')
   const [first] = including
-  const name = ({ id }: ServerView) => (id === server.id ? 'itself' : formatServerName(id))
   if (first !== undefined) {
     const isDisputed = including.length < observers.length
     return {
       membership: statusSeenBy(first, server.id),
-      countedBy: isDisputed ? including.map(name).join(', ') : '',
+      countedBy: isDisputed ? including.map(({ id }) => id) : [],
     }
   }
   const { index } = server.members
   const isRemoved = observers.some(({ members }) => members.committed && members.index > index)
   const membership = isRemoved ? 'outside' : statusSeenBy(server, server.id)
-  return { membership, countedBy: membership === 'outside' ? '' : 'itself' }
+  return { membership, countedBy: membership === 'outside' ? [] : [server.id] }
 }
+
+/** Names the sources according to which `server` is a member, such as `S3` or `its own log`. */
+export const describeMembershipSource = (server: ServerId, countedBy: readonly ServerId[]): string =>
+  formatList(countedBy.map((id) => (id === server ? t('its own log') : formatServerName(id))))
 
 /**
  * Describes the quorum, such as `3 of S1–S5 and 2 of S6–S8`. If rival leaders need different quorums, lists
@@ -68,22 +73,24 @@ export function describeRequiredMajority(servers: readonly ServerView[]): string
   const source = findServerWithCurrentMembership(servers)
   if (source === null) return ''
   const others = listLeaders(servers).filter(
-    ({ members }) => formatQuorum(members) !== formatQuorum(source.members),
+    (leader) => leader !== source && formatQuorum(leader.members) !== formatQuorum(source.members),
   )
   if (others.length > 0)
-    return [source, ...others]
-      .map(({ id, members }) => `${formatServerName(id)}: ${formatQuorum(members)}`)
-      .join(', ')
+    return joinPhrases(
+      ...[source, ...others].map(({ id, members }) =>
+        t('{leader}: {quorum}', { leader: formatServerName(id), quorum: formatQuorum(members) }),
+      ),
+    )
   const isInitial =
     source.members.index === 0 && servers.every(({ id }) => statusSeenBy(source, id) === 'voter')
   return isInitial ? '' : formatQuorum(source.members)
 }
 
 const formatQuorum = ({ voters, next }: MembershipViewModel): string =>
-  next === null ? formatMajority(voters) : `${formatMajority(voters)} and ${formatMajority(next)}`
+  formatList((next === null ? [voters] : [voters, next]).map(formatMajority))
 
 const formatMajority = (set: readonly ServerId[]): string =>
-  `${majoritySize(set)} of ${formatServerIdRanges(set)}`
+  t('{majority} of {voters}', { majority: majoritySize(set), voters: formatServerIdRanges(set) })
 
 /** Formats sorted server IDs with ranges, such as `S1–S4, S6`. */
 export const formatServerIdRanges = (set: readonly number[]): string =>

@@ -7,6 +7,7 @@ import {
   useRef,
   useState,
 } from 'react'
+import { t } from '../../../core/i18n/translate.ts'
 import { FLAT_TOPOLOGY } from '../../../core/simulation/topology.ts'
 import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 import type { Frame, Position } from '../../../engine/protocol/protocol.ts'
@@ -142,7 +143,7 @@ function StageContent({ isLesson, sideBySide, safetyChip }: Required<Props>) {
       className={servers > 5 ? 'stage full' : 'stage'}
       ref={box}
       style={{ '--chip-rows': chipRows } as CSSProperties}
-      aria-label={sideBySide?.label ?? 'Cluster'}
+      aria-label={sideBySide?.label ?? t('Cluster')}
       // Receives focus when the focused element is removed.
       tabIndex={-1}
       {...handlers}
@@ -271,10 +272,10 @@ function Progress() {
   return (
     <div className="simulating">
       <p>
-        <b role="status">Simulating …</b> <span className="tabular">{text}</span>
+        <b role="status">{t('Simulating…')}</b> <span className="tabular">{text}</span>
       </p>
       <Button small variant="primary" onClick={() => cancelSeekAndPause(run)}>
-        Stop
+        {t('Stop')}
       </Button>
     </div>
   )
@@ -283,8 +284,11 @@ function Progress() {
 function progressText(target: Position | null, frame: Frame | null): string {
   if (target === null || frame === null) return ''
   if (target.kind === 'events')
-    return `${formatInteger(frame.events)} of ${formatInteger(target.events)} events`
-  return `${formatSeconds(frame.time)} of ${formatSeconds(target.at)} s`
+    return t('{done} of {total} events', {
+      done: formatInteger(frame.events),
+      total: formatInteger(target.events),
+    })
+  return t('{done} of {total} s', { done: formatSeconds(frame.time), total: formatSeconds(target.at) })
 }
 
 const formatSeconds = (micros: number): string => formatInteger(Math.round(micros / 100_000) / 10)

@@ -2,11 +2,13 @@ import { Check, TriangleAlert, X } from 'lucide-react'
 import { type ReactNode, useCallback } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { listLeaders, type ServerStatus } from '../../../analysis/queries/cluster.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { healAllLinks } from '../../../services/actions/cluster.ts'
 import { countUnsafeSettings, describeActiveUnsafeVariants } from '../../../services/actions/settings.ts'
 import { isPresenting, useUiState } from '../../../services/ui-state/ui-store.ts'
-import { formatServerName } from '../../components/format.ts'
+import { formatServerName, joinPhrases } from '../../components/format.ts'
+import { tRich } from '../../components/rich-message.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { openAndScrollToSidePanel } from '../panels/show-panel.ts'
 import { describeRequiredMajority } from '../selectors/members.ts'
@@ -54,12 +56,12 @@ export function ClusterStatusChips({ isEditable, isSideBySide, safetyChip, onHei
       {isSideBySide && <LeaderChip />}
       {safetyChip ?? ((isSideBySide || (presenting && isBroken)) && <SafetyChip />)}
       {hasCuts && <CutLinksChip isEditable={isEditable} />}
-      {stalled !== '' && <span className="chip unsafe">Disk stalled: {stalled}</span>}
+      {stalled !== '' && (
+        <span className="chip unsafe">{t('Disk stalled: {servers}', { servers: stalled })}</span>
+      )}
       {isUnsafe && <BrokenRulesChip />}
       {majority !== '' && (
-        <span className="chip majority">
-          Majority <b>{majority}</b>
-        </span>
+        <span className="chip majority">{tRich('Majority <b>{majority}</b>', { majority })}</span>
       )}
     </div>
   )
@@ -74,7 +76,7 @@ export function LeaderChip() {
   )
   return (
     <span className="chip leader toolbar-optional">
-      Term <b>{term}</b> · Leader <b>{leaders}</b>
+      {tRich('Term <b>{term}</b> · Leader <b>{leaders}</b>', { term, leaders })}
     </span>
   )
 }
@@ -86,7 +88,7 @@ export function SafetyChip() {
     <button
       type="button"
       className={`chip safety ${isBroken ? 'bad' : 'good'}`}
-      aria-label={`${short}: ${full}`}
+      aria-label={t('{status}: {details}', { status: short, details: full })}
       title={full}
       onClick={() => openAndScrollToSidePanel('safety')}
     >
@@ -99,19 +101,20 @@ export function SafetyChip() {
 function describeSafety(frame: Frame | null): { isBroken: boolean; short: string; full: string } {
   const held = frame?.safety.heldPropertyCount ?? SAFETY_PROPERTY_COUNT
   const violated = frame?.safety.violatedProperties.length ?? 0
-  const figure3 = `${held} of ${SAFETY_PROPERTY_COUNT} safety properties hold`
+  const counts = { held, total: SAFETY_PROPERTY_COUNT }
+  const figure3 = t('{held} of {total} safety properties hold', counts)
   if (violated > 0) {
     // Properties beyond Figure 3, such as linearizability.
     const others = violated + held - SAFETY_PROPERTY_COUNT
-    const full = others > 0 ? `${figure3}, ${others} more violated` : figure3
-    return { isBroken: true, short: `${violated} violated`, full }
+    const full = joinPhrases(figure3, others > 0 && t('{count} more violated', { count: others }))
+    return { isBroken: true, short: t('{count} violated', { count: violated }), full }
   }
-  if (frame?.end != null) return { isBroken: true, short: 'Stopped', full: 'The run cannot continue' }
+  if (frame?.end != null) return { isBroken: true, short: t('Stopped'), full: t('The run cannot continue') }
   // A note means that a command was applied twice without sessions, or that a check was inconclusive.
   const hasNotes = frame !== null && frame.safety.notes.length > 0
   return {
     isBroken: false,
-    short: hasNotes ? `${held} of ${SAFETY_PROPERTY_COUNT} hold` : 'Safe',
+    short: hasNotes ? t('{held} of {total} hold', counts) : t('Safe'),
     full: figure3,
   }
 }
@@ -119,23 +122,24 @@ function describeSafety(frame: Frame | null): { isBroken: boolean; short: string
 /** Returns the cluster's highest term and its leaders as text. A value that a trace omits is "?". */
 export function describeLeadership(servers: Frame['servers']): { term: string; leaders: string } {
   const term = Math.max(...servers.map((server) => server.currentTerm))
-  const leaders = formatLeaders(servers, term)
   const isTermUnknown = servers.every(({ unknown }) => unknown?.includes('term'))
   const mayHideLeader = servers.some(
     ({ id, unknown, members }) => unknown?.includes('role') && members.voters.includes(id),
   )
   return {
     term: isTermUnknown ? '?' : `${term}`,
-    leaders: leaders === 'none' && mayHideLeader ? '?' : leaders,
+    leaders: mayHideLeader && listLeaders(servers).length === 0 ? '?' : formatLeaders(servers, term),
   }
 }
 
 /** Formats the leaders' names, highest term first, noting any term below `term`: `S5, S1 (term 1)`. */
 export function formatLeaders(servers: readonly ServerStatus[], term: number): string {
-  const texts = listLeaders(servers).map(
-    ({ id, currentTerm }) => formatServerName(id) + (currentTerm < term ? ` (term ${currentTerm})` : ''),
+  const texts = listLeaders(servers).map(({ id, currentTerm }) =>
+    currentTerm < term
+      ? t('{server} (term {term})', { server: formatServerName(id), term: currentTerm })
+      : formatServerName(id),
   )
-  return texts.length === 0 ? 'none' : texts.join(', ')
+  return texts.length === 0 ? t('none') : joinPhrases(...texts)
 }
 
 /** Shows how many links are cut, with a "Heal all" button if the run is editable. */
@@ -147,8 +151,8 @@ function CutLinksChip({ isEditable }: { isEditable: boolean }) {
     <span className="chip cuts">
       {text}
       {isEditable && (
-        <button type="button" onClick={() => healAllLinks(run)} title="Heal all links (H)">
-          Heal all
+        <button type="button" onClick={() => healAllLinks(run)} title={t('Heal all links (H)')}>
+          {t('Heal all')}
         </button>
       )}
     </span>
@@ -160,9 +164,11 @@ function describeCuts({ cuts }: Frame): string {
   const backwards = new Set(cuts.map(([from, to]) => `${to}>${from}`))
   const oneWay = cuts.filter(([from, to]) => !backwards.has(`${from}>${to}`)).length
   const both = (cuts.length - oneWay) / 2
-  const links = (count: number) => `${count} ${count === 1 ? 'link' : 'links'} cut`
-  if (oneWay === 0) return both === 0 ? '' : links(both)
-  return both === 0 ? `${links(oneWay)} one way` : `${links(both)}, ${oneWay} one way`
+  if (oneWay === 0)
+    return both === 0 ? '' : t('{count, plural, one {# link} other {# links}} cut', { count: both })
+  return both === 0
+    ? t('{count, plural, one {# link} other {# links}} cut one way', { count: oneWay })
+    : t('{count, plural, one {# link} other {# links}} cut, {oneWay} one way', { count: both, oneWay })
 }
 
 const MAX_RULE_NAMES = 2
@@ -175,11 +181,10 @@ function BrokenRulesChip() {
     <span className="chip unsafe" title={names.join('\n')}>
       <TriangleAlert size={13} aria-hidden="true" />
       <span>
-        {names.length === 1 ? 'Rule broken' : `${names.length} rules broken`}
-        <b>
-          : {names.slice(0, isMany ? 1 : MAX_RULE_NAMES).join(', ')}
-          {isMany && ', …'}
-        </b>
+        {tRich('{count, plural, one {Rule broken} other {# rules broken}}<b>: {rules}</b>', {
+          count: names.length,
+          rules: joinPhrases(...(isMany ? [names[0] ?? '', '…'] : names)),
+        })}
       </span>
     </span>
   )

@@ -3,6 +3,7 @@ import { type CSSProperties, memo, type ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { clusterLearners } from '../../../analysis/queries/cluster.ts'
 import { unreachable } from '../../../core/base/assert.ts'
+import { msg, t } from '../../../core/i18n/translate.ts'
 import type { Message } from '../../../core/raft/model/messages.ts'
 import { memoizePerRun } from '../../../engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '../../../engine/client/run/safe-store.ts'
@@ -89,7 +90,7 @@ function FullLegend({ hasRoom }: { hasRoom: boolean }) {
   return (
     <details className="legend" style={style} open={hasRoom} data-overlay={!hasRoom}>
       <summary>
-        Legend <ChevronDown size={13} aria-hidden="true" />
+        {t('Legend')} <ChevronDown size={13} aria-hidden="true" />
       </summary>
       <ul>{BASIC_ITEMS.map((item) => renderItem(item))}</ul>
       {extensions !== '' && (
@@ -108,7 +109,7 @@ const SAMPLE_CANDIDATES = [1, 2]
 
 const renderItem = ({ name, icon, isPerCandidate }: LegendItem, candidates = SAMPLE_CANDIDATES) => (
   <li key={name}>
-    {name}
+    {t(name)}
     <svg width="20" height="16" viewBox="-10 -8 20 16" aria-hidden="true">
       {isPerCandidate
         ? candidates.map((id, i) => (
@@ -168,27 +169,28 @@ function legendNameOf(message: Message): string {
     case 'ReadIndex':
       return message.kind
     case 'RequestVoteReply':
-      return message.voteGranted ? 'Votes' : 'Refused'
+      return message.voteGranted ? msg('Votes') : msg('Refused')
     case 'PreVoteReply':
-      return message.voteGranted ? 'Would grant' : 'Refused'
+      return message.voteGranted ? msg('Would grant') : msg('Refused')
     case 'AppendEntries':
-      return message.entries.length === 0 ? 'Heartbeat' : 'AppendEntries'
+      return message.entries.length === 0 ? msg('Heartbeat') : 'AppendEntries'
     case 'AppendEntriesReply':
-      return message.success ? 'Accepted' : 'Refused'
+      return message.success ? msg('Accepted') : msg('Refused')
     case 'InstallSnapshotReply':
-      return 'Accepted'
+      return msg('Accepted')
     case 'ReadIndexReply':
-      return message.readIndex === null ? 'Refused' : 'Accepted'
+      return message.readIndex === null ? msg('Refused') : msg('Accepted')
     case 'ClientRequest':
-      return 'Client'
+      return msg('Client')
     case 'ClientReply':
-      return message.result === null ? 'Refused' : 'Accepted'
+      return message.result === null ? msg('Refused') : msg('Accepted')
     default:
       return unreachable(message)
   }
 }
 
 interface LegendItem {
+  /** Identifies the item. It stays in English, and is translated when shown. */
   readonly name: string
   readonly icon: ReactNode
   /** Whether the icon is drawn once for each candidate, with `currentColor` set to the candidate's color. */
@@ -205,14 +207,14 @@ const BASIC_ITEMS: readonly LegendItem[] = [
       </>
     ),
   },
-  { name: 'Heartbeat', icon: <circle r="3.8" className="legend-heartbeat" /> },
+  { name: msg('Heartbeat'), icon: <circle r="3.8" className="legend-heartbeat" /> },
   {
     name: 'RequestVote',
     icon: <Diamond />,
     isPerCandidate: true,
   },
   {
-    name: 'Accepted',
+    name: msg('Accepted'),
     icon: (
       <>
         <circle r="6" style={{ fill: 'var(--msg-accept)' }} />
@@ -221,7 +223,7 @@ const BASIC_ITEMS: readonly LegendItem[] = [
     ),
   },
   {
-    name: 'Refused',
+    name: msg('Refused'),
     icon: (
       <>
         <circle r="6" style={{ fill: 'var(--msg-refuse)' }} />
@@ -229,15 +231,15 @@ const BASIC_ITEMS: readonly LegendItem[] = [
       </>
     ),
   },
-  { name: 'Client', icon: <path d="M-5-5l11 5-11 5z" className="legend-client" /> },
+  { name: msg('Client'), icon: <path d="M-5-5l11 5-11 5z" className="legend-client" /> },
   {
-    name: 'Lost',
+    name: msg('Lost'),
     icon: (
       <path d="M0-3v-4M0 3v4M-3 0h-4M3 0h4M2-2l3-3M-2-2l-3-3M2 2l3 3M-2 2l-3 3" className="legend-lost" />
     ),
   },
   {
-    name: 'Votes',
+    name: msg('Votes'),
     isPerCandidate: true,
     icon: (
       <>
@@ -269,7 +271,7 @@ const EXTENSION_ITEMS: Readonly<Record<Extension, readonly LegendItem[]>> = {
       isPerCandidate: true,
     },
     {
-      name: 'Would grant',
+      name: msg('Would grant'),
       isPerCandidate: true,
       icon: (
         <g fill="none" stroke="currentColor" strokeWidth="1.5">
@@ -307,7 +309,7 @@ const EXTENSION_ITEMS: Readonly<Record<Extension, readonly LegendItem[]>> = {
   ],
   learner: [
     {
-      name: 'Learner',
+      name: msg('Learner'),
       icon: (
         <rect
           x="-6.5"
@@ -323,11 +325,14 @@ const EXTENSION_ITEMS: Readonly<Record<Extension, readonly LegendItem[]>> = {
     },
   ],
   site: [
-    { name: 'Site', icon: <rect x="-9" y="-6.5" width="18" height="13" rx="3" className="site-outline" /> },
+    {
+      name: msg('Site'),
+      icon: <rect x="-9" y="-6.5" width="18" height="13" rx="3" className="site-outline" />,
+    },
   ],
   lease: [
     {
-      name: 'Lease',
+      name: msg('Lease'),
       icon: <TimerIcon disc={3.6} arc={6.2} color="var(--msg-accept)" width={2} />,
     },
   ],
@@ -339,7 +344,7 @@ const EXTENSION_ITEMS: Readonly<Record<Extension, readonly LegendItem[]>> = {
   ],
   retained: [
     {
-      name: 'Retained entry',
+      name: msg('Retained entry'),
       icon: (
         <>
           <rect x="-6" y="-6" width="12" height="12" rx="2" fill="var(--legend-term)" opacity=".5" />
@@ -350,7 +355,7 @@ const EXTENSION_ITEMS: Readonly<Record<Extension, readonly LegendItem[]>> = {
   ],
   disk: [
     {
-      name: 'Disk writes',
+      name: msg('Disk writes'),
       icon: (
         <g stroke="var(--ink-2)" strokeWidth="2.4" strokeLinecap="round">
           <path d="M-8 0H8" opacity=".25" />
@@ -359,7 +364,7 @@ const EXTENSION_ITEMS: Readonly<Record<Extension, readonly LegendItem[]>> = {
       ),
     },
     {
-      name: 'Not on disk',
+      name: msg('Not on disk'),
       icon: (
         <rect
           x="-5.5"

@@ -1,6 +1,7 @@
 import { type MouseEvent, type PointerEvent, useCallback, useEffect, useRef, useState } from 'react'
 import { formatMessageTitle } from '../../../content/narration/messages.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { InFlightMessage } from '../../../core/simulation/network.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { ServerPair } from '../../../engine/client/run/state.ts'
@@ -169,11 +170,15 @@ function findMessageUnder(run: Run, { x, y, device }: Pointer, layout: StageLayo
 function describeTarget(run: Run, flight: InFlightMessage | null, link: ServerPair | null): string {
   if (flight !== null) {
     const { kind, from, to } = flight.message
-    return `${formatMessageTitle(kind)}, ${formatNodeName(from)} to ${formatNodeName(to)}`
+    return t('{kind}, {from} to {to}', {
+      kind: formatMessageTitle(kind),
+      from: formatNodeName(from),
+      to: formatNodeName(to),
+    })
   }
   if (link === null) return ''
-  const [a, b] = link.map(formatNodeName)
+  const [a, b] = [formatNodeName(link[0]), formatNodeName(link[1])]
   return getLinkCut(run.state.getState().frame?.cuts ?? [], link) === 'none'
-    ? `Cut the link between ${a} and ${b}`
-    : `Restore the link between ${a} and ${b}`
+    ? t('Cut the link between {a} and {b}', { a, b })
+    : t('Restore the link between {a} and {b}', { a, b })
 }

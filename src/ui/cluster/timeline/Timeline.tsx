@@ -2,6 +2,7 @@ import { ZoomIn, ZoomOut } from 'lucide-react'
 import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
 import type { NonFatalCheckerFinding } from '../../../core/check/properties.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import { seekToEvent } from '../../../services/actions/playback.ts'
 import { isPresenting, useUiState } from '../../../services/ui-state/ui-store.ts'
 import { useCanvasRemountKey } from '../../canvas/render-worker-client.ts'
@@ -30,7 +31,7 @@ interface Props {
  * The space-time diagram of the current run: a lane per server, messages between the lanes, and a draggable
  * playhead.
  */
-export function Timeline({ label = 'Timeline', children }: Props) {
+export function Timeline({ label = t('Timeline'), children }: Props) {
   const [height, setHeight] = useState(190)
   const [servers, setServers] = useState<number | null>(null)
   const presenting = useUiState(isPresenting)
@@ -110,7 +111,7 @@ function Plot({ onHeight, onServers, children }: PlotProps) {
         ref={playhead}
         role="slider"
         tabIndex={0}
-        aria-label="Simulated time"
+        aria-label={t('Simulated time')}
         aria-valuemin={0}
         aria-valuenow={0}
         onKeyDown={(event) => handleTimeSliderKey(run, event)}
@@ -134,7 +135,7 @@ function LaneNames({ height, lanes, presenting }: LaneNamesProps) {
   const layout = computeTimelineLayout(height, servers, presenting)
   const isTight = layout.gap < 1.25 * layout.fontSize && servers > 1
   return (
-    <ol className={isTight ? 'timeline-names tight' : 'timeline-names'} aria-label="Lanes">
+    <ol className={isTight ? 'timeline-names tight' : 'timeline-names'} aria-label={t('Lanes')}>
       {Array.from({ length: servers }, (_, i) => (
         <li
           key={i}
@@ -146,7 +147,7 @@ function LaneNames({ height, lanes, presenting }: LaneNamesProps) {
         </li>
       ))}
       <li className="timeline-unit" style={{ top: layout.bandTop + layout.bandHeight / 2 }}>
-        Term
+        {t('Term')}
       </li>
     </ol>
   )
@@ -159,7 +160,7 @@ function FollowButton() {
   if (following) return null
   return (
     <Button small onClick={() => timelineCamera.follow(true)}>
-      Follow the playhead
+      {t('Follow the playhead')}
     </Button>
   )
 }
@@ -167,10 +168,10 @@ function FollowButton() {
 function ZoomButtons() {
   return (
     <>
-      <Button small label="Zoom out" onClick={() => timelineCamera.zoomStep(-1)}>
+      <Button small label={t('Zoom out')} onClick={() => timelineCamera.zoomStep(-1)}>
         <ZoomOut aria-hidden="true" />
       </Button>
-      <Button small label="Zoom in" onClick={() => timelineCamera.zoomStep(1)}>
+      <Button small label={t('Zoom in')} onClick={() => timelineCamera.zoomStep(1)}>
         <ZoomIn aria-hidden="true" />
       </Button>
     </>
@@ -212,8 +213,8 @@ function ViolationMarkers({ height, lanes, presenting }: ViolationMarkersProps) 
             data-guaranteed={note.kind !== 'ExactlyOnce' || note.promised}
             hidden
             style={{ height: layout.bandTop }}
-            aria-label={`${name} violated: go there`}
-            title={`${name} is violated here`}
+            aria-label={t('{property} violated: go there', { property: name })}
+            title={t('{property} is violated here', { property: name })}
             onPointerDown={(event) => event.stopPropagation()}
             onClick={() => {
               openAndScrollToSidePanel('safety')

@@ -1,7 +1,8 @@
 import { formatMessageTitle } from '../../../content/narration/messages.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
+import { msg, t } from '../../../core/i18n/translate.ts'
 import type { MessageRecord } from '../../../core/simulation/records.ts'
-import { formatMillisWithoutUnit, formatServerName } from '../../components/format.ts'
+import { formatMillisWithoutUnit, formatServerName, joinPhrases } from '../../components/format.ts'
 import type { TimelineInterventionMark } from './canvas/draw-annotations.ts'
 import type {
   TimelineEventIcon,
@@ -12,23 +13,23 @@ import { serverLaneY, type TimelineLayout, type TimelineViewport } from './model
 import type { MessageIntervalIndex } from './model/message-index.ts'
 import { computeMessageLine, distanceToMessageLine } from './model/message-lines.ts'
 
-const ICON_DESCRIPTIONS: Readonly<Record<TimelineEventIconKind, string>> = {
-  snapshot: 'has a new snapshot',
-  configuration: 'counts other members',
-  rolledBack: 'counts the former members again',
-  transfer: 'hands leadership over',
-  transferAbandoned: 'keeps leadership after all',
-  steppedDown: 'stepped down by itself',
-  caughtUp: 'was brought up to date',
-  written: 'wrote to its disk',
-  storageLost: 'lost what its disk had',
-  stale: 'gave a stale answer',
+const ICON_MESSAGES: Readonly<Record<TimelineEventIconKind, string>> = {
+  snapshot: msg('{server} has a new snapshot'),
+  configuration: msg('{server} adopted a new configuration'),
+  rolledBack: msg('{server} reverted to an earlier configuration'),
+  transfer: msg('{server} started a leadership transfer'),
+  transferAbandoned: msg('{server} abandoned the leadership transfer'),
+  steppedDown: msg('{server} stepped down on its own'),
+  caughtUp: msg('{server} finished a catch-up round'),
+  written: msg('{server} wrote to its disk'),
+  storageLost: msg('{server} lost data from its disk'),
+  stale: msg('{server} served a stale read'),
 }
 
 /** Notes added to a message's tooltip when an imported trace does not record its sending or its arrival. */
-const UNSEEN_SUFFIXES = {
-  sending: ', no line shows that it was sent',
-  arrival: ', no line shows that it arrived',
+const UNSEEN_NOTES = {
+  sending: t('no line shows that it was sent'),
+  arrival: t('no line shows that it arrived'),
 }
 
 /**
@@ -42,12 +43,23 @@ export function formatTimelineTooltip(
 ): string {
   const text = `${formatMillisWithoutUnit(Math.max(0, mark?.at ?? icon?.at ?? time))} ms`
   if (mark !== null) return `${text}  ${mark.text}`
-  if (icon !== null) return `${text}  ${formatServerName(icon.server)} ${ICON_DESCRIPTIONS[icon.kind]}`
-  if (record === undefined) return text
-  const kind = record.tone === 'heartbeat' ? 'Heartbeat' : formatMessageTitle(record.kind)
-  const tone = record.tone === 'accepted' || record.tone === 'refused' ? ` (${record.tone})` : ''
-  const end = record.lost ? ', lost' : record.unseen === undefined ? '' : UNSEEN_SUFFIXES[record.unseen]
-  return `${text}  ${kind}${tone} ${formatNodeName(record.from)} → ${formatNodeName(record.to)}${end}`
+  if (icon !== null)
+    return `${text}  ${t(ICON_MESSAGES[icon.kind], { server: formatServerName(icon.server) })}`
+  return record === undefined ? text : `${text}  ${describeMessage(record)}`
+}
+
+function describeMessage({ kind, tone, from, to, lost, unseen }: MessageRecord): string {
+  const message = tone === 'heartbeat' ? t('Heartbeat') : formatMessageTitle(kind)
+  const title =
+    tone === 'accepted'
+      ? t('{message} (accepted)', { message })
+      : tone === 'refused'
+        ? t('{message} (refused)', { message })
+        : message
+  return joinPhrases(
+    `${title} ${formatNodeName(from)} → ${formatNodeName(to)}`,
+    lost ? t('lost') : unseen !== undefined && UNSEEN_NOTES[unseen],
+  )
 }
 
 const ICON_HIT_RADIUS_PX = 6

@@ -324,7 +324,7 @@ describe('lane icons', () => {
     ])
     expect([near(13, 2), near(2, 3), near(2, 5, 7)]).toEqual([undefined, undefined, undefined])
     const stale = { at: 6000, server: 2, kind: 'stale' } as const
-    expect(formatTimelineTooltip(0, null, stale, undefined)).toBe('6.0 ms  S2 gave a stale answer')
+    expect(formatTimelineTooltip(0, null, stale, undefined)).toBe('6.0 ms  S2 served a stale read')
   })
 
   test('are created for snapshots and transfers, but not for crashes', () => {

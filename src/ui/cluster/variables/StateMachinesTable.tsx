@@ -1,3 +1,4 @@
+import { t } from '../../../core/i18n/translate.ts'
 import { formatServerName } from '../../components/format.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { compareStateMachines, type StateMachineComparison, type StateMachineRow } from './table-model.ts'
@@ -14,17 +15,17 @@ export function StateMachinesTable() {
   if (source === null) return null
   const comparison = compareStateMachines(source, isRecorded)
   const { keys, rows } = comparison
-  const legend = isRecorded ? 'A trace does not record state machines.' : describeMarks(comparison)
+  const legend = isRecorded ? t('A trace does not record state machines.') : describeMarks(comparison)
   return (
-    <StateTable label="State machines" legend={legend}>
+    <StateTable label={t('State machines')} legend={legend}>
       <thead>
         <tr>
           <th scope="col">
-            <span className="visually-hidden">Server</span>
+            <span className="visually-hidden">{t('Server')}</span>
           </th>
           <VariableHeader name="lastApplied" />
           <th scope="col" className="state-table-status">
-            Status
+            {t('Status')}
           </th>
           {keys.map((key) => (
             <th key={key} scope="col" className="state-table-key" title={key}>
@@ -50,18 +51,20 @@ export function StateMachinesTable() {
 }
 
 function describeStatus({ server, behindBy, hasDiverged }: StateMachineRow, isRecorded: boolean): string {
-  if (server.state === 'down') return 'crashed'
-  if (isRecorded) return 'unknown'
-  if (hasDiverged) return 'diverged'
-  if (behindBy > 0) return `${behindBy} behind`
-  return server.store.length === 0 ? 'empty' : 'latest'
+  if (server.state === 'down') return t('crashed')
+  if (isRecorded) return t('unknown')
+  if (hasDiverged) return t('diverged')
+  if (behindBy > 0) return t('{count} behind', { count: behindBy })
+  return server.store.length === 0 ? t('empty') : t('latest')
 }
 
 function describeMarks({ reference, rows }: StateMachineComparison): string {
   const hasDifferences = rows.some(({ values }) => values.some(({ differs }) => differs))
   if (reference !== null && hasDifferences)
-    return `≠ marks a value that differs from the one on ${formatServerName(reference.id)}.`
+    return t('≠ marks a value that differs from the one on {server}.', {
+      server: formatServerName(reference.id),
+    })
   return rows.some(({ server }) => server.snapshot !== null)
-    ? 'A store is lost in a crash and rebuilt from the snapshot and the log.'
-    : 'A store is lost in a crash and rebuilt from the log.'
+    ? t('A store is lost in a crash and rebuilt from the snapshot and the log.')
+    : t('A store is lost in a crash and rebuilt from the log.')
 }

@@ -1,5 +1,6 @@
 import { listRuleVariables } from '../../../content/algorithm/rule-highlights.ts'
 import type { ServerId } from '../../../core/base/ids.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import { formatServerName } from '../../components/format.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { useDecidingRule } from '../selectors/deciding-rule.ts'
@@ -33,10 +34,10 @@ export function VariablesTable() {
     ({ diskLatency, writing }) => (diskLatency ?? settings.diskLatency) > 0 || writing !== null,
   )
   const legend = isRecorded
-    ? '? marks a value that the trace does not record.'
-    : hasSlowDisk && '* marks a value that is not yet on disk, so a crash would lose it.'
+    ? t('? marks a value that the trace does not record.')
+    : hasSlowDisk && t('* marks a value that is not yet on disk, so a crash would lose it.')
   return (
-    <StateTable label="Variables" legend={legend}>
+    <StateTable label={t('Variables')} legend={legend}>
       <colgroup />
       {groups.map(({ names }, i) => (
         <colgroup key={i} span={names.length} />
@@ -44,7 +45,7 @@ export function VariablesTable() {
       <thead>
         <tr className="state-table-groups">
           <th scope="col" rowSpan={2}>
-            <span className="visually-hidden">Server</span>
+            <span className="visually-hidden">{t('Server')}</span>
           </th>
           {groups.map((group, i) => (
             <th key={i} scope="colgroup" colSpan={group.names.length} data-durability={group.durability}>
@@ -73,10 +74,12 @@ export function VariablesTable() {
 }
 
 function describeGroup({ durability, names, leader }: VariableGroup, hasRivals: boolean): string {
-  if (durability === 'persistent') return names.length > 1 ? 'Survives a crash' : 'Survives'
-  if (durability === 'forgotten') return names.length > 1 ? 'Bug: lost on restart' : 'Bug: lost'
-  if (!names.includes('nextIndex')) return 'Lost in a crash'
-  if (leader === null) return 'No leader'
-  const name = formatServerName(leader.id)
-  return hasRivals ? `On ${name}, term ${leader.currentTerm}` : `In ${name}’s memory`
+  if (durability === 'persistent') return names.length > 1 ? t('Survives a crash') : t('Survives')
+  if (durability === 'forgotten') return names.length > 1 ? t('Bug: lost on restart') : t('Bug: lost')
+  if (!names.includes('nextIndex')) return t('Lost in a crash')
+  if (leader === null) return t('No leader')
+  const server = formatServerName(leader.id)
+  return hasRivals
+    ? t('On {server}, term {term}', { server, term: leader.currentTerm })
+    : t('In {server}’s memory', { server })
 }

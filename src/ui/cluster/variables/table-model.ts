@@ -2,6 +2,7 @@
 
 import { listLeaders } from '../../../analysis/queries/cluster.ts'
 import type { ServerId } from '../../../core/base/ids.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { LeaderVariableName, ServerVariableName } from '../../../core/simulation/variables.ts'
 import type { Frame, ServerViewModel } from '../../../engine/protocol/protocol.ts'
 import { formatServerName } from '../../components/format.ts'
@@ -26,7 +27,7 @@ export interface StateCell {
 /** Stands for a votedFor that is null, or a key that is not in a store. */
 export const NO_VALUE = '–'
 /** Stands for volatile state on a crashed server. */
-const LOST = 'lost'
+const LOST = t('lost')
 /** Stands for a value that a recorded trace does not show. */
 export const UNKNOWN = '?'
 

@@ -2,6 +2,7 @@
 
 import { Crown, Pause, PowerOff } from 'lucide-react'
 import { memo, type ReactNode, useRef } from 'react'
+import { t } from '../../../core/i18n/translate.ts'
 import type { ServerViewModel } from '../../../engine/protocol/protocol.ts'
 import { formatServerName, termColor } from '../../components/format.ts'
 import { useElementSize } from '../../hooks/browser.ts'
@@ -33,7 +34,11 @@ export function StateTable({ label, legend, children }: StateTableProps) {
   const isScrollable = content.width > visible.width + 1 || content.height > visible.height + 1
   return (
     <div className="state-table">
-      <section ref={viewport} aria-label={`${label} table`} tabIndex={isScrollable ? 0 : undefined}>
+      <section
+        ref={viewport}
+        aria-label={t('{title} table', { title: label })}
+        tabIndex={isScrollable ? 0 : undefined}
+      >
         <table ref={table} aria-label={label}>
           {children}
         </table>
@@ -60,16 +65,19 @@ export function ServerHeader({ server: { id, state, role, currentTerm } }: { ser
   return (
     <th scope="row">
       {formatServerName(id)}
-      {state === 'down' && <PowerOff role="img" aria-label="crashed" />}
-      {state === 'paused' && <Pause role="img" aria-label="paused" />}
+      {state === 'down' && <PowerOff role="img" aria-label={t('crashed')} />}
+      {state === 'paused' && <Pause role="img" aria-label={t('paused')} />}
       {state === 'up' && role === 'leader' && (
-        <Crown role="img" aria-label="leader" color={termColor(currentTerm)} />
+        <Crown role="img" aria-label={t('leader')} color={termColor(currentTerm)} />
       )}
     </th>
   )
 }
 
-const PLACEHOLDER_LABELS: Readonly<Record<string, string>> = { [NO_VALUE]: 'none', [UNKNOWN]: 'unknown' }
+const PLACEHOLDER_LABELS: Readonly<Record<string, string>> = {
+  [NO_VALUE]: t('none'),
+  [UNKNOWN]: t('unknown'),
+}
 
 /** A value. If the last event changed it, the cell is outlined and also shows the old value, struck through. */
 export const ValueCell = memo(function ValueCell(cell: StateCell & { isUsedByRule?: boolean }) {
@@ -81,18 +89,21 @@ export const ValueCell = memo(function ValueCell(cell: StateCell & { isUsedByRul
       data-differs={differs ? '' : undefined}
       data-highlighted={isUsedByRule ? '' : undefined}
     >
-      <span className="state-cell" title={before ? `Changed from ${before} to ${text}` : (label ?? text)}>
+      <span
+        className="state-cell"
+        title={before ? t('Changed from {before} to {after}', { before, after: text }) : (label ?? text)}
+      >
         {before && (
           <>
             <del>{before}</del>
-            <Glyph text="→" label="changed to" />
+            <Glyph text="→" label={t('changed to')} />
           </>
         )}
         <span className={isPlaceholder ? 'state-placeholder' : 'state-value'}>
           {label === undefined ? text : <Glyph text={text} label={label} />}
         </span>
-        {differs && <Glyph text="≠" label="differs" />}
-        {isUnwritten && <Glyph text="*" label="not yet on disk" />}
+        {differs && <Glyph text="≠" label={t('differs')} />}
+        {isUnwritten && <Glyph text="*" label={t('not yet on disk')} />}
       </span>
     </td>
   )

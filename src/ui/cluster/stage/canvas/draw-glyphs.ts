@@ -121,7 +121,7 @@ function drawReply(
 function drawNumber(context: Context2D, color: string, number: number, x: number, size: number): void {
   const fontSize = number < 10 ? size : 0.7 * size
   context.fillStyle = color
-  context.font = `650 ${fontSize}px Inter`
+  context.font = `650 ${fontSize}px Inter, sans-serif`
   context.textAlign = 'center'
   context.textBaseline = 'middle'
   context.fillText(`${number}`, x, 0)

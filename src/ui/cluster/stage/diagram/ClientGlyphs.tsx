@@ -1,7 +1,9 @@
 import { memo } from 'react'
 import { describeClientPlace } from '../../../../content/narration/sites.ts'
+import { t } from '../../../../core/i18n/translate.ts'
 import type { Run } from '../../../../engine/client/run/run.ts'
 import type { ClientViewModel } from '../../../../engine/protocol/protocol.ts'
+import { joinPhrases } from '../../../components/format.ts'
 import { useRun, useRunState } from '../../../hooks/run-context.ts'
 import { openAndScrollToStateTab } from '../../panels/show-panel.ts'
 import { isStaleRead } from '../../selectors/messages.ts'
@@ -32,7 +34,13 @@ export function ClientGlyphs({ layout, clients }: { layout: StageLayout; clients
         transform={`translate(${position.x} ${position.y}) scale(${layout.clientScale})`}
         role="button"
         tabIndex={0}
-        aria-label={`Client ${name}${place === null ? '' : ` ${describeClientPlace(place)}`}, ${waiting} ${waiting === 1 ? 'command' : 'commands'} open${stale ? ', its last answer was stale' : ''}`}
+        aria-label={joinPhrases(
+          place === null
+            ? t('Client {client}', { client: name })
+            : t('Client {client} {place}', { client: name, place: describeClientPlace(place) }),
+          t('{count, plural, one {# command} other {# commands}} pending', { count: waiting }),
+          stale && t('its last reply was stale'),
+        )}
         onClick={() => openAndScrollToStateTab('clients')}
         onKeyDown={(event) => {
           if (event.key === 'Enter' || event.key === ' ') openAndScrollToStateTab('clients')
@@ -51,7 +59,7 @@ export function ClientGlyphs({ layout, clients }: { layout: StageLayout; clients
           <g className="client-stale" transform="translate(-24 -29)">
             <path d="M7-7 14 6H0zM7-2.5v4M7 3.4v.6" />
             <text x={18} y={4.5}>
-              stale
+              {t('stale')}
             </text>
           </g>
         )}

@@ -2,6 +2,7 @@ import { memo, type ReactNode } from 'react'
 import { findServerWithCurrentMembership } from '../../../../analysis/queries/cluster.ts'
 import { listPartitionSides } from '../../../../analysis/queries/partition.ts'
 import type { ServerId } from '../../../../core/base/ids.ts'
+import { t } from '../../../../core/i18n/translate.ts'
 import type { SelectedServerOrMessage } from '../../../../core/scenario/scenario.ts'
 import type { Frame, LeaderViewModel, ServerViewModel } from '../../../../engine/protocol/protocol.ts'
 import { termColor } from '../../../components/format.ts'
@@ -72,7 +73,7 @@ export function ClusterDiagram({
   const sides = listPartitionSides({ servers, cuts })
   return (
     <svg className="stage-svg" width={layout.width} height={layout.height}>
-      <title>The servers and the links between them</title>
+      <title>{t('The servers and the links between them')}</title>
       <SiteOutlines layout={layout} selected={selectedSite} />
       <Links
         layout={layout}

@@ -1,7 +1,9 @@
 import { memo } from 'react'
 import type { PartitionSide } from '../../../../analysis/queries/partition.ts'
+import { t } from '../../../../core/i18n/translate.ts'
 import type { Frame } from '../../../../engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
+import { estimateTextWidthEm } from '../../../components/text-width.ts'
 import { MIN_FONT_SIZE_PX } from '../layout/glyph-metrics.ts'
 import { placeSideLabels, splitIntoArcs } from '../layout/side-labels.ts'
 import { getNodePosition, type StageLayout } from '../layout/stage-layout.ts'
@@ -15,7 +17,7 @@ interface Props {
   readonly cuts: Frame['cuts']
 }
 
-const SHARE_LABELS = { majority: 'Majority', minority: 'Minority', neither: 'No majority' } as const
+const SHARE_LABELS = { majority: t('Majority'), minority: t('Minority'), neither: t('No majority') } as const
 const FONT_SIZE_PX = 11.5
 /** The stage width below which labels leave out the number of voters. */
 const MIN_WIDTH_FOR_COUNTS_PX = 440
@@ -35,7 +37,7 @@ export const PartitionSides = memo(
             arc,
             rank,
             text,
-            width: (0.52 * text.length + 1.1) * fontSize,
+            width: (estimateTextWidthEm(text, 0.52) + 1.1) * fontSize,
             height: 1.5 * fontSize,
           }
         }),
@@ -48,7 +50,10 @@ export const PartitionSides = memo(
       const distance = ({ x, y }: { x: number; y: number }) =>
         Math.hypot(x - (box?.x ?? 0), y - (box?.y ?? 0))
       const nearest = points.reduce((a, b) => (distance(a) <= distance(b) ? a : b))
-      const name = `${side.servers.map(formatServerName).join(', ')}. ${formatSide(side, true)}`
+      const name = t('{servers}. {share}', {
+        servers: side.servers.map(formatServerName).join(', '),
+        share: formatSide(side, true),
+      })
       return (
         <g
           key={arc.join()}
@@ -89,4 +94,8 @@ export const PartitionSides = memo(
 const formatSide = ({ share, voters }: PartitionSide, showsCount: boolean): string =>
   voters === null || !showsCount
     ? SHARE_LABELS[share]
-    : `${SHARE_LABELS[share]}: ${voters.running} of ${voters.total}`
+    : t('{share}: {running} of {total}', {
+        share: SHARE_LABELS[share],
+        running: voters.running,
+        total: voters.total,
+      })

@@ -1,8 +1,8 @@
 import { Fragment, type KeyboardEvent, memo } from 'react'
-import type { ServerId } from '../../../../core/base/ids.ts'
+import { t, tInContext } from '../../../../core/i18n/translate.ts'
 import type { PeerViewModel, ServerViewModel } from '../../../../engine/protocol/protocol.ts'
-import { candidateColor, formatServerName, termColor } from '../../../components/format.ts'
-import type { MembershipStatus } from '../../selectors/members.ts'
+import { candidateColor, formatServerName, joinPhrases, termColor } from '../../../components/format.ts'
+import { estimateTextWidthEm } from '../../../components/text-width.ts'
 import { getLastIndexOnDisk } from '../../selectors/storage.ts'
 import {
   MIN_FONT_SIZE_PX,
@@ -11,24 +11,20 @@ import {
   serverLabelMetrics,
 } from '../layout/glyph-metrics.ts'
 import { formatSvgTransform } from '../layout/stage-layout.ts'
+import {
+  describeServerForScreenReader,
+  listServerBacklogLabels,
+  listServerStatusLabels,
+  type ServerLabelSource,
+} from './server-labels.ts'
 import './server-variants.css'
 
-interface Props {
-  server: ServerViewModel
+interface Props extends ServerLabelSource {
   position: StagePoint
   scale: number
-  membership: MembershipStatus
-  /**
-   * Who regards this server as a cluster member, such as "S3" or "itself". Empty unless the servers disagree.
-   */
-  countedBy: string
-  /** Which round of replication the leader is in while it brings new servers up to date (Thesis §4.2.1). */
-  round: number
   selected: boolean
   /** Whether this server is highlighted, or dimmed because another one is. */
   emphasis: 'plain' | 'highlighted' | 'dimmed'
-  /** The candidate that this server voted for, or `null` unless that election is still undecided. */
-  vote: ServerId | null
   /** The letter of the server's group while the user builds a partition, otherwise `null`. */
   group: string | null
   /** Maximum number of log entries to show. */
@@ -67,10 +63,13 @@ export const ServerGlyph = memo(function ServerGlyph(props: Props) {
   const { name, term, role: line } = serverLabelMetrics(scale, minFontSize)
   const isLeader = role === 'leader' && state !== 'down'
   const discText =
-    state === 'down' ? 'crashed' : `term ${server.unknown?.includes('term') ? '?' : currentTerm}`
+    state === 'down'
+      ? t('crashed')
+      : t('term {term}', { term: server.unknown?.includes('term') ? '?' : currentTerm })
   // Omit the text inside the disc if the minimum font size is too large for it.
   const isLabeledBelow = state === 'down' && minFontSize > MIN_FONT_SIZE_PX
-  const hasRoom = !isLabeledBelow && discText.length * term.size < 3.1 * SERVER_DISC_RADIUS
+  const hasRoom =
+    !isLabeledBelow && estimateTextWidthEm(discText, 0.55) * term.size < 1.7 * SERVER_DISC_RADIUS
   const onKey = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' && event.key !== ' ') return
     event.preventDefault()
@@ -84,7 +83,8 @@ export const ServerGlyph = memo(function ServerGlyph(props: Props) {
       role="button"
       tabIndex={0}
       aria-pressed={selected}
-      aria-label={accessibleLabel(props)}
+      aria-label={describeServerForScreenReader(props)}
+      data-server-id={id}
       onClick={(event) => {
         event.stopPropagation()
         onPick(id)
@@ -151,7 +151,7 @@ function arePropsEqual(a: Props, b: Props): boolean {
     a.position === b.position &&
     a.scale === b.scale &&
     a.membership === b.membership &&
-    a.countedBy === b.countedBy &&
+    a.countedBy.join() === b.countedBy.join() &&
     a.round === b.round &&
     a.selected === b.selected &&
     a.emphasis === b.emphasis &&
@@ -185,50 +185,7 @@ function roleColor({ server: { id, state, role, currentTerm }, vote }: Props): s
 
 /** Returns the label below a server: its two most important statuses, or only one if the text is enlarged. */
 const roleText = (props: Props): string =>
-  statusLabels(props)
-    .slice(0, props.minFontSize > MIN_FONT_SIZE_PX ? 1 : 2)
-    .join(', ')
-
-/** Lists the server's role and special conditions, most important first. */
-function statusLabels({ server, membership, countedBy, round, vote }: Props): string[] {
-  const { state, role } = server
-  if (state === 'down') return ['Off', 'disk kept']
-  const name = server.unknown?.includes('role')
-    ? 'Role unknown'
-    : role.charAt(0).toUpperCase() + role.slice(1)
-  const pending = listServerBacklogLabels(server)
-  if (state === 'paused') pending.unshift('paused')
-  if (membership === 'learner')
-    return role === 'follower' ? ['Learner', ...pending] : [name, 'learner', ...pending]
-  if (membership === 'joining') return [`Learner, round ${round}`, ...pending]
-  if (membership === 'outside')
-    return role === 'follower' ? ['Not a member', ...pending] : [name, 'not a member', ...pending]
-  if (countedBy === '') return [vote === null ? name : `Vote: ${formatServerName(vote)}`, ...pending]
-  const by = countedBy === 'itself' ? 'by its log' : `for ${countedBy}`
-  return role === 'follower' ? [`Member ${by}`, ...pending] : [name, by, ...pending]
-}
-
-function accessibleLabel(props: Props): string {
-  const { server, membership, vote } = props
-  const { id, currentTerm, lastIndex, commitIndex, state, unknown = [] } = server
-  const commit = unknown.includes('commit') ? 'commitIndex unknown' : `committed to ${commitIndex}`
-  const log = unknown.includes('log')
-    ? 'log unknown'
-    : lastIndex === 0
-      ? 'empty log'
-      : `log to ${lastIndex}, ${commit}`
-  const set =
-    membership in VOTER_SET_LABELS ? `, ${VOTER_SET_LABELS[membership as keyof typeof VOTER_SET_LABELS]}` : ''
-  const roles = statusLabels({ ...props, vote: null })
-  const voted = vote === null ? '' : `, voted for ${formatServerName(vote)}`
-  return `${formatServerName(id)}, ${state === 'down' ? (membership === 'learner' ? 'crashed, learner' : 'crashed') : roles.join(', ').toLowerCase()}${voted}${set}, term ${unknown.includes('term') ? 'unknown' : currentTerm}, ${log}`
-}
-
-const VOTER_SET_LABELS = {
-  old: 'votes in the old set',
-  new: 'votes in the new set',
-  both: 'votes in the old and the new set',
-} as const
+  joinPhrases(...listServerStatusLabels(props).slice(0, props.minFontSize > MIN_FONT_SIZE_PX ? 1 : 2))
 
 /** SVG path data for the leader's crown, in a 26 × 16 box. */
 export const CROWN_SVG_PATH = 'M1 16 3 3l6 6.5L13 0l4 9.5L23 3l2 13z'
@@ -252,7 +209,7 @@ function VoterSetBadge({ set, size }: { set: 'old' | 'new'; size: number }) {
     <g className={`server-ballot ${set}`} transform={`translate(${x} ${SERVER_DISC_RADIUS * 0.5})`}>
       <rect x={-width / 2} y={-0.75 * size} width={width} height={1.5 * size} rx={0.75 * size} />
       <text y={0.35 * size} style={{ fontSize: size }}>
-        {set}
+        {set === 'old' ? tInContext('voter set', 'old') : tInContext('voter set', 'new')}
       </text>
     </g>
   )
@@ -384,28 +341,4 @@ function GroupBadge({ letter }: { letter: string }) {
       <text y={4.5}>{letter}</text>
     </g>
   )
-}
-
-const formatWaitingReads = (count: number): string => (count === 1 ? '1 read waits' : `${count} reads wait`)
-
-/** Returns labels for the work waiting at a server, such as "2 reads wait", most important first. */
-export function listServerBacklogLabels({
-  lastIndex,
-  leaderState,
-  followerReads = [],
-  writing,
-  stalledUntil,
-}: Pick<
-  ServerViewModel,
-  'lastIndex' | 'leaderState' | 'followerReads' | 'writing' | 'stalledUntil'
->): string[] {
-  const pending = stalledUntil === null ? [] : ['disk stalled']
-  if (leaderState !== null) {
-    const { transfer, reads, batchDue, batchFrom } = leaderState
-    if (transfer !== null) pending.push('commands held')
-    if (reads.length > 0) pending.push(formatWaitingReads(reads.length))
-    if (batchDue < Infinity) pending.push(`batch of ${lastIndex - batchFrom + 1}`)
-  } else if (followerReads.length > 0) pending.push(formatWaitingReads(followerReads.length))
-  if (writing !== null && writing.held > 0) pending.push(`${writing.held} held`)
-  return pending
 }

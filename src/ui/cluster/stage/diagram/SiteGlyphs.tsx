@@ -1,5 +1,7 @@
 import { memo } from 'react'
 import { formatNodeList } from '../../../../content/narration/sentence.ts'
+import { t } from '../../../../core/i18n/translate.ts'
+import { joinPhrases } from '../../../components/format.ts'
 import { formatRoundedPolygon } from '../layout/polygon.ts'
 import type { StageLabel, StageLayout } from '../layout/stage-layout.ts'
 import './sites.css'
@@ -37,7 +39,12 @@ export const SiteLabels = memo(function SiteLabels({
           className="site-label"
           data-disconnected={isDisconnected}
           role={onPick ? 'button' : 'img'}
-          aria-label={`Site ${label.text}, with ${formatNodeList(servers) || 'no servers'}${isDisconnected ? ', disconnected' : ''}`}
+          aria-label={joinPhrases(
+            servers.length === 0
+              ? t('Site {site}, with no servers', { site: label.text })
+              : t('Site {site}, with {servers}', { site: label.text, servers: formatNodeList(servers) }),
+            isDisconnected && t('disconnected'),
+          )}
           {...(onPick && {
             tabIndex: 0,
             'aria-pressed': name === selected,

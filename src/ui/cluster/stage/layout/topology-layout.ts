@@ -3,8 +3,10 @@
 
 import { formatSiteLatency } from '../../../../content/narration/sites.ts'
 import type { ClientId } from '../../../../core/base/ids.ts'
+import { t } from '../../../../core/i18n/translate.ts'
 import { CLIENT_IDS, findSiteIndex, type Topology } from '../../../../core/simulation/topology.ts'
 import type { Frame } from '../../../../engine/protocol/protocol.ts'
+import { estimateTextWidthEm } from '../../../components/text-width.ts'
 import { placeCutLinkMarks } from './cut-marks.ts'
 import { type Bounds, FreeSpace } from './free-space.ts'
 import { type CenteredBox, MIN_FONT_SIZE_PX, type StagePoint } from './glyph-metrics.ts'
@@ -135,7 +137,7 @@ function layOutSites(
 ): Pick<StageLayout, 'sites' | 'latencyLabels'> {
   const fontSize = Math.max(LABEL_FONT_SIZE_PX, minFontSize)
   const measure = (text: string) => ({
-    width: (0.58 * text.length + 1.2) * fontSize,
+    width: (estimateTextWidthEm(text, 0.58) + 1.2) * fontSize,
     height: Math.max(24, 1.5 * fontSize),
   })
   const center = centerOf(slots)
@@ -180,7 +182,11 @@ function layOutSites(
     ])
     const cost = (at: StagePoint) =>
       Math.min(...shared.map(({ inner, outer }) => distanceBetween(at, centerOf([inner, outer]))))
-    const description = `Latency between ${sites[i]?.name} and ${sites[before]?.name}: ${text}`
+    const description = t('Latency between {site} and {other}: {latency}', {
+      site: sites[i]?.name ?? '',
+      other: sites[before]?.name ?? '',
+      latency: text,
+    })
     return { ...space.take(measure(text), spots, cost), text, fontSize, description }
   })
   return { sites: regions, latencyLabels }

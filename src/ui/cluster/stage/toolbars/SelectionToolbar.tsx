@@ -2,6 +2,7 @@ import { X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { formatMessageTitle } from '../../../../content/narration/messages.ts'
 import { formatNodeName } from '../../../../core/base/ids.ts'
+import { t, tInContext } from '../../../../core/i18n/translate.ts'
 import type { InFlightMessage } from '../../../../core/simulation/network.ts'
 import type { Site } from '../../../../core/simulation/topology.ts'
 import type { ServerPair } from '../../../../engine/client/run/state.ts'
@@ -30,7 +31,7 @@ export function SelectionToolbar({ label, title, children }: Props) {
     <div className="stage-dock selection-toolbar" role="toolbar" aria-label={label}>
       <b>{title}</b>
       {children}
-      <Button variant="quiet" label="Deselect" hotkey="Esc" onClick={() => setSelection(run, null)}>
+      <Button variant="quiet" label={t('Deselect')} hotkey="Esc" onClick={() => setSelection(run, null)}>
         <X aria-hidden="true" />
       </Button>
     </div>
@@ -42,7 +43,7 @@ export function MessageToolbar({ flight, hasPanel }: { flight: InFlightMessage; 
   const { from, to, kind } = flight.message
   const title = `${formatNodeName(from)} → ${formatNodeName(to)} ${formatMessageTitle(kind)}`
   return (
-    <SelectionToolbar label="Message" title={title}>
+    <SelectionToolbar label={t('Message')} title={title}>
       <MessageActions message={flight.name} showLabels />
       {!hasPanel && <FeatureSlot name="messageActions" message={flight.name} compact />}
     </SelectionToolbar>
@@ -54,21 +55,21 @@ export function SiteToolbar({ site }: { site: Site }) {
   const run = useRun()
   const frame = useThrottledRunState((state) => state.frame)
   return (
-    <SelectionToolbar label={`Site ${site.name}`} title={site.name}>
+    <SelectionToolbar label={t('Site {site}', { site: site.name })} title={site.name}>
       {(frame === null ? [] : listSiteActions(frame, site)).map(({ label, intervention }, i) => (
         <Button
           // Keyed by position, so that the focus stays when Crash turns into Restart.
           key={String(i)}
           variant="quiet"
           aria-label={`${label} ${site.name}`}
-          disabledReason={frame?.end === null ? null : 'The run has ended.'}
+          disabledReason={frame?.end === null ? null : t('The run has ended.')}
           onClick={() => addIntervention(run, intervention)}
         >
           {label}
         </Button>
       ))}
       <CommandButton command="dialog.sites" variant="quiet">
-        Edit sites…
+        {t('Edit sites…')}
       </CommandButton>
     </SelectionToolbar>
   )
@@ -78,14 +79,14 @@ export function SiteToolbar({ site }: { site: Site }) {
 export function LinkToolbar({ link }: { link: ServerPair }) {
   const run = useRun()
   const current = useRunState(({ frame }) => getLinkCut(frame?.cuts ?? [], link))
-  const [a, b] = link.map(formatNodeName)
+  const [a, b] = [formatNodeName(link[0]), formatNodeName(link[1])]
   const cuts: readonly (readonly [LinkCut, string])[] = [
-    ['both', 'Cut both'],
-    ['forward', `Cut ${a}→${b}`],
-    ['backward', `Cut ${b}→${a}`],
+    ['both', t('Cut both')],
+    ['forward', t('Cut {link}', { link: `${a}→${b}` })],
+    ['backward', t('Cut {link}', { link: `${b}→${a}` })],
   ]
   return (
-    <SelectionToolbar label={`Link between ${a} and ${b}`} title={`${a}–${b}`}>
+    <SelectionToolbar label={t('Link between {a} and {b}', { a, b })} title={`${a}–${b}`}>
       {cuts.map(([cut, label]) => (
         <Button
           key={cut}
@@ -97,7 +98,7 @@ export function LinkToolbar({ link }: { link: ServerPair }) {
         </Button>
       ))}
       <Button variant="quiet" disabled={current === 'none'} onClick={() => setLinkCut(run, link, 'none')}>
-        Restore
+        {tInContext('network link', 'Restore')}
       </Button>
     </SelectionToolbar>
   )

@@ -1,6 +1,7 @@
 import { Menu } from '@base-ui/react/menu'
 import { ChevronRight, ChevronUp } from 'lucide-react'
 import { formatNodeName, type ServerId } from '../../../../core/base/ids.ts'
+import { t } from '../../../../core/i18n/translate.ts'
 import { Button } from '../../../components/Button.tsx'
 import { DropdownMenu, suppressShortcuts } from '../../../components/DropdownMenu.tsx'
 import type { ServerAction, ServerActionChoice } from '../../../extensions/registry.ts'
@@ -21,8 +22,8 @@ export function ServerToolbar({ id }: { id: ServerId }) {
   const rest = actions.slice(SERVER_TOOLBAR_ACTION_COUNT)
   const name = formatNodeName(id)
   const more = (
-    <Button variant="quiet" aria-label={`More for ${name}`}>
-      More
+    <Button variant="quiet" aria-label={t('More for {server}', { server: name })}>
+      {t('More')}
       <ChevronUp aria-hidden="true" />
     </Button>
   )
@@ -30,12 +31,12 @@ export function ServerToolbar({ id }: { id: ServerId }) {
     <SelectionToolbar label={name} title={name}>
       {actions
         .slice(0, SERVER_TOOLBAR_ACTION_COUNT)
-        .map(({ kind, label, fullLabel = `${label} ${name}`, hotkey, disabledReason, onSelect }) => (
+        .map(({ kind, label, fullLabel = label, hotkey, disabledReason, onSelect }) => (
           <Button
             key={kind}
             variant="quiet"
             aria-label={fullLabel}
-            title={hotkey === undefined ? fullLabel : `${fullLabel} (${hotkey})`}
+            title={hotkey === undefined ? fullLabel : t('{label} ({hotkey})', { label: fullLabel, hotkey })}
             disabledReason={disabledReason}
             onClick={typeof onSelect === 'function' ? onSelect : undefined}
           >
@@ -46,7 +47,7 @@ export function ServerToolbar({ id }: { id: ServerId }) {
         {rest.filter((action) => !losesStorage(action)).map(renderActionItem)}
         <Menu.Separator className="menu-separator" />
         <Menu.Group>
-          <Menu.GroupLabel className="menu-label">Outside Raft’s assumptions</Menu.GroupLabel>
+          <Menu.GroupLabel className="menu-label">{t('Outside Raft’s assumptions')}</Menu.GroupLabel>
           {rest.filter(losesStorage).map(renderActionItem)}
         </Menu.Group>
       </DropdownMenu>

@@ -2,6 +2,7 @@ import { MousePointer2, Network, Plus, Power, Scissors, Terminal, TimerOff, User
 import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { clusterLearners, currentLeader } from '../../../../analysis/queries/cluster.ts'
 import { formatNodeName, type ServerId } from '../../../../core/base/ids.ts'
+import { t } from '../../../../core/i18n/translate.ts'
 import { requestRedraw } from '../../../../engine/client/run/frame-loop.ts'
 import type { ClusterDiagramTool } from '../../../../engine/client/run/state.ts'
 import type { Frame } from '../../../../engine/protocol/protocol.ts'
@@ -32,12 +33,12 @@ import './stage-toolbar.css'
 import './membership-controls.css'
 
 const TOOLS: readonly { tool: Exclude<ClusterDiagramTool, 'point'>; name: string; icon: typeof Power }[] = [
-  { tool: 'select', name: 'Select', icon: MousePointer2 },
-  { tool: 'crash', name: 'Crash', icon: Power },
-  { tool: 'timeout', name: 'Time out', icon: TimerOff },
-  { tool: 'partition', name: 'Partition', icon: Scissors },
-  { tool: 'command', name: 'Send command', icon: Terminal },
-  { tool: 'members', name: 'Members', icon: Users },
+  { tool: 'select', name: t('Select'), icon: MousePointer2 },
+  { tool: 'crash', name: t('Crash'), icon: Power },
+  { tool: 'timeout', name: t('Time out'), icon: TimerOff },
+  { tool: 'partition', name: t('Partition'), icon: Scissors },
+  { tool: 'command', name: t('Send command'), icon: Terminal },
+  { tool: 'members', name: t('Members'), icon: Users },
 ]
 
 interface Props {
@@ -84,14 +85,14 @@ function ToolsOrSelection({ tool, hideButtons }: { tool: ClusterDiagramTool; hid
   if (site !== undefined && tool === 'select') return <SiteToolbar site={site} />
   if (hideButtons) return null
   return (
-    <div className="stage-dock tools" role="toolbar" aria-label="Tools">
+    <div className="stage-dock tools" role="toolbar" aria-label={t('Tools')}>
       {TOOLS.map(({ tool: id, name, icon: Icon }) => (
         <CommandButton
           key={id}
           command={`tool.${id}`}
           hideShortcut
           variant="quiet"
-          title={`${name} (${getShortcutHint(`tool.${id}`)})`}
+          title={t('{label} ({hotkey})', { label: name, hotkey: getShortcutHint(`tool.${id}`) ?? '' })}
           aria-pressed={tool === id}
         >
           <Icon aria-hidden="true" className="tools-icon" />
@@ -100,9 +101,9 @@ function ToolsOrSelection({ tool, hideButtons }: { tool: ClusterDiagramTool; hid
       ))}
       {/* Present mode has no other button for the settings. */}
       {presenting && (
-        <CommandButton command="dialog.settings" hideShortcut variant="quiet" title="Network">
+        <CommandButton command="dialog.settings" hideShortcut variant="quiet" title={t('Network')}>
           <Network aria-hidden="true" className="tools-icon" />
-          <span className="tools-name">Network</span>
+          <span className="tools-name">{t('Network')}</span>
         </CommandButton>
       )}
     </div>
@@ -115,7 +116,13 @@ function ActiveToolControls({ tool }: { tool: Exclude<ClusterDiagramTool, 'selec
   return (
     <div className="tools-help">
       <ToastErrorBoundary onError={() => resetStageTool(run)}>{TOOL_CONTENT[tool]}</ToastErrorBoundary>
-      <Button small variant="quiet" label="Close the tool" hotkey="Esc" onClick={() => resetStageTool(run)}>
+      <Button
+        small
+        variant="quiet"
+        label={t('Close the tool')}
+        hotkey="Esc"
+        onClick={() => resetStageTool(run)}
+      >
         <X aria-hidden="true" />
       </Button>
     </div>
@@ -124,8 +131,10 @@ function ActiveToolControls({ tool }: { tool: Exclude<ClusterDiagramTool, 'selec
 
 const TOOL_CONTENT: Readonly<Record<Exclude<ClusterDiagramTool, 'select'>, ReactNode>> = {
   crash: <CrashControls />,
-  timeout: <p>Click a server to make it start an election now.</p>,
-  point: <p>Click the servers, links, messages or log entries to highlight. Click again to remove one.</p>,
+  timeout: <p>{t('Click a server to make it start an election now.')}</p>,
+  point: (
+    <p>{t('Click the servers, links, messages or log entries to highlight. Click again to remove one.')}</p>
+  ),
   partition: <PartitionControls />,
   command: <ClientCommand />,
   members: <MembershipControls />,
@@ -136,9 +145,9 @@ function CrashControls() {
   const isAllDown = useRunState(({ frame }) => frame?.servers.every(({ state }) => state === 'down') === true)
   return (
     <>
-      <p>Click a server to crash or restart it.</p>
+      <p>{t('Click a server to crash or restart it.')}</p>
       <CommandButton small command={isAllDown ? 'cluster.restartAll' : 'cluster.powerCut'}>
-        {isAllDown ? 'Restart all' : 'Power cut'}
+        {isAllDown ? t('Restart all') : t('Power cut')}
       </CommandButton>
     </>
   )
@@ -149,12 +158,17 @@ function ClientCommand() {
   const run = useRun()
   const server = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : null))
   const leader = useRunState(({ frame }) => (frame && currentLeader(frame.servers)?.id) ?? null)
-  const to = server !== null ? formatNodeName(server) : leader === null ? 'any server' : 'the leader'
+  const submitLabel =
+    server !== null
+      ? t('Send to {server}', { server: formatNodeName(server) })
+      : leader === null
+        ? t('Send to any server')
+        : t('Send to the leader')
   return (
     <CommandBox
       server={server ?? leader}
-      name="Command"
-      submitLabel={`Send to ${to}`}
+      name={t('Command')}
+      submitLabel={submitLabel}
       onEscape={() => resetStageTool(run)}
     />
   )
@@ -187,13 +201,13 @@ function PartitionControls() {
   const chosen = toPartitionGroups(groups)
   const text =
     chosen === null
-      ? 'Click the servers on one side.'
+      ? t('Click the servers on one side.')
       : chosen.map((side) => side.map(formatNodeName).join(' ')).join(' | ')
   return (
     <>
       <span className="partition-draft">{text}</span>
       <Button variant="primary" small disabled={chosen === null} onClick={() => applyDraftPartition(run)}>
-        Partition
+        {t('Partition')}
       </Button>
     </>
   )
@@ -224,33 +238,33 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
     )
   return (
     <fieldset className="members-box">
-      <legend className="visually-hidden">Members of the cluster</legend>
+      <legend className="visually-hidden">{t('Members of the cluster')}</legend>
       <Button
         small
         variant={changed ? 'plain' : 'primary'}
-        disabledReason={next === null ? 'A cluster has at most nine servers.' : null}
-        title="It starts with an empty log and joins the cluster"
+        disabledReason={next === null ? t('A cluster has at most nine servers.') : null}
+        title={t('It starts with an empty log and joins the cluster')}
         onClick={() => add('voter')}
       >
         <Plus aria-hidden="true" />
-        Add {next === null ? 'a server' : formatNodeName(next)}
+        {next === null ? t('Add a server') : t('Add {server}', { server: formatNodeName(next) })}
       </Button>
       <Button
         small
-        disabledReason={next === null ? 'A cluster has at most nine servers.' : null}
-        title="It receives the log, but has no vote until you promote it"
+        disabledReason={next === null ? t('A cluster has at most nine servers.') : null}
+        title={t('It receives the log, but has no vote until you promote it')}
         onClick={() => add('learner')}
       >
-        Add learner
+        {t('Add learner')}
       </Button>
       {clusterLearners(frame.servers).map((server) => (
         <Button
           key={server}
           small
-          title="Make this learner a voter"
+          title={t('Make this learner a voter')}
           onClick={() => addIntervention(run, { kind: 'PromoteLearner', server })}
         >
-          Promote {formatNodeName(server)}
+          {t('Promote {server}', { server: formatNodeName(server) })}
         </Button>
       ))}
       <span className="members-list">
@@ -267,14 +281,14 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
         disabledReason={disabledReason}
         onClick={() => requestMembershipChange(run, draft, members)}
       >
-        Change
+        {t('Change')}
       </Button>
       {changed && disabledReason !== null && (
         <span className="members-why" role="status">
           {disabledReason}{' '}
           {frame.settings.membership === 'single' && draft.length > 0 && (
             <button type="button" className="panel-link" onClick={() => openDialog('settings', 'membership')}>
-              Settings
+              {t('Settings')}
             </button>
           )}
         </span>
@@ -292,7 +306,7 @@ function useAddServer(servers: number): (as: 'voter' | 'learner') => void {
     before.current = Infinity
     // The new glyph appears only once the layout transition starts.
     return run.player.onTick(() => {
-      const glyph = document.querySelector<SVGElement>(`.stage-svg [aria-label^="S${servers},"]`)
+      const glyph = document.querySelector<SVGElement>(`.stage-svg [data-server-id="${servers}"]`)
       glyph?.focus()
       return glyph === null ? requestRedraw() : 'done'
     })

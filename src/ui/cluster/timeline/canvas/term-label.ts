@@ -1,3 +1,4 @@
+import { t } from '../../../../core/i18n/translate.ts'
 import type { Context2D } from '../../../canvas/renderer.ts'
 import { findLastIndexAtOrBeforeTime, type TimelineTermStart } from '../model/lane-indexes.ts'
 import type { TimelineLayout } from '../model/layout.ts'
@@ -15,7 +16,7 @@ export const termLabelFont = (bandHeight: number, palette: TimelinePalette): str
 /** An upper bound on a term label's width, as a multiple of the height of the band that contains it. */
 const MAX_LABEL_ASPECT_RATIO = 16
 
-const fullLabel = (term: number): string => (term === 0 ? 'no term yet' : `term ${term}`)
+const fullLabel = (term: number): string => (term === 0 ? t('no term yet') : t('term {term}', { term }))
 
 /**
  * Returns the longest label that fits in `maxWidth` pixels in the current font: `term 3`, `3` or an empty

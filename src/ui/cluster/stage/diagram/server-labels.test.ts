@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { clientId, logIndex, micros, serverId, term } from '../../../../core/base/ids.ts'
 import type { LeaderViewModel } from '../../../../engine/protocol/protocol.ts'
 import { IDLE_LEADER_STATE } from '../../testing/fixtures.ts'
-import { listServerBacklogLabels } from './ServerGlyph.tsx'
+import { listServerBacklogLabels } from './server-labels.ts'
 
 const read = { client: clientId(11), serial: 1, key: 'x', index: null }
 const transfer = { to: serverId(2), due: micros(90), told: false }
@@ -17,14 +17,14 @@ const writing = {
 test.for<[string, Partial<LeaderViewModel>, typeof writing | null, string[]]>([
   ['nothing waits', {}, null, []],
   ['a pending batch', { batchDue: micros(9), batchFrom: logIndex(4) }, null, ['batch of 2']],
-  ['one read', { reads: [read] }, null, ['1 read waits']],
-  ['several reads', { reads: [read, { ...read, serial: 2, index: logIndex(5) }] }, null, ['2 reads wait']],
+  ['one read', { reads: [read] }, null, ['1 read pending']],
+  ['several reads', { reads: [read, { ...read, serial: 2, index: logIndex(5) }] }, null, ['2 reads pending']],
   ['messages waiting for a disk write', {}, writing, ['2 held']],
   [
     'several kinds, leadership transfer first',
     { transfer, reads: [read] },
     writing,
-    ['commands held', '1 read waits', '2 held'],
+    ['commands held', '1 read pending', '2 held'],
   ],
 ])('%s', ([, overrides, pendingWrite, texts]) => {
   expect(
