@@ -17,9 +17,11 @@ async function openBoard(page: Page, logs = ''): Promise<void> {
 test('logs can be analyzed, replayed and edited', async ({ page }) => {
   await page.goto('/#/learn')
   await page.getByRole('link', { name: 'Log board' }).click()
-  await expect(answers(page)).toContainText('A correct cluster can get here', WORKER_STARTUP)
-  await expect(answers(page)).toContainText('S4 loses: S1, S2 and S3 have newer logs')
-  await expect(answers(page)).toContainText('If S5 comes back, it can win with S2, S3 and S4 and erase it.')
+  await expect(answers(page)).toContainText('A correct cluster can reach this state', WORKER_STARTUP)
+  await expect(answers(page)).toContainText('S4 loses. S1, S2 and S3 are more up-to-date.')
+  await expect(answers(page)).toContainText(
+    'If S5 restarts, it can win with votes from S2, S3 and S4 and overwrite the entry.',
+  )
   await expect(cell(page, 'S1, entry 3: term 2, not committed')).toHaveAttribute('aria-pressed', 'true')
 
   await test.step('the generated run ends with these logs', async () => {
@@ -32,20 +34,20 @@ test('logs can be analyzed, replayed and edited', async ({ page }) => {
   })
 
   await test.step('the entry gets lost', async () => {
-    await answers(page).getByRole('button', { name: 'Watch it get lost' }).click(WORKER_STARTUP)
+    await answers(page).getByRole('button', { name: 'Watch it get overwritten' }).click(WORKER_STARTUP)
     await expect(serverButton(page, 5, 'leader')).toBeVisible({ timeout: 30_000 })
     await page.getByRole('button', { name: 'Back to the logs' }).click()
   })
 
   await test.step('a keyboard edit makes the logs unreachable, and Undo restores them', async () => {
-    await expect(answers(page)).toContainText('A correct cluster can get here', WORKER_STARTUP)
+    await expect(answers(page)).toContainText('A correct cluster can reach this state', WORKER_STARTUP)
     await cell(page, /^S4, entry 2/).click()
     await page.keyboard.press('2')
-    await expect(answers(page)).toContainText('A correct cluster cannot get here')
+    await expect(answers(page)).toContainText('A correct cluster cannot reach this state')
     await expect(page).toHaveURL(/#\/board\/1124\.112\.112\.12\.113d$/)
     await expect(page.locator('[data-invalid]')).toHaveCount(2)
     await page.getByRole('button', { name: 'Undo' }).click()
-    await expect(answers(page)).toContainText('A correct cluster can get here')
+    await expect(answers(page)).toContainText('A correct cluster can reach this state')
   })
 
   await test.step('in presentation mode, logs and answers fill the screen', async () => {
@@ -62,19 +64,19 @@ test('logs can be analyzed, replayed and edited', async ({ page }) => {
 
 test('logs can be entered as text and shared by URL', async ({ page, newIsolatedPage }) => {
   await openBoard(page)
-  const field = page.getByRole('textbox', { name: 'As text' })
+  const field = page.getByRole('textbox', { name: 'Edit as text' })
   await field.fill('1 1 2\n1 1\nx')
   await expect(page.getByText('“x” is not a term')).toBeVisible()
   await field.fill('1 1 2\n1 1\n- down')
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Any three logs')
-  await expect(answers(page)).toContainText('S1 wins with S2')
+  await expect(page.getByRole('combobox', { name: 'Servers' })).toHaveValue('3')
+  await expect(answers(page)).toContainText('S1 wins. S2 votes for it.')
   const otherPage = await newIsolatedPage({
     viewport: { width: 390, height: 844 },
     isMobile: true,
     hasTouch: true,
   })
   await otherPage.goto(page.url())
-  await expect(answers(otherPage)).toContainText('S1 wins with S2', WORKER_STARTUP)
+  await expect(answers(otherPage)).toContainText('S1 wins. S2 votes for it.', WORKER_STARTUP)
   await cell(otherPage, 'Add an entry to S2').tap()
   await otherPage.getByRole('button', { name: 'Term 2', exact: true }).tap()
   await expect(cell(otherPage, /^S2, entry 3: term 2/)).toBeVisible()
@@ -95,24 +97,24 @@ test('Figure 7 keeps its labels, leader and commit index in a link and in the si
     '(e) 1 1 1 4 4 4 4',
     '(f) 1 1 1 2 2 2 3 3 3 3 3',
   ]
-  await page.getByRole('textbox', { name: 'As text' }).fill(rows.join('\n'))
-  await expect(answers(page)).toContainText('(a) wins with (b), (e) and (f)')
+  await page.getByRole('textbox', { name: 'Edit as text' }).fill(rows.join('\n'))
+  await expect(answers(page)).toContainText('(a) wins. (b), (e) and (f) vote for it.')
   const commitIndex = page.getByRole('combobox', { name: 'Commit index' })
   await commitIndex.selectOption('10')
-  await expect(answers(page)).toContainText('is on only three of seven servers')
+  await expect(answers(page)).toContainText('is on only 3 of 7 servers')
   await commitIndex.selectOption('3')
 
   await page.reload()
-  await expect(cell(page, '(f), entry 3: term 1, certainly committed')).toBeVisible(WORKER_STARTUP)
+  await expect(cell(page, '(f), entry 3: term 1, definitely committed')).toBeVisible(WORKER_STARTUP)
   await expect(page.getByRole('combobox', { name: 'Term', exact: true })).toHaveValue('8')
   await expectNoAxeViolations(page, 'a board with a leader')
-  await page.getByRole('textbox', { name: 'Label of server 2' }).fill('Node 0')
+  await page.getByRole('textbox', { name: 'Label for server 2' }).fill('Node 0')
   await page.keyboard.press('Enter')
-  await expect(answers(page)).toContainText('Node 0 wins with')
+  await expect(answers(page)).toContainText('Node 0 wins.')
 
   await answers(page).getByRole('button', { name: 'Play from here' }).click()
   await expect(serverButton(page, 1, 'leader, term 8')).toBeVisible()
-  await expect(page.getByText('In the simulator, leader is S1, Node 0 is S2')).toBeVisible()
+  await expect(page.getByText('The simulator uses S1 for leader, S2 for Node 0')).toBeVisible()
 })
 
 test('choosing a leader fills in a term that suits the logs', async ({ page }) => {
@@ -122,7 +124,7 @@ test('choosing a leader fills in a term that suits the logs', async ({ page }) =
   await expect(page).toHaveURL(/13t5L$/)
   await expect(answers(page)).toContainText('S5 led terms 3 and 5.')
   await leader.selectOption('S4')
-  await expect(answers(page)).toContainText('S4 cannot have won term 5.')
+  await expect(answers(page)).toContainText('S4 cannot have won the election in term 5.')
 })
 
 test('a puzzle explains wrong answers and is marked as solved', async ({ page }) => {
@@ -132,17 +134,17 @@ test('a puzzle explains wrong answers and is marked as solved', async ({ page })
   const userAnswers = page.getByRole('complementary', { name: 'Your answers' })
   const pick = (name: string) => userAnswers.getByRole('button', { name, exact: true }).click()
   await expect(cell(page, /committed/)).toHaveCount(3)
-  for (const name of ['It can', 'S1', 'S3', 'is not committed']) await pick(name)
-  await userAnswers.getByRole('button', { name: 'Compare with the logs' }).click(WORKER_STARTUP)
+  for (const name of ['Yes, it can', 'S1', 'S3', 'Not committed']) await pick(name)
+  await userAnswers.getByRole('button', { name: 'Check answers' }).click(WORKER_STARTUP)
   await expect(userAnswers.getByRole('list', { name: 'Reasons' }).getByRole('listitem')).toHaveText([
-    'S2 wins with S3.',
-    'S3 loses: S1 and S2 have newer logs.',
-    'Entry 2 is certainly committed. Every run that ends in these logs commits it.',
+    'S2 wins. S3 votes for it.',
+    'S3 loses. S1 and S2 are more up-to-date.',
+    'Entry 2 is definitely committed. Every run that produces these logs commits it.',
   ])
-  await pick('Change my answers')
-  for (const name of ['S2', 'S3', 'is certainly committed']) await pick(name)
-  await pick('Compare with the logs')
-  await expect(userAnswers).toContainText('Your answers hold')
+  await pick('Try again')
+  for (const name of ['S2', 'S3', 'Definitely committed']) await pick(name)
+  await pick('Check answers')
+  await expect(userAnswers).toContainText('All of your answers are right.')
   await page.getByRole('link', { name: 'Next puzzle' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Puzzle 2 of 20')
   await page.getByRole('link', { name: 'All puzzles and examples' }).click()
@@ -152,9 +154,9 @@ test('a puzzle explains wrong answers and is marked as solved', async ({ page })
 
 test('logs export as self-contained images', async ({ page, newIsolatedPage }) => {
   await openBoard(page, '/1122.1222.11.1.1')
-  await page.getByRole('button', { name: 'Picture for a sheet' }).click()
-  await page.getByLabel('With the answers').check()
-  await expect(page.getByAltText('The logs as they will be saved')).toBeVisible()
+  await page.getByRole('button', { name: 'Export image' }).click()
+  await page.getByLabel('Include answers').check()
+  await expect(page.getByAltText('Preview of the exported image')).toBeVisible()
   const save = async (kind: string) => {
     const [file] = await Promise.all([
       page.waitForEvent('download'),
@@ -165,7 +167,7 @@ test('logs export as self-contained images', async ({ page, newIsolatedPage }) =
   const svg = await save('SVG')
   const otherPage = await newIsolatedPage()
   await otherPage.goto(`data:image/svg+xml;base64,${svg.toString('base64')}`)
-  await expect(otherPage.getByText('A correct cluster cannot get here.')).toBeVisible()
+  await expect(otherPage.getByText('A correct cluster cannot reach this state.')).toBeVisible()
   const seen = await otherPage.evaluate(async () => {
     await document.fonts.ready
     const width = Number(document.documentElement.getAttribute('width'))
@@ -191,9 +193,9 @@ test('reachable and unreachable logs have no axe violations', async ({ page }) =
 
 test('a puzzle has no axe violations before or after it is answered', async ({ page }) => {
   await page.goto('/#/board/ask/112.111.1')
-  await page.getByRole('button', { name: 'It cannot' }).click()
+  await page.getByRole('button', { name: 'No, it cannot' }).click()
   await expectNoAxeViolations(page, 'the board')
-  await page.getByRole('button', { name: 'Compare with the logs' }).click()
+  await page.getByRole('button', { name: 'Check answers' }).click()
   await expect(page.getByText('These logs can occur.')).toBeVisible(WORKER_STARTUP)
   await expectNoAxeViolations(page, 'the board')
 })

@@ -176,7 +176,7 @@ test('underlines and explains glossary terms', async () => {
 
 test('answers on the log board', async () => {
   await open(`${site}#/board`)
-  await expect.poll(pageText).toContain('A correct cluster can get here')
+  await expect.poll(pageText).toContain('A correct cluster can reach this state')
 })
 
 test('runs an experiment and opens one of its runs', async () => {

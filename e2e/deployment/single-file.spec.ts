@@ -25,7 +25,7 @@ test('the single-file build runs the sandbox, lessons, log board and experiments
   await expect(page.getByAltText('Export preview')).toBeVisible()
   await page.keyboard.press('Escape')
   await page.goto(`${url}#/board`)
-  await expect(page.getByText('A correct cluster can get here')).toBeVisible()
+  await expect(page.getByText('A correct cluster can reach this state')).toBeVisible()
   await page.goto(`${url}#/experiments/back-off`)
   await expect(page.getByText(/^([\d,]+) of \1 runs$/)).toBeVisible()
   rmSync(folder, { recursive: true })

@@ -8,6 +8,7 @@ import { buildScenarioProducingLogs } from '../content/log-board/scenarios.ts'
 import {
   describeElectionResultFromLogs,
   describeWhetherLogsCanOccur,
+  formatVerdict,
 } from '../content/narration/log-board.ts'
 import { formatNodeName } from '../core/base/ids.ts'
 import { encodeScenarioLink } from '../core/scenario/link.ts'
@@ -90,7 +91,7 @@ function formatText(board: LogBoardState, analysis: LogBoardAnalysis, link: stri
       const log = (board[s]?.log ?? []).map(
         (term, i) => `${term}${COMMIT_MARKERS[analysis.commitStatuses[s]?.[i] ?? 'maybe']}`,
       )
-      return `${formatNodeName(candidate.server)}  ${log.join(' ').padEnd(24)}  ${describeElectionResultFromLogs(candidate, board.length)}`
+      return `${formatNodeName(candidate.server)}  ${log.join(' ').padEnd(24)}  ${formatVerdict(describeElectionResultFromLogs(candidate, board.length))}`
     }),
     '! is committed, ? may be',
     ...(link === null ? [] : [link]),

@@ -1,4 +1,5 @@
 import { millis } from '../../core/base/ids.ts'
+import { msg, t } from '../../core/i18n/translate.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { LONG_CLIENT_TIMEOUTS } from '../../core/scenario/script-builders.ts'
@@ -36,95 +37,107 @@ const defineChallenge = ({ scenarioName, settings = {}, ...rest }: ChallengeDefi
 export const COURSE_CHALLENGES: readonly CourseChallenge[] = [
   defineChallenge({
     id: 'elect-s4',
-    scenarioName: 'Elect S4',
-    title: 'Elect S4',
-    task: 'S3 is about to win the first election. Make S4 the leader instead.',
+    scenarioName: msg('Elect S4'),
+    title: t('Elect S4'),
+    task: t('S3 is about to win the first election. Make S4 the leader instead.'),
     hints: [
-      'The first server to time out usually wins, because it requests votes before the others.',
-      'Select S4 and choose “Time out” before S3’s election timer expires.',
+      t('The first server to time out usually wins, because it requests votes before the others.'),
+      t('Select S4 and choose “Time out” before S3’s election timer expires.'),
     ],
   }),
   defineChallenge({
     id: 'two-leaders-at-once',
-    scenarioName: 'Two leaders at once',
-    title: 'Two leaders at once',
-    task: 'Get two servers to act as leader at the same time.',
+    scenarioName: msg('Two leaders at once'),
+    title: t('Two leaders at once'),
+    task: t('Get two servers to act as leader at the same time.'),
     hints: [
-      'A leader that receives no messages cannot learn that it has been replaced.',
-      'Wait until a leader is elected, isolate it, and let the others hold an election.',
+      t('A leader that receives no messages cannot learn that it has been replaced.'),
+      t('Wait until a leader is elected, isolate it, and let the others hold an election.'),
     ],
   }),
   defineChallenge({
     id: 'race-ahead',
-    scenarioName: 'Three terms ahead',
-    title: 'Three terms ahead',
-    task: 'Get one server three terms ahead of a leader that has not stepped down.',
+    scenarioName: msg('Three terms ahead'),
+    title: t('Three terms ahead'),
+    task: t('Get one server three terms ahead of a leader that has not stepped down.'),
     hints: [
-      'A server that cannot reach anyone keeps starting elections, each in a new term.',
-      'Isolate one follower and wait.',
+      t('A server that cannot reach anyone keeps starting elections, each in a new term.'),
+      t('Isolate one follower and wait.'),
     ],
   }),
   defineChallenge({
     id: 'hands-off',
-    scenarioName: 'Hands off the leader',
-    title: 'Hands off the leader',
-    task: 'Make a leader step down without crashing, pausing, isolating, or otherwise acting on that server.',
+    scenarioName: msg('Hands off the leader'),
+    title: t('Hands off the leader'),
+    task: t(
+      'Make a leader step down without crashing, pausing, isolating, or otherwise acting on that server.',
+    ),
     hints: [
-      'A leader steps down when it sees a higher term.',
-      'Isolate a follower until its term is higher than the leader’s, then heal the network.',
+      t('A leader steps down when it sees a higher term.'),
+      t('Isolate a follower until its term is higher than the leader’s, then heal the network.'),
     ],
   }),
   defineChallenge({
     id: 'stop-all-commits',
-    scenarioName: 'Nothing gets committed',
-    title: 'Nothing gets committed',
-    task: 'Keep a client waiting for half a second while there is a leader and every server is running. No crashes are allowed.',
+    scenarioName: msg('Nothing gets committed'),
+    title: t('Nothing gets committed'),
+    task: t(
+      'Keep a client waiting for half a second while there is a leader and every server is running. No crashes are allowed.',
+    ),
     hints: [
-      'To commit an entry, the leader must store it on three of the five servers.',
-      'Partition the leader and one follower from the rest, then send the leader a command.',
+      t('To commit an entry, the leader must store it on three of the five servers.'),
+      t('Partition the leader and one follower from the rest, then send the leader a command.'),
     ],
     settings: LONG_CLIENT_TIMEOUTS,
   }),
   defineChallenge({
     id: 'three-crashes',
-    scenarioName: 'Three crashes, nothing lost',
-    title: 'Three crashes, nothing lost',
-    task: 'Crash three different servers, send at least three commands, and get a reply to every one.',
+    scenarioName: msg('Three crashes, nothing lost'),
+    title: t('Three crashes, nothing lost'),
+    task: t('Crash three different servers, send at least three commands, and get a reply to every one.'),
     hints: [
-      'The cluster can commit entries only while three of its five servers are running.',
-      'Restart each server before you crash the next one.',
+      t('The cluster can commit entries only while at least three of its five servers are running.'),
+      t('Restart each server before you crash the next one.'),
     ],
   }),
   defineChallenge({
     id: 'longer-than-the-leader',
-    scenarioName: 'Longer than the leader',
-    title: 'Longer than the leader',
-    task: 'Make a follower’s log three entries longer than the leader’s.',
+    scenarioName: msg('Longer than the leader'),
+    title: t('Longer than the leader'),
+    task: t('Make a follower’s log three entries longer than the leader’s.'),
     hints: [
-      'An isolated leader still appends commands to its own log.',
-      'Isolate the leader and send it four commands. Once the others have elected a new leader, crash and restart the old one.',
+      t('An isolated leader still appends commands to its own log.'),
+      t(
+        'Isolate the leader and send it four commands. Once the others have elected a new leader, crash and restart the old one.',
+      ),
     ],
     settings: { ...LONG_CLIENT_TIMEOUTS, noOp: false },
   }),
   defineChallenge({
     id: 'build-figure-8',
-    scenarioName: 'Build Figure 8',
-    title: 'Build Figure 8',
-    task: 'Get a leader’s entry from an earlier term onto three of the five servers while it is still uncommitted.',
+    scenarioName: msg('Build Figure 8'),
+    title: t('Build Figure 8'),
+    task: t(
+      'Get a leader’s entry from an earlier term onto three of the five servers while it is still uncommitted.',
+    ),
     hints: [
-      'Have the leader of term 1 append an entry that reaches only one follower.',
-      'Get that server elected again in a later term, and let it replicate the old entry to a third server.',
+      t('Have the leader of term 1 append an entry that reaches only one follower.'),
+      t(
+        'Get that server elected again in a later term, and let it replicate the old entry to a third server.',
+      ),
     ],
     settings: { ...LONG_CLIENT_TIMEOUTS, noOp: false },
   }),
   defineChallenge({
     id: 'read-the-past',
-    scenarioName: 'Read the past',
-    title: 'Read the past',
-    task: 'Get a stale read. In this cluster, a leader answers reads without contacting its followers.',
+    scenarioName: msg('Read the past'),
+    title: t('Read the past'),
+    task: t('Get a stale read. In this cluster, a leader answers reads without contacting its followers.'),
     hints: [
-      'An isolated leader does not see what a newer leader commits.',
-      'Send “put x 1” and isolate the leader. Send “put x 2” to the new leader, then “get x” to the old one.',
+      t('An isolated leader does not see what a newer leader commits.'),
+      t(
+        'Send “put x 1” and isolate the leader. Send “put x 2” to the new leader, then “get x” to the old one.',
+      ),
     ],
     settings: { ...LONG_CLIENT_TIMEOUTS, reads: 'local' },
   }),

@@ -9,9 +9,22 @@ test.each([
   'S1: 1 1 2\nS2: 1 1\nS3:',
   's3 -\ns1 1 1 2\n\ns2 [1][1]',
   '(1) (1) (2); 1 1; -',
+  'Ｓ１：１，１，２；S2：1、1；S3：\u3000－',
   '1 | 1 | 2\r\n1 | 1\r\n-\r\n',
 ])('%j', (text) => {
   expect(parseClusterLogs(text)).toEqual({ ok: true, board: logBoardFromStrings(['112', '11', '']) })
+})
+
+test('Chinese labels survive the text form and a link', () => {
+  const parsed = parseClusterLogs('节点甲：1 1 term 2 vote 节点乙\n节点乙：1 1\n节点丙：1')
+  if (!parsed.ok) throw new Error(parsed.sentence)
+  expect(parsed.board).toMatchObject([
+    { label: '节点甲', votedFor: 2 },
+    { label: '节点乙' },
+    { label: '节点丙' },
+  ])
+  expect(parseClusterLogs(formatClusterLogs(parsed.board))).toEqual(parsed)
+  expect(decodeClusterLogsFromUrl(encodeClusterLogsForUrl(parsed.board))).toEqual(parsed)
 })
 
 test('parses current terms, votes and crashed servers', () => {
@@ -29,16 +42,16 @@ test('parses current terms, votes and crashed servers', () => {
 })
 
 test.each([
-  [' \n', 'Type the logs, one line for each server, such as 1 1 2.'],
+  [' \n', 'Enter one log per line, such as 1 1 2.'],
   ['1 x', 'S1: “x” is not a term. Terms are numbers, such as 1 1 2.'],
-  ['1\n1 0', 'S2: terms of entries begin at 1.'],
-  ['112', 'S1: term 112 is too high. Put spaces between the terms: 1 1 2.'],
+  ['1\n1 0', 'S2: An entry’s term must be at least 1.'],
+  ['112', 'S1: Term 112 is too high. Separate the terms with spaces: 1 1 2.'],
   ['S1: 1\nS1: 2', 'There are two logs for S1.'],
-  ['1\n'.repeat(10), 'There are 10 logs, but a cluster has at most 9 servers.'],
-  ['1 '.repeat(31), 'S1: the log has 31 entries. At most 30 fit.'],
-  ['1 vote S1', 'S1: a vote belongs to a term. Add the term too, such as “term 4”.'],
-  ['- term 0 vote S1', 'S1: there are no votes in term 0.'],
-  ['1 term 1 vote S4', 'S1: after “vote”, name a server, such as S2, or “none”.'],
+  ['1\n'.repeat(10), 'There are 10 logs, but a cluster can have at most 9 servers.'],
+  ['1 '.repeat(31), 'S1: The log has 31 entries, but the limit is 30.'],
+  ['1 vote S1', 'S1: A vote belongs to a term. Add the term too, such as “term 4”.'],
+  ['- term 0 vote S1', 'S1: There are no votes in term 0.'],
+  ['1 term 1 vote S4', 'S1: After “vote”, enter a server such as S2, or “none”.'],
 ])('rejects %j', (text, sentence) => {
   expect(parseClusterLogs(text)).toEqual({ ok: false, sentence })
 })
@@ -62,9 +75,9 @@ test.for([
 })
 
 test.for([
-  ['11x.1', 'The address of these logs is not complete.'],
-  ['', 'The address of these logs is not complete.'],
-  ['1.1.1.1.1.1.1.1.1.1', 'There are 10 logs, but a cluster has at most 9 servers.'],
+  ['11x.1', 'The link to these logs is incomplete. Copy the whole link and try again.'],
+  ['', 'The link to these logs is incomplete. Copy the whole link and try again.'],
+  ['1.1.1.1.1.1.1.1.1.1', 'There are 10 logs, but a cluster can have at most 9 servers.'],
 ] as const)('%s: %s', ([encoded, sentence]) => {
   expect(decodeClusterLogsFromUrl(encoded)).toEqual({ ok: false, sentence })
 })
@@ -72,7 +85,7 @@ test.for([
 test('oversized input is rejected by its length, before it is parsed', () => {
   expect(decodeClusterLogsFromUrl('1'.repeat(200_000))).toEqual({
     ok: false,
-    sentence: 'The address of these logs is too long.',
+    sentence: 'The link to these logs is too long.',
   })
 })
 

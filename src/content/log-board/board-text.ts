@@ -1,6 +1,8 @@
 import type { LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
 import { chooseCommitIndexOwner, suggestLeaderTerm } from '../../analysis/log-board/claims.ts'
 import { MAX_SERVERS, type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { getServerLabel } from '../narration/log-board.ts'
 import { type BoardLine, isSameLabel, splitBoardLine } from './board-line.ts'
 
@@ -16,8 +18,9 @@ export const MAX_BOARD_TEXT_LENGTH = 10_000
 const MAX_LINE_LENGTH = 500
 
 /** Tells the user which labels `isValidServerLabel` accepts. */
-export const SERVER_LABEL_RULE =
-  'A label has up to 16 letters, digits, spaces, hyphens, periods and parentheses.'
+export const SERVER_LABEL_RULE = t(
+  'A label can have up to 16 characters: letters, digits, spaces, hyphens, periods and parentheses.',
+)
 /** Whether a server can have this label. */
 export const isValidServerLabel = (label: string): boolean =>
   /^[\p{L}\d(][\p{L}\d _#().-]{0,15}$/u.test(label)
@@ -32,17 +35,22 @@ export type ClusterLogsParseResult =
  * - It may also contain `leader`, `term 4`, `commit 2`, `vote S2`, `vote none` and `down`.
  * - The leader, its term and the commit index may instead be on lines of their own, such as `leader: S1`.
  * - A row of indexes above the logs is skipped.
+ * - Full-width digits and punctuation are accepted. The keywords are the same in every language.
  *
  * Returns a user-facing error message for invalid input. Whether Raft can produce the logs is not checked here.
  */
 export function parseClusterLogs(text: string): ClusterLogsParseResult {
   try {
-    return { ok: true, board: parseBoard(text) }
+    return { ok: true, board: parseBoard(toHalfWidth(text)) }
   } catch (error) {
     if (error instanceof BoardTextError) return { ok: false, sentence: error.message }
     throw error
   }
 }
+
+/** Replaces the full-width forms that Chinese input methods produce with their ASCII equivalents. */
+const toHalfWidth = (text: string): string =>
+  text.replace(/[\uff01-\uff5e]/g, (char) => char.normalize('NFKC')).replaceAll('、', ',')
 
 class BoardTextError extends Error {}
 
@@ -56,33 +64,47 @@ const DECORATION = /^[\s|+:]*[-=─_]{3,}[-=─_\s|+:]*$|^\s*(?:possible\s+)?fol
 function parseBoard(text: string): LogBoardState {
   if (text.length > MAX_BOARD_TEXT_LENGTH)
     fail(
-      `This text is too long. The board holds at most ${MAX_SERVERS} logs of ${MAX_LOG_BOARD_ENTRIES} entries each.`,
+      t('This text is too long. The board holds at most {servers} logs of {entries} entries each.', {
+        servers: MAX_SERVERS,
+        entries: MAX_LOG_BOARD_ENTRIES,
+      }),
     )
   const texts = text.split(/[\r\n;]+/).filter((line) => line.trim() !== '')
   if (texts.some((line) => line.length > MAX_LINE_LENGTH))
-    fail(`One of the lines is too long. A log has at most ${MAX_LOG_BOARD_ENTRIES} entries.`)
+    fail(
+      t('One of the lines is too long. A log can have at most {limit} entries.', {
+        limit: MAX_LOG_BOARD_ENTRIES,
+      }),
+    )
   const all = texts
     .filter((line) => !DECORATION.test(line))
     .map((line) => ({ ...splitBoardLine(line), text: line }))
     .map(resolveNumberedLeader)
   const notes = all.filter((line) => isNote(line, all))
   const lines = orderByLabel(withoutIndexRow(all.filter((line) => !notes.includes(line))))
-  if (lines.length === 0) fail('Type the logs, one line for each server, such as 1 1 2.')
+  if (lines.length === 0) fail(t('Enter one log per line, such as 1 1 2.'))
   if (lines.length > MAX_SERVERS)
-    fail(`There are ${lines.length} logs, but a cluster has at most ${MAX_SERVERS} servers.`)
+    fail(
+      t('There are {count} logs, but a cluster can have at most {limit} servers.', {
+        count: lines.length,
+        limit: MAX_SERVERS,
+      }),
+    )
   const names = lines.map(
     ({ label, isLeader }, s) => label ?? (isLeader && isNamedLeader(lines) ? 'leader' : `S${s + 1}`),
   )
   const repeated = names.find((name, s) => names.findIndex((other) => isSameLabel(other, name)) < s)
-  if (repeated !== undefined) fail(`There are two logs for ${repeated}.`)
+  if (repeated !== undefined) fail(t('There are two logs for {server}.', { server: repeated }))
   const leader = findLeader(lines, notes, names)
   const term = notes.find((note) => note.term !== null)?.term ?? null
   if (term !== null && leader < 0)
-    fail('A term on a line of its own is the leader’s term. Name the leader too, such as “leader: S1”.')
+    fail(t('A term on a line of its own is the leader’s term. Name the leader too, such as “leader: S1”.'))
   const servers = lines.map((line, s) => {
     if (s !== leader) return parseServer(line, s, names)
     if (term !== null && line.term !== null && term !== line.term)
-      fail(`The leader’s term is given as both ${line.term} and ${term}.`)
+      fail(
+        t('The leader’s term is given as both {term} and {otherTerm}.', { term: line.term, otherTerm: term }),
+      )
     return parseServer({ ...line, term: line.term ?? term }, s, names)
   })
   const board = leader < 0 ? servers : withLeader(servers, leader)
@@ -123,7 +145,7 @@ const countsFromOne = ({ entries }: BoardLine): boolean => entries.every((entry,
 function withoutIndexRow(lines: readonly Line[]): readonly Line[] {
   const marked = lines.filter((line, i) => line.isIndexRow && (i === 0 || /[a-z]/i.test(line.text)))
   if (!marked.every(countsFromOne))
-    fail('The row of indexes must count 1 2 3 and so on, as in the Raft paper.')
+    fail(t('The row of indexes must count 1 2 3 and so on, as in the Raft paper.'))
   if (marked.length > 0) return lines.filter((line) => !marked.includes(line))
   const [first, ...rest] = lines
   if (first === undefined || rest.length === 0 || !isPlain(first) || !countsFromOne(first)) return lines
@@ -162,11 +184,16 @@ function findLeader(lines: readonly Line[], notes: readonly Line[], names: reado
   const named = notes.flatMap(({ isLeader, label }) => {
     if (!isLeader || label === null) return []
     const s = names.findIndex((name) => isSameLabel(name, label))
-    return s >= 0 ? s : fail(`The leader is given as ${label}, but there is no log for ${label}.`)
+    return s >= 0 ? s : fail(t('The leader is given as {label}, but there is no log for {label}.', { label }))
   })
   const [first = -1, second] = new Set([...lines.flatMap(({ isLeader }, s) => (isLeader ? s : [])), ...named])
   if (second !== undefined)
-    fail(`Both ${names[first]} and ${names[second]} are marked as the leader. Mark only the current one.`)
+    fail(
+      t('Both {server} and {other} are marked as the leader. Mark only the current one.', {
+        server: names[first] as string,
+        other: names[second] as string,
+      }),
+    )
   return first
 }
 
@@ -175,7 +202,7 @@ function withLeader(servers: LogBoardState, leader: number): LogBoardState {
     if (s !== leader) return server
     const currentTerm = server.currentTerm ?? suggestLeaderTerm(servers, serverId(s + 1))
     if (currentTerm === 0 || currentTerm > MAX_LOG_BOARD_TERM)
-      fail(`The leader’s term must be from 1 to ${MAX_LOG_BOARD_TERM}.`)
+      fail(t('The leader’s term must be from 1 to {limit}.', { limit: MAX_LOG_BOARD_TERM }))
     return { ...server, currentTerm, isLeader: true }
   })
 }
@@ -188,7 +215,11 @@ function withCommitIndex(
 ): LogBoardState {
   const given = [...lines, ...notes].map(({ commitIndex }) => {
     if (commitIndex !== null && (!/^\d+$/.test(commitIndex) || Number(commitIndex) > MAX_LOG_BOARD_ENTRIES))
-      fail(`The commit index must be a number from 0 to ${MAX_LOG_BOARD_ENTRIES}, such as “commit 2”.`)
+      fail(
+        t('The commit index must be a number from 0 to {limit}, such as “commit 2”.', {
+          limit: MAX_LOG_BOARD_ENTRIES,
+        }),
+      )
     return Number(commitIndex)
   })
   const commitIndex = Math.max(...given)
@@ -200,7 +231,7 @@ function withCommitIndex(
 /** Parses one server's label, log, term, vote and status. `s` is its position in `names`. */
 function parseServer(line: BoardLine, s: number, names: readonly string[]): LogBoardServer {
   const name = names[s] as string
-  const failWith = (problem: string) => fail(`${name}: ${problem}`)
+  const failWith = (problem: string, server = name) => fail(t('{server}: {problem}', { server, problem }))
   const toTerm = (token: string, min: number): Term => {
     const found = parseTerm(token, min)
     return typeof found === 'string' ? failWith(found) : found
@@ -213,28 +244,37 @@ function parseServer(line: BoardLine, s: number, names: readonly string[]): LogB
     !/^S\d$/.test(name) &&
     names.every((other, i) => i === s || other === `S${i + 1}`)
   )
-    fail(`S${s + 1}: ${parseTerm(line.label, 1)}`)
-  if (!isValidServerLabel(name)) fail(`The label “${name.slice(0, 40)}” is not valid. ${SERVER_LABEL_RULE}`)
+    failWith(`${parseTerm(line.label, 1)}`, `S${s + 1}`)
+  if (!isValidServerLabel(name))
+    fail(
+      joinSentences(t('The label “{label}” is not valid.', { label: name.slice(0, 40) }), SERVER_LABEL_RULE),
+    )
   const log = line.entries.map((token) => toTerm(token, 1))
   if (log.length > MAX_LOG_BOARD_ENTRIES)
-    failWith(`the log has ${log.length} entries. At most ${MAX_LOG_BOARD_ENTRIES} fit.`)
+    failWith(
+      t('The log has {count} entries, but the limit is {limit}.', {
+        count: log.length,
+        limit: MAX_LOG_BOARD_ENTRIES,
+      }),
+    )
   const currentTerm = line.term === null ? null : toTerm(line.term, 0)
   const vote =
     line.vote === null
       ? null
-      : (parseVote(line.vote, names) ?? failWith('after “vote”, name a server, such as S2, or “none”.'))
+      : (parseVote(line.vote, names) ?? failWith(t('After “vote”, enter a server such as S2, or “none”.')))
   if (vote !== null && currentTerm === null)
-    failWith('a vote belongs to a term. Add the term too, such as “term 4”.')
-  if (currentTerm === 0 && vote !== null && vote !== 'nobody') failWith('there are no votes in term 0.')
+    failWith(t('A vote belongs to a term. Add the term too, such as “term 4”.'))
+  if (currentTerm === 0 && vote !== null && vote !== 'nobody') failWith(t('There are no votes in term 0.'))
   const votedFor = currentTerm === 0 ? null : vote
   return { log, currentTerm, votedFor, up: !line.isDown, ...(name !== `S${s + 1}` && { label: name }) }
 }
 
 function parseTerm(token: string, min: number): Term | string {
-  if (!/^\d+$/.test(token)) return `“${token}” is not a term. Terms are numbers, such as 1 1 2.`
-  if (Number(token) < min) return 'terms of entries begin at 1.'
+  if (!/^\d+$/.test(token)) return t('“{token}” is not a term. Terms are numbers, such as 1 1 2.', { token })
+  if (Number(token) < min) return t('An entry’s term must be at least 1.')
   if (Number(token) <= MAX_LOG_BOARD_TERM) return term(Number(token))
-  return `term ${token} is too high. Put spaces between the terms: ${[...token].slice(0, 6).join(' ')}.`
+  const example = [...token].slice(0, 6).join(' ')
+  return t('Term {term} is too high. Separate the terms with spaces: {example}.', { term: token, example })
 }
 
 function parseVote(token: string, names: readonly string[]): ServerId | 'nobody' | null {

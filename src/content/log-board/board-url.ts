@@ -1,4 +1,5 @@
 import type { LogBoardState } from '../../analysis/log-board/board.ts'
+import { t } from '../../core/i18n/translate.ts'
 import {
   type ClusterLogsParseResult,
   isValidServerLabel,
@@ -41,7 +42,7 @@ export function encodeClusterLogsForUrl(board: LogBoardState): string {
  */
 export function decodeClusterLogsFromUrl(encoded: string): ClusterLogsParseResult {
   if (encoded.length > MAX_BOARD_TEXT_LENGTH)
-    return { ok: false, sentence: 'The address of these logs is too long.' }
+    return { ok: false, sentence: t('The link to these logs is too long.') }
   const lines: string[] = []
   const labels: (string | undefined)[] = []
   for (const [s, part] of encoded.split('.').entries()) {
@@ -50,7 +51,10 @@ export function decodeClusterLogsFromUrl(encoded: string): ClusterLogsParseResul
       String.fromCodePoint(Number.parseInt(code, 16)),
     )
     if (terms === undefined || (label !== undefined && !isValidServerLabel(label)))
-      return { ok: false, sentence: 'The address of these logs is not complete.' }
+      return {
+        ok: false,
+        sentence: t('The link to these logs is incomplete. Copy the whole link and try again.'),
+      }
     labels.push(label)
     const parts = [
       `S${s + 1}:`,

@@ -12,7 +12,7 @@ import {
 import { serverId } from '../../core/base/ids.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
 import { World } from '../../core/simulation/world.ts'
-import { describeWhetherEntryIsSafe } from '../narration/log-board.ts'
+import { describeWhetherEntryIsSafe, formatVerdict } from '../narration/log-board.ts'
 import { buildEntryLossScenario, buildScenarioStartingFromLogs } from './scenarios.ts'
 
 const entry = (server: number, index: number) => ({ server: serverId(server), index })
@@ -25,8 +25,8 @@ test('Figure 8 (c): the entry on a majority can be lost, and the engine shows it
   const loss = findLogEntryOverwritePlan(figure8c, entry(1, 3))
   const analysis = analyzeLogBoard(figure8c)
   if (loss === null || analysis.kind !== 'possible') throw new Error('it can be lost')
-  expect(describeWhetherEntryIsSafe('no', 3, 5, loss)).toBe(
-    'No. Three of five servers have it. If S5 comes back, it can win with S2, S3 and S4 and erase it.',
+  expect(formatVerdict(describeWhetherEntryIsSafe('no', 3, 5, loss))).toBe(
+    'It is not safe. It is stored on 3 of 5 servers. If S5 restarts, it can win with votes from S2, S3 and S4 and overwrite the entry.',
   )
   const run = buildEntryLossScenario(
     figure8c,
@@ -45,17 +45,17 @@ test.each([
   [
     logBoardFromStrings(['112', '112', '11', '11', '1']),
     entry(1, 3),
-    'No. Two of five servers have it. S3 can win with S4 and S5 and erase it.',
+    'It is not safe. It is stored on 2 of 5 servers. S3 can win with votes from S4 and S5 and overwrite the entry.',
   ],
   [
     down(logBoardFromStrings(['112', '112', '11', '11', '1']), 3, 4),
     entry(1, 3),
-    'No. Two of five servers have it. If all servers come back, S3 can win with S4 and S5 and erase it.',
+    'It is not safe. It is stored on 2 of 5 servers. If all crashed servers restart, S3 can win with votes from S4 and S5 and overwrite the entry.',
   ],
 ])('%#', (board, cell, sentence) => {
   const loss = findLogEntryOverwritePlan(board, cell)
   const holders = board.filter(({ log }) => log[cell.index - 1] === 2).length
-  expect(loss && describeWhetherEntryIsSafe('no', holders, board.length, loss)).toBe(sentence)
+  expect(loss && formatVerdict(describeWhetherEntryIsSafe('no', holders, board.length, loss))).toBe(sentence)
 })
 
 test('an entry that can be lost was never committed', () => {

@@ -112,12 +112,18 @@ test.for([
   ['1 leader term 1 vote none; 1; 1', 'without having voted for itself'],
   ['1 leader term 1; 1 2; 1', 'because S2 has reached term 2'],
   ['1 leader term 1; 1 1; 1', 'S2 has an entry from term 1 at index 2 that S1 lacks.'],
-  ['1 leader term 3; 1 2; 1 2', 'S1 cannot have won term 3. The logs, terms or votes of S2 and S3'],
-  ['1 2 leader term 2; 1 1; 1 1; 1 1; 1', 'S1 cannot have won term 2.'],
+  [
+    '1 leader term 3; 1 2; 1 2',
+    'S1 cannot have won the election in term 3. The logs, terms or votes shown rule out a vote from S2 or S3',
+  ],
+  ['1 2 leader term 2; 1 1; 1 1; 1 1; 1', 'S1 cannot have won the election in term 2.'],
   ['1 leader commit 2; 1; 1', 'The commit index is 2, but S1 has no entry at that index.'],
-  ['1 1 leader commit 2; 1; 1', 'is on only one of three servers'],
+  ['1 1 leader commit 2; 1; 1', 'is on only 1 of 3 servers'],
   // Figure 8 (c): entry 2 is on a majority, but S5 can still overwrite it.
-  ['1 2 4 leader commit 2; 1 2; 1 2; 1; 1 3', 'A majority has entry 2, but it cannot be committed yet.'],
+  [
+    '1 2 4 leader commit 2; 1 2; 1 2; 1; 1 3',
+    'Entry 2 is stored on a majority, but it cannot have been committed yet.',
+  ],
 ] as const)('%j is contradictory', ([text, sentence]) => {
   expect(describeWhetherLogsCanOccur(analyzeLogBoard(parse(text)))).toContain(sentence)
 })
@@ -199,10 +205,11 @@ test('each step of "Watch how" names servers that have voted for its leader', ()
   const scenario = buildScenarioProducingLogs(analyzeReachable(parse(FIGURE_7)).replay)
   const history = simulate(scenario)
   for (const { at, text } of scenario.stops) {
-    const [, leader, term, names = ''] = /S(\d) leads term (\d)\.\*\* (.*?) voted for it/.exec(text) ?? []
+    const [, leader, term, names = ''] =
+      /S(\d) is the leader of term (\d)\.\*\* (.*?) voted for it/.exec(text) ?? []
     history.goTo({ kind: 'time', at, skip: null })
     const voters = [...names.matchAll(/S(\d)/g)].map(([, id]) => history.world.hosts[Number(id) - 1]?.server)
     expect(voters).toMatchObject(Array(3).fill({ currentTerm: Number(term), votedFor: Number(leader) }))
   }
-  expect(scenario.stops.at(-1)?.text).toContain('S1 leads term 8')
+  expect(scenario.stops.at(-1)?.text).toContain('S1 is the leader of term 8')
 })

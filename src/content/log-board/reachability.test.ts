@@ -19,6 +19,7 @@ import {
   describeElectionResultFromLogs,
   describeLeaderHistory,
   explainUnreachableLogs,
+  formatVerdict,
   summarizeRunThatProducesLogs,
 } from '../narration/log-board.ts'
 import { parseClusterLogs } from './board-text.ts'
@@ -37,12 +38,12 @@ function possible(analysis: LogBoardAnalysis): ReachableLogsAnalysis {
 
 test('Figure 8 (c): an entry is on a majority, but it is not committed', async () => {
   const analysis = possible(analyzeText('1 1 2 4\n1 1 2\n1 1 2\n1 1\n1 1 3 down'))
-  expect(analysis.candidates.map((item) => describeElectionResultFromLogs(item, 5))).toEqual([
-    'wins with S2, S3 and S4',
-    'wins with S3 and S4',
-    'wins with S2 and S4',
-    'loses: S1, S2 and S3 have newer logs',
-    'is down, so it cannot ask for votes',
+  expect(analysis.candidates.map((item) => formatVerdict(describeElectionResultFromLogs(item, 5)))).toEqual([
+    'S1 wins. S2, S3 and S4 vote for it.',
+    'S2 wins. S3 and S4 vote for it.',
+    'S3 wins. S2 and S4 vote for it.',
+    'S4 loses. S1, S2 and S3 are more up-to-date.',
+    'S5 is down. It cannot request votes.',
   ])
   expect(analysis.commitStatuses.map((log) => log.join(' '))).toEqual([
     'maybe maybe no no',
@@ -52,15 +53,13 @@ test('Figure 8 (c): an entry is on a majority, but it is not committed', async (
     'maybe maybe no',
   ])
   expect(describeLeaderHistory(analysis.history)).toBe('S2 led term 1. S1 led terms 2 and 4. S5 led term 3.')
-  expect(summarizeRunThatProducesLogs(analysis)).toContain(
-    'The run takes 9 steps: 4 elections and 5 new entries.',
-  )
+  expect(summarizeRunThatProducesLogs(analysis)).toContain('The run takes 4 elections and 5 new entries.')
   expect(buildScenarioProducingLogs(analysis.replay).script.length).toBeLessThanOrEqual(15)
   expect(buildScenarioProducingLogs(analysis.replay).stops.map(({ text }) => text)).toEqual([
-    '**S2 leads term 1.** S1 and S3 voted for it. It adds entries 1–2. S1, S3, S4 and S5 copy its log.',
-    '**S1 leads term 2.** S2 and S3 voted for it. It adds entry 3. S2 copies its log.',
-    '**S5 leads term 3.** S3 and S4 voted for it. It adds entry 3.',
-    '**S1 leads term 4.** S2 and S3 voted for it. It adds entry 4. S3 copies its log up to entry 3.',
+    '**S2 is the leader of term 1.** S1 and S3 voted for it. It appends entries 1–2. It replicates its log to S1, S3, S4 and S5.',
+    '**S1 is the leader of term 2.** S2 and S3 voted for it. It appends entry 3. It replicates its log to S2.',
+    '**S5 is the leader of term 3.** S3 and S4 voted for it. It appends entry 3.',
+    '**S1 is the leader of term 4.** S2 and S3 voted for it. It appends entry 4. It replicates its log up to index 3 to S3.',
   ])
   const link = await decodeScenarioLink(
     await encodeScenarioLink(buildScenarioProducingLogs(analysis.replay), null),
@@ -69,27 +68,30 @@ test('Figure 8 (c): an entry is on a majority, but it is not committed', async (
 })
 
 test.each([
-  ['1 2 1\n-\n-', 'In S1’s log, term 1 follows term 2. Terms never go down along a log. §5.3'],
+  ['1 2 1\n-\n-', 'In S1’s log, term 1 follows term 2. Terms never decrease along a log. §5.3'],
   [
     '1 2 term 1\n-\n-',
-    'S1 has an entry from term 2, but it is only in term 1. A server reaches a term before it stores entries from that term. §5.1',
+    'S1 has an entry from term 2, but its current term is only 1. A server reaches a term before it stores entries from that term. §5.1',
   ],
   [
     '1 3\n2 3\n-',
-    'S1 and S2 both have an entry 2 of term 3. So their logs must be equal up to it, but they differ. Log Matching §5.3',
+    'S1 and S2 both have an entry from term 3 at index 2. Their logs must therefore be identical up to that index, but they differ. Log Matching §5.3',
   ],
   [
     '2\n1 2\n-',
-    'Term 2 begins at entry 1 on S1, but at entry 2 on S2. That takes two leaders, and a term has at most one. Election Safety §5.2',
+    'Term 2 begins at index 1 on S1, but at index 2 on S2. That would take two leaders, and a term has at most one. Election Safety §5.2',
   ],
-  ['1\n2\n3', 'S3 cannot have won term 3. Its log was empty then, and S1 and S2 had newer logs. §5.4.1'],
+  [
+    '1\n2\n3',
+    'S3 cannot have won the election in term 3. At the time, its log was empty, and S1 and S2 had more up-to-date logs. §5.4.1',
+  ],
   [
     '1 3\n1 1\n2',
-    'S1 cannot have won term 3. Its log ended at entry 1 then, and S2 and S3 had newer logs. §5.4.1',
+    'S1 cannot have won the election in term 3. At the time, its log ended at index 1, and S2 and S3 had more up-to-date logs. §5.4.1',
   ],
   [
     '1 term 2 vote S2\n1 term 2 vote S3\n1 term 2',
-    'S1 voted for S2 in term 2, but S2 did not vote for itself. A candidate does. §5.2',
+    'S1 voted for S2 in term 2, but S2 did not vote for itself. A candidate always votes for itself. §5.2',
   ],
   [
     '1 1 2\n1\n- term 2 vote S2',
@@ -97,7 +99,7 @@ test.each([
   ],
   [
     '1 1 term 2 vote S2\n1 term 2\n1 1 term 2',
-    'S1 cannot have voted for S2 in term 2. Its own log was newer, or another candidate needed its vote. §5.4.1',
+    'S1 cannot have voted for S2 in term 2. Either its own log was more up-to-date, or another candidate needed its vote. §5.4.1',
   ],
   [
     '2\n- term 2 vote S2\n- term 2 vote S3',
@@ -105,14 +107,17 @@ test.each([
   ],
   [
     '- term 1 vote none\n- term 0\n- term 0',
-    'S1 cannot be in term 1 without a vote. It must have voted. §5.2',
+    'S1 cannot be in term 1 without having voted in that term. §5.2',
   ],
   ['1 term 2 vote S2\n1 term 1\n1', 'S1 voted for S2 in term 2, but S2 never reached that term. §5.2'],
-  ['1 term 1\n- term 0\n- term 0', 'S1 cannot have won term 1. S2 and S3 never reached that term. §5.2'],
+  [
+    '1 term 1\n- term 0\n- term 0',
+    'S1 cannot have won the election in term 1. S2 and S3 never reached that term. §5.2',
+  ],
 ])('%j cannot occur: %s', (text, reason) => {
   const analysis = analyzeText(text)
   if (analysis.kind !== 'impossible') throw new Error(`the logs are ${analysis.kind}`)
-  expect(Object.values(explainUnreachableLogs(analysis.why)).filter(Boolean).join(' ')).toBe(reason)
+  expect(Object.values(explainUnreachableLogs(analysis.why)).flat().filter(Boolean).join(' ')).toBe(reason)
 })
 
 test('scenarios built from a board are valid, and the simulator agrees on who can win', () => {

@@ -7,6 +7,7 @@ import {
 import { type LogEntryOverwritePlan, simulateEntryLoss } from '../../analysis/log-board/entry-loss.ts'
 import { type LeaderHistoryReplay, listVotersByTerm } from '../../analysis/log-board/replay.ts'
 import { logIndex, micros, serverId } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import {
   choosePlaybackSlowdown,
   DEFAULT_SCENARIO,
@@ -38,7 +39,7 @@ export function buildScenarioProducingLogs(replay: LeaderHistoryReplay): Scenari
       notes: '',
     }),
   )
-  return { ...setup, engine: ENGINE_VERSION, name: 'How these logs came about', view, stops }
+  return { ...setup, engine: ENGINE_VERSION, name: t('How these logs can arise'), view, stops }
 }
 
 /**
@@ -64,7 +65,7 @@ export function buildScenarioStartingFromLogs(
       ...(isLeader && { isLeader }),
     }
   })
-  return { ...DEFAULT_SCENARIO, name: 'Starting from these logs', servers: board.length, initial, script }
+  return { ...DEFAULT_SCENARIO, name: t('Starting from these logs'), servers: board.length, initial, script }
 }
 
 /** Builds a scenario that shows how one entry in the user-entered logs can be overwritten. */
@@ -78,6 +79,7 @@ export function buildEntryLossScenario(
   const initial = start.initial?.map(({ isLeader: _, ...server }) => server) ?? null
   const { setup, end } = simulateEntryLoss(board, initial, loss)
   const view = { at: micros(0), skip: null, selection: null, slowdown: choosePlaybackSlowdown(end) }
-  const name = `How entry ${cell.index} of term ${board[cell.server - 1]?.log[cell.index - 1]} is lost`
+  const term = board[cell.server - 1]?.log[cell.index - 1] ?? 0
+  const name = t('How entry {index} from term {term} is lost', { index: cell.index, term })
   return { ...setup, engine: ENGINE_VERSION, name, view, stops: [] }
 }

@@ -14,24 +14,30 @@ import type { LogEntryOverwritePlan } from '../../analysis/log-board/entry-loss.
 import type { LeaderTermHistory, ReconstructedLeaderTerm } from '../../analysis/log-board/history.ts'
 import type { UnreachableLogsReason } from '../../analysis/log-board/unreachable.ts'
 import { unreachable } from '../../core/base/assert.ts'
-import { formatNodeName, logIndex, type ServerId } from '../../core/base/ids.ts'
-import { formatList } from '../../core/i18n/join.ts'
+import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
+import { formatList, joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { PaperSection } from '../../core/raft/model/facts.ts'
-import {
-  capitalize,
-  formatEntryRange,
-  formatNodeList,
-  formatPossessiveNodeName,
-  pluralForm,
-  pluralize,
-  spellOutNumber,
-} from './sentence.ts'
+import { formatNodeList } from './sentence.ts'
 
 /** An explanation that cites the Raft paper: `rule` is the section, and `name` the safety property, if any. */
 export interface ExplanationWithCitation {
-  readonly text: string
+  readonly sentences: readonly string[]
   readonly name: string | null
   readonly rule: PaperSection
+}
+
+/** A short answer and the reason for it, each in whole sentences. Either may be empty. */
+export interface VerdictWithReason {
+  readonly verdict: string
+  readonly reason: string
+}
+
+/** The short name of each commit status, as shown in the legend. */
+export const COMMIT_STATUS_LABELS: Readonly<Record<CommitStatus, string>> = {
+  yes: t('definitely committed'),
+  maybe: t('possibly committed'),
+  no: t('not committed'),
 }
 
 /** Returns the label of the server with this ID, or its default name such as `S1`. */
@@ -46,113 +52,186 @@ export function describeLeaderAndCommitIndex(board: LogBoardState): string {
   const leader = findLogBoardLeader(board)
   const commit = findLogBoardCommit(board)
   const sentences: string[] = []
-  if (leader?.label === 'leader') sentences.push(`The leader is in term ${leader.term}.`)
-  else if (leader !== null)
-    sentences.push(`The leader of term ${leader.term} is ${getServerLabel(board, leader.server)}.`)
-  if (commit?.server === leader?.server && commit !== null)
-    sentences.push(`Its commit index is ${commit.index}.`)
-  else if (commit !== null)
-    sentences.push(`The commit index on ${getServerLabel(board, commit.server)} is ${commit.index}.`)
-  return sentences.join(' ')
+  if (leader !== null) {
+    const { term, label } = leader
+    sentences.push(
+      label === 'leader'
+        ? t('The leader is in term {term}.', { term })
+        : t('The leader of term {term} is {server}.', { term, server: getServerLabel(board, leader.server) }),
+    )
+  }
+  if (commit !== null) {
+    const { index } = commit
+    sentences.push(
+      commit.server === leader?.server
+        ? t('Its commit index is {index}.', { index })
+        : t('{server}’s commit index is {index}.', { index, server: getServerLabel(board, commit.server) }),
+    )
+  }
+  return joinSentences(...sentences)
 }
 
 /** Says which simulated server stands for each labeled one, or returns `null` if there are no labels. */
 export function describeServerLabels(board: LogBoardState): string | null {
-  const pairs = board.flatMap(({ label }, s) => (label === undefined ? [] : `${label} is S${s + 1}`))
-  return pairs.length === 0 ? null : `In the simulator, ${formatList(pairs)}.`
+  const servers = board.flatMap(({ label }, s) =>
+    label === undefined ? [] : t('{server} for {label}', { server: `S${s + 1}`, label }),
+  )
+  return servers.length === 0 ? null : t('The simulator uses {names}.', { names: formatList(servers) })
 }
+
+const explain = (rule: PaperSection, ...sentences: string[]): ExplanationWithCitation => ({
+  sentences,
+  name: null,
+  rule,
+})
 
 /** Explains why no correct Raft cluster can produce the logs that the user entered. */
 export function explainUnreachableLogs(reason: UnreachableLogsReason): ExplanationWithCitation {
   const [cell, otherCell] = reason.cells
+  const [server, other] = [formatNodeName(cell.server), formatNodeName(otherCell.server)]
+  const { index } = cell
   switch (reason.kind) {
     case 'TermsFall': {
       const [before, after] = reason.terms
-      const text = `In ${formatPossessiveNodeName(cell.server)} log, term ${after} follows term ${before}. Terms never go down along a log.`
-      return { text, name: null, rule: '§5.3' }
+      return explain(
+        '§5.3',
+        t('In {server}’s log, term {after} follows term {before}.', { server, before, after }),
+        t('Terms never decrease along a log.'),
+      )
     }
     case 'TermAhead': {
-      const has = `${formatNodeName(cell.server)} has an entry from term ${reason.term}`
-      const text = `${has}, but it is only in term ${reason.currentTerm}. A server reaches a term before it stores entries from that term.`
-      return { text, name: null, rule: '§5.1' }
+      const { term, currentTerm } = reason
+      return explain(
+        '§5.1',
+        t('{server} has an entry from term {term}, but its current term is only {currentTerm}.', {
+          server,
+          term,
+          currentTerm,
+        }),
+        t('A server reaches a term before it stores entries from that term.'),
+      )
     }
     case 'EntriesBefore': {
-      const both = `${formatNodeName(cell.server)} and ${formatNodeName(otherCell.server)} both have an entry ${cell.index} of term ${reason.term}`
-      const text = `${both}. So their logs must be equal up to it, but they differ.`
-      return { text, name: 'Log Matching', rule: '§5.3' }
+      const { term } = reason
+      const sentences = [
+        t('{server} and {other} both have an entry from term {term} at index {index}.', {
+          server,
+          other,
+          term,
+          index,
+        }),
+        t('Their logs must therefore be identical up to that index, but they differ.'),
+      ]
+      return { sentences, name: t('Log Matching'), rule: '§5.3' }
     }
     case 'TwoLeaders': {
-      const places = `at entry ${cell.index} on ${formatNodeName(cell.server)}, but at entry ${otherCell.index} on ${formatNodeName(otherCell.server)}`
-      const text = `Term ${reason.term} begins ${places}. That takes two leaders, and a term has at most one.`
-      return { text, name: 'Election Safety', rule: '§5.2' }
+      const values = { term: reason.term, server, index, other, otherIndex: otherCell.index }
+      const sentences = [
+        t('Term {term} begins at index {index} on {server}, but at index {otherIndex} on {other}.', values),
+        t('That would take two leaders, and a term has at most one.'),
+      ]
+      return { sentences, name: t('Election Safety'), rule: '§5.2' }
     }
     case 'NoCandidate': {
-      const voted = `${formatNodeName(cell.server)} voted for ${formatNodeName(otherCell.server)} in term ${reason.term}`
-      const text =
-        reason.votedFor === null
-          ? `${voted}, but ${formatNodeName(otherCell.server)} never reached that term.`
-          : `${voted}, but ${formatNodeName(otherCell.server)} did not vote for itself. A candidate does.`
-      return { text, name: null, rule: '§5.2' }
+      const values = { server, candidate: other, term: reason.term }
+      if (reason.votedFor === null)
+        return explain(
+          '§5.2',
+          t(
+            '{server} voted for {candidate} in term {term}, but {candidate} never reached that term.',
+            values,
+          ),
+        )
+      return explain(
+        '§5.2',
+        t('{server} voted for {candidate} in term {term}, but {candidate} did not vote for itself.', values),
+        t('A candidate always votes for itself.'),
+      )
     }
     case 'WrongVote':
       return explainWrongVote(reason)
     case 'NoMajority':
-      return {
-        text: explainNoMajority(reason),
-        name: null,
-        rule: reason.newer.length > 0 ? '§5.4.1' : '§5.2',
-      }
+      return explainNoMajority(reason)
     default:
       return explainContradictedClaim(reason)
   }
 }
 
 function explainContradictedClaim(claim: ContradictedClaim): ExplanationWithCitation {
-  const [{ server, index }, evidence] = claim.cells
-  const [name, other] = [formatNodeName(server), formatNodeName(evidence.server)]
-  const explain = (rule: PaperSection, text: string) => ({ text, name: null, rule })
+  const [cell, evidence] = claim.cells
+  const [server, other] = [formatNodeName(cell.server), formatNodeName(evidence.server)]
+  const { index } = cell
   switch (claim.kind) {
     case 'LeaderDown':
       return explain(
         '§5.1',
-        `${name} is down, so it cannot be the current leader. Bring it back, or choose no leader.`,
+        t('{server} is down, so it cannot be the current leader.', { server }),
+        t('Mark it as up, or leave the leader unspecified.'),
       )
     case 'LeaderVote':
       return explain(
         '§5.2',
-        `${name} cannot lead term ${claim.term} without having voted for itself in that term.`,
+        t('{server} cannot be the leader of term {term} without having voted for itself in that term.', {
+          server,
+          term: claim.term,
+        }),
       )
-    case 'LaterTerm':
+    case 'LaterTerm': {
+      const values = { server, other, term: claim.term, laterTerm: claim.later }
       return explain(
         '§5.1',
-        `${name} cannot be the current leader in term ${claim.term}, because ${other} has reached term ${claim.later}.`,
+        t(
+          '{server} cannot be the current leader in term {term}, because {other} has reached term {laterTerm}.',
+          values,
+        ),
       )
-    case 'LeaderLacksEntry':
+    }
+    case 'LeaderLacksEntry': {
+      const values = { server, other, term: claim.term, index: evidence.index }
       return explain(
         '§5.3',
-        `${other} has an entry from term ${claim.term} at index ${evidence.index} that ${name} lacks. The leader of a term has every entry from that term.`,
+        t('{other} has an entry from term {term} at index {index} that {server} lacks.', values),
+        t('The leader of a term has every entry from that term.'),
       )
+    }
     case 'LeaderLacksVotes':
       return explain(
         '§5.4.1',
-        `${name} cannot have won term ${claim.term}. The logs, terms or votes of ${formatNodeList(claim.refusing)} rule out their votes, which leaves no majority.`,
+        t('{server} cannot have won the election in term {term}.', { server, term: claim.term }),
+        t('The logs, terms or votes shown rule out a vote from {servers}, which leaves no majority.', {
+          servers: formatList(claim.refusing.map(formatNodeName), 'disjunction'),
+        }),
       )
     case 'LeaderImpossible':
       return explain(
         '§5.4.1',
-        `These logs can occur, but not with ${name} as the leader of term ${claim.term}. Try a later term or another leader.`,
+        t('These logs can occur, but not with {server} as the leader of term {term}.', {
+          server,
+          term: claim.term,
+        }),
+        t('Try a later term or another leader.'),
       )
     case 'CommitBeyondLog':
-      return explain('§5.3', `The commit index is ${index}, but ${name} has no entry at that index.`)
-    case 'CommitOnMinority':
       return explain(
         '§5.3',
-        `The commit index is ${index}, but ${formatPossessiveNodeName(server)} entry at that index is on only ${spellOutNumber(claim.holders)} of ${pluralize(claim.servers, 'server')}. A committed entry is on a majority.`,
+        t('The commit index is {index}, but {server} has no entry at that index.', { index, server }),
       )
+    case 'CommitOnMinority': {
+      const values = { index, server, count: claim.holders, total: claim.servers }
+      return explain(
+        '§5.3',
+        t(
+          'The commit index is {index}, but {server}’s entry at that index is on only {count} of {total} servers.',
+          values,
+        ),
+        t('A committed entry is always stored on a majority.'),
+      )
+    }
     case 'CommitImpossible':
       return explain(
         '§5.4.2',
-        `A majority has entry ${index}, but it cannot be committed yet. Neither it nor a later entry can have reached a majority during its own term.`,
+        t('Entry {index} is stored on a majority, but it cannot have been committed yet.', { index }),
+        t('Neither it nor a later entry can have reached a majority during its own term.'),
       )
     default:
       return unreachable(claim)
@@ -160,24 +239,31 @@ function explainContradictedClaim(claim: ContradictedClaim): ExplanationWithCita
 }
 
 function explainWrongVote({
-  cells: [{ server }],
+  cells: [cell],
   term,
   votedFor,
   hasEntries,
 }: UnreachableLogsReason & { kind: 'WrongVote' }): ExplanationWithCitation {
-  const name = formatNodeName(server)
+  const server = formatNodeName(cell.server)
   if (votedFor === 'nobody')
-    return {
-      text: `${name} cannot be in term ${term} without a vote. It must have voted.`,
-      name: null,
-      rule: '§5.2',
-    }
-  if (votedFor === server) {
-    const text = `${name} cannot have voted for itself in term ${term}. The leader of that term needed its vote.`
-    return { text, name: null, rule: '§5.2' }
-  }
-  const text = `${name} cannot have voted for ${formatNodeName(votedFor)} in term ${term}. ${hasEntries ? 'Its own log was newer, or another' : 'Another'} candidate needed its vote.`
-  return { text, name: null, rule: '§5.4.1' }
+    return explain(
+      '§5.2',
+      t('{server} cannot be in term {term} without having voted in that term.', { server, term }),
+    )
+  if (votedFor === cell.server)
+    return explain(
+      '§5.2',
+      t('{server} cannot have voted for itself in term {term}.', { server, term }),
+      t('The leader of that term needed its vote.'),
+    )
+  const candidate = formatNodeName(votedFor)
+  return explain(
+    '§5.4.1',
+    t('{server} cannot have voted for {candidate} in term {term}.', { server, candidate, term }),
+    hasEntries
+      ? t('Either its own log was more up-to-date, or another candidate needed its vote.')
+      : t('Another candidate needed its vote.'),
+  )
 }
 
 function explainNoMajority({
@@ -186,27 +272,46 @@ function explainNoMajority({
   from,
   newer,
   absent,
-}: UnreachableLogsReason & { kind: 'NoMajority' }): string {
-  const log = from === 0 ? 'Its log was empty then' : `Its log ended at entry ${from} then`
-  const servers = newer.map(({ server }) => server)
-  const refused = `${log}, and ${formatNodeList(servers)} had ${pluralForm(servers.length, 'a newer log', 'newer logs')}.`
-  return [
-    `${formatNodeName(leader)} cannot have won term ${term}.`,
-    ...(servers.length > 0 ? [refused] : []),
-    ...(absent.length > 0 ? [`${formatNodeList(absent)} never reached that term.`] : []),
-  ].join(' ')
+}: UnreachableLogsReason & { kind: 'NoMajority' }): ExplanationWithCitation {
+  const sentences = [
+    t('{server} cannot have won the election in term {term}.', { server: formatNodeName(leader), term }),
+  ]
+  if (newer.length > 0) {
+    const values = {
+      index: from,
+      servers: formatNodeList(newer.map(({ server }) => server)),
+      count: newer.length,
+    }
+    sentences.push(
+      from === 0
+        ? t(
+            'At the time, its log was empty, and {servers} had {count, plural, one {a more up-to-date log} other {more up-to-date logs}}.',
+            values,
+          )
+        : t(
+            'At the time, its log ended at index {index}, and {servers} had {count, plural, one {a more up-to-date log} other {more up-to-date logs}}.',
+            values,
+          ),
+    )
+  }
+  if (absent.length > 0)
+    sentences.push(t('{servers} never reached that term.', { servers: formatNodeList(absent) }))
+  return explain(newer.length > 0 ? '§5.4.1' : '§5.2', ...sentences)
 }
 
 /** Lists which server led which terms, as in `S1 led terms 2 and 4. S5 led term 3.` */
 export function describeLeaderHistory(history: LeaderTermHistory): string {
-  if (history.length === 0) return 'Every cluster starts with empty logs.'
+  if (history.length === 0) return t('Every cluster starts with empty logs.')
   const leaders = [...new Set(history.map(({ leader }) => leader))]
-  return leaders
-    .map((leader) => {
-      const terms = history.filter((leaderTerm) => leaderTerm.leader === leader).map(({ term }) => `${term}`)
-      return `${formatNodeName(leader)} led ${pluralForm(terms.length, 'term')} ${formatList(terms)}.`
+  const sentences = leaders.map((leader) => {
+    const terms = history.filter((leaderTerm) => leaderTerm.leader === leader).map(({ term }) => `${term}`)
+    return t('{server} led {count, plural, one {term} other {terms}} {terms}.', {
+      server: formatNodeName(leader),
+      count: terms.length,
+      terms: formatList(terms),
     })
-    .join(' ')
+  })
+  return joinSentences(...sentences)
 }
 
 /**
@@ -217,92 +322,141 @@ export function describeLeaderActionsInTerm(
   { leader, term, from, to, recipients }: ReconstructedLeaderTerm,
   voters: readonly ServerId[],
 ): string {
-  const elected = voters.length === 0 ? '' : ` ${formatNodeList(voters)} voted for it.`
-  const added = to > from ? ` It adds ${formatEntryRange(logIndex(from + 1), logIndex(to))}.` : ''
+  const sentences = [
+    t('**{server} is the leader of term {term}.**', { server: formatNodeName(leader), term }),
+  ]
+  if (voters.length > 0) sentences.push(t('{voters} voted for it.', { voters: formatNodeList(voters) }))
+  if (to === from + 1) sentences.push(t('It appends entry {index}.', { index: to }))
+  else if (to > from) sentences.push(t('It appends entries {first}–{last}.', { first: from + 1, last: to }))
   const lengths = [...new Set(recipients.map(({ length }) => length))].sort((a, b) => b - a)
-  const copied = lengths.map((length) => {
-    const servers = recipients
-      .filter((recipient) => recipient.length === length)
-      .map(({ server }) => server)
-      .sort((a, b) => a - b)
-    const part = length === to ? '' : ` up to entry ${length}`
-    return ` ${formatNodeList(servers)} ${pluralForm(servers.length, 'copies', 'copy')} its log${part}.`
-  })
-  return `**${formatNodeName(leader)} leads term ${term}.**${elected}${added}${copied.join('')}`
+  for (const index of lengths) {
+    const ids = recipients.filter(({ length }) => length === index).map(({ server }) => server)
+    const servers = formatNodeList(ids.sort((a, b) => a - b))
+    sentences.push(
+      index === to
+        ? t('It replicates its log to {servers}.', { servers })
+        : t('It replicates its log up to index {index} to {servers}.', { index, servers }),
+    )
+  }
+  return joinSentences(...sentences)
 }
 
 /**
- * Describes a server's election result given the user-entered logs, as in `wins with S2 and S3`. `servers` is
- * the cluster size.
+ * Describes a server's election result given the user-entered logs, as in `S1 wins.` and `S2 votes for it.`
+ * @param total The cluster size.
  */
 export function describeElectionResultFromLogs(
-  { up, wins, voters, newer }: LogBasedElectionResult,
-  servers: number,
-): string {
-  if (!up) return 'is down, so it cannot ask for votes'
-  if (wins) return voters.length === 0 ? 'wins' : `wins with ${formatNodeList(voters)}`
-  if ((voters.length + newer.length + 1) * 2 <= servers)
-    return `loses: ${describeTooFewUp(voters.length + newer.length + 1, servers)}`
-  return `loses: ${formatNodeList(newer)} ${pluralForm(newer.length, 'has a newer log', 'have newer logs')}`
+  { server: id, up, wins, voters, newer }: LogBasedElectionResult,
+  total: number,
+): VerdictWithReason {
+  const server = formatNodeName(id)
+  if (!up) return { verdict: t('{server} is down.', { server }), reason: t('It cannot request votes.') }
+  if (wins) {
+    const values = { voters: formatNodeList(voters), count: voters.length }
+    const reason =
+      voters.length === 0 ? '' : t('{voters} {count, plural, one {votes} other {vote}} for it.', values)
+    return { verdict: t('{server} wins.', { server }), reason }
+  }
+  const running = voters.length + newer.length + 1
+  const reason =
+    running * 2 <= total
+      ? t('Only {count} of {total} servers {count, plural, one {is} other {are}} up.', {
+          count: running,
+          total,
+        })
+      : t('{servers} {count, plural, one {is} other {are}} more up-to-date.', {
+          servers: formatNodeList(newer),
+          count: newer.length,
+        })
+  return { verdict: t('{server} loses.', { server }), reason }
 }
 
+/** Joins a verdict and its reason into plain text. */
+export const formatVerdict = ({ verdict, reason }: VerdictWithReason): string =>
+  joinSentences(verdict, reason)
+
 /**
- * Answers "Is this entry safe from being overwritten?" for logs that the user entered.
+ * Answers "Is this entry safe from being overwritten?" for logs that the user entered. There is no verdict if the
+ * entry may be uncommitted but cannot be lost in the next election.
  * @param holders How many servers store the entry.
- * @param servers The cluster size.
+ * @param total The cluster size.
  * @param loss An election that would overwrite the entry, if any.
  */
 export function describeWhetherEntryIsSafe(
   status: CommitStatus | null,
   holders: number,
-  servers: number,
+  total: number,
   loss: LogEntryOverwritePlan | null,
-): string {
-  if (status === 'yes') return 'Yes. It is committed, so every later leader has it.'
-  if (loss === null) return 'Every server that can win now has it.'
-  const has = pluralForm(holders, 'has', 'have')
-  const count = `${capitalize(spellOutNumber(holders))} of ${pluralize(servers, 'server')} ${has} it.`
-  const { winner, voters, winnerMustRestart, votersMustRestart } = loss
-  const back = votersMustRestart
-    ? 'If all servers come back, '
-    : winnerMustRestart
-      ? `If ${formatNodeName(winner)} comes back, `
-      : ''
-  const subject = winnerMustRestart && !votersMustRestart ? 'it' : formatNodeName(winner)
-  const votes = voters.length === 0 ? '' : ` with ${formatNodeList(voters)}`
-  return `No. ${count} ${back}${subject} can win${votes} and erase it.`
+): VerdictWithReason {
+  if (status === 'yes')
+    return { verdict: t('It is safe.'), reason: t('It is committed, so every future leader will have it.') }
+  if (loss === null)
+    return { verdict: '', reason: t('Every server that can win an election now has this entry.') }
+  const stored = t('It is stored on {count} of {total} servers.', { count: holders, total })
+  return { verdict: t('It is not safe.'), reason: joinSentences(stored, describeEntryLoss(loss)) }
 }
 
-const describeTooFewUp = (up: number, servers: number): string =>
-  `only ${spellOutNumber(up)} of ${spellOutNumber(servers)} servers ${pluralForm(up, 'is', 'are')} up`
+/** The winner lacks an entry that another server has, so it is never alone and always needs other votes. */
+function describeEntryLoss({
+  winner,
+  voters,
+  winnerMustRestart,
+  votersMustRestart,
+}: LogEntryOverwritePlan): string {
+  const values = { server: formatNodeName(winner), voters: formatNodeList(voters), count: voters.length }
+  if (votersMustRestart)
+    return t(
+      'If all crashed servers restart, {server} can win with {count, plural, one {a vote} other {votes}} from {voters} and overwrite the entry.',
+      values,
+    )
+  return winnerMustRestart
+    ? t(
+        'If {server} restarts, it can win with {count, plural, one {a vote} other {votes}} from {voters} and overwrite the entry.',
+        values,
+      )
+    : t(
+        '{server} can win with {count, plural, one {a vote} other {votes}} from {voters} and overwrite the entry.',
+        values,
+      )
+}
 
 /**
  * Summarizes a run that produces the user-entered logs: its leaders, and the number of elections and entries.
  */
 export function summarizeRunThatProducesLogs({ history }: ReachableLogsAnalysis): string {
   if (history.length === 0) return describeLeaderHistory(history)
-  const written = history.reduce((sum, { from, to }) => sum + to - from, 0)
-  const steps = history.length + written
-  const elections = `${history.length} ${pluralForm(history.length, 'election')}`
-  const entries = written === 0 ? '' : ` and ${written} new ${pluralForm(written, 'entry', 'entries')}`
-  return `${describeLeaderHistory(history)} The run takes ${steps} ${pluralForm(steps, 'step')}: ${elections}${entries}.`
+  const elections = history.length
+  const entries = history.reduce((sum, { from, to }) => sum + to - from, 0)
+  return joinSentences(
+    describeLeaderHistory(history),
+    entries === 0
+      ? t('The run takes {elections, plural, one {# election} other {# elections}}.', { elections })
+      : t(
+          'The run takes {elections, plural, one {# election} other {# elections}} and {entries, plural, one {# new entry} other {# new entries}}.',
+          { elections, entries },
+        ),
+  )
+}
+
+/** Says in one sentence whether a correct Raft cluster can produce the user-entered logs. */
+export const REACHABILITY_VERDICTS: Readonly<Record<LogBoardAnalysis['kind'], string>> = {
+  possible: t('A correct cluster can reach this state.'),
+  impossible: t('A correct cluster cannot reach this state.'),
+  undecided: t('The search found no run that reaches this state, but one may exist.'),
 }
 
 /** Returns text on whether a correct Raft cluster can produce the user-entered logs, and how or why not. */
 export function describeWhetherLogsCanOccur(analysis: LogBoardAnalysis): string {
+  const verdict = REACHABILITY_VERDICTS[analysis.kind]
   switch (analysis.kind) {
     case 'possible':
-      return `A correct cluster can get here. ${summarizeRunThatProducesLogs(analysis)}`
+      return joinSentences(verdict, summarizeRunThatProducesLogs(analysis))
     case 'impossible': {
-      const { text, name, rule } = explainUnreachableLogs(analysis.why)
-      return [
-        'A correct cluster cannot get here.',
-        text,
-        name === null ? `(${rule})` : `(${name}, ${rule})`,
-      ].join(' ')
+      const { sentences, name, rule } = explainUnreachableLogs(analysis.why)
+      return joinSentences(verdict, ...sentences, name === null ? `(${rule})` : `(${name}, ${rule})`)
     }
     case 'undecided':
-      return 'Not decided. No run that leads here was found, but there may be one.'
+      return verdict
     default:
       return unreachable(analysis)
   }

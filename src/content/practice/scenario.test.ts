@@ -138,8 +138,8 @@ test('explanations name the rule and the values', () => {
       {
         "outcome": "S3’s commitIndex stays at 2.",
         "reasons": [
-          "Counting itself, S3 knows that 5 of 5 servers store index 6, and no higher index is known to be on a majority.",
-          "That entry is from term 4, not the current term 5. A leader never commits an entry from an earlier term by counting replicas (Figure 8).",
+          "S3 knows that 5 of 5 servers, including itself, store the entry at index 6. No later entry is known to be on a majority.",
+          "Entry 6 is from term 4, not the current term 5. A leader never commits an entry from an earlier term by counting replicas (Figure 8).",
         ],
         "rule": "Figure 2, last rule for leaders: Set commitIndex to N if N > commitIndex, a majority of matchIndex[i] ≥ N, and log[N].term equals currentTerm.",
         "section": "§5.4.2",
@@ -148,7 +148,7 @@ test('explanations name the rule and the values', () => {
         "outcome": "S1 and S2 can win.",
         "reasons": [
           "S1’s log ends at index 2 in term 3. It wins with 2 of 3 votes (S1 and S3).",
-          "S2’s log ends at index 2 in term 4. It wins with 3 of 3 votes (S1, S2, and S3).",
+          "S2’s log ends at index 2 in term 4. It wins with 3 of 3 votes (S1, S2 and S3).",
           "S3’s log ends at index 1 in term 1. It loses with 1 of 3 votes (S3).",
         ],
         "rule": "Figure 2, RequestVote rule 2: A server votes only for a log that is at least as up-to-date as its own, comparing last terms and then lengths. A candidate needs a majority of all servers, including any that are down.",

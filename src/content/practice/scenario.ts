@@ -13,6 +13,8 @@ import {
   replayVoteQuestion,
 } from '../../analysis/practice/replay.ts'
 import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { choosePlaybackSlowdown, ENGINE_VERSION, type Scenario } from '../../core/scenario/scenario.ts'
 import { highlightServers, type TourStep } from '../../core/scenario/tour-step.ts'
 import { describePracticeQuestion, explainPracticeSolution } from './question-text.ts'
@@ -27,10 +29,18 @@ export function buildPracticeScenario(question: PracticeQuestion, answer: Practi
   const { title } = describePracticeQuestion(question)
   const { outcome, reasons } = explainPracticeSolution(question)
   const build = (replay: PracticeReplay, servers: readonly ServerId[], introduction: string) =>
-    toScenario(replay, servers, `${introduction} **${title}**`, `**${outcome}** ${reasons.join(' ')}`)
+    toScenario(
+      replay,
+      servers,
+      joinSentences(introduction, `**${title}**`),
+      joinSentences(`**${outcome}**`, ...reasons),
+    )
   if (question.kind === 'vote') {
     const { candidate, voter } = question
-    const introduction = `${formatNodeName(candidate)}’s RequestVote is about to reach ${formatNodeName(voter)}.`
+    const introduction = t('{candidate}’s RequestVote is about to reach {voter}.', {
+      candidate: formatNodeName(candidate),
+      voter: formatNodeName(voter),
+    })
     return build(replayVoteQuestion(question), [candidate, voter], introduction)
   }
   const [leader, follower] = [formatNodeName(question.leader), formatNodeName(question.follower)]
@@ -38,9 +48,9 @@ export function buildPracticeScenario(question: PracticeQuestion, answer: Practi
     return build(
       replayCommitQuestion(question),
       listServerIds(question.cluster),
-      `${follower}’s reply is about to reach ${leader}.`,
+      t('{follower}’s reply is about to reach {leader}.', { follower, leader }),
     )
-  const introduction = `${leader}’s request is about to reach ${follower}.`
+  const introduction = t('{leader}’s request is about to reach {follower}.', { leader, follower })
   return build(replayAppendQuestion(question), [question.leader, question.follower], introduction)
 }
 
@@ -52,7 +62,9 @@ function buildElectionScenario(question: WinnersQuestion, answer: PracticeAnswer
   return toScenario(
     replayElection(cluster, candidate),
     running,
-    `${formatNodeName(candidate)} has timed out first and is asking for votes. **Will it win?**`,
+    t('{candidate} has timed out first and is asking for votes. **Will it win?**', {
+      candidate: formatNodeName(candidate),
+    }),
     explainPracticeSolution(question).reasons[candidate - 1] ?? '',
   )
 }
@@ -71,5 +83,5 @@ function toScenario(
     { ...step, at: after, text: conclusion, targets },
   ]
   const view = { at: before, skip: null, selection: null, slowdown: choosePlaybackSlowdown(after) }
-  return { ...setup, engine: ENGINE_VERSION, name: 'Practice question', view, stops }
+  return { ...setup, engine: ENGINE_VERSION, name: t('Practice question'), view, stops }
 }

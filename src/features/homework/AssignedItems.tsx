@@ -5,6 +5,7 @@ import type { Submission } from '../../content/homework/result-file.ts'
 import { getAssignmentVariant, type PracticeSlot } from '../../content/homework/variant.ts'
 import type { Lesson } from '../../content/lessons/lesson.ts'
 import { PRACTICE_KIND_LABELS } from '../../content/practice/question-text.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { lessonToTourPart } from '../../services/lectures/lecture-parts.ts'
 import { navigate, replaceUrlFragment } from '../../services/routing/navigation.ts'
 import { assignmentUrlFragment, type RouteOfKind } from '../../services/routing/routes.ts'
@@ -20,7 +21,7 @@ interface Props {
   readonly onAnswer: (questionId: string, answer: readonly number[]) => void
 }
 
-const BACK_LABEL = 'Back to the assignment'
+const BACK_LABEL = t('Back to the assignment')
 
 /** Plays a lesson with the student's own answers and order of options. */
 export function AssignedLesson({
@@ -70,7 +71,13 @@ export function AssignedPractice({
   const forward = answer === null ? 'plain' : 'primary'
   return (
     <CourseLayout title={assignment.title}>
-      <p className="learn-about">{`${PRACTICE_KIND_LABELS[kind]} · Question ${number} of ${slots.length}`}</p>
+      <p className="learn-about">
+        {t('{topic} · Question {number} of {total}', {
+          topic: PRACTICE_KIND_LABELS[kind],
+          number,
+          total: slots.length,
+        })}
+      </p>
       <PracticeQuestionView
         key={id}
         question={question}
@@ -78,10 +85,10 @@ export function AssignedPractice({
         onSubmit={(submitted) => onAnswer(id, submitted)}
       />
       <div className="homework homework-actions">
-        {number > 1 && <Button onClick={() => goTo(number - 1)}>Previous question</Button>}
+        {number > 1 && <Button onClick={() => goTo(number - 1)}>{t('Previous question')}</Button>}
         {number < slots.length && (
           <Button variant={forward} onClick={() => goTo(number + 1)}>
-            Next question
+            {t('Next question')}
           </Button>
         )}
         <Button

@@ -12,18 +12,23 @@ import { listQuestionIds } from '../../content/homework/result-file.ts'
 import { COURSE_LESSONS } from '../../content/lessons/course/course.ts'
 import { listGradedQuestions } from '../../content/lessons/grading.ts'
 import { PRACTICE_KIND_LABELS } from '../../content/practice/question-text.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { navigate, toAbsoluteUrl } from '../../services/routing/navigation.ts'
 import { assignmentUrlFragment, gradingUrlFragment } from '../../services/routing/routes.ts'
 import { copyTextToClipboard } from '../../services/sharing/share.ts'
 import { showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
+import { tRich } from '../../ui/components/rich-message.ts'
 import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
 import { EMPTY_DRAFT, loadDraft, saveDraft } from './storage.ts'
 
 const LESSON_CHOICES = COURSE_LESSONS.map((lesson) => ({
   id: lesson.id,
   title: lesson.title,
-  detail: `${lesson.minutes} min · Points: ${listGradedQuestions(lesson).length}`,
+  detail: t('{minutes} min · {points, plural, one {# point} other {# points}}', {
+    minutes: lesson.minutes,
+    points: listGradedQuestions(lesson).length,
+  }),
 }))
 const CHALLENGE_CHOICES = COURSE_CHALLENGES.map(({ id, title, task }) => ({ id, title, detail: task }))
 const PRACTICE_COUNTS = Array.from({ length: MAX_PRACTICE_COUNT + 1 }, (_, count) => count)
@@ -42,15 +47,16 @@ export function AssignmentEditor() {
     edit({ practice: sets.filter((set) => set.count > 0) })
   }
   return (
-    <CourseLayout title="Assign homework">
+    <CourseLayout title={t('Assign homework')}>
       <p className="learn-about">
-        Choose lessons, practice questions, and challenges, then send the link to your students. Each student
-        gets their own variant and hands in a result file. Nothing is uploaded.
+        {t(
+          'Choose lessons, practice questions, and challenges, then send the link to your students. Each student gets their own variant and hands in a result file. Nothing is uploaded.',
+        )}
       </p>
       <div className="homework homework-editor">
         <div>
           <label className="homework-field">
-            Title
+            {t('Title')}
             <input
               className="field"
               maxLength={MAX_NAME_LENGTH}
@@ -59,13 +65,13 @@ export function AssignmentEditor() {
             />
           </label>
           <Checklist
-            legend="Lessons"
+            legend={t('Lessons')}
             choices={LESSON_CHOICES}
             chosen={draft.lessons}
             onChange={(lessons) => edit({ lessons })}
           />
           <fieldset>
-            <legend>Practice questions</legend>
+            <legend>{t('Practice questions')}</legend>
             {PRACTICE_KINDS.map((kind) => (
               <label key={kind} className="homework-choice">
                 <select
@@ -82,7 +88,7 @@ export function AssignmentEditor() {
             ))}
           </fieldset>
           <Checklist
-            legend="Challenges"
+            legend={t('Challenges')}
             choices={CHALLENGE_CHOICES}
             chosen={draft.challenges}
             onChange={(challenges) => edit({ challenges })}
@@ -92,7 +98,7 @@ export function AssignmentEditor() {
           draft={draft}
           onClear={() => {
             edit(EMPTY_DRAFT)
-            showToast('Assignment cleared', 'plain', { label: 'Undo', run: () => edit(draft) })
+            showToast(t('Assignment cleared'), 'plain', { label: t('Undo'), run: () => edit(draft) })
           }}
         />
       </div>
@@ -139,50 +145,52 @@ function LinkPanel({ draft, onClear }: { draft: AssignmentDefinition; onClear: (
   const points = listQuestionIds(assignment).length + assignment.challenges.length
   const missing =
     assignment.title === ''
-      ? 'Enter a title to get a link.'
+      ? t('Enter a title to get a link.')
       : points === 0
-        ? 'Choose at least one item to get a link.'
+        ? t('Choose at least one item to get a link.')
         : null
   const source = missing === null && encoded?.draft === draft ? encoded.source : null
   const url = source === null ? '' : toAbsoluteUrl(assignmentUrlFragment(source))
   const copy = async () => {
-    if (await copyTextToClipboard(Promise.resolve(url))) showToast('Link copied')
-    else showToast('The link could not be copied. Select it and copy it yourself.', 'bad')
+    if (await copyTextToClipboard(Promise.resolve(url))) showToast(t('Link copied'))
+    else showToast(t('The link could not be copied. Select it and copy it yourself.'), 'bad')
   }
   return (
-    <section className="homework-panel" aria-label="Link">
-      <p role="status">{missing ?? `Total points: ${points}`}</p>
+    <section className="homework-panel" aria-label={t('Share the assignment')}>
+      <p role="status">{missing ?? t('Total points: {points}', { points })}</p>
       <label className="homework-field">
-        Assignment link
+        {t('Assignment link')}
         <input className="field" readOnly value={url} onFocus={(event) => event.target.select()} />
       </label>
       <div className="homework-actions">
         <Button variant="primary" disabledReason={missing} onClick={() => source !== null && void copy()}>
-          Copy link
+          {t('Copy link')}
         </Button>
         <Button
           disabledReason={missing}
           onClick={() => source !== null && navigate(assignmentUrlFragment(source))}
         >
-          Preview
+          {t('Preview')}
         </Button>
         <Button
           disabledReason={missing}
           onClick={() => source !== null && navigate(gradingUrlFragment(source))}
         >
-          Grade results
+          {t('Grade results')}
         </Button>
         <Button variant="quiet" singleClick onClick={onClear}>
-          Clear
+          {t('Clear')}
         </Button>
       </div>
       <p>
-        Keep the link that you send, because you need it for grading. Any change here makes a different
-        assignment.
+        {t(
+          'Keep the link that you send, because you need it for grading. Any change here makes a different assignment.',
+        )}
       </p>
       <p>
-        <b>This is homework, not a secure exam.</b> A determined student can look up the answers, start over,
-        or edit the answers in the file.
+        {tRich(
+          '<b>This is homework, not a secure exam.</b> A determined student can look up the answers, start over, or edit the answers in the file.',
+        )}
       </p>
     </section>
   )

@@ -1,5 +1,6 @@
 import { memo, type ReactNode } from 'react'
 import type { ClassReport } from '../../content/homework/grading.ts'
+import { t, tInContext } from '../../core/i18n/translate.ts'
 import { describeIrregularities, listUncountedFiles } from './report-text.ts'
 
 const MAX_MISSED_QUESTIONS = 10
@@ -11,7 +12,10 @@ export const ClassReportView = memo(function ClassReportView({ report }: { repor
   return (
     <>
       {report.students.length > 0 && (
-        <ReportTable title="Scores" columns={['Student', 'Score', 'Answered', 'Notes', ...titles]}>
+        <ReportTable
+          title={t('Scores')}
+          columns={[t('Student'), t('Score'), tInContext('questions', 'Answered'), t('Notes'), ...titles]}
+        >
           {report.students.map((file) => (
             <tr key={file.submission.student}>
               <th scope="row">
@@ -30,7 +34,7 @@ export const ClassReportView = memo(function ClassReportView({ report }: { repor
         </ReportTable>
       )}
       {uncounted.length > 0 && (
-        <ReportTable title="Files not counted" columns={['File', 'Reason']}>
+        <ReportTable title={t('Files not counted')} columns={[t('File'), t('Reason')]}>
           {uncounted.map(({ key, fileName, reason }) => (
             <tr key={key}>
               <th scope="row">
@@ -42,7 +46,15 @@ export const ClassReportView = memo(function ClassReportView({ report }: { repor
         </ReportTable>
       )}
       {report.missed.length > 0 && (
-        <ReportTable title="Most-missed questions" columns={['Question', 'Missed', 'Wrong', 'Unanswered']}>
+        <ReportTable
+          title={t('Most-missed questions')}
+          columns={[
+            t('Question'),
+            tInContext('questions', 'Missed'),
+            t('Wrong'),
+            tInContext('questions', 'Unanswered'),
+          ]}
+        >
           {report.missed
             .slice(0, MAX_MISSED_QUESTIONS)
             .map(({ id, text, item, wrong, unanswered, asked }) => (
@@ -50,10 +62,12 @@ export const ClassReportView = memo(function ClassReportView({ report }: { repor
                 <th scope="row">
                   {text}{' '}
                   <small>
-                    {item.kind === 'practice' ? 'All practice questions of this kind' : item.title}
+                    {item.kind === 'practice' ? t('All practice questions of this kind') : item.title}
                   </small>
                 </th>
-                <td className="homework-number">{`${wrong + unanswered} of ${asked}`}</td>
+                <td className="homework-number">
+                  {t('{count} of {total}', { count: wrong + unanswered, total: asked })}
+                </td>
                 <td className="homework-number">{wrong}</td>
                 <td className="homework-number">{unanswered}</td>
               </tr>

@@ -7,6 +7,7 @@ import {
   gradeFile,
   type RejectedFile,
 } from '../../content/homework/grading.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { downloadFile } from '../../services/persistence/files.ts'
 import { toFileNameStem } from '../../services/persistence/names.ts'
 import { navigate } from '../../services/routing/navigation.ts'
@@ -25,26 +26,26 @@ export function AssignmentLinkForm() {
     const route = parseRoute(link.trim().replace(/^[^#]*/, ''))
     const source = route.kind === 'assignment' || route.kind === 'grading' ? route.source : null
     if (source === null)
-      showToast('This is not an assignment link. Paste the link that you sent to your students.', 'bad')
+      showToast(t('This is not an assignment link. Paste the link that you sent to your students.'), 'bad')
     else navigate(gradingUrlFragment(source))
   }
   return (
-    <CourseLayout title="Grade homework">
+    <CourseLayout title={t('Grade homework')}>
       <FileDropZone
-        text="Enter the assignment link first"
-        onFile={() => showToast('Enter the assignment link first, then drop the files.')}
+        text={t('Enter the assignment link first')}
+        onFile={() => showToast(t('Enter the assignment link first, then drop the files.'))}
       />
       <p className="learn-about">
-        Paste the link that you sent to your students. You can then add their result files.
+        {t('Paste the link that you sent to your students. You can then add their result files.')}
       </p>
       <form className="homework homework-narrow" action={submit}>
         <label className="homework-field">
-          Assignment link
+          {t('Assignment link')}
           <input className="field" value={link} onChange={(event) => setLink(event.target.value)} />
         </label>
         <div className="homework-actions">
           <Button variant="primary" onClick={submit}>
-            Continue
+            {t('Continue')}
           </Button>
         </div>
       </form>
@@ -63,29 +64,33 @@ export function GradingPage({ assignment }: { assignment: Assignment }) {
       formatGradesAsCsv(report),
       'text/csv',
     )
-  const busy = pending > 0 ? 'Wait until all files are graded.' : null
+  const busy = pending > 0 ? t('Wait until all files are graded.') : null
   const skipped = report.duplicates.length + report.rejected.length
   return (
-    <CourseLayout title={`Grade “${assignment.title}”`}>
-      <FileDropZone text="Drop the result files to grade them" onFile={(...dropped) => void add(dropped)} />
+    <CourseLayout title={t('Grade “{title}”', { title: assignment.title })}>
+      <FileDropZone
+        text={t('Drop the result files to grade them')}
+        onFile={(...dropped) => void add(dropped)}
+      />
       <p className="learn-about">
-        Drop your students’ result files anywhere on this page. Scores are recomputed from the answers, and
-        nothing is uploaded or stored. This is homework, not a secure exam: edited answers cannot be detected.
+        {t(
+          'Drop your students’ result files anywhere on this page. Scores are recomputed from the answers, and nothing is uploaded or stored. This is homework, not a secure exam: edited answers cannot be detected.',
+        )}
       </p>
       <div className="homework">
         <div className="homework-actions">
           <Button variant="primary" onClick={() => picker.current?.click()}>
-            <FolderOpen aria-hidden="true" /> Add files…
+            <FolderOpen aria-hidden="true" /> {t('Add files…')}
           </Button>
           <Button
-            disabledReason={busy ?? (report.students.length === 0 ? 'Add result files first.' : null)}
+            disabledReason={busy ?? (report.students.length === 0 ? t('Add result files first.') : null)}
             onClick={exportCsv}
           >
-            <Download aria-hidden="true" /> Export CSV
+            <Download aria-hidden="true" /> {t('Export CSV')}
           </Button>
           {files.length > 0 && (
             <Button variant="quiet" disabledReason={busy} onClick={clear}>
-              Clear
+              {t('Clear')}
             </Button>
           )}
           <input
@@ -101,10 +106,13 @@ export function GradingPage({ assignment }: { assignment: Assignment }) {
         </div>
         <p role="status">
           {pending > 0
-            ? 'Grading…'
-            : `Students graded: ${report.students.length} · Files not counted: ${skipped}`}
+            ? t('Grading…')
+            : t('Students graded: {count} · Files not counted: {skipped}', {
+                count: report.students.length,
+                skipped,
+              })}
         </p>
-        {pending > 0 && <p>{`Files left: ${pending}`}</p>}
+        {pending > 0 && <p>{t('Files left: {count}', { count: pending })}</p>}
         <ClassReportView report={report} />
       </div>
     </CourseLayout>

@@ -4,6 +4,7 @@ import {
   type AssignmentLinkProblem,
   decodeAssignmentLink,
 } from '../../content/homework/assignment.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { RouteOfKind } from '../../services/routing/routes.ts'
 import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
 import { AssignmentEditor } from './AssignmentEditor.tsx'
@@ -13,10 +14,11 @@ import '../../ui/components/field.css'
 import './homework.css'
 
 const LINK_PROBLEMS: Readonly<Record<AssignmentLinkProblem, string>> = {
-  truncated: 'The end of this link is missing. Copy the whole link and try again.',
-  damaged: 'This link is damaged. Check that it was copied correctly.',
-  otherVersion:
+  truncated: t('The end of this link is missing. Copy the whole link and try again.'),
+  damaged: t('This link is damaged. Check that it was copied correctly.'),
+  otherVersion: t(
     'This link was made with another version of Whitewater. Reload the page, or ask for a new link.',
+  ),
 }
 
 /** Renders the assignment editor, a student's assignment or the grading page, depending on the route. */
@@ -28,7 +30,7 @@ export function HomeworkRoute({ route }: { route: RouteOfKind<'homework' | 'assi
   if (assignment === null) return <div aria-busy="true" />
   if (typeof assignment === 'string')
     return (
-      <CourseLayout title="This assignment cannot be opened">
+      <CourseLayout title={t('This assignment cannot be opened')}>
         <p className="learn-about">{LINK_PROBLEMS[assignment]}</p>
       </CourseLayout>
     )

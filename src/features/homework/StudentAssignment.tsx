@@ -5,6 +5,7 @@ import { gradeSubmission, type ItemGrade } from '../../content/homework/grading.
 import { type Submission, serializeResultFile } from '../../content/homework/result-file.ts'
 import { normalizeStudentName } from '../../content/homework/variant.ts'
 import { sanitizeDisplayName } from '../../core/base/visible.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { startChallenge } from '../../services/challenges/challenge-attempt.ts'
 import { downloadFile } from '../../services/persistence/files.ts'
 import { toFileNameStem } from '../../services/persistence/names.ts'
@@ -46,21 +47,22 @@ export function StudentAssignment(props: Props) {
 
 const NotAnExamNotice = () => (
   <p className="learn-about">
-    This is homework, not a secure exam. Your first answer to each question counts, and showing an answer
-    first earns no point. Your answers stay in this browser until you save a result file and hand it in.
+    {t(
+      'This is homework, not a secure exam. Only your first answer to each question counts, and revealing the answer earns no points. Your answers stay in this browser until you save a result file and hand it in.',
+    )}
   </p>
 )
 
 function NameForm({ title, onSubmit }: { title: string; onSubmit: (name: string) => void }) {
   const [name, setName] = useState('')
-  const problem = normalizeStudentName(name) === '' ? 'Enter your name to start.' : null
+  const problem = normalizeStudentName(name) === '' ? t('Enter your name to start.') : null
   const submit = () => (problem === null ? onSubmit(sanitizeDisplayName(name)) : showToast(problem))
   return (
     <CourseLayout title={title}>
       <NotAnExamNotice />
       <form className="homework homework-narrow" action={submit}>
         <label className="homework-field">
-          Your full name
+          {t('Your full name')}
           <input
             className="field"
             autoComplete="name"
@@ -70,12 +72,13 @@ function NameForm({ title, onSubmit }: { title: string; onSubmit: (name: string)
           />
         </label>
         <p>
-          Your questions depend on your name, so enter the same name to continue later. If a classmate has the
-          same name, add your student ID.
+          {t(
+            'Your questions depend on your name, so enter the same name to continue later. If a classmate has the same name, add your student ID.',
+          )}
         </p>
         <div className="homework-actions">
           <Button variant="primary" onClick={submit}>
-            Start
+            {t('Start')}
           </Button>
         </div>
       </form>
@@ -108,7 +111,7 @@ function StudentWork({
   return <Overview assignment={assignment} route={route} submission={submission} onSignOut={onSignOut} />
 }
 
-const ITEM_KIND_LABELS = { lesson: 'Lesson', practice: 'Practice', challenge: 'Challenge' }
+const ITEM_KIND_LABELS = { lesson: t('Lesson'), practice: t('Practice'), challenge: t('Challenge') }
 
 function Overview({
   assignment,
@@ -136,26 +139,30 @@ function Overview({
   const save = () => {
     const name = `${toFileNameStem(`${assignment.title} ${student}`) ?? 'homework'}.result.json`
     downloadFile(name, serializeResultFile(assignment, submission, grade.score))
-    showToast(`Saved as ${name}. Hand this file in to your teacher.`)
+    showToast(t('Saved as {name}. Hand this file in to your teacher.', { name }))
   }
   return (
     <CourseLayout title={assignment.title}>
       <NotAnExamNotice />
       <div className="homework homework-narrow">
-        <section className="homework-panel" aria-label="Your progress">
+        <section className="homework-panel" aria-label={t('Your progress')}>
           <b>
             <bdi>{student}</bdi>
           </b>
           <label className="homework-field">
-            {`Completed: ${grade.answered} of ${grade.total} · Score: ${grade.score} of ${grade.total}`}
+            {t('Completed: {answered} of {total} · Score: {score} of {total}', {
+              answered: grade.answered,
+              score: grade.score,
+              total: grade.total,
+            })}
             <progress value={grade.answered} max={grade.total} />
           </label>
           <div className="homework-actions">
             <Button variant={grade.answered === grade.total ? 'primary' : 'plain'} singleClick onClick={save}>
-              Save result file
+              {t('Save result file')}
             </Button>
             <Button variant="quiet" onClick={onSignOut}>
-              Switch student
+              {t('Switch student')}
             </Button>
           </div>
         </section>
@@ -180,6 +187,8 @@ function Overview({
 
 function describeProgress({ kind, score, answered, total }: ItemGrade): string {
   if (kind === 'challenge')
-    return score === 1 ? 'Solved' : 'Not solved yet. You can try as often as you like.'
-  return total === 0 ? 'No graded questions' : `Answered: ${answered} of ${total} · Correct: ${score}`
+    return score === 1 ? t('Solved') : t('Not solved yet. You can try as often as you like.')
+  return total === 0
+    ? t('No graded questions')
+    : t('Answered: {answered} of {total} · Correct: {score}', { answered, total, score })
 }

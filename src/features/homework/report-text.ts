@@ -1,23 +1,29 @@
 import type { ClassReport, DuplicateFile, GradedFile, RejectedFile } from '../../content/homework/grading.ts'
 import { revealInvisibleChars } from '../../core/base/visible.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t, tInContext } from '../../core/i18n/translate.ts'
 import { formatCsv } from '../../services/persistence/csv.ts'
 
 const PROBLEM_TEXT: Readonly<Record<RejectedFile['problem'], string>> = {
-  damaged: 'This result file is damaged. Ask the student to save it again.',
-  tooLarge: 'This file is too large to be a result file.',
-  unreadable: 'This file could not be read. If it is a folder, add the files inside it.',
-  scenario: 'This is a scenario, not a result file.',
-  notResult: 'This is not a result file.',
-  otherAssignment: 'This file is for a different assignment.',
-  otherVersion:
+  damaged: t('This result file is damaged. Ask the student to save it again.'),
+  tooLarge: t('This file is too large to be a result file.'),
+  unreadable: t('This file could not be read. If it is a folder, add the files inside it.'),
+  scenario: t('This is a scenario, not a result file.'),
+  notResult: t('This is not a result file.'),
+  otherAssignment: t('This file is for a different assignment.'),
+  otherVersion: t(
     'This file is for another version of the questions. Reload this page, or ask the student to reload the assignment and save the file again.',
+  ),
 }
 
 function describeDuplicate({ file, counted, isIdentical }: DuplicateFile): string {
-  const other = revealInvisibleChars(counted.fileName)
+  const fileName = revealInvisibleChars(counted.fileName)
   return isIdentical
-    ? `This file is identical to ${other}.`
-    : `This student also handed in ${other}, which counts instead. This file would score ${file.grade.score} of ${file.grade.total}.`
+    ? t('This file is identical to {fileName}.', { fileName })
+    : t(
+        'This student also handed in {fileName}, which counts instead. This file would score {score} out of {total}.',
+        { fileName, score: file.grade.score, total: file.grade.total },
+      )
 }
 
 /** Lists every file that does not count, with a name that is safe to display and the reason. */
@@ -34,19 +40,27 @@ export const listUncountedFiles = ({ rejected, duplicates }: ClassReport) =>
 export function describeIrregularities(file: GradedFile, { duplicates }: ClassReport): string {
   const { statedScore, grade } = file
   const notes: string[] = []
-  if (statedScore === null) notes.push('The file states no score, so it may have been edited.')
+  if (statedScore === null) notes.push(t('The file states no score, so it may have been edited.'))
   else if (statedScore !== grade.score)
-    notes.push(`The file claims a score of ${statedScore}, so it may have been edited.`)
+    notes.push(t('The file claims a score of {statedScore}, so it may have been edited.', { statedScore }))
   if (duplicates.some(({ counted, isIdentical }) => counted === file && !isIdentical))
-    notes.push('This student handed in more than one version.')
-  return notes.join(' ')
+    notes.push(t('This student handed in more than one version.'))
+  return joinSentences(...notes)
 }
 
 /** Formats the class's scores as CSV, with one row per student and one column per item. */
 export function formatGradesAsCsv(report: ClassReport): string {
   const titles = report.students[0]?.grade.items.map(({ title }) => title) ?? []
   return formatCsv([
-    ['Student', 'Score', 'Out of', 'Answered', ...titles, 'Notes', 'File'],
+    [
+      t('Student'),
+      t('Score'),
+      t('Out of'),
+      tInContext('questions', 'Answered'),
+      ...titles,
+      t('Notes'),
+      t('File'),
+    ],
     ...report.students.map((file) => {
       const { score, total, answered, items } = file.grade
       return [

@@ -11,6 +11,7 @@ import {
   type Submission,
 } from '../../content/homework/result-file.ts'
 import { normalizeStudentName } from '../../content/homework/variant.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { safeSessionStorage } from '../../services/persistence/tab-state.ts'
 import { safeLocalStorage } from '../../services/storage/safe-storage.ts'
 import { showToast } from '../../services/ui-state/ui-store.ts'
@@ -83,7 +84,7 @@ export function saveFirstAnswer(
   const key = getAnswerKey(assignment, student, id)
   if (isAnswer(readJson(key)) || safeLocalStorage.set(key, JSON.stringify(answer))) return
   showToast(
-    'This browser cannot store your answers. Save your result file before you close or reload the page.',
+    t('This browser cannot store your answers. Save your result file before you close or reload the page.'),
     'bad',
   )
 }

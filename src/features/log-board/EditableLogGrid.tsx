@@ -1,8 +1,10 @@
 import { Crown } from 'lucide-react'
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from 'react'
+import type { CommitStatus } from '../../analysis/log-board/analyze.ts'
 import type { LogBoardCell, LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
-import { getServerLabel } from '../../content/narration/log-board.ts'
+import { COMMIT_STATUS_LABELS, getServerLabel } from '../../content/narration/log-board.ts'
 import { type ServerId, serverId } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { termColor } from '../../ui/components/format.ts'
 import {
   applyLogGridKeyPress,
@@ -11,6 +13,7 @@ import {
   withLogBoardServerUp,
 } from './edits.ts'
 import type { LogBoardChangeHandler } from './hooks.ts'
+import { countTextColumns } from './text-width.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
 interface Props {
@@ -20,12 +23,6 @@ interface Props {
   readonly onSelect: (cell: LogBoardCell) => void
   readonly onChange: LogBoardChangeHandler
 }
-
-const COMMIT_STATUS_LABELS = {
-  yes: 'certainly committed',
-  maybe: 'may be committed',
-  no: 'not committed',
-} as const
 
 /** An editable table with a row per server and a cell per log entry, plus a button to append an entry. */
 export function EditableLogGrid({ board, analysis, selected, onSelect, onChange }: Props) {
@@ -47,20 +44,22 @@ export function EditableLogGrid({ board, analysis, selected, onSelect, onChange 
     else onChange(next.board, next.cell)
   }
   // The crown is about as wide as two letters.
-  const nameLength = Math.max(...board.map(({ label = 'S1', isLeader }) => label.length + (isLeader ? 2 : 0)))
+  const nameLength = Math.max(
+    ...board.map(({ label = 'S1', isLeader }) => countTextColumns(label) + (isLeader ? 2 : 0)),
+  )
   return (
     <div
       className="board-scroll"
       style={{ '--columns': Math.max(columns, 5), '--name-length': nameLength } as CSSProperties}
     >
-      <table className="board-grid" aria-label="Logs" ref={grid}>
+      <table className="board-grid" aria-label={t('Logs')} ref={grid}>
         <thead>
           <tr>
             <th scope="col" className="board-name">
-              <span className="visually-hidden">Server</span>
+              <span className="visually-hidden">{t('Server')}</span>
             </th>
             <th scope="col">
-              <span className="visually-hidden">Up or down</span>
+              <span className="visually-hidden">{t('Up or down')}</span>
             </th>
             {Array.from({ length: columns }, (_, i) => (
               <th scope="col" key={i}>
@@ -112,7 +111,7 @@ function Row({ board, analysis, selected, onSelect, onChange, onKeyDown, server,
         {isLeader && (
           <Crown
             role="img"
-            aria-label={`leader of term ${currentTerm}`}
+            aria-label={t('leader of term {term}', { term: currentTerm ?? 0 })}
             color={termColor(currentTerm ?? 0)}
           />
         )}
@@ -121,17 +120,18 @@ function Row({ board, analysis, selected, onSelect, onChange, onKeyDown, server,
         <button
           type="button"
           className="board-up"
-          aria-label={`${name} is ${up ? 'up' : 'down'}`}
-          title={up ? `Take ${name} down` : `Bring ${name} back`}
+          aria-label={up ? t('{server} is up', { server: name }) : t('{server} is down', { server: name })}
+          title={
+            up ? t('Mark {server} as down', { server: name }) : t('Mark {server} as up', { server: name })
+          }
           onClick={() => onChange(withLogBoardServerUp(board, server, !up))}
         >
-          {up ? 'up' : 'down'}
+          {up ? t('up') : t('down')}
         </button>
       </td>
       {[...log, null].map((term, i) => {
         const cell = { server, index: i + 1 }
         const status = commitStatusOf(analysis, cell, term)
-        const statusSuffix = status === null ? '' : `, ${COMMIT_STATUS_LABELS[status]}`
         return (
           <td key={i}>
             <button
@@ -144,11 +144,7 @@ function Row({ board, analysis, selected, onSelect, onChange, onKeyDown, server,
               data-invalid={isConflicting(i + 1) || undefined}
               style={term === null ? undefined : ({ '--term': termColor(term) } as CSSProperties)}
               tabIndex={tabStop.server === server && tabStop.index === i + 1 ? 0 : -1}
-              aria-label={
-                term === null
-                  ? `Add an entry to ${name}`
-                  : `${name}, entry ${i + 1}: term ${term}${statusSuffix}`
-              }
+              aria-label={describeCell(name, i + 1, term, status)}
               onClick={() =>
                 term === null
                   ? onChange(withLogBoardEntryTerm(board, cell, defaultNewEntryTerm(board, server)), cell)
@@ -162,6 +158,20 @@ function Row({ board, analysis, selected, onSelect, onChange, onKeyDown, server,
       })}
     </tr>
   )
+}
+
+/** Returns a cell's accessible name. `term` is `null` for the cell that appends an entry. */
+function describeCell(
+  server: string,
+  index: number,
+  term: number | null,
+  status: CommitStatus | null,
+): string {
+  if (term === null) return t('Add an entry to {server}', { server })
+  const entry = { server, index, term }
+  return status === null
+    ? t('{server}, entry {index}: term {term}', entry)
+    : t('{server}, entry {index}: term {term}, {status}', { ...entry, status: COMMIT_STATUS_LABELS[status] })
 }
 
 const cellId = ({ server, index }: LogBoardCell): string => `${server}/${index}`

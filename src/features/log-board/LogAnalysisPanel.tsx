@@ -11,10 +11,12 @@ import {
   describeServerLabels,
   describeWhetherEntryIsSafe,
   explainUnreachableLogs,
-  getServerLabel,
+  REACHABILITY_VERDICTS,
   summarizeRunThatProducesLogs,
   withServerLabels,
 } from '../../content/narration/log-board.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -37,7 +39,7 @@ interface Props {
  * Shows whether Raft can produce the user's logs, who can win an election, and whether an entry can be lost.
  */
 export function LogAnalysisPanel({ analysis, isStale, cell, onOpen, onShowLoss }: Props) {
-  if (analysis === null) return <p className="board-loading">Looking at the logs…</p>
+  if (analysis === null) return <p className="board-loading">{t('Analyzing the logs…')}</p>
   const { board, result, losses } = analysis
   // A newly added entry is not in the analysis yet.
   const isAnalyzed = cell !== null && board[cell.server - 1]?.log[cell.index - 1] !== undefined
@@ -89,7 +91,7 @@ function ReachabilitySection({
               )
             }
           >
-            <Play aria-hidden="true" /> Watch how
+            <Play aria-hidden="true" /> {t('Watch how')}
           </Button>
           <Button
             variant="quiet"
@@ -98,7 +100,7 @@ function ReachabilitySection({
               announceLabels(board)
             }}
           >
-            Play from here
+            {t('Play from here')}
           </Button>
         </div>
       )}
@@ -117,7 +119,7 @@ function Verdict({ board, result }: { board: LogBoardState; result: LogBoardAnal
     return (
       <>
         <h2>
-          <Check className="good" aria-hidden="true" /> A correct cluster can get here
+          <Check className="good" aria-hidden="true" /> {t('A correct cluster can reach this state')}
         </h2>
         <p>{withServerLabels(summarizeRunThatProducesLogs(result), board)}</p>
       </>
@@ -126,18 +128,18 @@ function Verdict({ board, result }: { board: LogBoardState; result: LogBoardAnal
     return (
       <>
         <h2>
-          <CircleHelp aria-hidden="true" /> Not decided
+          <CircleHelp aria-hidden="true" /> {t('Inconclusive')}
         </h2>
-        <p>No run that leads here was found, but there may be one.</p>
+        <p>{REACHABILITY_VERDICTS.undecided}</p>
       </>
     )
-  const { text, name, rule } = explainUnreachableLogs(result.why)
+  const { sentences, name, rule } = explainUnreachableLogs(result.why)
   return (
     <>
       <h2>
-        <X className="bad" aria-hidden="true" /> A correct cluster cannot get here
+        <X className="bad" aria-hidden="true" /> {t('A correct cluster cannot reach this state')}
       </h2>
-      <p>{withServerLabels(text, board)}</p>
+      <p>{withServerLabels(joinSentences(...sentences), board)}</p>
       <p className="board-rule">
         {name !== null && <>{name} · </>}
         <PaperSectionLink rule={rule} />
@@ -157,24 +159,26 @@ function Candidates({
     <section>
       <h2>
         {board.some(({ isLeader }) => isLeader)
-          ? 'Who can win the next election?'
-          : 'Who can win an election now?'}{' '}
+          ? t('Who can win the next election?')
+          : t('Who can win an election now?')}{' '}
         <PaperSectionLink rule="§5.4.1" />
       </h2>
       <ul className="board-candidates">
-        {candidates.map((candidate) => (
-          <li key={candidate.server} data-down={candidate.up ? undefined : ''}>
-            {candidate.wins ? (
-              <Check className="good" aria-hidden="true" />
-            ) : (
-              <X className={candidate.up ? 'bad' : ''} aria-hidden="true" />
-            )}
-            <b>{getServerLabel(board, candidate.server)}</b>{' '}
-            <span>
-              {withServerLabels(describeElectionResultFromLogs(candidate, candidates.length), board)}
-            </span>
-          </li>
-        ))}
+        {candidates.map((candidate) => {
+          const { verdict, reason } = describeElectionResultFromLogs(candidate, candidates.length)
+          return (
+            <li key={candidate.server} data-down={candidate.up ? undefined : ''}>
+              {candidate.wins ? (
+                <Check className="good" aria-hidden="true" />
+              ) : (
+                <X className={candidate.up ? 'bad' : ''} aria-hidden="true" />
+              )}
+              <span>
+                <b>{withServerLabels(verdict, board)}</b> {withServerLabels(reason, board)}
+              </span>
+            </li>
+          )
+        })}
       </ul>
     </section>
   )
@@ -191,20 +195,18 @@ interface EntrySafetyProps {
 function EntrySafety({ board, cell, result, loss, onShowLoss }: EntrySafetyProps) {
   const { server, index } = cell
   const status = result.commitStatuses[server - 1]?.[index - 1] ?? null
-  const description = describeWhetherEntryIsSafe(
+  const { verdict, reason } = describeWhetherEntryIsSafe(
     status,
     findServersWithEntry(board, cell).length,
     board.length,
     loss,
   )
-  const [, verdict, rest = description] = /^(Yes\.|No\.) (.*)$/.exec(description) ?? []
+  const term = board[server - 1]?.log[index - 1] ?? 0
   return (
     <section>
-      <h2>
-        Is entry {index} from term {board[server - 1]?.log[index - 1]} safe?
-      </h2>
+      <h2>{t('Is entry {index} from term {term} safe?', { index, term })}</h2>
       <p>
-        {verdict !== undefined && <b>{verdict}</b>} <GlossaryText text={withServerLabels(rest, board)} />
+        {verdict !== '' && <b>{verdict}</b>} <GlossaryText text={withServerLabels(reason, board)} />
       </p>
       {loss !== null && result.kind === 'possible' && (
         <div className="board-actions">
@@ -214,7 +216,7 @@ function EntrySafety({ board, cell, result, loss, onShowLoss }: EntrySafetyProps
               announceLabels(board)
             }}
           >
-            <Play aria-hidden="true" /> Watch it get lost
+            <Play aria-hidden="true" /> {t('Watch it get overwritten')}
           </Button>
         </div>
       )}

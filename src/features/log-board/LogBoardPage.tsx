@@ -2,8 +2,8 @@ import { Check, QrCode, Undo2 } from 'lucide-react'
 import { useState } from 'react'
 import { useStore } from 'zustand'
 import { encodeClusterLogsForUrl } from '../../content/log-board/board-url.ts'
-import { spellOutNumber } from '../../content/narration/sentence.ts'
 import { MAX_SERVERS } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { courseProgressStore } from '../../services/persistence/progress.ts'
 import { toAbsoluteUrl } from '../../services/routing/navigation.ts'
 import { LOG_BOARD_URL_FRAGMENT, type RouteOfKind } from '../../services/routing/routes.ts'
@@ -17,6 +17,7 @@ import {
 } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
+import { tRich } from '../../ui/components/rich-message.ts'
 import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
 import { getShortcutHint } from '../../ui/extensions/command-table.ts'
 import { usePageTitle } from '../../ui/hooks/browser.ts'
@@ -66,18 +67,22 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
   })
   useFocusRecovery()
   usePasteLogs(change)
-  usePageTitle('Log board')
+  usePageTitle(t('Log board'))
   const share = async () => {
     const url = toAbsoluteUrl(LOG_BOARD_URL_FRAGMENT)
     const isCopied = await copyTextToClipboard(Promise.resolve(`${url}/${encodeClusterLogsForUrl(board)}`))
-    showToast(isCopied ? 'Link to these logs copied' : 'The address of this page is the link to these logs.')
+    showToast(
+      isCopied
+        ? t('Link to these logs copied')
+        : t('The link could not be copied. Copy it from the address bar instead.'),
+    )
   }
   return (
-    <CourseLayout title={`Any ${spellOutNumber(board.length)} logs`}>
+    <CourseLayout title={t('Log board')}>
       <div className="board" data-presenting={presenting || undefined}>
-        <section className="board-logs" aria-label="Logs">
+        <section className="board-logs" aria-label={t('Logs')}>
           <p className="board-hint">
-            Select a cell to change its term, or paste logs like <code>1 1 2 4</code>.
+            {tRich('Select a cell to change its term, or paste logs like <code>1 1 2 4</code>.')}
           </p>
           <EditableLogGrid
             board={board}
@@ -90,7 +95,7 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
           <LeaderAndCommitEditor board={board} onChange={change} />
           <div className="board-tools">
             <label>
-              Servers{' '}
+              {t('Servers')}{' '}
               <select
                 className="field"
                 value={board.length}
@@ -104,32 +109,32 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
               </select>
             </label>
             <Button variant="quiet" disabled={undo === null} onClick={() => undo?.()}>
-              <Undo2 aria-hidden="true" /> Undo
+              <Undo2 aria-hidden="true" /> {t('Undo')}
             </Button>
             <Button
               className="board-present"
               hotkey={getShortcutHint(presenting ? 'page.cancel' : 'presentation.toggle')}
               onClick={togglePresenting}
             >
-              {presenting ? 'Leave' : 'Present'}
+              {presenting ? t('Exit') : t('Present')}
             </Button>
-            <Button onClick={() => void share()}>Share link</Button>
+            <Button onClick={() => void share()}>{t('Copy link')}</Button>
             <a
               className="button"
               href={`${LOG_BOARD_URL_FRAGMENT}/${PUZZLE_ROUTE_PREFIX}${encodeClusterLogsForUrl(board)}`}
             >
-              Make it a puzzle
+              {t('Open as puzzle')}
             </a>
             <Button aria-expanded={isExportOpen} onClick={() => setExportOpen(!isExportOpen)}>
-              Picture for a sheet
+              {t('Export image')}
             </Button>
-            <CommandButton command="dialog.qrCode" hideShortcut label="Show a QR code">
+            <CommandButton command="dialog.qrCode" hideShortcut label={t('Show QR code')}>
               <QrCode aria-hidden="true" />
             </CommandButton>
           </div>
           {isExportOpen && <LogDiagramExport analysis={analysis} />}
         </section>
-        <aside className="board-answers" aria-label="Answers">
+        <aside className="board-answers" aria-label={t('Answers')}>
           <LogAnalysisPanel
             analysis={analysis}
             isStale={analysis?.board !== board}
@@ -141,8 +146,8 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
         <div className="board-more">
           <div>
             <PuzzleList />
-            <section aria-label="Examples">
-              <h2>Examples</h2>
+            <section aria-label={t('Examples')}>
+              <h2>{t('Examples')}</h2>
               <ul className="board-examples">
                 {LOG_BOARD_EXAMPLES.map(({ name, about, logs }) => (
                   <li key={name}>
@@ -171,26 +176,27 @@ function PuzzleList() {
   const done = useStore(courseProgressStore, (state) => state.done)
   const solved = LOG_PUZZLES.filter((logs) => done.includes(puzzleProgressId(logs)))
   return (
-    <section aria-label="Puzzles">
-      <h2>Puzzles</h2>
+    <section aria-label={t('Puzzles')}>
+      <h2>{t('Puzzles')}</h2>
       <p className="board-hint">
-        What do the logs tell you? The last ones are hard.
+        {t('What can you deduce from the logs? The puzzles get harder as you go.')}
         <br />
-        <b>
-          {solved.length} of {LOG_PUZZLES.length} solved
-        </b>
+        <b>{t('{count} of {total} solved', { count: solved.length, total: LOG_PUZZLES.length })}</b>
       </p>
       <ol className="board-puzzles">
         {LOG_PUZZLES.map((logs, i) => {
           const isSolved = solved.includes(logs)
+          const number = i + 1
           return (
             <li key={logs}>
               <a
                 href={`${LOG_BOARD_URL_FRAGMENT}/${PUZZLE_ROUTE_PREFIX}${logs}`}
-                aria-label={`Puzzle ${i + 1}${isSolved ? ', solved' : ''}`}
+                aria-label={
+                  isSolved ? t('Puzzle {number}, solved', { number }) : t('Puzzle {number}', { number })
+                }
                 data-solved={isSolved || undefined}
               >
-                {isSolved ? <Check aria-hidden="true" /> : i + 1}
+                {isSolved ? <Check aria-hidden="true" /> : number}
               </a>
             </li>
           )

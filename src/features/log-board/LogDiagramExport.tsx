@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { downloadFile } from '../../services/persistence/files.ts'
 import { notifyChunkLoadError, showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -21,22 +22,23 @@ export function LogDiagramExport({ analysis }: { analysis: AnalyzedLogs | null }
       : renderLogDiagramSvg(analysis.board, { colored, solution: solved ? analysis.result : null, font })
   const save = async (saveAs: typeof saveAsPng) => {
     if (image === null) return
-    await saveAs(image).catch(() => showToast('The picture could not be made. Try SVG instead.', 'bad'))
+    await saveAs(image).catch(() => showToast(t('The PNG could not be created. Try SVG instead.'), 'bad'))
   }
   return (
-    <section className="board-sheet" aria-label="Picture for a sheet">
+    <section className="board-sheet" aria-label={t('Export image')}>
       {image !== null && (
-        <img className="board-image" src={svgToDataUrl(image.svg)} alt="The logs as they will be saved" />
+        <img className="board-image" src={svgToDataUrl(image.svg)} alt={t('Preview of the exported image')} />
       )}
       <label className="board-choice">
-        <input type="checkbox" checked={solved} onChange={() => setSolved(!solved)} /> With the answers
+        <input type="checkbox" checked={solved} onChange={() => setSolved(!solved)} /> {t('Include answers')}
       </label>
       <label className="board-choice">
-        <input type="checkbox" checked={!colored} onChange={() => setColored(!colored)} /> Black on white
+        <input type="checkbox" checked={!colored} onChange={() => setColored(!colored)} />{' '}
+        {t('Black and white')}
       </label>
       <span className="board-actions">
-        <Button onClick={() => image && saveAsSvg(image)}>Save as SVG</Button>
-        <Button onClick={() => void save(saveAsPng)}>Save as PNG</Button>
+        <Button onClick={() => image && saveAsSvg(image)}>{t('Save as SVG')}</Button>
+        <Button onClick={() => void save(saveAsPng)}>{t('Save as PNG')}</Button>
       </span>
     </section>
   )

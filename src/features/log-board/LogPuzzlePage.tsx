@@ -9,6 +9,7 @@ import {
   withServerLabels,
 } from '../../content/narration/log-board.ts'
 import { type ServerId, serverId } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { markCourseItemDone } from '../../services/persistence/progress.ts'
 import { LOG_BOARD_URL_FRAGMENT } from '../../services/routing/routes.ts'
 import { showToast } from '../../services/ui-state/ui-store.ts'
@@ -22,7 +23,6 @@ import { EditableLogGrid } from './EditableLogGrid.tsx'
 import { useLogAnalysis } from './hooks.ts'
 import { LogAnalysisPanel } from './LogAnalysisPanel.tsx'
 import {
-  COMMIT_STATUS_PHRASES,
   EMPTY_PUZZLE_GUESS,
   explainPuzzleMistakes,
   isPuzzleGuessComplete,
@@ -38,7 +38,8 @@ import type { AnalyzedLogs } from './worker/protocol.ts'
  */
 export function LogPuzzlePage({ logs }: { logs: string }) {
   const number = LOG_PUZZLES.indexOf(logs) + 1
-  const title = number === 0 ? 'A puzzle' : `Puzzle ${number} of ${LOG_PUZZLES.length}`
+  const title =
+    number === 0 ? t('Puzzle') : t('Puzzle {number} of {total}', { number, total: LOG_PUZZLES.length })
   const decoded = decodeClusterLogsFromUrl(logs)
   useFocusRecovery()
   usePageTitle(title)
@@ -50,7 +51,7 @@ export function LogPuzzlePage({ logs }: { logs: string }) {
         <p>{decoded.sentence}</p>
       )}
       <p className="board-hint">
-        <a href={LOG_BOARD_URL_FRAGMENT}>All puzzles and examples</a>
+        <a href={LOG_BOARD_URL_FRAGMENT}>{t('All puzzles and examples')}</a>
       </p>
     </CourseLayout>
   )
@@ -72,10 +73,10 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
   }
   const next = LOG_PUZZLES[number]
   const rejectEdit = () =>
-    showToast('The logs of a puzzle stay as they are. Open them on the board to change them.')
+    showToast(t('A puzzle’s logs cannot be edited. To change them, open them on the log board.'))
   return (
     <div className="board" data-puzzle={reasons === null ? 'open' : 'answered'}>
-      <section className="board-logs" aria-label="Logs">
+      <section className="board-logs" aria-label={t('Logs')}>
         <EditableLogGrid
           board={board}
           analysis={reasons === null ? null : analysis}
@@ -85,7 +86,7 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
         />
         <p className="board-hint">{describeLeaderAndCommitIndex(board)}</p>
       </section>
-      <aside className="board-answers" aria-label="Your answers">
+      <aside className="board-answers" aria-label={t('Your answers')}>
         {reasons === null ? (
           <>
             <GuessForm board={board} cell={cell} guess={guess} onChange={setGuess} />
@@ -95,40 +96,40 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
                 onClick={check}
                 disabledReason={
                   analysis === null
-                    ? 'The logs are still being looked at.'
+                    ? t('The logs are still being analyzed.')
                     : isPuzzleGuessComplete(guess, cell)
                       ? null
-                      : 'Answer each question first.'
+                      : t('Answer every question first.')
                 }
               >
-                Compare with the logs
+                {t('Check answers')}
               </Button>
             </div>
           </>
         ) : (
           <section aria-live="polite">
             <h2 tabIndex={-1} ref={focusOn}>
-              {reasons.length === 0 ? 'Your answers hold' : 'Look at this again'}
+              {reasons.length === 0 ? t('Correct') : t('Not quite')}
             </h2>
             {reasons.length === 0 && (
               <p>
-                <Check className="good" aria-hidden="true" /> The logs agree with all of them.
+                <Check className="good" aria-hidden="true" /> {t('All of your answers are right.')}
               </p>
             )}
-            <ul className="board-reasons" aria-label="Reasons">
+            <ul className="board-reasons" aria-label={t('Reasons')}>
               {reasons.map((reason) => (
                 <li key={reason}>{withServerLabels(reason, board)}</li>
               ))}
             </ul>
             <div className="board-actions">
-              {reasons.length > 0 && <Button onClick={() => setReasons(null)}>Change my answers</Button>}
+              {reasons.length > 0 && <Button onClick={() => setReasons(null)}>{t('Try again')}</Button>}
               {number > 0 && next !== undefined && (
                 <a className="button" href={`${LOG_BOARD_URL_FRAGMENT}/${PUZZLE_ROUTE_PREFIX}${next}`}>
-                  Next puzzle
+                  {t('Next puzzle')}
                 </a>
               )}
               <a className="button quiet" href={`${LOG_BOARD_URL_FRAGMENT}/${logs}`}>
-                Open on the board
+                {t('Open on the log board')}
               </a>
             </div>
           </section>
@@ -162,6 +163,12 @@ function questionCell(analysis: AnalyzedLogs): LogBoardCell | null {
   )
 }
 
+const COMMIT_STATUS_CHOICES: Readonly<Record<CommitStatus, string>> = {
+  yes: t('Definitely committed'),
+  maybe: t('Possibly committed'),
+  no: t('Not committed'),
+}
+
 interface GuessFormProps {
   readonly board: LogBoardState
   readonly cell: LogBoardCell | null
@@ -178,20 +185,20 @@ function GuessForm({ board, cell, guess, onChange }: GuessFormProps) {
     })
   return (
     <>
-      <Choice title="Can a correct cluster get here?">
+      <Choice title={t('Can a correct cluster reach this state?')}>
         {([true, false] as const).map((yes) => (
           <ToggleButton
             key={`${yes}`}
             isOn={isReachable === yes}
             onClick={() => onChange({ ...guess, isReachable: yes })}
           >
-            {yes ? 'It can' : 'It cannot'}
+            {yes ? t('Yes, it can') : t('No, it cannot')}
           </ToggleButton>
         ))}
       </Choice>
       {isReachable !== false && (
         <>
-          <Choice title="Who can win an election now?">
+          <Choice title={t('Who can win an election now?')}>
             {board.map((_, s) => (
               <ToggleButton
                 key={s}
@@ -203,14 +210,19 @@ function GuessForm({ board, cell, guess, onChange }: GuessFormProps) {
             ))}
           </Choice>
           {cell !== null && (
-            <Choice title={`Entry ${cell.index} of ${getServerLabel(board, cell.server)} …`}>
-              {(Object.keys(COMMIT_STATUS_PHRASES) as CommitStatus[]).map((status) => (
+            <Choice
+              title={t('Is {server}’s entry at index {index} committed?', {
+                server: getServerLabel(board, cell.server),
+                index: cell.index,
+              })}
+            >
+              {(Object.keys(COMMIT_STATUS_CHOICES) as CommitStatus[]).map((status) => (
                 <ToggleButton
                   key={status}
                   isOn={commitStatus === status}
                   onClick={() => onChange({ ...guess, commitStatus: status })}
                 >
-                  {COMMIT_STATUS_PHRASES[status]}
+                  {COMMIT_STATUS_CHOICES[status]}
                 </ToggleButton>
               ))}
             </Choice>

@@ -1,5 +1,7 @@
 import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
 import { type Micros, type ServerId, serverId } from '../../core/base/ids.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { TourStep } from '../../core/scenario/tour-step.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
@@ -40,17 +42,20 @@ export function withTourExplainingLogs(scenario: Scenario, note: string | null =
   const first: TourStep = {
     ...START,
     ...STEP_DEFAULTS,
-    text: `Every cluster starts with empty logs. **Watch how this one gets to yours.** ${note ?? ''}`.trim(),
+    text: joinSentences(
+      t('Every cluster starts with empty logs. **Watch how this one ends up with the logs you entered.**'),
+      note ?? '',
+    ),
   }
   const last: TourStep = {
     at: scenario.view.at,
     skip: scenario.view.skip,
     ...STEP_DEFAULTS,
-    text: '**These are your logs.**',
+    text: t('**These are your logs.**'),
   }
   // If a step already exists at the final time, append the closing text to it.
   const leaderSteps = scenario.stops.map((step) =>
-    step.at === last.at ? { ...step, text: `${step.text} ${last.text}` } : step,
+    step.at === last.at ? { ...step, text: joinSentences(step.text, last.text) } : step,
   )
   const hasFinalStep = scenario.stops.at(-1)?.at === last.at
   const stops =

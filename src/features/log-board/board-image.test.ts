@@ -32,7 +32,7 @@ test('an image without the solution reveals no answers', () => {
 test('a monochrome image with the solution shows who can win', () => {
   const { board, solution } = figure8()
   const { svg } = renderLogDiagramSvg(board, { colored: false, solution, font })
-  expect(svg).toContain('wins with S2, S3 and S4')
+  expect(svg).toContain('S1 wins. S2, S3 and S4 vote for it.')
   expect(svg).toContain('not committed')
   expect(LIGHT_THEME_TERM_COLORS.filter((color) => svg.includes(color))).toEqual([])
 })

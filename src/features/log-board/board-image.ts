@@ -1,12 +1,18 @@
 import type { CommitStatus, LogBoardAnalysis } from '../../analysis/log-board/analyze.ts'
 import type { LogBasedElectionResult, LogBoardState } from '../../analysis/log-board/board.ts'
 import {
+  COMMIT_STATUS_LABELS,
   describeElectionResultFromLogs,
   describeLeaderAndCommitIndex,
   explainUnreachableLogs,
+  formatVerdict,
   getServerLabel,
+  REACHABILITY_VERDICTS,
   withServerLabels,
 } from '../../content/narration/log-board.ts'
+import { formatCitation } from '../../content/narration/paper-sections.ts'
+import { t } from '../../core/i18n/translate.ts'
+import { countTextColumns } from './text-width.ts'
 
 interface LogDiagramOptions {
   /** Whether to color entries by term. Otherwise the image is black on white. */
@@ -56,17 +62,17 @@ export function renderLogDiagramSvg(
   const colorOf = (term: number) =>
     colored ? (LIGHT_THEME_TERM_COLORS[(term - 1) % LIGHT_THEME_TERM_COLORS.length] as string) : BLACK
   const statuses = solution === null || solution.kind === 'impossible' ? null : solution.commitStatuses
-  const labelPx = Math.max(LABEL_PX, ...board.map(({ label = '' }) => 11 * label.length + 6))
+  const labelPx = Math.max(LABEL_PX, ...board.map(({ label = '' }) => 11 * countTextColumns(label) + 6))
   const left = MARGIN_PX + labelPx + STATUS_PX
   const describeElection = (election: LogBasedElectionResult) =>
-    withServerLabels(describeElectionResultFromLogs(election, board.length), board)
+    withServerLabels(formatVerdict(describeElectionResultFromLogs(election, board.length)), board)
   const afterCells = left + columns * CELL_PX + 18
   const rows = board.flatMap(({ log, up }, s) => {
     const y = TOP_PX + s * ROW_PX
     const candidate = solution === null || solution.kind === 'impossible' ? undefined : solution.candidates[s]
     return [
       renderText(MARGIN_PX, y + 25, getServerLabel(board, s + 1), 'font-weight="650"'),
-      ...(up ? [] : [renderText(MARGIN_PX + labelPx, y + 25, 'down', 'font-size="13" fill="#666"')]),
+      ...(up ? [] : [renderText(MARGIN_PX + labelPx, y + 25, t('down'), 'font-size="13" fill="#666"')]),
       ...log.map((term, i) =>
         renderCell(left + i * CELL_PX, y, term, colorOf(term), statuses?.[s]?.[i] ?? null),
       ),
@@ -95,15 +101,16 @@ export function renderLogDiagramSvg(
     MARGIN_PX +
       Math.max(
         left + columns * CELL_PX,
-        statuses === null ? 0 : 440,
+        statuses === null ? 0 : 450,
         ...annotated.map((election) => afterCells + estimateTextWidth(describeElection(election))),
         ...verdictLines.map((line) => MARGIN_PX + estimateTextWidth(line)),
       ),
   )
   const height = verdictLines.length === 0 ? below : first + verdictLines.length * 22
+  const title = t('Logs of {count, plural, one {# server} other {# servers}}', { count: board.length })
   const svg = [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="WhitewaterSheet, Inter, sans-serif" font-size="17" fill="${BLACK}">`,
-    `<title>Logs of ${board.length} servers</title>`,
+    `<title>${escapeXml(title)}</title>`,
     `<style>@font-face{font-family:WhitewaterSheet;src:url(data:font/woff2;base64,${font}) format("woff2");font-weight:400 700}</style>`,
     `<rect width="${width}" height="${height}" fill="#fff"/>`,
     ...header,
@@ -136,26 +143,24 @@ function renderCell(x: number, y: number, term: number, color: string, status: C
 }
 
 function renderLegend(y: number): string[] {
-  const swatch = (x: number, status: CommitStatus) =>
-    `<g transform="translate(${x} ${y}) scale(0.45)">${renderCell(0, 0, 0, '#444', status).replace(/<text.*/, '')}</g>`
-  return [
-    swatch(MARGIN_PX, 'yes') + renderText(MARGIN_PX + 24, y + 14, 'certainly committed', 'font-size="13"'),
-    swatch(MARGIN_PX + 166, 'maybe') +
-      renderText(MARGIN_PX + 190, y + 14, 'may be committed', 'font-size="13"'),
-    swatch(MARGIN_PX + 318, 'no') + renderText(MARGIN_PX + 342, y + 14, 'not committed', 'font-size="13"'),
-  ]
+  const item = (x: number, status: CommitStatus) =>
+    `<g transform="translate(${x} ${y}) scale(0.45)">${renderCell(0, 0, 0, '#444', status).replace(/<text.*/, '')}</g>` +
+    renderText(x + 24, y + 14, COMMIT_STATUS_LABELS[status], 'font-size="13"')
+  return [item(MARGIN_PX, 'yes'), item(MARGIN_PX + 166, 'maybe'), item(MARGIN_PX + 326, 'no')]
 }
 
+/** Returns one sentence per line. */
 function describeReachability(result: LogBoardAnalysis): string[] {
-  if (result.kind === 'possible') return ['A correct cluster can get here.']
-  if (result.kind === 'undecided') return ['Whether a correct cluster can get here is not decided.']
-  const { text: reason, rule } = explainUnreachableLogs(result.why)
-  // One sentence per line.
-  return ['A correct cluster cannot get here.', ...reason.split(/(?<=\.) /), rule]
+  const verdict = REACHABILITY_VERDICTS[result.kind]
+  if (result.kind !== 'impossible') return [verdict]
+  const { sentences, rule } = explainUnreachableLogs(result.why)
+  return [verdict, ...sentences, formatCitation(rule)]
 }
+
+const escapeXml = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')
 
 const renderText = (x: number, y: number, text: string, attributes: string): string =>
-  `<text x="${x}" y="${y}" ${attributes}>${text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</text>`
+  `<text x="${x}" y="${y}" ${attributes}>${escapeXml(text)}</text>`
 
 /** Returns a generous estimate of the pixel width of `text` in a 14 px font. */
-const estimateTextWidth = (text: string): number => text.length * 7.4
+const estimateTextWidth = (text: string): number => countTextColumns(text) * 7.4

@@ -15,9 +15,12 @@ import {
 } from '../../content/log-board/board-text.ts'
 import { getServerLabel } from '../../content/narration/log-board.ts'
 import { type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { termColor } from '../../ui/components/format.ts'
+import { tRich } from '../../ui/components/rich-message.ts'
 import {
   withLogBoardCommitIndex,
   withLogBoardCurrentTerm,
@@ -40,23 +43,19 @@ const MIN_TERM_CHOICES = 5
 
 /** Buttons that change the selected entry's term or remove the entry. */
 export function LogEntryToolbar({ board, cell, onChange }: Props) {
-  if (cell === null) return <p className="board-bar">Select a cell to change it.</p>
+  if (cell === null) return <p className="board-bar">{t('Select a cell to change it.')}</p>
   const term = board[cell.server - 1]?.log[cell.index - 1]
+  const entry = { server: getServerLabel(board, cell.server), index: cell.index }
   return (
-    <fieldset
-      className="board-bar"
-      aria-label={`Entry ${cell.index} of ${getServerLabel(board, cell.server)}`}
-    >
-      <span>
-        {getServerLabel(board, cell.server)}, entry {cell.index}: term
-      </span>
+    <fieldset className="board-bar" aria-label={t('{server}’s entry at index {index}', entry)}>
+      <span>{t('Term of {server}’s entry {index}', entry)}</span>
       <span className="board-terms">
         {termChoices(board, term ?? 1).map((choice) => (
           <button
             key={choice}
             type="button"
             style={{ '--term': termColor(choice) } as CSSProperties}
-            aria-label={`Term ${choice}`}
+            aria-label={t('Term {term}', { term: choice })}
             aria-pressed={choice === term}
             onClick={() => onChange(withLogBoardEntryTerm(board, cell, choice), cell)}
           >
@@ -66,7 +65,7 @@ export function LogEntryToolbar({ board, cell, onChange }: Props) {
         <Button
           variant="quiet"
           singleClick
-          label="Remove this entry"
+          label={t('Remove this entry')}
           disabled={term === undefined}
           onClick={() =>
             onChange(withoutLogBoardEntry(board, cell), { ...cell, index: Math.max(1, cell.index - 1) })
@@ -98,7 +97,7 @@ export function LeaderAndCommitEditor({ board, onChange }: Omit<Props, 'cell'>) 
   return (
     <div className="board-tools board-claims">
       <label>
-        Leader{' '}
+        {t('Leader')}{' '}
         <select
           className="field"
           value={leader?.server ?? ''}
@@ -106,7 +105,7 @@ export function LeaderAndCommitEditor({ board, onChange }: Omit<Props, 'cell'>) 
             onChange(withLogBoardLeader(board, value === '' ? null : serverId(Number(value))))
           }
         >
-          <option value="">not given</option>
+          <option value="">{t('unspecified')}</option>
           {board.map((_, s) => (
             <option key={s} value={s + 1}>
               {getServerLabel(board, s + 1)}
@@ -116,7 +115,7 @@ export function LeaderAndCommitEditor({ board, onChange }: Omit<Props, 'cell'>) 
       </label>
       {leader !== null && (
         <label>
-          Term{' '}
+          {t('Term')}{' '}
           <select
             className="field"
             value={leader.term}
@@ -131,13 +130,13 @@ export function LeaderAndCommitEditor({ board, onChange }: Omit<Props, 'cell'>) 
         </label>
       )}
       <label>
-        Commit index{' '}
+        {t('Commit index')}{' '}
         <select
           className="field"
           value={commitIndex}
           onChange={({ currentTarget: { value } }) => onChange(withLogBoardCommitIndex(board, Number(value)))}
         >
-          <option value={0}>not given</option>
+          <option value={0}>{t('unspecified')}</option>
           {Array.from({ length: longest }, (_, i) => (
             <option key={i}>{i + 1}</option>
           ))}
@@ -179,7 +178,7 @@ export function LogTextEditor({
   return (
     <div className="board-text">
       <h2>
-        <label htmlFor={id}>As text</label>
+        <label htmlFor={id}>{t('Edit as text')}</label>
       </h2>
       <textarea
         id={id}
@@ -194,9 +193,9 @@ export function LogTextEditor({
         onChange={({ currentTarget }) => onInput(currentTarget.value)}
       />
       <p className="board-text-help">
-        Lines can start with any label and include <code>leader</code>, <code>term 4</code>,{' '}
-        <code>commit 2</code>, <code>vote S2</code> or <code>down</code>. A row like <code>index 1 2 3</code>{' '}
-        is skipped.
+        {tRich(
+          'Lines can start with any label and include <code>leader</code>, <code>term 4</code>, <code>commit 2</code>, <code>vote S2</code> or <code>down</code>. A row like <code>index 1 2 3</code> is skipped.',
+        )}
       </p>
       <p id={`${id}-problem`} className="board-error" aria-live="polite">
         {currentDraft?.problem}
@@ -218,8 +217,8 @@ export function TermAndVoteEditor({
   const [isOpen] = useState(() => board.some(({ currentTerm }) => currentTerm !== null))
   return (
     <details className="board-votes" open={isOpen}>
-      <summary>Labels, current terms and votes</summary>
-      <p>Set only what your question specifies.</p>
+      <summary>{t('Labels, current terms and votes')}</summary>
+      <p>{t('Set only what your question specifies.')}</p>
       {board.map(({ currentTerm, votedFor }, s) => {
         const server = serverId(s + 1)
         const name = getServerLabel(board, server)
@@ -228,7 +227,7 @@ export function TermAndVoteEditor({
             <LabelField board={board} server={server} onChange={onChange} />
             <select
               className="field"
-              aria-label={`Current term of ${name}`}
+              aria-label={t('{server}’s current term', { server: name })}
               value={currentTerm ?? ''}
               onChange={({ currentTarget: { value } }) =>
                 onChange(
@@ -236,27 +235,27 @@ export function TermAndVoteEditor({
                 )
               }
             >
-              <option value="">any term</option>
+              <option value="">{t('any term')}</option>
               {terms.map((choice) => (
                 <option key={choice} value={choice}>
-                  term {choice}
+                  {t('term {term}', { term: choice })}
                 </option>
               ))}
             </select>
             <select
               className="field"
-              aria-label={`Vote of ${name} in that term`}
+              aria-label={t('{server}’s vote in that term', { server: name })}
               disabled={currentTerm === null}
               value={votedFor ?? ''}
               onChange={({ currentTarget: { value } }) =>
                 onChange(withLogBoardVotedFor(board, server, parseVote(value)))
               }
             >
-              <option value="">any vote</option>
-              <option value="nobody">no vote</option>
+              <option value="">{t('any vote')}</option>
+              <option value="nobody">{t('no vote')}</option>
               {board.map((_, other) => (
                 <option key={other} value={other + 1}>
-                  voted for {getServerLabel(board, other + 1)}
+                  {t('voted for {server}', { server: getServerLabel(board, other + 1) })}
                 </option>
               ))}
             </select>
@@ -277,20 +276,23 @@ function LabelField({ board, server, onChange }: Omit<Props, 'cell'> & { server:
     const next = withLogBoardLabel(board, server, draft.trim())
     if (next !== null) return onChange(next)
     showToast(
-      `Choose a label that is not taken and is not a keyword such as “down”. ${SERVER_LABEL_RULE}`,
+      joinSentences(
+        t('Choose a label that is not already in use and is not a keyword such as “down”.'),
+        SERVER_LABEL_RULE,
+      ),
       'bad',
     )
   }
   return (
     <input
       className="field"
-      aria-label={`Label of server ${server}`}
+      aria-label={t('Label for server {server}', { server })}
       value={draft ?? label}
       autoCapitalize="off"
       spellCheck={false}
       onChange={({ currentTarget }) => setDraft(currentTarget.value)}
       onBlur={save}
-      onKeyDown={({ key }) => key === 'Enter' && save()}
+      onKeyDown={({ key, nativeEvent }) => key === 'Enter' && !nativeEvent.isComposing && save()}
     />
   )
 }

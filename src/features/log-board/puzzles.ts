@@ -1,13 +1,16 @@
 import type { CommitStatus } from '../../analysis/log-board/analyze.ts'
-import type { LogBoardCell } from '../../analysis/log-board/board.ts'
+import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
 import type { LogEntryOverwritePlan } from '../../analysis/log-board/entry-loss.ts'
 import {
   describeElectionResultFromLogs,
   describeLeaderHistory,
   describeWhetherEntryIsSafe,
   explainUnreachableLogs,
+  formatVerdict,
 } from '../../content/narration/log-board.ts'
-import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
+import type { ServerId } from '../../core/base/ids.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { findServersWithEntry } from './analysis.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
@@ -68,41 +71,43 @@ export function explainPuzzleMistakes(
 ): string[] {
   const { result, board, losses } = analysis
   if (result.kind === 'impossible')
-    return isReachable ? [`These logs cannot occur. ${explainUnreachableLogs(result.why).text}`] : []
+    return isReachable
+      ? [joinSentences(t('These logs cannot occur.'), ...explainUnreachableLogs(result.why).sentences)]
+      : []
   if (result.kind === 'undecided') return []
-  if (isReachable === false) return [`These logs can occur. ${describeLeaderHistory(result.history)}`]
+  if (isReachable === false)
+    return [joinSentences(t('These logs can occur.'), describeLeaderHistory(result.history))]
   const winnerMistakes = result.candidates
     .filter(({ server, wins }) => wins !== winners.includes(server))
-    .map(
-      (candidate) =>
-        `${formatNodeName(candidate.server)} ${describeElectionResultFromLogs(candidate, board.length)}.`,
-    )
+    .map((candidate) => formatVerdict(describeElectionResultFromLogs(candidate, board.length)))
   const actualStatus =
     cell === null ? null : (result.commitStatuses[cell.server - 1]?.[cell.index - 1] ?? null)
   if (cell === null || actualStatus === null || actualStatus === commitStatus) return winnerMistakes
   const loss = losses[cell.server - 1]?.[cell.index - 1] ?? null
-  const holders = findServersWithEntry(board, cell).length
-  return [
-    ...winnerMistakes,
-    `Entry ${cell.index} ${COMMIT_STATUS_PHRASES[actualStatus]}. ${explainCommitStatus(actualStatus, holders, analysis, loss)}`,
-  ]
+  return [...winnerMistakes, explainCommitStatus(actualStatus, board, cell, loss)]
 }
 
 function explainCommitStatus(
-  commitStatus: CommitStatus,
-  holders: number,
-  { board }: AnalyzedLogs,
+  status: CommitStatus,
+  board: LogBoardState,
+  cell: LogBoardCell,
   loss: LogEntryOverwritePlan | null,
 ): string {
-  if (commitStatus === 'yes') return 'Every run that ends in these logs commits it.'
-  if (commitStatus === 'maybe') return 'A majority has it, but the logs do not tell when it got there.'
-  if (loss === null) return 'No run that ends in these logs commits it.'
-  return describeWhetherEntryIsSafe(commitStatus, holders, board.length, loss).replace(/^No\. /, '')
+  const { index } = cell
+  if (status === 'yes')
+    return t('Entry {index} is definitely committed. Every run that produces these logs commits it.', {
+      index,
+    })
+  if (status === 'maybe')
+    return t(
+      'Entry {index} may or may not be committed. It is stored on a majority, but the logs do not show when it was replicated.',
+      { index },
+    )
+  const holders = findServersWithEntry(board, cell).length
+  return joinSentences(
+    t('Entry {index} is not committed.', { index }),
+    loss === null
+      ? t('No run that produces these logs commits it.')
+      : describeWhetherEntryIsSafe(status, holders, board.length, loss).reason,
+  )
 }
-
-/** User-facing text for each commit status, completing a sentence such as "Entry 3 …". */
-export const COMMIT_STATUS_PHRASES = {
-  yes: 'is certainly committed',
-  maybe: 'may be committed',
-  no: 'is not committed',
-} as const

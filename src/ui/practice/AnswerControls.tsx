@@ -7,6 +7,7 @@ import {
   type PracticeQuestion,
 } from '../../analysis/practice/question.ts'
 import { formatNodeName } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { Button } from '../components/Button.tsx'
 
 /** Stands for the reply in a draft answer to an AppendEntries question until the user chooses one. */
@@ -37,25 +38,25 @@ export function AnswerControls({ question, draft, onChange }: Props) {
     option(label, draft[0] === value, [value, ...draft.slice(1)])
   switch (question.kind) {
     case 'vote':
-      return <Group legend="The reply">{[single('Grant the vote', 1), single('Refuse', 0)]}</Group>
+      return <Group legend={t('The reply')}>{[single(t('Grant the vote'), 1), single(t('Refuse'), 0)]}</Group>
     case 'append':
       return (
         <>
-          <Group legend="The reply">{[single('Success', 1), single('Failure', 0)]}</Group>
+          <Group legend={t('The reply')}>{[single(t('Success'), 1), single(t('Failure'), 0)]}</Group>
           {onChange !== null && <LogEditor question={question} draft={draft} onChange={onChange} />}
         </>
       )
     case 'commit': {
       const { length } = getPracticeServer(question.cluster, question.leader).log
       return (
-        <Group legend="The commitIndex after this reply">
+        <Group legend={t('The commitIndex after this reply')}>
           {Array.from({ length }, (_, i) => single(`${i + 1}`, i + 1))}
         </Group>
       )
     }
     case 'winners':
       return (
-        <Group legend="The servers that can win">
+        <Group legend={t('The servers that can win')}>
           {listServerIds(question.cluster).map((id) => {
             const isOn = draft.includes(id)
             const next = isOn ? draft.filter((other) => other !== id) : [...draft, id].sort((a, b) => a - b)
@@ -71,22 +72,24 @@ function LogEditor({ question, draft, onChange }: Props<AppendQuestion>) {
   const length = draft.length - 1
   const maxLength = getPracticeServer(question.cluster, question.follower).log.length + entries.length
   return (
-    <Group legend="Edit the log in the “Your answer” row if it changes">
+    <Group legend={t('Edit the log in the “Your answer” row if it changes')}>
       <Button disabled={length === 0} onClick={() => onChange?.(draft.slice(0, -1))}>
-        Delete last entry
+        {t('Delete last entry')}
       </Button>
       {[...new Set(entries)].map((term) => (
         <Button key={term} disabled={length >= maxLength} onClick={() => onChange?.([...draft, term])}>
-          {`Append term ${term}`}
+          {t('Append term {term}', { term })}
         </Button>
       ))}
       <Button
         variant="quiet"
         onClick={() => onChange?.(createDraftAnswer(question).with(0, draft[0] ?? NO_REPLY))}
       >
-        Reset log
+        {t('Reset log')}
       </Button>
-      <span className="visually-hidden" role="status">{`Your log is [${draft.slice(1).join(', ')}].`}</span>
+      <span className="visually-hidden" role="status">
+        {t('Your log is [{terms}].', { terms: draft.slice(1).join(', ') })}
+      </span>
     </Group>
   )
 }

@@ -3,6 +3,7 @@ import type { CSSProperties } from 'react'
 import { listServerIds } from '../../analysis/practice/clusters.ts'
 import { getPracticeServer, type PracticeQuestion } from '../../analysis/practice/question.ts'
 import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { termColor } from '../components/format.ts'
 import '../course/log-grid.css'
 
@@ -23,19 +24,28 @@ function listRows(question: PracticeQuestion): PracticeLogRow[] {
   const { cluster } = question
   const row = (id: ServerId, ...details: string[]): PracticeLogRow => {
     const { log, up, isLeader = false } = getPracticeServer(cluster, id)
-    return { name: formatNodeName(id), details: up ? details : ['down'], entries: log, isLeader, isDown: !up }
+    return {
+      name: formatNodeName(id),
+      details: up ? details : [t('down')],
+      entries: log,
+      isLeader,
+      isDown: !up,
+    }
   }
-  const termOf = (id: ServerId) => `term ${getPracticeServer(cluster, id).currentTerm}`
+  const termOf = (id: ServerId) => t('term {term}', { term: getPracticeServer(cluster, id).currentTerm })
   switch (question.kind) {
     case 'vote': {
       const { candidate, voter } = question
       const { votedFor } = getPracticeServer(cluster, voter)
-      const vote = votedFor === 'nobody' ? 'no vote yet' : `voted for ${formatNodeName(votedFor)}`
-      return [row(candidate, termOf(candidate), 'candidate'), row(voter, termOf(voter), vote)]
+      const vote =
+        votedFor === 'nobody'
+          ? t('no vote yet')
+          : t('voted for {server}', { server: formatNodeName(votedFor) })
+      return [row(candidate, termOf(candidate), t('candidate')), row(voter, termOf(voter), vote)]
     }
     case 'append': {
       const { entries, prevLogIndex: offset } = question.request
-      const request = entries.length === 0 ? [] : [{ name: 'Request', entries, offset }]
+      const request = entries.length === 0 ? [] : [{ name: t('Request'), entries, offset }]
       return [...request, row(question.follower, termOf(question.follower))]
     }
     case 'commit':
@@ -61,11 +71,11 @@ export function PracticeLogGrid({ question, extraRows = [] }: Props) {
   return (
     <div className="practice-logs">
       <div className="board-scroll" style={{ '--columns': Math.max(columns, 7) } as CSSProperties}>
-        <table className="board-grid" aria-label="Logs">
+        <table className="board-grid" aria-label={t('Logs')}>
           <thead>
             <tr>
               <th scope="col" className="board-name">
-                <small>Index</small>
+                <small>{t('Index')}</small>
               </th>
               {indexes.map((index) => (
                 <th scope="col" key={index}>
@@ -79,7 +89,7 @@ export function PracticeLogGrid({ question, extraRows = [] }: Props) {
               <tr key={name} data-down={isDown ? '' : undefined}>
                 <th scope="row" className="board-name">
                   {name}
-                  {isLeader && <Crown role="img" aria-label="leader" />}
+                  {isLeader && <Crown role="img" aria-label={t('leader')} />}
                   {details.map((detail) => (
                     <small key={detail}> {detail}</small>
                   ))}
@@ -92,7 +102,7 @@ export function PracticeLogGrid({ question, extraRows = [] }: Props) {
           </tbody>
         </table>
       </div>
-      <p>Each box is a log entry and shows the entry’s term.</p>
+      <p>{t('Each box is a log entry and shows the entry’s term.')}</p>
     </div>
   )
 }

@@ -7,6 +7,7 @@ import {
 } from '../../analysis/practice/practice.ts'
 import { describePracticeQuestion, explainPracticeSolution } from '../../content/practice/question-text.ts'
 import { buildPracticeScenario } from '../../content/practice/scenario.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { Button } from '../components/Button.tsx'
 import { PaperSectionLink } from '../components/rich-text.tsx'
 import { useOpenScenarioWithAutoplay } from '../tour/use-open-in-simulator.ts'
@@ -68,7 +69,7 @@ function Question({ question, answer, onSubmit, initialDraft, onDraftChange, act
         )}
         <PracticeLogGrid
           question={question}
-          extraRows={question.kind === 'append' ? [{ name: 'Your answer', entries: shown.slice(1) }] : []}
+          extraRows={question.kind === 'append' ? [{ name: t('Your answer'), entries: shown.slice(1) }] : []}
         />
       </div>
       <div className="practice-answer">
@@ -77,10 +78,10 @@ function Question({ question, answer, onSubmit, initialDraft, onDraftChange, act
           <div className="practice-actions">
             <Button
               variant="primary"
-              disabledReason={isDraftComplete(draft) ? null : 'Choose an answer first.'}
+              disabledReason={isDraftComplete(draft) ? null : t('Choose an answer first.')}
               onClick={submit}
             >
-              Check answer
+              {t('Check answer')}
             </Button>
           </div>
         ) : (
@@ -108,7 +109,7 @@ function Verdict({ question, answer, actions, takesFocus }: VerdictProps) {
     <div className="practice-verdict" data-correct={isCorrect}>
       <h3 ref={heading} tabIndex={-1}>
         {isCorrect ? <Check aria-hidden="true" /> : <X aria-hidden="true" />}
-        {isCorrect ? 'Correct' : 'Not quite'}
+        {isCorrect ? t('Correct') : t('Not quite')}
       </h3>
       <p>
         <b>{outcome}</b>
@@ -119,7 +120,7 @@ function Verdict({ question, answer, actions, takesFocus }: VerdictProps) {
       <div className="practice-actions">
         {actions}
         <Button onClick={() => openScenario(buildPracticeScenario(question, answer))}>
-          <Play aria-hidden="true" /> Watch it
+          <Play aria-hidden="true" /> {t('Watch it')}
         </Button>
       </div>
       <p className="practice-rule">
