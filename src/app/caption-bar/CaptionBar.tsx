@@ -1,5 +1,5 @@
 import { useStore } from 'zustand'
-import { t } from '../../core/i18n/translate.ts'
+import { tInContext } from '../../core/i18n/translate.ts'
 import { ChallengeBar } from '../../features/course/ChallengeBar.tsx'
 import { getChallengeStore } from '../../services/challenges/challenge-attempt.ts'
 import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
@@ -15,7 +15,7 @@ export function CaptionBar() {
   const back = useBackToPreviousPageAction()
   const hasChallenge = useStore(getChallengeStore(useRun()), (attempt) => attempt.challenge !== null)
   return (
-    <section className="live-caption" aria-label={t('Now')}>
+    <section className="live-caption" aria-label={tInContext('heading', 'Now')}>
       <EventCaption />
       {hasChallenge ? (
         <ChallengeBar />

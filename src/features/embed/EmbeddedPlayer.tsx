@@ -1,6 +1,6 @@
 import { ChevronLeft, ChevronRight, ExternalLink, Pause, Play } from 'lucide-react'
 import { type ReactNode, useLayoutEffect } from 'react'
-import { t } from '../../core/i18n/translate.ts'
+import { t, tInContext } from '../../core/i18n/translate.ts'
 import { LogMatrix } from '../../ui/cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../../ui/cluster/stage/ClusterStage.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
@@ -84,7 +84,11 @@ function EmbedCaption(): ReactNode {
   const isAtStep = useIsAtTourStep()
   const isLoading = useRunState(({ frame }) => frame === null)
   return (
-    <section className="embed-caption" aria-label={t('Now')} aria-live={isAtStep ? 'polite' : 'off'}>
+    <section
+      className="embed-caption"
+      aria-label={tInContext('heading', 'Now')}
+      aria-live={isAtStep ? 'polite' : 'off'}
+    >
       {isAtStep ? <TourStepContent /> : !isLoading && <DebuggerCaption />}
     </section>
   )

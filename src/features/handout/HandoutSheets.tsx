@@ -6,7 +6,7 @@ import {
   formatElectionWinnersHeading,
 } from '../../content/narration/futures/answers.ts'
 import { formatList } from '../../core/i18n/join.ts'
-import { t } from '../../core/i18n/translate.ts'
+import { t, tInContext } from '../../core/i18n/translate.ts'
 import { translateStepText } from '../../core/scenario/stored-text.ts'
 import type { TourQuestion } from '../../core/scenario/tour-step.ts'
 import type { ServerViewModel } from '../../engine/protocol/protocol.ts'
@@ -269,7 +269,7 @@ function formatCorrectAnswer(question: TourQuestion, electionForecasts: readonly
 }
 
 const formatServers = (servers: readonly number[]): string =>
-  servers.length === 0 ? t('None of them') : formatList(servers.map(formatServerName))
+  servers.length === 0 ? tInContext('no servers', 'None of them') : formatList(servers.map(formatServerName))
 
 type ChoiceQuestion = Extract<TourQuestion, { readonly kind: 'choice' }>
 

@@ -5,7 +5,7 @@ import {
   describeElectionWinners,
 } from '../../../content/narration/futures/answers.ts'
 import { formatList } from '../../../core/i18n/join.ts'
-import { t } from '../../../core/i18n/translate.ts'
+import { t, tInContext } from '../../../core/i18n/translate.ts'
 import type { TourQuestion } from '../../../core/scenario/tour-step.ts'
 import type { Position } from '../../../engine/protocol/protocol.ts'
 import { formatServerName } from '../../../ui/components/format.ts'
@@ -27,8 +27,8 @@ export function SpeakerNotes({ status }: { status: PresentationStatus }) {
     <div className="prompter">
       <h1>{title}</h1>
       {notes !== '' && <p className="prompter-notes">{notes}</p>}
-      <section aria-label={t('Now')}>
-        <h2>{t('Now')}</h2>
+      <section aria-label={tInContext('heading', 'Now')}>
+        <h2>{tInContext('heading', 'Now')}</h2>
         <p>
           {isSuspended ? (
             t('You have left the tour. Choose “Back to the lecture” to continue.')
@@ -70,7 +70,10 @@ function listAnswerParagraphs(question: Exclude<TourQuestion, { kind: 'do' }>): 
         .filter((_, i) => i === (question.right ?? i))
         .map(({ text, reply }) => `**${text}** · ${reply}`.replace(/ · $/, ''))
     case 'servers':
-      return [`**${formatList(question.right.map(formatServerName)) || t('None of them')}**`, question.reply]
+      return [
+        `**${formatList(question.right.map(formatServerName)) || tInContext('no servers', 'None of them')}**`,
+        question.reply,
+      ]
     case 'number':
       return [`**${question.right}**`, question.reply]
     default:
