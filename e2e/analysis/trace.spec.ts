@@ -111,11 +111,11 @@ test('the standalone report escapes HTML from the trace', async ({ page }, info)
 test('the user can step through a violation’s causes, including in presentation mode', async ({ page }) => {
   await page.goto('/#/trace')
   await page.getByRole('button', { name: 'Try an example' }).click()
-  await page.getByRole('button', { name: 'How it came about' }).click()
+  await page.getByRole('button', { name: 'How it happened' }).click()
   await page.getByRole('button', { name: 'Earlier' }).click()
   await expect(now(page)).toContainText('S3 starts an election.')
   await expect(page.getByText('Line 53 of your trace')).toBeVisible()
-  await now(page).getByRole('button', { name: 'To the problem' }).click()
+  await now(page).getByRole('button', { name: 'Go to problem' }).click()
   await expect(page.getByText('Line 58 of your trace')).toBeVisible()
   await lines(page).getByRole('button', { name: /^60/ }).click()
   await expect(page.getByText('Line 60 of your trace')).toBeVisible()
@@ -141,7 +141,7 @@ test('a correct run with the same faults is shown beside the trace and opens as 
   await page.getByRole('button', { name: 'Try an example' }).click()
   await expect(now(page)).toContainText('S1 voted for S3')
   await page.getByRole('button', { name: 'Open as scenario' }).click()
-  const correct = page.getByRole('region', { name: 'A correct Raft' })
+  const correct = page.getByRole('region', { name: 'Correct Raft', exact: true })
   await expect(correct.getByRole('button', { name: /^S3, candidate, term 2/ })).toBeVisible()
   // In the correct run, S3 gets no votes because it lacks an entry.
   await page.getByRole('button', { name: /S3 became leader of term 2/ }).click()
@@ -149,8 +149,8 @@ test('a correct run with the same faults is shown beside the trace and opens as 
     page.getByRole('region', { name: 'Your Raft' }).getByRole('button', { name: /^S3, leader/ }),
   ).toBeVisible()
   await expect(correct.getByRole('button', { name: /^S3, candidate, term 2/ })).toBeVisible()
-  await page.getByRole('button', { name: 'Open alone' }).click()
-  await expect(page).toHaveTitle(/Example, with a correct Raft/)
+  await page.getByRole('button', { name: 'Open in simulator' }).click()
+  await expect(page).toHaveTitle(/Example, with correct Raft/)
 })
 
 test('loading a long trace can be canceled', async ({ page }) => {
@@ -176,7 +176,7 @@ test('the trace guide offers a logging snippet to copy and documents the format'
   await page.getByRole('button', { name: 'Copy' }).first().click()
   await expect(page.getByText('Copied')).toBeVisible()
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('def trace(server, event')
-  await page.getByText('All about the format').click()
+  await page.getByText('Format reference').click()
   await expect(page.getByRole('cell', { name: 'logFrom', exact: true })).toBeVisible()
   await expectNoAxeViolations(page, 'the whole format')
 })

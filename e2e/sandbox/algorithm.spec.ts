@@ -80,7 +80,7 @@ test('during playback the rules stay in place under a moving pointer', async ({ 
   const header = panel(page).getByRole('button', { name: 'Leaders', exact: true })
   await expect(decidingRule(page)).toBeVisible()
   await header.hover()
-  await expect(panel(page)).toContainText('Updates on hold')
+  await expect(panel(page)).toContainText('Updates paused')
   const shown = await panel(page).innerText()
   await expectStable(page, 1500, async () => {
     await header.hover()
@@ -94,7 +94,7 @@ test('a broken rule is marked, with what the server did instead', async ({ page 
   const settings = { ...FIGURE_7.settings, voteWithoutComparing: true }
   await openApp(page, await scenarioLinkAt({ ...FIGURE_7, settings }, 21.81))
   await expect(decidingRule(page)).toContainText('Broken by your settings')
-  await expect(decidingRule(page)).toContainText('lastLogTerm 6 < own last term 7 the check is skipped')
+  await expect(decidingRule(page)).toContainText('lastLogTerm 6 < own last term 7 skip the check')
   await expect(rule(page, 'grant the vote')).toContainText('votedFor ← S1')
   await expectNoAxeViolations(page, 'a broken rule', '.algorithm')
 })

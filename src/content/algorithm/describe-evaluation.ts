@@ -1,4 +1,6 @@
 import { type LogIndex, logIndex, formatNodeName as name, type ServerId } from '../../core/base/ids.ts'
+import { formatList } from '../../core/i18n/join.ts'
+import { t, tInContext } from '../../core/i18n/translate.ts'
 import type {
   CommittedTerm,
   ElectionTimeout,
@@ -10,7 +12,7 @@ import type {
   RuleValues,
   TermComparison,
 } from '../../core/raft/model/rules.ts'
-import { describeDuration, formatEntryRange, formatNodeList, pluralForm } from '../narration/sentence.ts'
+import { describeDuration, formatEntryRange, formatNodeList } from '../narration/sentence.ts'
 
 /** One evaluation of a rule in the paper's notation. Either part may be empty. */
 export interface EvaluationText {
@@ -47,339 +49,446 @@ const compareCommittedTerm = ({ commitIndex, entryTerm, currentTerm }: Committed
     : `commitIndex = ${commitIndex}, ${compareEntryTerm(commitIndex, entryTerm, currentTerm)}`
 const formatVote = (votedFor: ServerId | null) => (votedFor === null ? 'null' : name(votedFor))
 const formatEntriesAfter = (index: LogIndex, last: LogIndex) => formatEntryRange(logIndex(index + 1), last)
+const formatSet = (servers: readonly ServerId[]) => `{${servers.map(name).join(', ')}}`
 const formatPeerVariable = (variable: string, peer: ServerId) => `${variable}[${name(peer)}]`
 
-function formatQuorum(label: string, { agreed, sets }: QuorumCount): string {
-  const counts = sets.map(({ count, needed }, i) => {
-    const prefix = sets.length === 1 ? '' : i === 0 ? 'old voters: ' : 'new voters: '
-    return `${prefix}${count} of ${needed} needed`
-  })
-  return `${label} ${formatNodeList(agreed) || 'nobody'} (${counts.join('; ')})`
+/** Returns the servers that agreed, and their number in each set of voters, as values for a message. */
+function formatQuorum({ agreed, sets }: QuorumCount) {
+  const [first = '', second] = sets.map(({ count, needed }) =>
+    t('{count} of {needed} needed', { count, needed }),
+  )
+  return {
+    servers: formatNodeList(agreed) || tInContext('empty list of servers', 'nobody'),
+    tally:
+      second === undefined
+        ? first
+        : t('old voters: {oldTally}; new voters: {newTally}', { oldTally: first, newTally: second }),
+  }
 }
 
 function formatLeaderContact({ isLeader, elapsed, limit }: LeaderContact): string {
-  if (isLeader) return 'this server is the leader'
-  if (elapsed === null) return 'no contact with a leader'
-  return `last contact ${describeDuration(elapsed)} ago, limit ${describeDuration(limit)}`
+  if (isLeader) return t('this server is the leader')
+  if (elapsed === null) return t('no contact with a leader')
+  return t('last contact {elapsed} ago, limit {limit}', {
+    elapsed: describeDuration(elapsed),
+    limit: describeDuration(limit),
+  })
 }
 
 const OBSTACLES = {
-  NoConfiguration: 'no election: the members are unknown',
-  NotAMember: 'no election: not a member',
-  Learner: 'no election: a learner',
-  Lends: 'no election: a lease may still be valid',
+  NoConfiguration: t('no election: the members are unknown'),
+  NotAMember: t('no election: not a member'),
+  Learner: t('no election: this server is a learner'),
+  Lends: t('no election: a lease may still be valid'),
 }
 const describeTimeout = ({ waited, isForced, obstacle }: ElectionTimeout): Description => [
-  `${isForced ? 'forced' : 'expired'} after ${describeDuration(waited)}`,
+  isForced
+    ? t('forced after {duration}', { duration: describeDuration(waited) })
+    : t('expired after {duration}', { duration: describeDuration(waited) }),
   obstacle === null ? '' : OBSTACLES[obstacle],
 ]
 
 const TRANSFER_REFUSALS = {
-  NotLeader: 'refuse: not the leader',
-  Itself: 'refuse: the target is already the leader',
-  NotAVoter: 'refuse: the target is not a voter',
-  UnderWay: 'refuse: a transfer is in progress',
-  StaleTerm: 'ignore: the request is from an older term',
-  Leader: 'ignore: already the leader',
-  NotAMember: 'ignore: not a member',
+  NotLeader: t('refuse: not the leader'),
+  Itself: t('refuse: the target is already the leader'),
+  NotAVoter: t('refuse: the target is not a voter'),
+  UnderWay: t('refuse: a transfer is in progress'),
+  StaleTerm: t('ignore: the request is from an older term'),
+  Leader: t('ignore: already the leader'),
+  NotAMember: t('ignore: not a member'),
 }
 
-const REJECT = 'reply success = false'
-const REFUSE = 'reply voteGranted = false'
-const SKIP = 'the check is skipped'
+const REJECT = t('reply success = false')
+const REFUSE = t('reply voteGranted = false')
+const GRANT = t('reply voteGranted = true')
+const LAST_INDEX = t('last index')
+const CONFIGURATION_INDEX = t('configuration index')
+const SKIP = t('skip the check')
 
 const DESCRIPTIONS: { readonly [Id in RuleId]: (values: RuleValues[Id]) => Description } = {
   'appendEntries.term': (terms) => [compareTerms(terms), { effect: REJECT }],
   'appendEntries.prevLog': ({ prevLogIndex, prevLogTerm, ownTerm, lastIndex }) => {
-    const actions = { effect: REJECT, broken: 'accept the request anyway' }
-    if (prevLogIndex === 0) return ['prevLogIndex = 0, so nothing precedes', actions]
+    const actions = { effect: REJECT, broken: t('accept the request anyway') }
+    if (prevLogIndex === 0) return [t('prevLogIndex = 0, so there is no previous entry'), actions]
     if (ownTerm !== null)
       return [match(`log[${prevLogIndex}].term`, ownTerm, 'prevLogTerm', prevLogTerm), actions]
     if (prevLogIndex > lastIndex)
-      return [compare('prevLogIndex', prevLogIndex, 'last index', lastIndex), actions]
-    return [`entry ${prevLogIndex} is in the snapshot`, actions]
+      return [compare('prevLogIndex', prevLogIndex, LAST_INDEX, lastIndex), actions]
+    return [t('entry {index} is in the snapshot', { index: prevLogIndex }), actions]
   },
   'appendEntries.truncate': ({ erased }) => {
-    if (erased === null) return ['no conflict', '']
+    if (erased === null) return [t('no conflict'), '']
     const { first, last, ownTerm, leaderTerm } = erased
-    const range = formatEntryRange(first, last)
+    const entries = formatEntryRange(first, last)
     return [
-      leaderTerm === null ? 'no conflict' : `log[${first}].term ${ownTerm} ≠ the leader’s ${leaderTerm}`,
-      { effect: `delete ${range}`, broken: `delete ${range} anyway` },
+      leaderTerm === null
+        ? t('no conflict')
+        : t('log[{index}].term {ownTerm} ≠ the leader’s {leaderTerm}', { index: first, ownTerm, leaderTerm }),
+      { effect: t('delete {entries}', { entries }), broken: t('delete {entries} anyway', { entries }) },
     ]
   },
   'appendEntries.append': ({ entryCount, appended }) =>
     appended === null
-      ? [entryCount === 0 ? 'no entries' : 'no new entries', '']
-      : ['', `append ${formatEntryRange(appended.first, appended.last)}`],
+      ? [entryCount === 0 ? t('no entries') : t('no new entries'), '']
+      : ['', t('append {entries}', { entries: formatEntryRange(appended.first, appended.last) })],
   'appendEntries.commit': ({ leaderCommit, lastNewIndex, commitIndex, to }) => [
     compare('leaderCommit', leaderCommit, 'commitIndex', commitIndex),
     {
       effect: `commitIndex ← min(${leaderCommit}, ${lastNewIndex}) = ${to}`,
-      none: leaderCommit > commitIndex ? `but the request ends at index ${lastNewIndex}` : '',
+      none:
+        leaderCommit > commitIndex ? t('but the request ends at index {index}', { index: lastNewIndex }) : '',
     },
   ],
 
   'requestVote.term': (terms) => [compareTerms(terms), { effect: REFUSE }],
   'requestVote.votedFor': ({ term, candidateId, rival }) => [
     rival === null
-      ? `no other vote in term ${term}`
+      ? t('no other vote in term {term}', { term })
       : `votedFor ${name(rival)} ≠ candidateId ${name(candidateId)}`,
     { effect: REFUSE, broken: SKIP },
   ],
   'requestVote.upToDate': ({ own, candidate }) => [
     own.term === candidate.term
-      ? `same last term, ${compare('lastLogIndex', candidate.index, 'own', own.index)}`
-      : compare('lastLogTerm', candidate.term, 'own last term', own.term),
+      ? t('same last term, {comparison}', {
+          comparison: compare('lastLogIndex', candidate.index, t('own last index'), own.index),
+        })
+      : compare('lastLogTerm', candidate.term, t('own last term'), own.term),
     { effect: REFUSE, broken: SKIP },
   ],
   'requestVote.grant': ({ candidateId, isRepeated }) =>
     isRepeated
-      ? [`votedFor is already ${name(candidateId)}`, 'reply voteGranted = true']
-      : ['', `votedFor ← ${name(candidateId)}, reply voteGranted = true`],
+      ? [t('votedFor is already {candidate}', { candidate: name(candidateId) }), GRANT]
+      : ['', t('votedFor ← {candidate}, reply voteGranted = true', { candidate: name(candidateId) })],
 
   'server.higherTerm': ({ term, currentTerm, role }) => [
     compareTerms({ term, currentTerm }),
     {
-      effect: `currentTerm ← ${term}, votedFor ← null${role === 'follower' ? '' : ', step down'}`,
-      broken: `stay ${role} in term ${currentTerm}`,
+      effect:
+        role === 'follower'
+          ? t('currentTerm ← {term}, votedFor ← null', { term })
+          : t('currentTerm ← {term}, votedFor ← null, step down', { term }),
+      broken: t(
+        'remain {role, select, leader {leader} candidate {a candidate} follower {a follower} other {a pre-candidate}} in term {term}',
+        { role, term: currentTerm },
+      ),
     },
   ],
   'server.apply': ({ commitIndex, lastApplied, to }) => [
     compare('commitIndex', commitIndex, 'lastApplied', lastApplied),
     {
-      effect: `apply ${formatEntriesAfter(lastApplied, to)}, lastApplied ← ${to}`,
-      broken: `apply ${formatEntriesAfter(lastApplied, to)}, beyond commitIndex`,
+      effect: t('apply {entries}, lastApplied ← {index}', {
+        entries: formatEntriesAfter(lastApplied, to),
+        index: to,
+      }),
+      broken: t('apply {entries}, beyond commitIndex', { entries: formatEntriesAfter(lastApplied, to) }),
     },
   ],
   'server.persist': ({ term, lastIndex, isSynced }) =>
     isSynced
-      ? [`on disk: currentTerm ${term}, last index ${lastIndex}`, '']
-      : [`in the page cache: last index ${lastIndex}`, 'continue without fsync'],
+      ? [t('on disk: currentTerm {term}, last index {lastIndex}', { term, lastIndex }), '']
+      : [t('in the page cache: last index {lastIndex}', { lastIndex }), t('continue without fsync')],
   'server.restart': ({ stored, restored, lastIndex }) => [
-    `on disk: currentTerm ${stored.currentTerm}, votedFor ${formatVote(stored.votedFor)}, last index ${lastIndex}`,
-    { broken: `currentTerm ← ${restored.currentTerm}, votedFor ← ${formatVote(restored.votedFor)}` },
+    t('on disk: currentTerm {term}, votedFor {vote}, last index {lastIndex}', {
+      term: stored.currentTerm,
+      vote: formatVote(stored.votedFor),
+      lastIndex,
+    }),
+    {
+      broken: t('currentTerm ← {currentTerm}, votedFor ← {votedFor}', {
+        currentTerm: restored.currentTerm,
+        votedFor: formatVote(restored.votedFor),
+      }),
+    },
   ],
-  'server.retry': ({ peer }) => ['', `retry the request to ${name(peer)}`],
+  'server.retry': ({ peer }) => ['', t('retry the request to {peer}', { peer: name(peer) })],
   'server.staleReply': ({ peer, requestTerm, currentTerm, role }) => [
     requestTerm === currentTerm
-      ? `as ${role}, this server is no longer waiting for that reply`
-      : compare('request’s term', requestTerm, 'currentTerm', currentTerm),
-    `ignore the reply from ${name(peer)}`,
+      ? t(
+          'as {role, select, leader {leader} candidate {a candidate} follower {a follower} other {a pre-candidate}}, this server is no longer waiting for that reply',
+          { role },
+        )
+      : compare(t('request’s term'), requestTerm, 'currentTerm', currentTerm),
+    t('ignore the reply from {peer}', { peer: name(peer) }),
   ],
 
   'follower.resetTimer': ({ peer, cause, timeout }) => [
-    `${cause === 'leader' ? 'heard from' : 'voted for'} ${name(peer)}`,
-    timeout === null ? 'no timer: not a member' : `election timer ← ${describeDuration(timeout)}`,
+    cause === 'leader'
+      ? t('heard from {leader}', { leader: name(peer) })
+      : t('voted for {candidate}', { candidate: name(peer) }),
+    timeout === null
+      ? t('no timer: not a member')
+      : t('election timer ← {timeout}', { timeout: describeDuration(timeout) }),
   ],
   'follower.timeout': describeTimeout,
   'follower.redirect': ({ leaderId }) =>
     leaderId === null
-      ? ['no known leader', 'tell the client to retry']
-      : ['', `redirect to ${name(leaderId)}`],
+      ? [t('no known leader'), t('tell the client to retry')]
+      : ['', t('redirect to {leader}', { leader: name(leaderId) })],
 
   'candidate.start': ({ currentTerm, to, keptVotes }) => [
     `currentTerm = ${currentTerm}`,
     {
-      effect: `currentTerm ← ${to}, votedFor ← self`,
-      broken: `currentTerm ← ${to}, but keep the old ${pluralForm(keptVotes.length, 'vote')} of ${formatNodeList(keptVotes)}`,
+      effect: t('currentTerm ← {term}, votedFor ← self', { term: to }),
+      broken: t(
+        'currentTerm ← {term}, but keep the old {count, plural, one {vote} other {votes}} from {servers}',
+        { term: to, count: keptVotes.length, servers: formatNodeList(keptVotes) },
+      ),
     },
   ],
   'candidate.majority': (quorum) => [
-    formatQuorum('votes from', quorum),
-    { effect: 'become leader', broken: 'become leader without a majority' },
+    t('votes from {servers} ({tally})', formatQuorum(quorum)),
+    { effect: t('become leader'), broken: t('become leader without a majority') },
   ],
-  'candidate.yield': (values) => [compareTerms(values), `become a follower of ${name(values.leaderId)}`],
+  'candidate.yield': (values) => [
+    compareTerms(values),
+    t('become a follower of {leader}', { leader: name(values.leaderId) }),
+  ],
   'candidate.timeout': describeTimeout,
 
-  'leader.initialize': ({ nextIndex }) => ['', `nextIndex[] ← ${nextIndex}, matchIndex[] ← 0`],
-  'leader.noOp': ({ index, term }) => ['', `append entry ${index} in term ${term}`],
-  'leader.heartbeat': ({ peers }) => ['', `send to ${formatNodeList(peers)}`],
-  'leader.append': ({ index, term }) => ['', `append entry ${index} in term ${term}`],
+  'leader.initialize': ({ nextIndex }) => [
+    '',
+    t('nextIndex[] ← {nextIndex}, matchIndex[] ← 0', { nextIndex }),
+  ],
+  'leader.noOp': ({ index, term }) => ['', t('append entry {index} in term {term}', { index, term })],
+  'leader.heartbeat': ({ peers }) => ['', t('send to {servers}', { servers: formatNodeList(peers) })],
+  'leader.append': ({ index, term }) => ['', t('append entry {index} in term {term}', { index, term })],
   'leader.send': ({ peer, nextIndex, lastIndex, sentThrough }) => [
-    compare('last index', lastIndex, formatPeerVariable('nextIndex', peer), nextIndex),
-    `send ${formatEntryRange(nextIndex, sentThrough)} to ${name(peer)}`,
+    compare(LAST_INDEX, lastIndex, formatPeerVariable('nextIndex', peer), nextIndex),
+    t('send {entries} to {peer}', { entries: formatEntryRange(nextIndex, sentThrough), peer: name(peer) }),
   ],
   'leader.success': ({ peer, matchIndex, acknowledged, nextIndex }) => [
-    compare('acknowledged', acknowledged, formatPeerVariable('matchIndex', peer), matchIndex),
-    { effect: `matchIndex ← ${acknowledged}, nextIndex ← ${nextIndex}` },
+    compare(
+      tInContext('label of a log index', 'acknowledged'),
+      acknowledged,
+      formatPeerVariable('matchIndex', peer),
+      matchIndex,
+    ),
+    { effect: t('matchIndex ← {acknowledged}, nextIndex ← {nextIndex}', { acknowledged, nextIndex }) },
   ],
   'leader.backUp': ({ peer, rejectedIndex, to }) => [
-    `${name(peer)} rejected prevLogIndex ${rejectedIndex}`,
+    t('{peer} rejected prevLogIndex {index}', { peer: name(peer), index: rejectedIndex }),
     `${formatPeerVariable('nextIndex', peer)} ← ${to}`,
   ],
   'leader.commit': ({ index, commitIndex, holders }) => [
-    `${compare('index', index, 'commitIndex', commitIndex)}${index > commitIndex ? `, stored on ${formatNodeList(holders)}` : ''}`,
+    index > commitIndex
+      ? t('index {index} > commitIndex {commitIndex}, stored on {servers}', {
+          index,
+          commitIndex,
+          servers: formatNodeList(holders),
+        })
+      : compare(t('index'), index, 'commitIndex', commitIndex),
     {
       effect: `commitIndex ← ${index}`,
-      broken: `commitIndex ← ${index} without a majority`,
-      none: index > commitIndex ? `but entry ${index} is from an earlier term` : '',
+      broken: t('commitIndex ← {index} without a majority', { index }),
+      none: index > commitIndex ? t('but entry {index} is from an earlier term', { index }) : '',
     },
   ],
   'leader.ownTerm': ({ index, entryTerm, currentTerm }) => [
     compareEntryTerm(index, entryTerm, currentTerm),
-    { effect: `do not commit entry ${index} yet`, broken: `commit entry ${index} anyway` },
+    {
+      effect: t('do not commit entry {index} yet', { index }),
+      broken: t('commit entry {index} anyway', { index }),
+    },
   ],
 
   'snapshot.take': ({ first, last, retained }) => [
     `lastApplied = ${last}`,
     retained === 0
-      ? `compact ${formatEntryRange(first, last)}`
-      : `snapshot through index ${last}, and retain the last ${retained} in the log`,
+      ? t('compact {entries}', { entries: formatEntryRange(first, last) })
+      : t(
+          'snapshot through index {index}, and retain the last {count, plural, one {entry} other {# entries}} in the log',
+          { index: last, count: retained },
+        ),
   ],
   'snapshot.send': ({ peer, nextIndex, lastIncludedIndex, offset }) => [
     compare(formatPeerVariable('nextIndex', peer), nextIndex, 'lastIncludedIndex', lastIncludedIndex),
-    `send the chunk at offset ${offset}`,
+    t('send the chunk at offset {offset}', { offset }),
   ],
   'snapshot.resume': ({ peer, lastIncludedIndex }) => [
-    `${name(peer)} has everything through index ${lastIncludedIndex}`,
+    t('{peer} has everything through index {index}', { peer: name(peer), index: lastIncludedIndex }),
     '',
   ],
-  'installSnapshot.term': (terms) => [compareTerms(terms), { effect: 'reject the chunk' }],
+  'installSnapshot.term': (terms) => [compareTerms(terms), { effect: t('reject the chunk') }],
   'installSnapshot.stale': ({ lastIncludedIndex, commitIndex }) => [
     compare('lastIncludedIndex', lastIncludedIndex, 'commitIndex', commitIndex),
-    { effect: 'reply without installing it', broken: 'accept it anyway' },
+    { effect: t('reply without installing it'), broken: t('accept it anyway') },
   ],
   'installSnapshot.chunk': ({ offset, received, total }) => [
-    `offset ${offset}, ${received} of ${total} bytes received`,
-    { effect: received < total ? 'wait for more' : '', none: 'reject: an earlier chunk is missing' },
+    t('offset {offset}, {received} of {total} bytes received', { offset, received, total }),
+    { effect: received < total ? t('wait for more') : '', none: t('reject: an earlier chunk is missing') },
   ],
   'installSnapshot.keepLog': ({ lastIncluded: { index, term }, ownTerm }) => [
     ownTerm === null
-      ? `the log has no entry ${index}`
+      ? t('the log has no entry {index}', { index })
       : match(`log[${index}].term`, ownTerm, 'lastIncludedTerm', term),
-    { effect: `keep any entries after ${index}`, broken: `keep any entries after ${index} anyway` },
+    {
+      effect: t('keep any entries after {index}', { index }),
+      broken: t('keep any entries after {index} anyway', { index }),
+    },
   ],
   'installSnapshot.discardLog': ({ entryCount }) => [
     '',
-    `discard ${entryCount} ${pluralForm(entryCount, 'entry', 'entries')}`,
+    t('discard {count, plural, one {# entry} other {# entries}}', { count: entryCount }),
   ],
   'installSnapshot.load': ({ lastIncludedIndex }) => [
     '',
-    `commitIndex ← ${lastIncludedIndex}, lastApplied ← ${lastIncludedIndex}`,
+    t('commitIndex ← {lastIncludedIndex}, lastApplied ← {lastIncludedIndex}', { lastIncludedIndex }),
   ],
 
   'preVote.start': ({ currentTerm, proposedTerm }) => [
     `currentTerm = ${currentTerm}`,
-    `propose term ${proposedTerm}`,
+    t('propose term {term}', { term: proposedTerm }),
   ],
   'preVote.leaderContact': (contact) => [formatLeaderContact(contact), { effect: REFUSE }],
   'preVote.grant': ({ candidateId, proposedTerm }) => [
-    `${name(candidateId)} proposes term ${proposedTerm}`,
-    'reply voteGranted = true',
+    t('{candidate} proposes term {term}', { candidate: name(candidateId), term: proposedTerm }),
+    GRANT,
   ],
   'preVote.majority': (quorum) => [
-    formatQuorum('pre-votes from', quorum),
-    { effect: 'become a candidate', broken: 'become a candidate without a majority' },
+    t('pre-votes from {servers} ({tally})', formatQuorum(quorum)),
+    { effect: t('become a candidate'), broken: t('become a candidate without a majority') },
   ],
 
   'checkQuorum.stepDown': (quorum) => [
-    formatQuorum('counted', quorum),
-    { effect: 'step down', broken: 'stay leader without a majority' },
+    t('counted {servers} ({tally})', formatQuorum(quorum)),
+    { effect: t('step down'), broken: t('stay leader without a majority') },
   ],
-  'checkQuorum.disregard': (contact) => [formatLeaderContact(contact), `keep currentTerm, ${REFUSE}`],
+  'checkQuorum.disregard': (contact) => [
+    formatLeaderContact(contact),
+    t('keep currentTerm, reply voteGranted = false'),
+  ],
 
   'session.open': ({ client, index, evictedCount }) => [
     '',
-    `open session ${index} for ${name(client)}${evictedCount > 0 ? `, evict ${evictedCount}` : ''}`,
+    evictedCount > 0
+      ? t('open session {index} for {client}, evict {count, plural, one {# session} other {# sessions}}', {
+          index,
+          client: name(client),
+          count: evictedCount,
+        })
+      : t('open session {index} for {client}', { index, client: name(client) }),
   ],
   'session.duplicate': ({ client, serial, index }) => [
-    `${name(client)}’s request ${serial} is a duplicate`,
-    `skip entry ${index}`,
+    t('{client}’s request {serial} is a duplicate', { client: name(client), serial }),
+    t('skip entry {index}', { index }),
   ],
   'session.expired': ({ client, serial, index }) => [
-    `${name(client)}’s request ${serial} has no session`,
-    `skip entry ${index}`,
+    t('{client}’s request {serial} has no session', { client: name(client), serial }),
+    t('skip entry {index}', { index }),
   ],
 
-  'read.ownEntry': (terms) => [compareCommittedTerm(terms), { effect: 'hold the read', broken: SKIP }],
+  'read.ownEntry': (terms) => [compareCommittedTerm(terms), { effect: t('hold the read'), broken: SKIP }],
   'read.lease': ({ remaining }) => [
-    remaining > 0 ? `${describeDuration(remaining)} left` : 'no valid lease',
-    { effect: 'answer the read', broken: 'answer without a majority’s lease' },
+    remaining > 0 ? t('{duration} left', { duration: describeDuration(remaining) }) : t('no valid lease'),
+    { effect: t('answer the read'), broken: t('answer without a lease from a majority') },
   ],
   'read.start': ({ readIndex }) => ['', `readIndex ← ${readIndex}`],
   'read.confirm': ({ quorum }) => [
-    quorum === null ? 'no other server is asked' : formatQuorum('confirmed by', quorum),
-    { effect: 'answer the read', broken: 'answer the read anyway' },
+    quorum === null
+      ? t('no other server is asked')
+      : t('confirmed by {servers} ({tally})', formatQuorum(quorum)),
+    { effect: t('answer the read'), broken: t('answer the read anyway') },
   ],
-  'read.askLeader': ({ leaderId }) => ['', `send ReadIndex to ${name(leaderId)}`],
+  'read.askLeader': ({ leaderId }) => ['', t('send ReadIndex to {leader}', { leader: name(leaderId) })],
   'read.followerAnswer': ({ readIndex, lastApplied }) => [
     readIndex === null
-      ? 'the leader is not asked'
+      ? t('the leader is not asked')
       : compare('lastApplied', lastApplied, 'readIndex', readIndex),
-    { effect: 'answer the read', broken: 'answer the read anyway' },
+    { effect: t('answer the read'), broken: t('answer the read anyway') },
   ],
 
   'batch.collect': ({ first, delay }) => [
     '',
-    `start a batch at entry ${first}, wait ${describeDuration(delay)}`,
+    t('start a batch at entry {index}, wait {delay}', { index: first, delay: describeDuration(delay) }),
   ],
-  'batch.send': ({ first, last }) => ['', `release ${formatEntryRange(first, last)}`],
+  'batch.send': ({ first, last }) => ['', t('release {entries}', { entries: formatEntryRange(first, last) })],
   'pipeline.mode': ({ peer, mode }) => [
     '',
-    mode === 'replicate' ? `start pipelining to ${name(peer)}` : `stop pipelining to ${name(peer)}`,
+    mode === 'replicate'
+      ? t('start pipelining to {peer}', { peer: name(peer) })
+      : t('stop pipelining to {peer}', { peer: name(peer) }),
   ],
-  'pipeline.limit': ({ peer, inFlight }) => [`${inFlight} in flight to ${name(peer)}`, 'wait for a reply'],
+  'pipeline.limit': ({ peer, inFlight }) => [
+    t('{count} in flight to {peer}', { count: inFlight, peer: name(peer) }),
+    t('wait for a reply'),
+  ],
 
   'membership.oneChange': ({ configurationIndex, commitIndex }) => [
-    compare('configuration index', configurationIndex, 'commitIndex', commitIndex),
-    { effect: 'a change is in progress: retry later' },
+    compare(CONFIGURATION_INDEX, configurationIndex, 'commitIndex', commitIndex),
+    { effect: t('a change is in progress: retry later') },
   ],
   'membership.ownEntry': (terms) => [
     compareCommittedTerm(terms),
-    { effect: 'tell the client to retry', broken: SKIP },
+    { effect: t('tell the client to retry'), broken: SKIP },
   ],
   'membership.overlap': ({ changedCount, method }) => [
-    `${changedCount} ${pluralForm(changedCount, 'server')} to add or remove`,
+    t('{count, plural, one {# server} other {# servers}} to add or remove', { count: changedCount }),
     {
-      effect: method === 'joint' ? 'use joint consensus' : 'refuse the change',
-      broken: 'change them all at once',
+      effect: method === 'joint' ? t('use joint consensus') : t('refuse the change'),
+      broken: t('change them all at once'),
     },
   ],
   'membership.catchUp': ({ learners, lastIndex }) => [
     '',
-    `bring ${formatNodeList(learners)} up to index ${lastIndex}`,
+    t('bring {servers} up to index {index}', { servers: formatNodeList(learners), index: lastIndex }),
   ],
   'membership.promote': ({ learners, took, limit }) => [
-    `the round took ${describeDuration(took)}, limit ${describeDuration(limit)}`,
-    { effect: `add ${formatNodeList(learners)}` },
+    t('the round took {duration}, limit {limit}', {
+      duration: describeDuration(took),
+      limit: describeDuration(limit),
+    }),
+    { effect: t('add {servers}', { servers: formatNodeList(learners) }) },
   ],
-  'membership.abort': ({ learners }) => ['', `do not add ${formatNodeList(learners)}`],
+  'membership.abort': ({ learners }) => [
+    '',
+    t('do not add {servers}', { servers: formatNodeList(learners) }),
+  ],
   'membership.promoteLearner': ({ peer, matchIndex, needed, isResponsive }) => [
     isResponsive
-      ? `matchIndex ${matchIndex}, at least ${needed} needed`
-      : `no recent reply from ${name(peer)}`,
-    { effect: `make ${name(peer)} a voter` },
+      ? t('matchIndex {matchIndex}, at least {needed} needed', { matchIndex, needed })
+      : t('no recent reply from {peer}', { peer: name(peer) }),
+    { effect: t('make {peer} a voter', { peer: name(peer) }) },
   ],
   'membership.force': ({ voters, currentTerm, to }) => [
     `currentTerm = ${currentTerm}`,
-    `append a configuration of only ${formatNodeList(voters)} in term ${to}`,
+    t('append a configuration of only {servers} in term {term}', {
+      servers: formatNodeList(voters),
+      term: to,
+    }),
   ],
-  'membership.adopt': ({ index, configuration: { voters, next, learners } }) => [
-    index === 0 ? 'initial configuration' : `configuration at index ${index}`,
-    `voters ← ${[voters, ...(next === null ? [] : [next])].map((set) => `{${set.map(name).join(', ')}}`).join(' and ')}${learners === undefined ? '' : `, learners ← {${learners.map(name).join(', ')}}`}`,
-  ],
+  'membership.adopt': ({ index, configuration: { voters, next, learners } }) => {
+    const sets = formatList((next === null ? [voters] : [voters, next]).map(formatSet))
+    return [
+      index === 0 ? t('initial configuration') : t('configuration at index {index}', { index }),
+      learners === undefined
+        ? t('voters ← {voters}', { voters: sets })
+        : t('voters ← {voters}, learners ← {learners}', { voters: sets, learners: formatSet(learners) }),
+    ]
+  },
   'membership.leaveJoint': ({ index, commitIndex }) => [
-    compare('configuration index', index, 'commitIndex', commitIndex),
-    'append the new configuration',
+    compare(CONFIGURATION_INDEX, index, 'commitIndex', commitIndex),
+    t('append the new configuration'),
   ],
   'membership.stepDown': ({ index, commitIndex }) => [
-    compare('configuration index', index, 'commitIndex', commitIndex),
-    'step down',
+    compare(CONFIGURATION_INDEX, index, 'commitIndex', commitIndex),
+    t('step down'),
   ],
 
   'transfer.start': ({ target, refusal }) => [
-    `target ${name(target)}`,
-    refusal === null ? 'start the transfer' : TRANSFER_REFUSALS[refusal],
+    t('target {target}', { target: name(target) }),
+    refusal === null ? t('start the transfer') : TRANSFER_REFUSALS[refusal],
   ],
-  'transfer.rejectCommand': ({ target }) => [`transferring to ${name(target)}`, 'tell the client to retry'],
+  'transfer.rejectCommand': ({ target }) => [
+    t('transferring to {target}', { target: name(target) }),
+    t('tell the client to retry'),
+  ],
   'transfer.timeoutNow': ({ target, matchIndex, lastIndex }) => [
-    compare(formatPeerVariable('matchIndex', target), matchIndex, 'last index', lastIndex),
-    { effect: `send TimeoutNow to ${name(target)}` },
+    compare(formatPeerVariable('matchIndex', target), matchIndex, LAST_INDEX, lastIndex),
+    { effect: t('send TimeoutNow to {target}', { target: name(target) }) },
   ],
   'transfer.elect': (values) => [
     compareTerms(values),
-    values.refusal === null ? 'become a candidate' : TRANSFER_REFUSALS[values.refusal],
+    values.refusal === null ? t('become a candidate') : TRANSFER_REFUSALS[values.refusal],
   ],
-  'transfer.abort': ({ target }) => ['', `cancel the transfer to ${name(target)}`],
+  'transfer.abort': ({ target }) => ['', t('cancel the transfer to {target}', { target: name(target) })],
 }

@@ -1,5 +1,6 @@
 import { unreachable } from '../../core/base/assert.ts'
 import { formatNodeName } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { formatClientCommand } from '../../core/raft/model/format-command.ts'
 import type { ServerMessage } from '../../core/raft/model/messages.ts'
 import type { RuleEvaluation, RuleId } from '../../core/raft/model/rules.ts'
@@ -7,50 +8,49 @@ import type { ServerStep } from '../../core/simulation/notable-events.ts'
 import { formatEntryRange } from '../narration/sentence.ts'
 
 /** Returns a heading for the input that a server handled, such as `S7 handles AppendEntries from S1`. */
-export function formatStepTitle({ server, input, evaluations }: ServerStep): string {
-  const name = formatNodeName(server)
+export function formatStepTitle({ server: id, input, evaluations }: ServerStep): string {
+  const server = formatNodeName(id)
   switch (input.kind) {
     case 'Message':
-      return `${name} handles ${MESSAGE_NAMES[input.message.kind]} from ${formatNodeName(input.message.from)}`
+      return formatMessageStepTitle(server, input.message)
     case 'Started':
-      return `${name} starts`
+      return t('{server} starts', { server })
     case 'Restarted':
-      return `${name} restarts`
+      return t('{server} restarts', { server })
     case 'Tick':
     case 'ElectionTimeout':
       return evaluations.some(({ rule }) => rule === 'follower.timeout' || rule === 'candidate.timeout')
-        ? `${name}’s election timer expires`
-        : `${name} handles a timer`
+        ? t('{server}’s election timer expires', { server })
+        : t('{server} handles a timer', { server })
     case 'Written':
-      return `${name} finishes a disk write`
+      return t('{server} finishes a disk write', { server })
     case 'Heartbeat':
-      return `${name} is told to send heartbeats`
+      return t('{server} is told to send heartbeats', { server })
     case 'Retry':
-      return `${name} is told to retry its request to ${formatNodeName(input.peer)}`
+      return t('{server} is told to retry its request to {peer}', {
+        server,
+        peer: formatNodeName(input.peer),
+      })
     case 'Transfer':
-      return `${name} is told to hand over to ${formatNodeName(input.to)}`
+      return t('{server} is told to transfer leadership to {target}', {
+        server,
+        target: formatNodeName(input.to),
+      })
     case 'ForceConfiguration':
-      return `${name} is forced into a new configuration`
+      return t('{server} is forced into a new configuration', { server })
     case 'SettingsChanged':
-      return `${name} adopts new settings`
+      return t('{server} adopts new settings', { server })
     default:
       return unreachable(input)
   }
 }
 
-const MESSAGE_NAMES: Readonly<Record<ServerMessage['kind'], string>> = {
-  AppendEntries: 'AppendEntries',
-  AppendEntriesReply: 'an AppendEntries reply',
-  RequestVote: 'RequestVote',
-  RequestVoteReply: 'a RequestVote reply',
-  PreVote: 'PreVote',
-  PreVoteReply: 'a PreVote reply',
-  InstallSnapshot: 'InstallSnapshot',
-  InstallSnapshotReply: 'an InstallSnapshot reply',
-  TimeoutNow: 'TimeoutNow',
-  ReadIndex: 'ReadIndex',
-  ReadIndexReply: 'a ReadIndex reply',
-  ClientRequest: 'a request',
+function formatMessageStepTitle(server: string, { kind, from }: ServerMessage): string {
+  const values = { server, sender: formatNodeName(from), rpc: kind.replace(/Reply$/, '') }
+  if (kind === 'ClientRequest') return t('{server} handles a request from {sender}', values)
+  return kind.endsWith('Reply')
+    ? t('{server} handles {sender}’s {rpc} reply', values)
+    : t('{server} handles {rpc} from {sender}', values)
 }
 
 /** Lists the arguments or results of the message that a server handled, such as `term 8`. Empty for other inputs. */
@@ -64,7 +64,7 @@ export function listStepArguments({ input }: ServerStep): readonly string[] {
       const [first, last] = [message.entries[0], message.entries.at(-1)]
       return [
         ...fields(message, 'term', 'prevLogIndex', 'prevLogTerm'),
-        first && last ? formatEntryRange(first.index, last.index) : 'no entries',
+        first && last ? formatEntryRange(first.index, last.index) : t('no entries'),
         ...fields(message, 'leaderCommit'),
       ]
     }

@@ -1,3 +1,4 @@
+import { t } from '../../core/i18n/translate.ts'
 import { isLeaderStickinessEnabled } from '../../core/raft/election/check-quorum.ts'
 import type { PaperSection } from '../../core/raft/model/facts.ts'
 import type { RuleId } from '../../core/raft/model/rules.ts'
@@ -40,179 +41,183 @@ const QUORUM = { alsoBrokenBy: ['count-minority'] }
 
 /** Every rule in display order. The numbers are those of Figures 2 and 13. */
 export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
-  'appendEntries.term': rule('1. Reject a request from an older term.', '§5.1'),
-  'appendEntries.prevLog': rule('2. Reject if the previous entry does not match.', '§5.3', {
+  'appendEntries.term': rule(t('1. Reject a request from an older term.'), '§5.1'),
+  'appendEntries.prevLog': rule(t('2. Reject if the previous entry does not match.'), '§5.3', {
     without: 'skip-consistency-check',
     alsoBrokenBy: ['ignore-snapshot-boundary'],
   }),
-  'appendEntries.truncate': rule('3. Truncate the log only where it conflicts.', '§5.3', {
+  'appendEntries.truncate': rule(t('3. Truncate the log only where it conflicts.'), '§5.3', {
     without: 'truncate-always',
   }),
-  'appendEntries.append': rule('4. Append the entries that are missing.', '§5.3'),
-  'appendEntries.commit': rule('5. Advance commitIndex toward leaderCommit.', '§5.3'),
+  'appendEntries.append': rule(t('4. Append the entries that are missing.'), '§5.3'),
+  'appendEntries.commit': rule(t('5. Advance commitIndex toward leaderCommit.'), '§5.3'),
 
-  'requestVote.term': rule('1. Refuse a candidate from an older term.', '§5.1'),
-  'requestVote.votedFor': rule('2a. Refuse if this term’s vote went to another.', '§5.2', {
+  'requestVote.term': rule(t('1. Refuse a candidate from an older term.'), '§5.1'),
+  'requestVote.votedFor': rule(t('2a. Refuse if this term’s vote went to someone else.'), '§5.2', {
     without: 'vote-twice',
   }),
-  'requestVote.upToDate': rule('2b. Refuse if its log is less up-to-date.', '§5.4.1', {
+  'requestVote.upToDate': rule(t('2b. Refuse if its log is less up-to-date.'), '§5.4.1', {
     without: 'vote-without-comparing',
     alsoBrokenBy: ['ignore-snapshot-boundary'],
   }),
-  'requestVote.grant': rule('2c. Otherwise, grant the vote.', '§5.2'),
+  'requestVote.grant': rule(t('2c. Otherwise, grant the vote.'), '§5.2'),
 
-  'server.higherTerm': rule('Adopt a higher term and become a follower.', '§5.1', {
+  'server.higherTerm': rule(t('Adopt a higher term and become a follower.'), '§5.1', {
     without: 'ignore-terms-in-replies',
   }),
-  'server.apply': rule('Apply entries in order once they are committed.', '§5.3', {
+  'server.apply': rule(t('Apply entries in order once they are committed.'), '§5.3', {
     without: 'apply-uncommitted',
   }),
-  'server.persist': rule('Wait for the disk before relying on a write.', 'Fig. 2', {
+  'server.persist': rule(t('Wait for the disk before relying on a write.'), 'Fig. 2', {
     without: 'reply-before-fsync',
   }),
-  'server.restart': rule('Restart with the saved term, vote and log.', 'Fig. 2', {
+  'server.restart': rule(t('Restart with the saved term, vote and log.'), 'Fig. 2', {
     without: 'forget-vote',
     alsoBrokenBy: ['forget-term'],
   }),
-  'server.retry': rule('Resend a request that goes unanswered.', '§5.1'),
-  'server.staleReply': rule('Ignore a reply that no longer applies.', '§5.1'),
+  'server.retry': rule(t('Resend a request that goes unanswered.'), '§5.1'),
+  'server.staleReply': rule(t('Ignore a reply that no longer applies.'), '§5.1'),
 
   'follower.resetTimer': rule(
-    'Reset the election timer on hearing from the leader or granting a vote.',
+    t('Reset the election timer on hearing from the leader or granting a vote.'),
     '§5.2',
   ),
-  'follower.timeout': rule('If the timer expires, run for election.', '§5.2'),
-  'follower.redirect': rule('Redirect clients to the leader.', '§8'),
+  'follower.timeout': rule(t('If the timer expires, run for election.'), '§5.2'),
+  'follower.redirect': rule(t('Redirect clients to the leader.'), '§8'),
 
   'candidate.start': rule(
-    'Start a new term, vote for yourself, reset the timer and send RequestVote to all.',
+    t('Start a new term, vote for yourself, reset the timer and send RequestVote to all.'),
     '§5.2',
     {
       without: 'keep-old-votes',
     },
   ),
-  'candidate.majority': rule('With votes from a majority, become leader.', '§5.2', {
+  'candidate.majority': rule(t('With votes from a majority, become leader.'), '§5.2', {
     without: 'count-minority',
   }),
-  'candidate.yield': rule('On hearing from this term’s leader, follow it.', '§5.2'),
-  'candidate.timeout': rule('If the timer expires again, start over.', '§5.2'),
+  'candidate.yield': rule(t('On hearing from this term’s leader, follow it.'), '§5.2'),
+  'candidate.timeout': rule(t('If the timer expires again, start over.'), '§5.2'),
 
-  'leader.initialize': rule('Once elected, reset nextIndex and matchIndex.', '§5.3'),
-  'leader.noOp': rule('Once elected, append a no-op entry.', '§8', { isEnabled: ({ noOp }) => noOp }),
-  'leader.heartbeat': rule('Send heartbeats to prevent elections.', '§5.2'),
-  'leader.append': rule('Append each client command, and reply once it is applied.', '§5.3'),
-  'leader.send': rule('Send each follower the entries from nextIndex.', '§5.3'),
-  'leader.success': rule('On success, raise matchIndex and nextIndex.', '§5.3'),
-  'leader.backUp': rule('On a mismatch, lower nextIndex and retry.', '§5.3'),
-  'leader.commit': rule('Commit the last entry that a majority stores.', '§5.3', {
+  'leader.initialize': rule(t('Once elected, reset nextIndex and matchIndex.'), '§5.3'),
+  'leader.noOp': rule(t('Once elected, append a no-op entry.'), '§8', { isEnabled: ({ noOp }) => noOp }),
+  'leader.heartbeat': rule(t('Send heartbeats to prevent elections.'), '§5.2'),
+  'leader.append': rule(t('Append each client command, and reply once it is applied.'), '§5.3'),
+  'leader.send': rule(t('Send each follower the entries from nextIndex.'), '§5.3'),
+  'leader.success': rule(t('On success, raise matchIndex and nextIndex.'), '§5.3'),
+  'leader.backUp': rule(t('On a mismatch, lower nextIndex and retry.'), '§5.3'),
+  'leader.commit': rule(t('Commit the last entry that a majority stores.'), '§5.3', {
     without: 'count-minority',
   }),
-  'leader.ownTerm': rule('But wait if that entry is from an earlier term.', '§5.4.2', {
+  'leader.ownTerm': rule(t('But wait if that entry is from an earlier term.'), '§5.4.2', {
     without: 'commit-old-terms',
   }),
 
-  'snapshot.take': rule('Replace the applied entries with a snapshot.', '§7', SNAPSHOTS),
-  'snapshot.send': rule('Send the snapshot to a follower that needs compacted entries.', '§7', SNAPSHOTS),
-  'snapshot.resume': rule('Once the follower has it, resume sending entries.', '§7', SNAPSHOTS),
+  'snapshot.take': rule(t('Replace the applied entries with a snapshot.'), '§7', SNAPSHOTS),
+  'snapshot.send': rule(t('Send the snapshot to a follower that needs compacted entries.'), '§7', SNAPSHOTS),
+  'snapshot.resume': rule(t('Once the follower has it, resume sending entries.'), '§7', SNAPSHOTS),
 
-  'installSnapshot.term': rule('1. Reject a snapshot from an older term.', '§5.1', SNAPSHOTS),
-  'installSnapshot.stale': rule('Ignore a snapshot that has nothing new.', '§7', {
+  'installSnapshot.term': rule(t('1. Reject a snapshot from an older term.'), '§5.1', SNAPSHOTS),
+  'installSnapshot.stale': rule(t('Ignore a snapshot that has nothing new.'), '§7', {
     ...SNAPSHOTS,
     without: 'accept-stale-snapshot',
   }),
-  'installSnapshot.chunk': rule('2–4. Store chunks until the last one arrives.', '§7', SNAPSHOTS),
-  'installSnapshot.keepLog': rule('6. If the log matches, keep the later entries.', '§7', {
+  'installSnapshot.chunk': rule(t('2–4. Store chunks until the last one arrives.'), '§7', SNAPSHOTS),
+  'installSnapshot.keepLog': rule(t('6. If the log matches, keep the later entries.'), '§7', {
     ...SNAPSHOTS,
     without: 'ignore-snapshot-boundary',
   }),
-  'installSnapshot.discardLog': rule('7. Otherwise, discard the whole log.', '§7', SNAPSHOTS),
-  'installSnapshot.load': rule('5, 8. Save the snapshot and load its state.', '§7', SNAPSHOTS),
+  'installSnapshot.discardLog': rule(t('7. Otherwise, discard the whole log.'), '§7', SNAPSHOTS),
+  'installSnapshot.load': rule(t('5, 8. Save the snapshot and load its state.'), '§7', SNAPSHOTS),
 
-  'preVote.start': rule('Ask for pre-votes before starting a new term.', 'Thesis §9.6', PRE_VOTE),
-  'preVote.leaderContact': rule('Refuse while a leader is known to be active.', 'Thesis §9.6', PRE_VOTE),
-  'preVote.grant': rule('Grant a pre-vote if a vote would be granted.', 'Thesis §9.6', PRE_VOTE),
-  'preVote.majority': rule('With pre-votes from a majority, start the election.', 'Thesis §9.6', {
+  'preVote.start': rule(t('Ask for pre-votes before starting a new term.'), 'Thesis §9.6', PRE_VOTE),
+  'preVote.leaderContact': rule(t('Refuse while a leader is known to be active.'), 'Thesis §9.6', PRE_VOTE),
+  'preVote.grant': rule(t('Grant a pre-vote if a vote would be granted.'), 'Thesis §9.6', PRE_VOTE),
+  'preVote.majority': rule(t('With pre-votes from a majority, start the election.'), 'Thesis §9.6', {
     ...PRE_VOTE,
     ...QUORUM,
   }),
 
-  'checkQuorum.stepDown': rule('Step down if a majority stops replying.', 'Thesis §6.2', {
+  'checkQuorum.stepDown': rule(t('Step down if a majority stops replying.'), 'Thesis §6.2', {
     ...CHECK_QUORUM,
     ...QUORUM,
   }),
   'checkQuorum.disregard': rule(
-    'Disregard candidates while a leader is active.',
+    t('Disregard candidates while a leader is active.'),
     'Thesis §4.2.3',
     CHECK_QUORUM,
   ),
 
   'session.open': rule(
-    'Open a session, evicting the least recently used if there is no room.',
+    t('Open a session, evicting the least recently used if there is no room.'),
     'Thesis §6.3',
     SESSIONS,
   ),
-  'session.duplicate': rule('Do not apply a retried command again.', 'Thesis §6.3', {
+  'session.duplicate': rule(t('Do not apply a retried command again.'), 'Thesis §6.3', {
     ...SESSIONS,
     without: 'no-sessions',
   }),
-  'session.expired': rule('Reject a command whose session has expired.', 'Thesis §6.3', SESSIONS),
+  'session.expired': rule(t('Reject a command whose session has expired.'), 'Thesis §6.3', SESSIONS),
 
-  'read.ownEntry': rule('Hold reads until an entry from this term is committed.', 'Thesis §6.4', {
+  'read.ownEntry': rule(t('Hold reads until an entry from this term is committed.'), 'Thesis §6.4', {
     ...READ_INDEX,
     without: 'read-before-own-entry',
   }),
-  'read.lease': rule('Answer at once while the lease is valid.', 'Thesis §6.4.1', {
+  'read.lease': rule(t('Answer immediately while the lease is valid.'), 'Thesis §6.4.1', {
     isEnabled: ({ reads }) => reads === 'lease',
     alsoBrokenBy: ['count-minority', 'drifting-clocks'],
   }),
-  'read.start': rule('Save commitIndex as the readIndex, and send heartbeats.', 'Thesis §6.4', READ_INDEX),
-  'read.confirm': rule('Answer once a majority confirms the leader.', 'Thesis §6.4', {
+  'read.start': rule(t('Save commitIndex as the readIndex, and send heartbeats.'), 'Thesis §6.4', READ_INDEX),
+  'read.confirm': rule(t('Answer once a majority confirms the leader.'), 'Thesis §6.4', {
     ...QUORUM,
     isEnabled: ({ reads, followerReads }) => reads !== 'log' || followerReads === 'readIndex',
     without: 'read-locally',
   }),
-  'read.askLeader': rule('As a follower, ask the leader for a readIndex.', 'Thesis §6.4', {
+  'read.askLeader': rule(t('As a follower, ask the leader for a readIndex.'), 'Thesis §6.4', {
     isEnabled: ({ followerReads }) => followerReads === 'readIndex',
   }),
-  'read.followerAnswer': rule('As a follower, answer once the readIndex is applied.', 'Thesis §6.4', {
+  'read.followerAnswer': rule(t('As a follower, answer once the readIndex is applied.'), 'Thesis §6.4', {
     isEnabled: ({ followerReads }) => followerReads !== 'off',
     without: 'stale-follower-reads',
   }),
 
-  'batch.collect': rule('Collect commands for a short time.', 'Thesis §10.2.2', BATCHING),
-  'batch.send': rule('Then send them together.', 'Thesis §10.2.2', BATCHING),
+  'batch.collect': rule(t('Collect commands for a short time.'), 'Thesis §10.2.2', BATCHING),
+  'batch.send': rule(t('Then send them together.'), 'Thesis §10.2.2', BATCHING),
   'pipeline.mode': rule(
-    'Pipeline requests only while the logs are known to match.',
+    t('Pipeline requests only while the logs are known to match.'),
     'Thesis §10.2.2',
     PIPELINING,
   ),
-  'pipeline.limit': rule('Wait while the pipeline is full.', 'Thesis §10.2.2', PIPELINING),
+  'pipeline.limit': rule(t('Wait while the pipeline is full.'), 'Thesis §10.2.2', PIPELINING),
 
-  'membership.oneChange': rule('Hold a change until the last one has finished.', 'Thesis §4.1'),
-  'membership.ownEntry': rule('Hold a change until an entry from this term is committed.', 'Thesis §4.1', {
+  'membership.oneChange': rule(t('Hold a change until the previous one has finished.'), 'Thesis §4.1'),
+  'membership.ownEntry': rule(t('Hold a change until an entry from this term is committed.'), 'Thesis §4.1', {
     without: 'change-before-own-entry',
   }),
-  'membership.overlap': rule('Change one server at a time, or use joint consensus.', '§6', {
+  'membership.overlap': rule(t('Change one server at a time, or use joint consensus.'), '§6', {
     without: 'jump-between-configurations',
   }),
-  'membership.catchUp': rule('Let new servers catch up as learners first.', 'Thesis §4.2.1', CATCH_UP),
-  'membership.promote': rule('Make them voters after a fast enough round.', 'Thesis §4.2.1', CATCH_UP),
-  'membership.abort': rule('Give up if they do not catch up.', 'Thesis §4.2.1', CATCH_UP),
-  'membership.promoteLearner': rule('Promote a learner only if it is keeping up.', 'Thesis §4.2.1'),
-  'membership.force': rule('Outside Raft: let an operator replace the configuration.', '§6', {
+  'membership.catchUp': rule(t('Let new servers catch up as learners first.'), 'Thesis §4.2.1', CATCH_UP),
+  'membership.promote': rule(
+    t('Make them voters once a round of catch-up is fast enough.'),
+    'Thesis §4.2.1',
+    CATCH_UP,
+  ),
+  'membership.abort': rule(t('Give up if they do not catch up.'), 'Thesis §4.2.1', CATCH_UP),
+  'membership.promoteLearner': rule(t('Promote a learner only if it is keeping up.'), 'Thesis §4.2.1'),
+  'membership.force': rule(t('Outside Raft: let an operator replace the configuration.'), '§6', {
     isEnabled: () => false,
   }),
-  'membership.adopt': rule('Use the latest configuration in the log, committed or not.', '§6'),
-  'membership.leaveJoint': rule('Once the joint configuration is committed, append the new one.', '§6', {
+  'membership.adopt': rule(t('Use the latest configuration in the log, committed or not.'), '§6'),
+  'membership.leaveJoint': rule(t('Once the joint configuration is committed, append the new one.'), '§6', {
     isEnabled: ({ membership }) => membership === 'joint',
   }),
-  'membership.stepDown': rule('Step down once your own removal is committed.', '§6'),
+  'membership.stepDown': rule(t('Step down once your own removal is committed.'), '§6'),
 
-  'transfer.start': rule('On request, start handing over to another voter.', 'Thesis §3.10'),
-  'transfer.rejectCommand': rule('Turn away commands during the transfer.', 'Thesis §3.10'),
-  'transfer.timeoutNow': rule('Send TimeoutNow once the target has the whole log.', 'Thesis §3.10'),
-  'transfer.elect': rule('On TimeoutNow, start an election at once.', 'Thesis §3.10'),
-  'transfer.abort': rule('Give up after an election timeout.', 'Thesis §3.10'),
+  'transfer.start': rule(t('On request, start transferring leadership to another voter.'), 'Thesis §3.10'),
+  'transfer.rejectCommand': rule(t('Reject commands during the transfer.'), 'Thesis §3.10'),
+  'transfer.timeoutNow': rule(t('Send TimeoutNow once the target has the whole log.'), 'Thesis §3.10'),
+  'transfer.elect': rule(t('On TimeoutNow, start an election immediately.'), 'Thesis §3.10'),
+  'transfer.abort': rule(t('Give up after an election timeout.'), 'Thesis §3.10'),
 }
 
 /** Every rule's ID, in display order. */
@@ -227,28 +232,30 @@ const SECTION_TITLES: Readonly<Record<RuleId extends `${infer Prefix}.${string}`
   {
     appendEntries: 'AppendEntries',
     requestVote: 'RequestVote',
-    server: 'All servers',
-    follower: 'Followers',
-    candidate: 'Candidates',
-    leader: 'Leaders',
-    snapshot: 'Log compaction',
+    server: t('All servers'),
+    follower: t('Followers'),
+    candidate: t('Candidates'),
+    leader: t('Leaders'),
+    snapshot: t('Log compaction'),
     installSnapshot: 'InstallSnapshot',
     preVote: 'PreVote',
     checkQuorum: 'CheckQuorum',
-    session: 'Client sessions',
-    read: 'Reads',
-    batch: 'Batching',
-    pipeline: 'Pipelining',
-    membership: 'Membership changes',
-    transfer: 'Leadership transfer',
+    session: t('Client sessions'),
+    read: t('Reads'),
+    batch: t('Batching'),
+    pipeline: t('Pipelining'),
+    membership: t('Membership changes'),
+    transfer: t('Leadership transfer'),
   }
 
+const getSectionKey = (id: RuleId) => id.split('.')[0] as keyof typeof SECTION_TITLES
+
 /** Returns the heading of the section that lists a rule, such as `AppendEntries`. */
-export const getRuleSectionTitle = (id: RuleId): string =>
-  SECTION_TITLES[id.split('.')[0] as keyof typeof SECTION_TITLES]
+export const getRuleSectionTitle = (id: RuleId): string => SECTION_TITLES[getSectionKey(id)]
 
 /** Names a rule outside its section, as in `Leaders: Send heartbeats to prevent elections.` */
-export const formatRuleTitle = (id: RuleId): string => `${getRuleSectionTitle(id)}: ${RULE_TEXT[id].text}`
+export const formatRuleTitle = (id: RuleId): string =>
+  t('{section}: {rule}', { section: getRuleSectionTitle(id), rule: RULE_TEXT[id].text })
 
 /** A heading and its rules, in display order. */
 export interface RuleSection {
@@ -258,9 +265,9 @@ export interface RuleSection {
 
 /** Groups rules into sections. The sections of the `leading` rules come first, in that order. */
 export function groupRulesIntoSections(rules: readonly RuleId[], leading: readonly RuleId[]): RuleSection[] {
-  const titles = new Set([...leading, ...rules].map(getRuleSectionTitle))
-  return [...titles].map((title) => ({
-    title,
-    rules: rules.filter((id) => getRuleSectionTitle(id) === title),
+  const keys = new Set([...leading, ...rules].map(getSectionKey))
+  return [...keys].map((key) => ({
+    title: SECTION_TITLES[key],
+    rules: rules.filter((id) => getSectionKey(id) === key),
   }))
 }

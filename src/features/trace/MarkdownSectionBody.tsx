@@ -1,34 +1,89 @@
 import { Copy } from 'lucide-react'
+import { Fragment, type ReactNode } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { copyTextToClipboard } from '../../services/sharing/share.ts'
 import { showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
+import { type MarkdownBlock, type MarkdownSection, translateMarkdown } from './markdown-section.ts'
 
-/** A heading and its content, extracted from a Markdown file at build time. */
-export interface MarkdownSection {
-  readonly title: string
-  readonly parts: readonly MarkdownBlock[]
+/** Renders a Markdown section in the active language, with a copy button on each code block. */
+export const MarkdownSectionBody = ({ section }: { section: MarkdownSection }) =>
+  section.blocks.map((block, i) => (
+    <div key={i} className={block.kind === 'code' ? 'trace-code' : 'trace-text'}>
+      <Block block={block} />
+    </div>
+  ))
+
+function Block({ block }: { block: MarkdownBlock }) {
+  switch (block.kind) {
+    case 'code':
+      return (
+        <>
+          <pre>{block.code}</pre>
+          <Button small onClick={() => void copy(block.code)}>
+            <Copy aria-hidden="true" /> {t('Copy')}
+          </Button>
+        </>
+      )
+    case 'paragraph':
+      return <p>{renderMessage(block.text)}</p>
+    case 'list':
+      return (
+        <ul>
+          {block.items.map((item) => (
+            <li key={item}>{renderMessage(item)}</li>
+          ))}
+        </ul>
+      )
+    case 'table':
+      return (
+        <table>
+          <thead>
+            <tr>
+              {block.header.map((cell, i) => (
+                <th key={i}>{renderMessage(cell)}</th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {block.rows.map((row, i) => (
+              <tr key={i}>
+                {row.map((cell, j) => (
+                  <td key={j}>{renderMessage(cell)}</td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )
+  }
 }
 
-/** One part of a Markdown section: either rendered HTML or the source text of a code block. */
-export type MarkdownBlock = { readonly html: string } | { readonly code: string }
+/** Matches a code span, bold text, italic text or a link. */
+const INLINE_MARKUP = /(`[^`]+`|\*\*.+?\*\*|\*[^*`]+\*|\[[^\]`]+\]\([^)]+\))/
 
-/** Renders a Markdown section, with a copy button on each code block. */
-export const MarkdownSectionBody = ({ section }: { section: MarkdownSection }) =>
-  section.parts.map((part) =>
-    'code' in part ? (
-      <div key={part.code} className="trace-code">
-        <pre>{part.code}</pre>
-        <Button small onClick={() => void copy(part.code)}>
-          <Copy aria-hidden="true" /> Copy
-        </Button>
-      </div>
-    ) : (
-      // biome-ignore lint/security/noDangerouslySetInnerHtml: made from this project's own docs when the page is built
-      <div key={part.html} className="trace-text" dangerouslySetInnerHTML={{ __html: part.html }} />
-    ),
-  )
+/**
+ * Translates a message and renders its inline Markdown. A catalog cannot inject markup: HTML is shown as text,
+ * and a link must lead to an address that the English links to.
+ */
+function renderMessage(message: string): ReactNode {
+  const renderSpan = (span: string): ReactNode => {
+    if (span.startsWith('`')) return <code>{span.slice(1, -1)}</code>
+    if (span.startsWith('**')) return <strong>{render(span.slice(2, -2))}</strong>
+    if (span.startsWith('*')) return <em>{span.slice(1, -1)}</em>
+    const [label, href] = span.slice(1, -1).split('](')
+    return message.includes(`](${href})`) ? <a href={href}>{label}</a> : label
+  }
+  // `split` puts the matches at the odd positions.
+  const render = (text: string): ReactNode =>
+    text
+      .split(INLINE_MARKUP)
+      .map((part, i) => <Fragment key={i}>{i % 2 === 0 ? part : renderSpan(part)}</Fragment>)
+  return render(translateMarkdown(message))
+}
 
 async function copy(code: string): Promise<void> {
-  if (await copyTextToClipboard(Promise.resolve(code))) showToast('Copied')
-  else showToast('This browser does not let the page copy. Select the code and copy it yourself.', 'bad')
+  if (await copyTextToClipboard(Promise.resolve(code))) showToast(t('Copied'))
+  else
+    showToast(t('The browser blocked access to the clipboard. Select the code and copy it manually.'), 'bad')
 }

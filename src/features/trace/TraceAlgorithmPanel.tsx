@@ -1,10 +1,12 @@
 import { useMemo } from 'react'
 import { RULE_IDS, RULE_TEXT } from '../../content/algorithm/rule-text.ts'
 import { formatTraceLines } from '../../content/narration/trace/summary.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { RuleId } from '../../core/raft/model/rules.ts'
 import { seekToEvent } from '../../services/actions/playback.ts'
 import { RuleList } from '../../ui/cluster/algorithm/RuleList.tsx'
 import type { RuleResult } from '../../ui/cluster/algorithm/RuleRow.tsx'
+import { tRich } from '../../ui/components/rich-message.ts'
 import { PaperSectionLink } from '../../ui/components/rich-text.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
@@ -21,6 +23,7 @@ export function TraceAlgorithmPanel() {
   const problem = useCurrentTraceProblem()
   const [first] = useTraceProblems()
   const broken = problem?.algorithmRule ?? null
+  const line = problem === null ? '' : formatTraceLines(playback.metadata, [problem.line])
   const results = useMemo(() => {
     const byRule = new Map<RuleId, readonly RuleResult[]>()
     if (problem?.algorithmRule)
@@ -32,12 +35,16 @@ export function TraceAlgorithmPanel() {
       <div className="algorithm-heading">
         {problem === null ? (
           <>
-            <h2>The rules of Raft</h2>
-            <p>A trace does not record which rules your program evaluated, so only violations are marked.</p>
+            <h2>{t('The rules of Raft')}</h2>
+            <p>
+              {t(
+                'A trace does not record which rules your program evaluated, so only violations are marked.',
+              )}
+            </p>
             {first !== undefined && (
               <p className="algorithm-actions">
                 <button type="button" onClick={() => seekToEvent(run, first.events)}>
-                  Go to the first {first.severity}
+                  {first.severity === 'problem' ? t('Go to the first problem') : t('Go to the first warning')}
                 </button>
               </p>
             )}
@@ -45,14 +52,16 @@ export function TraceAlgorithmPanel() {
         ) : (
           <>
             <h2>
-              {formatTraceLines(playback.metadata, [problem.line])}{' '}
-              {problem.severity === 'problem' ? 'breaks a rule' : 'has a warning'}
+              {problem.severity === 'problem'
+                ? t('{line} breaks a rule', { line })
+                : t('{line} has a warning', { line })}
             </h2>
             <p>{problem.sentence}</p>
             {broken === null && (
               <p>
-                This finding does not point to a single rule below. See{' '}
-                <PaperSectionLink rule={problem.section} />.
+                {tRich('This finding does not point to a single rule below. See {citation}.', {
+                  citation: <PaperSectionLink rule={problem.section} />,
+                })}
               </p>
             )}
           </>

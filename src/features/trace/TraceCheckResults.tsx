@@ -2,8 +2,10 @@ import { useEffect, useRef } from 'react'
 import type { TraceProblemSummary } from '../../content/narration/trace/report.ts'
 import { formatTraceLines } from '../../content/narration/trace/summary.ts'
 import { MAX_SERVERS } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { formatInteger } from '../../ui/components/format.ts'
+import { tRich } from '../../ui/components/rich-message.ts'
+
 import { PaperSectionLink } from '../../ui/components/rich-text.tsx'
 import { saveTraceReport } from './report/html-report.tsx'
 import { formatTraceSize, TraceOutcome, UncheckedTraceParts } from './report/report-sections.tsx'
@@ -28,9 +30,11 @@ export function TraceCheckResults({ trace, result }: { trace: LoadedTrace; resul
       </p>
       {events > 0 && (
         <p className="trace-note">
-          This trace cannot be replayed, because it has more than {MAX_SERVERS} servers.{' '}
+          {t('This trace cannot be replayed, because it has more than {limit} servers.', {
+            limit: MAX_SERVERS,
+          })}{' '}
           <Button small onClick={() => saveTraceReport(trace.name, result)}>
-            Save report
+            {t('Save report')}
           </Button>
         </p>
       )}
@@ -41,7 +45,10 @@ export function TraceCheckResults({ trace, result }: { trace: LoadedTrace; resul
       ) : (
         <ProblemCard problem={first} result={result} isFirst />
       )}
-      {Object.entries({ 'Other problems': others, Warnings: warnings }).map(([title, findings]) =>
+      {[
+        { title: t('Other problems'), findings: others },
+        { title: t('Warnings'), findings: warnings },
+      ].map(({ title, findings }) =>
         findings.length === 0 ? null : (
           <section key={title} className="trace-others" aria-label={title}>
             <h2>{title}</h2>
@@ -84,10 +91,12 @@ function ProblemCard({ problem, result, isFirst }: ProblemCardProps) {
       {detail !== '' && <p>{detail}</p>}
       <TraceExcerpt line={line} result={result} field={problem.field} />
       <p className="trace-hint">{hint}</p>
-      {again.length > 0 && <p>It happens again: {formatTraceLines(result, again)}.</p>}
+      {again.length > 0 && (
+        <p>{t('It happens again: {lines}.', { lines: formatTraceLines(result, again) })}</p>
+      )}
       {then.length > 0 && (
-        <section className="trace-consequences" aria-label="What it led to">
-          <p>It led to this:</p>
+        <section className="trace-consequences" aria-label={t('What it led to')}>
+          <p>{t('It led to this:')}</p>
           {shown.map((other) => (
             <details key={`${other.line} ${other.sentence}`}>
               <summary>
@@ -95,11 +104,13 @@ function ProblemCard({ problem, result, isFirst }: ProblemCardProps) {
               </summary>
               <TraceExcerpt line={other.line} result={result} />
               <p>
-                What Raft promises: <PaperSectionLink rule={other.section} />
+                {tRich('What Raft guarantees: {citation}', {
+                  citation: <PaperSectionLink rule={other.section} />,
+                })}
               </p>
             </details>
           ))}
-          {more > 0 && <p>… and {formatInteger(more)} more</p>}
+          {more > 0 && <p>{t('… and {count, number} more', { count: more })}</p>}
         </section>
       )}
     </article>
@@ -112,8 +123,9 @@ const LineSummary = ({
 }: {
   summary: TraceProblemSummary
   result: TraceCheckResult
-}) => (
-  <>
-    <span className="trace-line">{formatTraceLines(result, [line])}:</span> {sentence}
-  </>
-)
+}) =>
+  tRich('<b>{line}:</b> {text}', {
+    b: (text) => <span className="trace-line">{text}</span>,
+    line: formatTraceLines(result, [line]),
+    text: sentence,
+  })

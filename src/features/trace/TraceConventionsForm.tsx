@@ -10,6 +10,8 @@ import {
   formatTraceLines,
   TRACE_CONVENTION_LABELS,
 } from '../../content/narration/trace/summary.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { downloadFile } from '../../services/persistence/files.ts'
 import { getErrorMessage } from '../../services/ui-state/errors.ts'
 import { showToast } from '../../services/ui-state/ui-store.ts'
@@ -27,17 +29,20 @@ export function TraceConventionsForm({ trace, result }: { trace: LoadedTrace; re
   const applied = trace.request.mapping
   const [mapping, setMapping] = useState(applied)
   const check = (mapping: TraceMapping) => startTraceCheck(trace.name, { ...trace.request, mapping })
-  const emptyReason = Object.keys(mapping).length === 0 ? 'Change a convention first.' : null
+  const emptyReason = Object.keys(mapping).length === 0 ? t('Change a convention first.') : null
   const isOverridden = Object.keys(applied).length > 0
   const download = () =>
     downloadFile('mapping.json', `${JSON.stringify(mapping, null, 2)}\n`, 'application/json')
   return (
     <details className="trace-conventions" open={isOverridden}>
-      <summary>{isOverridden ? 'Conventions, with your changes' : 'Inferred conventions'}</summary>
-      <p>This is how your trace was read. Correct anything that is wrong, then check it again.</p>
+      <summary>{isOverridden ? t('Conventions, with your changes') : t('Inferred conventions')}</summary>
+      <p>{t('This is how your trace was read. Correct anything that is wrong, then check it again.')}</p>
       {runStarts.length > 1 && (
         <p>
-          Its {runStarts.length} runs begin here: {formatTraceLines(result, runStarts)}.
+          {t('Its {count} runs begin here: {lines}.', {
+            count: runStarts.length,
+            lines: formatTraceLines(result, runStarts),
+          })}
         </p>
       )}
       {SETTINGS.map((key) => (
@@ -68,22 +73,22 @@ export function TraceConventionsForm({ trace, result }: { trace: LoadedTrace; re
       })}
       <div className="trace-actions">
         <Button small variant="primary" disabledReason={emptyReason} onClick={() => check(mapping)}>
-          Check again
+          {t('Check again')}
         </Button>
         <Button
           small
           disabledReason={emptyReason}
           onClick={() => (isOverridden ? check({}) : setMapping({}))}
         >
-          Reset
+          {t('Reset')}
         </Button>
         <Button
           small
           disabledReason={emptyReason}
-          title="Save your changes as a file for --mapping"
+          title={t('Save your changes as a file for --mapping')}
           onClick={download}
         >
-          Download mapping
+          {t('Download mapping')}
         </Button>
         <OpenMappingButton onOpen={check} />
       </div>
@@ -127,7 +132,10 @@ function OpenMappingButton({ onOpen }: { onOpen: (mapping: TraceMapping) => void
     try {
       onOpen(parseTraceMapping(JSON.parse(await file.text())))
     } catch (error) {
-      showToast(`${file.name} is not a valid mapping. ${getErrorMessage(error)}`, 'bad')
+      showToast(
+        joinSentences(t('{file} is not a valid mapping.', { file: file.name }), getErrorMessage(error)),
+        'bad',
+      )
     }
   }
   return (
@@ -137,14 +145,14 @@ function OpenMappingButton({ onOpen }: { onOpen: (mapping: TraceMapping) => void
         type="file"
         accept=".json"
         hidden
-        aria-label="Mapping file"
+        aria-label={t('Mapping file')}
         onChange={({ currentTarget }) => {
           for (const file of currentTarget.files ?? []) void open(file)
           currentTarget.value = ''
         }}
       />
       <Button small onClick={() => input.current?.click()}>
-        Open mapping
+        {t('Open mapping')}
       </Button>
     </>
   )

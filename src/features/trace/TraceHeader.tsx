@@ -1,4 +1,5 @@
 import { Columns2, FolderOpen, X } from 'lucide-react'
+import { t } from '../../core/i18n/translate.ts'
 import { LeaderChip } from '../../ui/cluster/stage/ClusterStatusChips.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
@@ -21,14 +22,14 @@ export function TraceHeader() {
   return (
     <SiteHeader>
       <CommandButton command="presentation.toggle" hideShortcut>
-        Present
+        {t('Present')}
       </CommandButton>
       {trace.result !== null && (
         <Button
           variant="primary"
           onClick={() => void downloadTraceReport(run, trace, currentProblem ?? first)}
         >
-          Save report
+          {t('Save report')}
         </Button>
       )}
     </SiteHeader>
@@ -54,18 +55,18 @@ export function TraceToolbar() {
       </div>
       <Button
         variant="quiet"
-        aria-label="Open as scenario"
-        title="See what a correct Raft does with the same faults and commands"
+        aria-label={t('Open as scenario')}
+        title={t('See what a correct implementation does with the same faults and commands')}
         onClick={() => void startReferenceSimulation(run, { runs, hasSends })}
       >
         <Columns2 aria-hidden="true" />
-        <span className="toolbar-label">Open as scenario</span>
+        <span className="toolbar-label">{t('Open as scenario')}</span>
       </Button>
       {input}
-      <Button variant="quiet" label="Open another trace" onClick={choose}>
+      <Button variant="quiet" label={t('Open another trace')} onClick={choose}>
         <FolderOpen aria-hidden="true" />
       </Button>
-      <Button variant="quiet" label="Close the trace" onClick={unloadTraceFile}>
+      <Button variant="quiet" label={t('Close the trace')} onClick={unloadTraceFile}>
         <X aria-hidden="true" />
       </Button>
     </>

@@ -1,4 +1,5 @@
 import { useStore } from 'zustand'
+import { t } from '../../core/i18n/translate.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { FileDropZone } from '../../ui/components/FileDropZone.tsx'
 import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
@@ -12,7 +13,7 @@ import { TracePlaybackView } from './TracePlaybackView.tsx'
 import type { PlayableTrace } from './trace-context.ts'
 import './trace.css'
 
-const PAGE_TITLE = 'Check your Raft'
+const PAGE_TITLE = t('Check your Raft')
 
 /** The page on which users open a trace from their own Raft implementation and see which rules it violates. */
 export function TracePage() {
@@ -24,7 +25,7 @@ export function TracePage() {
     return (
       <>
         <TracePlaybackView trace={check as PlayableTrace} />
-        <FileDropZone text="Drop one trace, or one file per server" onFile={checkTraceFiles} />
+        <FileDropZone text={t('Drop one trace, or one file per server')} onFile={checkTraceFiles} />
       </>
     )
   return (
@@ -40,22 +41,28 @@ export function TracePage() {
         )}
         {check.kind === 'failed' && (
           <p className="trace-failed" role="alert">
-            {check.name} could not be read. It may have changed on disk, or be too large for this browser.
+            {t('{name} could not be read. It may have changed on disk, or be too large for this browser.', {
+              name: check.name,
+            })}
           </p>
         )}
         {check.kind === 'none' && <TraceFormatGuide />}
       </div>
-      <FileDropZone text="Drop one trace, or one file per server" onFile={checkTraceFiles} />
+      <FileDropZone text={t('Drop one trace, or one file per server')} onFile={checkTraceFiles} />
     </CourseLayout>
   )
 }
 
 function Progress({ name, fractionRead }: { name: string; fractionRead: number }) {
   return (
-    <section className="trace-open" aria-label="Progress">
-      <p>{fractionRead < 1 ? `Reading ${name}` : `Comparing ${name} with the rules of Raft`}</p>
-      <progress aria-label="Read" {...(fractionRead < 1 ? { value: fractionRead } : {})} />
-      <Button onClick={unloadTraceFile}>Stop</Button>
+    <section className="trace-open" aria-label={t('Progress')}>
+      <p>
+        {fractionRead < 1
+          ? t('Reading {name}', { name })
+          : t('Checking {name} against the rules of Raft', { name })}
+      </p>
+      <progress aria-label={t('Reading progress')} {...(fractionRead < 1 ? { value: fractionRead } : {})} />
+      <Button onClick={unloadTraceFile}>{t('Stop')}</Button>
     </section>
   )
 }

@@ -1,10 +1,13 @@
 import { useEffect, useState } from 'react'
 import { locateTraceLine } from '../../analysis/trace/parsing/parser.ts'
 import { formatTraceLines } from '../../content/narration/trace/summary.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { TraceFileLine } from '../../engine/protocol/protocol.ts'
 import { seekToEvent } from '../../services/actions/playback.ts'
 import { CausalChainList } from '../../ui/cluster/causes/CausalChainList.tsx'
 import { formatInteger, formatServerName } from '../../ui/components/format.ts'
+import { tRich } from '../../ui/components/rich-message.ts'
 import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import { TraceNumberingNote, TraceOutcome, UncheckedTraceParts } from './report/report-sections.tsx'
 import { splitAroundJsonField } from './report/TraceExcerpt.tsx'
@@ -29,23 +32,24 @@ export function TracePanel() {
   const followed = problem ?? (last !== null && events < last.events ? last : null)
   const { playback, result } = useTrace()
   const locate = (line: number) => locateTraceLine(playback.metadata, line)
+  const describeLocation = (merged: number, server: number) => {
+    const { file, line } = locate(merged)
+    const values = { file, line: formatInteger(line), server: formatServerName(server) }
+    return playback.metadata.files.length > 1
+      ? tRich('Line <b>{line}</b> of {file}, written by <b>{server}</b>', values)
+      : tRich('Line <b>{line}</b> of your trace, written by <b>{server}</b>', values)
+  }
   const lines = useLines(events)
   const currentLine = lines.find((line) => line.events === events)
   return (
     <div className="panel trace-panel">
       <p className="trace-location">
-        {currentLine?.server == null ? (
-          'The beginning of your trace'
-        ) : (
-          <>
-            Line <b>{formatInteger(locate(currentLine.line).line)}</b> of{' '}
-            {playback.metadata.files.length > 1 ? locate(currentLine.line).file : 'your trace'}, written by{' '}
-            <b>{formatServerName(currentLine.server)}</b>
-          </>
-        )}
+        {currentLine?.server == null
+          ? t('The beginning of your trace')
+          : describeLocation(currentLine.line, currentLine.server)}
       </p>
       {followed !== null && <p className="trace-hint">{followed.hint}</p>}
-      <ol className="trace-lines" aria-label="Lines of the trace">
+      <ol className="trace-lines" aria-label={t('Lines of the trace')}>
         {lines.map(({ line, text, events: at }) => {
           const isCurrent = line === currentLine?.line
           const [before, marked, after] = splitAroundJsonField(
@@ -76,18 +80,26 @@ export function TracePanel() {
       </ol>
       {result !== null && <TraceNumberingNote result={result} />}
       {!playback.metadata.hasClock && (
-        <p className="trace-note">The trace has no usable timestamps, so events are shown 1 ms apart.</p>
+        <p className="trace-note">
+          {t('The trace has no usable timestamps, so events are shown 1 ms apart.')}
+        </p>
       )}
       {playback.metadata.hasUnloggedEntries && (
-        <p className="trace-note">Earlier entries that the trace does not show are drawn as a snapshot.</p>
+        <p className="trace-note">
+          {t('Earlier entries that the trace does not show are drawn as a snapshot.')}
+        </p>
       )}
       {followed !== null && <ProblemDetails problem={followed} events={events} />}
       {findings
         .filter((other) => other !== problem && other.events === events)
         .map(({ sentence, detail, hint, severity }) => (
           <p key={sentence}>
-            {severity === 'warning' && 'Warning: '}
-            <b>{sentence}</b> {detail} {hint}
+            {severity === 'warning' ? (
+              tRich('Warning: <b>{finding}</b>', { finding: sentence })
+            ) : (
+              <b>{sentence}</b>
+            )}{' '}
+            {joinSentences(detail, hint)}
           </p>
         ))}
       <CheckSummary />
@@ -124,13 +136,15 @@ function ProblemDetails({ problem, events }: ProblemDetailsProps) {
   const { again, consequences } = problem
   return (
     <>
-      {again.length > 0 && <p>It happens again: {formatTraceLines(metadata, again)}.</p>}
+      {again.length > 0 && (
+        <p>{t('It happens again: {lines}.', { lines: formatTraceLines(metadata, again) })}</p>
+      )}
       {consequences.length > 0 && (
-        <section aria-label="What it led to">
-          <h3>What it led to</h3>
+        <section aria-label={t('What it led to')}>
+          <h3>{t('What it led to')}</h3>
           <LineList lines={consequences.slice(0, MAX_CONSEQUENCES)} />
           {consequences.length > MAX_CONSEQUENCES && (
-            <p>… and {formatInteger(consequences.length - MAX_CONSEQUENCES)} more</p>
+            <p>{t('… and {count, number} more', { count: consequences.length - MAX_CONSEQUENCES })}</p>
           )}
         </section>
       )}
@@ -150,7 +164,7 @@ function LineList({ lines }: { lines: readonly SeekableTraceProblemSummary[] }) 
       {lines.map(({ line, sentence, events }) => (
         <li key={`${line} ${sentence}`}>
           <button type="button" onClick={() => seekToEvent(run, events)}>
-            <b>{formatTraceLines(metadata, [line])}:</b> {sentence}
+            {tRich('<b>{line}:</b> {text}', { line: formatTraceLines(metadata, [line]), text: sentence })}
           </button>
         </li>
       ))}
@@ -164,17 +178,17 @@ function CheckSummary() {
   const { result } = trace
   if (result === null) return null
   return (
-    <section className="trace-verdict" aria-label="The whole trace">
+    <section className="trace-verdict" aria-label={t('The whole trace')}>
       <TraceOutcome result={result} Heading="h3" />
       {result.problems.length > 0 && (
-        <section aria-label="Problems">
-          <h4>Problems</h4>
+        <section aria-label={t('Problems')}>
+          <h4>{t('Problems')}</h4>
           <LineList lines={result.problems} />
         </section>
       )}
       {result.warnings.length > 0 && (
-        <section aria-label="Warnings" data-violation="warning">
-          <h4>Warnings</h4>
+        <section aria-label={t('Warnings')} data-violation="warning">
+          <h4>{t('Warnings')}</h4>
           <LineList lines={result.warnings} />
         </section>
       )}

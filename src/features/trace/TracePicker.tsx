@@ -1,37 +1,40 @@
 import { ClipboardPaste, FolderOpen } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
+import { tRich } from '../../ui/components/rich-message.ts'
 import { checkTraceFiles, startTraceCheck } from './state/trace-check.ts'
 
-const EXAMPLE_TRACE_NAME = 'Example'
+const EXAMPLE_TRACE_NAME = t('Example')
 
 /** Buttons that open a trace from a file, the clipboard or the built-in example. */
 export function TracePicker({ isFirst }: { isFirst: boolean }) {
   const { input, choose } = useTraceFilePicker()
   return (
-    <section className="trace-open" data-first={isFirst || undefined} aria-label="Open a trace">
+    <section className="trace-open" data-first={isFirst || undefined} aria-label={t('Open a trace')}>
       {isFirst && (
         <p>
-          <b>Drop a trace of your Raft here.</b> See which rule it breaks first, and on which line. You can
-          also drop one file per server, or gzip files.
+          {tRich(
+            '<b>Drop a trace of your Raft here.</b> See which rule it breaks first, and on which line. You can also drop one file per server, or gzip files.',
+          )}
         </p>
       )}
       <div className="trace-actions">
         {input}
         <Button variant={isFirst ? 'primary' : 'plain'} onClick={choose}>
-          <FolderOpen aria-hidden="true" /> {isFirst ? 'Open a trace' : 'Open another trace'}
+          <FolderOpen aria-hidden="true" /> {isFirst ? t('Open a trace') : t('Open another trace')}
         </Button>
         <Button onClick={() => void checkClipboard()}>
-          <ClipboardPaste aria-hidden="true" /> Paste
+          <ClipboardPaste aria-hidden="true" /> {t('Paste')}
         </Button>
         {isFirst && (
           <Button onClick={() => startTraceCheck(EXAMPLE_TRACE_NAME, { files: 'example', mapping: {} })}>
-            Try an example
+            {t('Try an example')}
           </Button>
         )}
       </div>
-      <p className="trace-private">Your trace stays in this browser. Nothing is uploaded.</p>
+      <p className="trace-private">{t('Your trace stays in this browser. Nothing is uploaded.')}</p>
     </section>
   )
 }
@@ -48,7 +51,7 @@ export function useTraceFilePicker(): { readonly input: ReactNode; readonly choo
       type="file"
       hidden
       multiple
-      aria-label="Trace"
+      aria-label={t('Trace')}
       onChange={({ currentTarget }) => {
         checkTraceFiles(...(currentTarget.files ?? []))
         // Reset so that choosing the same file again fires another change event.
@@ -59,10 +62,10 @@ export function useTraceFilePicker(): { readonly input: ReactNode; readonly choo
   return { input, choose: () => ref.current?.click() }
 }
 
-const PASTED_TRACE_NAME = 'Pasted trace'
+const PASTED_TRACE_NAME = t('Pasted trace')
 
 function checkText(text: string): void {
-  if (text.trim() === '') showToast('There is no text to paste. Copy the lines of a trace first.')
+  if (text.trim() === '') showToast(t('There is no text to paste. Copy the lines of a trace first.'))
   else checkTraceFiles(new File([text], PASTED_TRACE_NAME))
 }
 
@@ -70,7 +73,7 @@ function checkText(text: string): void {
 async function checkClipboard(): Promise<void> {
   const text = await navigator.clipboard?.readText?.().catch(() => null)
   if (text === undefined || text === null)
-    showToast('The browser does not allow this button to paste. Press Ctrl+V.')
+    showToast(t('The browser does not allow this button to paste. Press Ctrl+V.'))
   else checkText(text)
 }
 

@@ -2,6 +2,7 @@ import { X } from 'lucide-react'
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
 import { setServerNames } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { openScenario } from '../../services/persistence/open-scenario.ts'
 import { navigate } from '../../services/routing/navigation.ts'
@@ -25,10 +26,10 @@ import { type PlayableTrace, TraceContext } from './trace-context.ts'
 import './trace-workspace.css'
 
 const PANELS: SidePanelTabs = [
-  { id: 'trace', label: 'Trace', Body: TracePanel },
-  { id: 'algorithm', label: 'Algorithm', Body: TraceAlgorithmPanel },
+  { id: 'trace', label: t('Trace'), Body: TracePanel },
+  { id: 'algorithm', label: t('Algorithm'), Body: TraceAlgorithmPanel },
   EVENTS_PANEL,
-  { id: 'safety', label: 'Safety', Body: TraceSafetyPanel },
+  { id: 'safety', label: t('Safety'), Body: TraceSafetyPanel },
 ]
 
 /** Plays back a recorded trace in the cluster diagram and timeline, next to the lines of the trace file. */
@@ -82,12 +83,12 @@ function WorkspaceLayout({ mainRun }: { mainRun: Run }) {
       }
       isStageWide={referenceRun !== null}
       caption={
-        <PanelErrorBoundary name="The caption">
+        <PanelErrorBoundary name={t('The caption')}>
           <TraceProblemBar />
         </PanelErrorBoundary>
       }
       timeline={
-        <PanelErrorBoundary name="The timeline">
+        <PanelErrorBoundary name={t('The timeline')}>
           <Timeline>
             <TraceProblemMarkers />
           </Timeline>
@@ -113,10 +114,10 @@ function useZoomToLatency(latencyMicros: number): void {
   }, [latencyMicros])
 }
 
-const TRACE_STAGE = { name: 'own', label: 'Cluster, your Raft', isEditable: false, marks: () => null }
+const TRACE_STAGE = { name: 'own', label: t('Cluster, your Raft'), isEditable: false, marks: () => null }
 const REFERENCE_STAGE = {
   name: 'other',
-  label: 'Cluster, a correct Raft',
+  label: t('Cluster, correct Raft'),
   isEditable: false,
   marks: () => null,
 }
@@ -139,20 +140,20 @@ function ReferenceComparison({ referenceRun, mainRun }: { referenceRun: Run; mai
   }
   return (
     <div className="trace-side-by-side">
-      <section aria-label="Your Raft">
+      <section aria-label={t('Your Raft')}>
         <header>
-          <h2>Your Raft</h2>
+          <h2>{t('Your Raft')}</h2>
         </header>
         <ClusterStage sideBySide={TRACE_STAGE} safetyChip={<TraceOutcomeChip />} />
       </section>
-      <section aria-label="A correct Raft">
+      <section aria-label={t('Correct Raft')}>
         <header>
-          <h2>A correct Raft</h2>
-          <span>recorded faults and commands</span>
+          <h2>{t('Correct Raft')}</h2>
+          <span>{t('recorded faults and commands')}</span>
           <Button small onClick={open}>
-            Open alone
+            {t('Open in simulator')}
           </Button>
-          <Button small variant="quiet" label="Close the correct Raft" onClick={stopReferenceSimulation}>
+          <Button small variant="quiet" label={t('Close comparison')} onClick={stopReferenceSimulation}>
             <X aria-hidden="true" />
           </Button>
         </header>

@@ -1,5 +1,6 @@
 import { useRef } from 'react'
 import { formatTraceLines } from '../../content/narration/trace/summary.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { seekToAdjacentEventOfKind } from '../../services/actions/playback.ts'
 import { createPresentationKeyBindings } from '../../services/commands/command.ts'
 import { isScreenBlank, useUiState } from '../../services/ui-state/ui-store.ts'
@@ -41,7 +42,7 @@ export function TracePresentationView() {
   return (
     <div className="presentation" data-idle={isIdle} data-violation={problem?.severity}>
       <PresentationMain logs="full" algorithm={<TraceAlgorithmPanel />} />
-      <section className="presentation-caption" aria-label="What happened">
+      <section className="presentation-caption" aria-label={t('What happened')}>
         <div className="presentation-caption-content" ref={box} aria-live="polite">
           {problem === null ? <DebuggerCaption /> : <TraceProblemCaption problem={problem} />}
         </div>

@@ -1,7 +1,9 @@
 import { SAFETY_PROPERTY_TEXT } from '../../content/narration/safety/safety.ts'
 import { formatTraceLines } from '../../content/narration/trace/summary.ts'
 import { FIGURE_3_PROPERTIES, type SafetyPropertyId } from '../../core/check/properties.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { seekToEvent } from '../../services/actions/playback.ts'
+import { tRich } from '../../ui/components/rich-message.ts'
 import { PaperSectionLink } from '../../ui/components/rich-text.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useTrace } from './trace-context.ts'
@@ -11,11 +13,13 @@ import '../../ui/cluster/safety/safety.css'
 /** Shows what the checker established about each safety property in Figure 3 of the Raft paper. */
 export function TraceSafetyPanel() {
   const { result } = useTrace()
-  if (result === null) return <p className="panel">The trace is still being checked.</p>
+  if (result === null) return <p className="panel">{t('The trace is still being checked.')}</p>
   return (
     <div className="panel">
       <h3>
-        Safety properties <small>in the whole trace</small>
+        {tRich('Safety properties <small>in the whole trace</small>', {
+          small: (text) => <small>{text}</small>,
+        })}
       </h3>
       <ul className="safety-list">
         {FIGURE_3_PROPERTIES.map((id) => (
@@ -27,9 +31,9 @@ export function TraceSafetyPanel() {
 }
 
 const STATE_LABELS = {
-  broken: 'violated',
-  unknown: 'not fully checked',
-  holds: 'no violation found',
+  broken: t('violated'),
+  unknown: t('not fully checked'),
+  holds: t('no violation found'),
 } as const
 
 function PropertyRow({ id, result }: { id: SafetyPropertyId; result: TraceCheckResult }) {
@@ -38,7 +42,7 @@ function PropertyRow({ id, result }: { id: SafetyPropertyId; result: TraceCheckR
   const violation = result.violations.find(({ rule }) => rule === id)
   const gap =
     result.notChecked.find(({ rules }) => rules.length === 0 || rules.some((rule) => rule === id))?.hint ??
-    (result.unreadableLines > 0 ? 'Some lines could not be read.' : undefined)
+    (result.unreadableLines > 0 ? t('Some lines could not be read.') : undefined)
   const state = violation !== undefined ? 'broken' : gap !== undefined ? 'unknown' : 'holds'
   return (
     <li data-state={state}>

@@ -1,8 +1,8 @@
 import { Check, CircleHelp, TriangleAlert, X } from 'lucide-react'
 import { useRef } from 'react'
 import { SAFETY_PROPERTY_TEXT } from '../../content/narration/safety/safety.ts'
-import { pluralForm } from '../../content/narration/sentence.ts'
 import { formatTraceLines, getTraceOutcome } from '../../content/narration/trace/summary.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { seekToEvent } from '../../services/actions/playback.ts'
 import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
 import { WhyButton } from '../../ui/cluster/caption/WhyButton.tsx'
@@ -12,6 +12,7 @@ import { useTimelineMarkerPositions } from '../../ui/cluster/timeline/use-marker
 import { Button } from '../../ui/components/Button.tsx'
 import { smoothScrollIntoView } from '../../ui/components/dom.ts'
 import { formatMillisWithoutUnit } from '../../ui/components/format.ts'
+import { tRich } from '../../ui/components/rich-message.ts'
 import { PaperSectionLink } from '../../ui/components/rich-text.tsx'
 import { useElementSize } from '../../ui/hooks/browser.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../ui/hooks/run-context.ts'
@@ -30,19 +31,19 @@ export function TraceProblemBar() {
     problems.find((candidate) => candidate.events > events) ??
     problems.find((candidate) => candidate.events !== events)
   return (
-    <section className="live-caption" aria-label="Now" data-violation={problem?.severity}>
+    <section className="live-caption" aria-label={t('Now')} data-violation={problem?.severity}>
       {problem === null ? <EventCaption /> : <TraceProblemCaption problem={problem} />}
       {problem !== null && <WhyButton onlyWhileOpen />}
       {problem !== null && (
-        <Button onClick={() => showInPanel('.safety-violation:not(:empty)')}>How it came about</Button>
+        <Button onClick={() => showInPanel('.safety-violation:not(:empty)')}>{t('How it happened')}</Button>
       )}
       {result === null ? (
         <p className="trace-checking" role="status">
-          Comparing with the rules of Raft …
+          {t('Checking against the rules of Raft…')}
         </p>
       ) : problems.length === 0 ? (
         <Button onClick={() => showInPanel('.trace-verdict')}>
-          {getTraceOutcome(result) === 'clean' ? 'No problems found' : 'See what was not checked'}
+          {getTraceOutcome(result) === 'clean' ? t('No problems found') : t('See what was not checked')}
         </Button>
       ) : next === undefined ? null : (
         <Button onClick={() => seekToEvent(run, next.events)}>
@@ -54,28 +55,35 @@ export function TraceProblemBar() {
 }
 
 const SEEK_LABELS = {
-  problem: { only: 'To the problem', next: 'Next problem' },
-  warning: { only: 'To the warning', next: 'Next warning' },
+  problem: { only: t('Go to problem'), next: t('Next problem') },
+  warning: { only: t('Go to warning'), next: t('Next warning') },
 } as const
 
 /** A status chip with the result for the whole trace. It is green only if everything could be checked. */
 export function TraceOutcomeChip() {
   const { result } = useTrace()
   if (result === null) return null
-  const count = ({ length }: readonly unknown[], noun: string) => `${length} ${pluralForm(length, noun)}`
   const chips = {
-    problems: ['bad', X, count(result.problems, 'problem')],
-    warnings: ['warn', TriangleAlert, count(result.warnings, 'warning')],
-    empty: ['partial', CircleHelp, 'Not checked'],
-    partial: ['partial', CircleHelp, 'Partly checked'],
-    clean: ['good', Check, 'No problems'],
+    problems: [
+      'bad',
+      X,
+      t('{count, plural, one {# problem} other {# problems}}', { count: result.problems.length }),
+    ],
+    warnings: [
+      'warn',
+      TriangleAlert,
+      t('{count, plural, one {# warning} other {# warnings}}', { count: result.warnings.length }),
+    ],
+    empty: ['partial', CircleHelp, t('Not checked')],
+    partial: ['partial', CircleHelp, t('Partly checked')],
+    clean: ['good', Check, t('No problems')],
   } as const
   const [tone, Icon, text] = chips[getTraceOutcome(result)]
   return (
     <button
       type="button"
       className={`chip safety ${tone}`}
-      title="See the result for the whole trace"
+      title={t('See the result for the whole trace')}
       onClick={() => showInPanel('.trace-verdict')}
     >
       <Icon size={13} aria-hidden="true" /> {text}
@@ -95,11 +103,14 @@ function showInPanel(selector: string): void {
 export function TraceProblemCaption({ problem }: { problem: SeekableTraceProblem }) {
   const at = useThrottledRunState(({ frame }) => frame?.at ?? 0)
   const { sentence, section, detail } = problem
+  const values = { time: formatMillisWithoutUnit(at), finding: sentence }
   return (
     <div className="live-caption-text">
       <p>
-        <b>{problem.severity === 'problem' ? 'Your Raft breaks a safety rule.' : 'Warning.'}</b> At{' '}
-        {formatMillisWithoutUnit(at)} ms: {sentence} <PaperSectionLink rule={section} />
+        {problem.severity === 'problem'
+          ? tRich('<b>Your Raft breaks a safety rule.</b> At {time} ms: {finding}', values)
+          : tRich('<b>Warning.</b> At {time} ms: {finding}', values)}{' '}
+        <PaperSectionLink rule={section} />
       </p>
       <p className="live-caption-technical">{detail}</p>
     </div>
@@ -116,7 +127,7 @@ export function TraceProblemMarkers() {
     .map((violation) => ({
       ...violation,
       severity: 'problem' as const,
-      sentence: `${SAFETY_PROPERTY_TEXT[violation.rule].name} is violated.`,
+      sentence: t('{property} is violated.', { property: SAFETY_PROPERTY_TEXT[violation.rule].name }),
     }))
   const servers = useRunState(({ scenario }) => scenario.servers)
   const box = useRef<HTMLDivElement>(null)
@@ -133,7 +144,10 @@ export function TraceProblemMarkers() {
           hidden
           style={{ height: layout.bandTop }}
           data-violation={severity}
-          aria-label={`${SEEK_LABELS[severity].only}: ${formatTraceLines(playback.metadata, [line])}`}
+          aria-label={t('{label}: {value}', {
+            label: SEEK_LABELS[severity].only,
+            value: formatTraceLines(playback.metadata, [line]),
+          })}
           title={sentence}
           onPointerDown={(event) => event.stopPropagation()}
           onClick={() => seekToEvent(run, events)}

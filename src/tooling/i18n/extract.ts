@@ -1,6 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
+import { posix } from 'node:path'
 import { parseSync, Visitor } from 'rolldown/utils'
 import { messageKey } from '../../core/i18n/translate.ts'
+import { MARKDOWN_MESSAGE_CONTEXT } from '../../features/trace/markdown-section.ts'
+import { listMarkdownMessages } from './markdown.ts'
 
 /** The functions whose string literal argument is a message. `tInContext` takes a context first. */
 const MESSAGE_FUNCTIONS = new Set(['t', 'tInContext', 'tParts', 'tRich', 'tSentence', 'msg'])
@@ -27,7 +30,24 @@ export const extractAllMessages = (): MessageUse[] =>
     .map((path) => path.replaceAll('\\', '/'))
     .filter((path) => /\.tsx?$/.test(path) && !NOT_SHIPPED.test(path))
     .sort()
-    .flatMap((file) => extractMessages(file, readFileSync(`src/${file}`, 'utf8')))
+    .flatMap((file) => {
+      const source = readFileSync(`src/${file}`, 'utf8')
+      return [...extractMessages(file, source), ...extractImportedMarkdown(file, source)]
+    })
+
+/** Returns the messages in the Markdown documents that a source file imports. */
+const extractImportedMarkdown = (importer: string, source: string): MessageUse[] =>
+  [...source.matchAll(/^import .* from '(.+\.md)'$/gm)].flatMap(([, path = '']) => {
+    const file = posix.join(posix.dirname(importer), path)
+    return listMarkdownMessages(readFileSync(`src/${file}`, 'utf8')).map((message) => ({
+      key: messageKey(message, MARKDOWN_MESSAGE_CONTEXT),
+      message,
+      context: MARKDOWN_MESSAGE_CONTEXT,
+      file,
+      callee: 'tInContext',
+      valueNames: [],
+    }))
+  })
 
 /**
  * Returns the uses of messages in one source file. A message that is passed as a variable is not listed: it is

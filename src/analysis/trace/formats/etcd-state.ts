@@ -1,3 +1,4 @@
+import { t } from '../../../core/i18n/translate.ts'
 import type { LineParseResult, TraceEventKind, TraceLineReader } from '../parsed-line.ts'
 import { convertEtcdMessage } from './etcd-messages.ts'
 import { JsonFieldReader } from './fields.ts'
@@ -13,7 +14,7 @@ export class EtcdStateTraceReader implements TraceLineReader {
     const state = event?.inside('state')
     const node = event?.text('nid')
     if (event === undefined || state === undefined || node === undefined)
-      return line.text('tag') === 'trace' || !line.has('level') ? { why: 'It has no state.' } : null
+      return line.text('tag') === 'trace' || !line.has('level') ? { why: t('It has no state.') } : null
     const [term, commit] = [state.number('term'), state.number('commit')]
     const [role, vote] = [event.text('role'), state.text('vote')]
     const kind = eventKindOf(event.text('name') ?? '')

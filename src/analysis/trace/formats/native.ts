@@ -1,3 +1,4 @@
+import { t } from '../../../core/i18n/translate.ts'
 import { MAX_TRACE_SERVERS } from '../event.ts'
 import type {
   LineParseResult,
@@ -36,12 +37,12 @@ export class NativeTraceReader implements TraceLineReader {
     const fields = new JsonFieldReader(object)
     const node = fields.text('node')
     const name = fields.text('event')
-    if (node === undefined) return { why: 'It has no "node".' }
-    if (name === undefined) return { why: 'It has no "event".' }
+    if (node === undefined) return { why: t('It has no "node".') }
+    if (name === undefined) return { why: t('It has no "event".') }
     const event = EVENT_KINDS.get(name.toLowerCase())
     if (event === undefined && !['term', 'role', 'commit', 'log'].some((field) => fields.has(field)))
-      return { why: `The event "${name.slice(0, 40)}" is unknown.` }
-    if (event === 'apply' && fields.number('index') === undefined) return { why: 'It has no "index".' }
+      return { why: t('The event "{event}" is unknown.', { event: name.slice(0, 40) }) }
+    if (event === 'apply' && fields.number('index') === undefined) return { why: t('It has no "index".') }
     const hasMessage = event === 'send' || event === 'recv'
     const reply = event === 'recv' ? fields.get('reply') : undefined
     return {

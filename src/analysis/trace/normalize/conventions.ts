@@ -1,3 +1,4 @@
+import { t } from '../../../core/i18n/translate.ts'
 import { isNonArrayObject } from '../formats/fields.ts'
 
 /** The values that each convention of a trace can have. */
@@ -91,23 +92,37 @@ export const DEFAULT_TRACE_CONVENTIONS: TraceConventions = {
  * @throws Error with a user-facing message that names the invalid setting and its choices.
  */
 export function parseTraceMapping(json: unknown): TraceMapping {
-  if (!isNonArrayObject(json)) throw new Error('A mapping must be a JSON object.')
+  if (!isNonArrayObject(json)) throw new Error(t('A mapping must be a JSON object.'))
   for (const [key, value] of Object.entries(json)) {
-    requireChoice('A setting', key, Object.keys(DEFAULT_TRACE_CONVENTIONS))
+    if (!Object.hasOwn(DEFAULT_TRACE_CONVENTIONS, key))
+      throw new Error(
+        t('There is no setting "{setting}". Use one of {choices}.', {
+          setting: key,
+          choices: formatChoices(Object.keys(DEFAULT_TRACE_CONVENTIONS)),
+        }),
+      )
     if (key in TRACE_CONVENTION_CHOICES) {
-      requireChoice(`"${key}"`, value, TRACE_CONVENTION_CHOICES[key as keyof Choices])
+      requireChoice(key, value, TRACE_CONVENTION_CHOICES[key as keyof Choices])
       continue
     }
     if (!isNonArrayObject(value))
-      throw new Error(`"${key}" must be an object that maps your names to Raft’s.`)
+      throw new Error(t('"{setting}" must be an object that maps your names to Raft’s.', { setting: key }))
     for (const [name, meaning] of Object.entries(value))
-      requireChoice(`"${key}.${name}"`, meaning, [...TRACE_NAME_CHOICES[key as keyof Names], null])
+      requireChoice(`${key}.${name}`, meaning, [...TRACE_NAME_CHOICES[key as keyof Names], null])
   }
   return json
 }
 
 function requireChoice(setting: string, value: unknown, choices: readonly unknown[]): void {
   if (choices.includes(value)) return
-  const list = choices.map((choice) => JSON.stringify(choice)).join(', ')
-  throw new Error(`${setting} cannot be ${JSON.stringify(value)}. Use one of ${list}.`)
+  throw new Error(
+    t('"{setting}" cannot be {value}. Use one of {choices}.', {
+      setting,
+      value: JSON.stringify(value),
+      choices: formatChoices(choices),
+    }),
+  )
 }
+
+const formatChoices = (choices: readonly unknown[]) =>
+  choices.map((choice) => JSON.stringify(choice)).join(', ')

@@ -139,7 +139,7 @@ describe.each(Object.entries(CONVENTION_CASES))('%s', (key, { lines, read, infer
 })
 
 test('a mapping with an unknown setting or value is rejected with the choices', () => {
-  expect(() => parseTraceMapping({ firstindex: 0 })).toThrow('A setting cannot be "firstindex".')
+  expect(() => parseTraceMapping({ firstindex: 0 })).toThrow('There is no setting "firstindex".')
   expect(() => parseTraceMapping({ firstTerm: 2 })).toThrow('"firstTerm" cannot be 2. Use one of 1, 0.')
   expect(() => parseTraceMapping({ roles: { boss: 'chief' } })).toThrow('"roles.boss" cannot be "chief".')
 })

@@ -1,3 +1,4 @@
+import { t } from '../../../core/i18n/translate.ts'
 import { MAX_TRACE_SERVERS } from '../event.ts'
 import { isNonArrayObject } from '../formats/fields.ts'
 import { TRACE_FORMATS } from '../formats/formats.ts'
@@ -35,7 +36,7 @@ export function locateTraceLine({ files }: Pick<ParsedTrace, 'files'>, line: num
 const MAX_LINE_LENGTH = 10_000_000
 /** An upper bound on terms and indexes. Larger numbers come from corrupt lines. */
 const MAX_TERM_OR_INDEX = 1e12
-const NOT_JSON = { why: 'It is neither a JSON object nor a known log line.' }
+const NOT_JSON = { why: t('It is neither a JSON object nor a known log line.') }
 
 /** A streaming trace parser that detects the format. Call `write` with each chunk of text, then `end`. */
 export class TraceParser {
@@ -87,7 +88,7 @@ export class TraceParser {
     this.line++
     if (typeof line === 'string' && line.length > MAX_LINE_LENGTH)
       return this.skip(
-        `It is longer than ${MAX_LINE_LENGTH.toLocaleString('en')} characters.`,
+        t('It is longer than {limit, number} characters.', { limit: MAX_LINE_LENGTH }),
         findNodeNames(line),
       )
     const content = typeof line === 'string' ? (parseJsonObject(line.trim()) ?? line.trim()) : line
@@ -97,9 +98,9 @@ export class TraceParser {
       return this.skip(parsed.why, typeof content === 'string' ? findNodeNames(content) : [])
     const { node } = parsed
     if (!hasValidNumbers(parsed))
-      return this.skip('A term or index in it is not an integer, or is too large.', [node])
+      return this.skip(t('A term or index in it is not an integer, or is too large.'), [node])
     if (!this.nodes.has(node) && this.nodes.size === MAX_TRACE_SERVERS)
-      return this.skip(`A trace can name at most ${MAX_TRACE_SERVERS} servers.`, [])
+      return this.skip(t('A trace can name at most {limit} servers.', { limit: MAX_TRACE_SERVERS }), [])
     const followsGap = this.damaged.delete(node) || parsed.followsGap === true
     this.nodes.add(node)
     this.lines.push(Object.assign(parsed, { line: this.line, followsGap }))
@@ -147,7 +148,7 @@ function readWith(reader: TraceLineReader, content: string | object): LineParseR
   } catch (error) {
     // `JSON.parse` accepts nesting that overflows the stack in `JSON.stringify`. Firefox calls that an InternalError.
     if (error instanceof Error && ['RangeError', 'InternalError'].includes(error.name))
-      return { why: 'A value in it is too large or too deeply nested.' }
+      return { why: t('A value in it is too large or too deeply nested.') }
     throw error
   }
 }

@@ -1,4 +1,5 @@
 import { DecodeUTF8, Gunzip } from 'fflate'
+import { t } from '../../../core/i18n/translate.ts'
 import type { TraceMapping } from '../normalize/conventions.ts'
 import { type ParsedTrace, TraceParser } from './parser.ts'
 
@@ -50,7 +51,9 @@ export async function readTraceFiles(
       onText?.(text, file)
       if (end < chunk.length)
         throw new ReadStopped(
-          `Reading stopped at the limit of ${limits.lines.toLocaleString('en')} lines. Split the file.`,
+          t('Reading stopped at the limit of {limit, number} lines. Split the file.', {
+            limit: limits.lines,
+          }),
         )
     })
     try {
@@ -83,12 +86,13 @@ async function* expandIfGzip({ open }: TraceByteSource, maxBytes: number): Async
     try {
       gunzip.push(bytes, isLast)
     } catch {
-      throw new ReadStopped('The gzip data is cut off or damaged here, so the rest was not read.')
+      throw new ReadStopped(t('The gzip data is cut off or damaged here, so the rest was not read.'))
     }
     if (size <= maxBytes) return output.splice(0)
-    const limit = (maxBytes / 1e6).toLocaleString('en')
     throw new ReadStopped(
-      `Reading stopped because the file expands to more than ${limit} MB. Decompress it first.`,
+      t('Reading stopped because the file expands to more than {limit, number} MB. Decompress it first.', {
+        limit: maxBytes / 1e6,
+      }),
     )
   }
   let isGzip: boolean | undefined

@@ -9,10 +9,12 @@ import type { MissingEvidence } from '../../../analysis/trace/checks/rules/rule.
 import { TRACE_RULES } from '../../../analysis/trace/checks/rules/rules.ts'
 import type { TraceConventions } from '../../../analysis/trace/normalize/conventions.ts'
 import type { ParsedTrace, UnreadableLine } from '../../../analysis/trace/parsing/parser.ts'
-import { formatList } from '../../../core/i18n/join.ts'
+import { formatList, joinSentences } from '../../../core/i18n/join.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { RuleId } from '../../../core/raft/model/rules.ts'
 import { findRuleForTraceFinding } from './algorithm-rules.ts'
-import { createTraceFormatter, TRACE_RULE_TEXT } from './findings.ts'
+import { TRACE_RULE_TEXT } from './findings/findings.ts'
+import { createTraceFormatter } from './findings/formatter.ts'
 
 /** The result of checking a trace. `whitewater trace --json` prints it, so the field names must not change. */
 export interface TraceReport {
@@ -121,59 +123,71 @@ export function describeTraceFinding<Rule extends TraceRuleId>(
 }
 
 const addState = (name: string, field: string) =>
-  [`The trace does not show ${name}.`, `Add “${field}” to the lines on which it changes.`] as const
-const addField = (name: string) =>
   [
-    `Some messages have no recognizable ${name}.`,
-    'Add it to “msg”, or map your name for it under “fields”.',
+    t('The trace does not show {name}.', { name }),
+    t('Add “{field}” to the lines on which it changes.', { field }),
+  ] as const
+const addField = (...names: string[]) =>
+  [
+    t('Some messages have no recognizable {field}.', { field: formatList(names, 'disjunction') }),
+    t('Add it to “msg”, or map your name for it under “fields”.'),
   ] as const
 
 const MISSING_EVIDENCE_TEXT: Readonly<Record<MissingEvidence, readonly [reason: string, hint: string]>> = {
   term: addState('currentTerm', 'term'),
-  vote: ['The trace does not show votedFor.', 'Add “vote”, with the same server names as in “node”.'],
-  role: ['The trace does not show a recognizable role.', 'Add “role”, or map your names under “roles”.'],
+  vote: [
+    t('The trace does not show {name}.', { name: 'votedFor' }),
+    t('Add “vote”, with the same server names as in “node”.'),
+  ],
+  role: [
+    t('The trace does not show a recognizable role.'),
+    t('Add “role”, or map your names under “roles”.'),
+  ],
   commit: addState('commitIndex', 'commit'),
-  log: ['The trace does not show the log.', 'Add “log”, and add “snap” if your servers take snapshots.'],
-  peer: ['Some messages do not name the other server.', 'Add “peer” to every “send” and “recv” line.'],
+  log: [
+    t('The trace does not show the log.'),
+    t('Add “log”, and add “snap” if your servers take snapshots.'),
+  ],
+  peer: [t('Some messages do not name the other server.'), t('Add “peer” to every “send” and “recv” line.')],
   messageTerm: addField('term'),
-  entryId: addField('prevLogIndex or lastLogIndex'),
+  entryId: addField('prevLogIndex', 'lastLogIndex'),
   entries: [
-    'Some entries, or their terms, are not recognizable.',
-    'Give each entry a nonzero “term”, and map your name for the list under “fields”.',
+    t('Some entries, or their terms, are not recognizable.'),
+    t('Give each entry a nonzero “term”, and map your name for the list under “fields”.'),
   ],
   leaderCommit: addField('leaderCommit'),
   accepted: [
-    'The outcome of some requests is unknown.',
-    'Add “reply”, or map its outcome to success or voteGranted under “fields”.',
+    t('The outcome of some requests is unknown.'),
+    t('Add “reply”, or map its outcome to success or voteGranted under “fields”.'),
   ],
   isAfterHandling: [
-    'The lines show the state from before each message was handled.',
-    'Write each line after the state has changed.',
+    t('The lines show the state from before each message was handled.'),
+    t('Write each line after the state has changed.'),
   ],
   previousLine: [
-    'The state before some lines is unknown, because lines are missing or the trace begins there.',
-    'Begin with a “start” line for each server, and record every return path of every handler.',
+    t('The state before some lines is unknown, because lines are missing or the trace begins there.'),
+    t('Begin with a “start” line for each server, and record every return path of every handler.'),
   ],
   messageType: [
-    'Some messages are missing or were not understood.',
-    'Record every RPC, and map your names for them under “types”.',
+    t('Some messages are missing or were not understood.'),
+    t('Record every RPC, and map your names for them under “types”.'),
   ],
   members: [
-    'The voters are unknown or are changing.',
-    'Add “members” to the lines on which the configuration changes.',
+    t('The voters are unknown or are changing.'),
+    t('Add “members” to the lines on which the configuration changes.'),
   ],
   otherServers: [
-    'Some servers’ votes or logs are not in the trace.',
-    'Include the lines of every server, with --merge if they are in several files.',
+    t('Some servers’ votes or logs are not in the trace.'),
+    t('Include the lines of every server, with --merge if they are in several files.'),
   ],
   applies: [
-    'The trace has no “apply” lines, though entries were committed.',
-    'Add them. If your program already writes them, then it never applied an entry.',
+    t('The trace has no “apply” lines, though entries were committed.'),
+    t('Add them. If your program already writes them, then it never applied an entry.'),
   ],
-  order: ['The order of different servers’ lines is unknown.', 'Add “t” to every line.'],
+  order: [t('The order of different servers’ lines is unknown.'), t('Add “t” to every line.')],
   heartbeats: [
-    'The heartbeat interval cannot be measured.',
-    'Add “t” to every line, and record heartbeats too.',
+    t('The heartbeat interval cannot be measured.'),
+    t('Add “t” to every line, and record heartbeats too.'),
   ],
 }
 
@@ -183,8 +197,8 @@ function describeUncheckedRules(
 ): ReportedUncheckedRules {
   const [reason, advice] = MISSING_EVIDENCE_TEXT[unchecked.missing]
   const isFixable = format === 'native' || unchecked.missing === 'otherServers'
-  const hint = isFixable ? advice : 'This format does not record it. Whitewater’s own trace format does.'
-  const names = formatList(unchecked.rules.map((rule) => `“${TRACE_RULE_TEXT[rule].name}”`))
-  const sentence = names === '' ? reason : `${reason} Not checked: ${names}.`
+  const hint = isFixable ? advice : t('This format does not record it. Whitewater’s own trace format does.')
+  const names = formatList(unchecked.rules.map((rule) => t('“{name}”', { name: TRACE_RULE_TEXT[rule].name })))
+  const sentence = names === '' ? reason : joinSentences(reason, t('Not checked: {rules}.', { rules: names }))
   return { ...unchecked, line: unchecked.lines[0] ?? 0, sentence, hint }
 }

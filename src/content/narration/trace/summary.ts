@@ -1,14 +1,16 @@
 import type { TraceConventions } from '../../../analysis/trace/normalize/conventions.ts'
 import { locateTraceLine, type ParsedTrace } from '../../../analysis/trace/parsing/parser.ts'
+import { formatList } from '../../../core/i18n/join.ts'
+import { activeCatalog, t } from '../../../core/i18n/translate.ts'
 import type { TraceReport } from './report.ts'
 
 /** The headline for each overall result of a trace check. Only `clean` is an all-clear. */
 export const TRACE_OUTCOME_TEXT = {
-  empty: 'No events were found, so nothing was checked',
-  problems: 'This trace breaks a safety rule of Raft',
-  warnings: 'No safety problems were found, but there are warnings',
-  partial: 'No problems were found, but not everything could be checked',
-  clean: 'No problems were found in this trace',
+  empty: t('No events were found, so nothing was checked'),
+  problems: t('This trace violates a Raft safety rule'),
+  warnings: t('No safety problems were found, but there are warnings'),
+  partial: t('No problems were found, but not everything could be checked'),
+  clean: t('No problems were found in this trace'),
 } as const
 
 /** Returns the overall result of a trace check. */
@@ -22,7 +24,7 @@ export function getTraceOutcome(report: TraceReport): keyof typeof TRACE_OUTCOME
 const MAX_LISTED_LINES = 8
 
 /**
- * Formats places in a trace as "Line 58" or "Lines 58, 59, and 20 more", or as "a.log:58" for merged files.
+ * Formats places in a trace as "Line 58" or "Lines 58, 59 and 20 more", or as "a.log:58" for merged files.
  * `count` is the total if `lines` holds only the first few.
  */
 export function formatTraceLines(
@@ -31,41 +33,51 @@ export function formatTraceLines(
   count = lines.length,
 ): string {
   const isMerged = trace.files.length > 1
+  const { locale } = activeCatalog()
   const items = lines.slice(0, MAX_LISTED_LINES).map((merged) => {
     const { file, line } = locateTraceLine(trace, merged)
-    return isMerged ? `${file}:${line}` : line.toLocaleString('en')
+    return isMerged ? `${file}:${line}` : line.toLocaleString(locale)
   })
-  if (count > items.length) items.push(`${(count - items.length).toLocaleString('en')} more`)
-  const list = new Intl.ListFormat('en').format(items)
-  return isMerged ? list : count === 1 ? `Line ${list}` : `Lines ${list}`
+  if (count <= items.length) {
+    const list = formatList(items)
+    return isMerged ? list : t('{count, plural, one {Line} other {Lines}} {list}', { count, list })
+  }
+  // The narrow style leaves out the final "and".
+  const values = {
+    list: new Intl.ListFormat(locale, { style: 'narrow' }).format(items),
+    count: count - items.length,
+  }
+  return isMerged
+    ? t('{list} and {count, plural, other {# more}}', values)
+    : t('Lines {list} and {count, plural, other {# more}}', values)
 }
 
 /** The label of each convention of a trace. */
 export const TRACE_CONVENTION_LABELS: Readonly<Record<keyof TraceConventions, string>> = {
-  firstIndex: 'First log index',
-  firstCommitIndex: 'First index in commitIndex',
-  firstVoteIndex: 'First index in lastLogIndex',
-  firstAppliedIndex: 'First index on apply lines',
-  firstTerm: 'First term',
-  dummyEntry: 'Log starts with a dummy entry',
-  snapshotLayout: 'Log after a snapshot',
-  logsBeforeHandling: 'Lines show the state before handling',
-  timeUnit: 'Time unit',
-  splitRuns: 'A fresh start begins a new run',
-  linesLost: 'Lines may be missing',
-  types: 'Message types',
-  fields: 'Message fields',
-  roles: 'Roles',
+  firstIndex: t('First log index'),
+  firstCommitIndex: t('First index in commitIndex'),
+  firstVoteIndex: t('First index in lastLogIndex'),
+  firstAppliedIndex: t('First index on apply lines'),
+  firstTerm: t('First term'),
+  dummyEntry: t('Log starts with a dummy entry'),
+  snapshotLayout: t('Log after a snapshot'),
+  logsBeforeHandling: t('Lines show the state before handling'),
+  timeUnit: t('Time unit'),
+  splitRuns: t('A fresh start begins a new run'),
+  linesLost: t('Lines may be missing'),
+  types: t('Message types'),
+  fields: t('Message fields'),
+  roles: t('Roles'),
 }
 
 const VALUE_LABELS: Readonly<Record<string, string>> = {
-  true: 'yes',
-  false: 'no',
-  null: 'not recognized',
-  after: 'later entries only',
-  dummy: 'starts with a dummy',
-  whole: 'keeps all entries',
-  unlogged: 'start unknown',
+  true: t('yes'),
+  false: t('no'),
+  null: t('not recognized'),
+  after: t('later entries only'),
+  dummy: t('starts with a dummy'),
+  whole: t('keeps all entries'),
+  unlogged: t('start unknown'),
   us: 'µs',
 }
 
@@ -85,5 +97,5 @@ export const describeTraceConventions = (conventions: TraceConventions): string[
   Object.entries(TRACE_CONVENTION_LABELS).flatMap(([key, label]) => {
     const value = formatTraceConvention(conventions[key as keyof TraceConventions])
     const repeatsFirstIndex = /^first.+Index$/.test(key) && value === `${conventions.firstIndex}`
-    return value === '' || repeatsFirstIndex ? [] : [`${label}: ${value}`]
+    return value === '' || repeatsFirstIndex ? [] : [t('{label}: {value}', { label, value })]
   })

@@ -1,16 +1,24 @@
 import type { ReactNode } from 'react'
+import { t } from '../../../core/i18n/translate.ts'
 import type { ServerViewModel } from '../../../engine/protocol/protocol.ts'
 import { formatServerName } from '../../../ui/components/format.ts'
+
+const ROLE_NAMES: Readonly<Record<ServerViewModel['role'], string>> = {
+  follower: t('follower'),
+  'pre-candidate': t('pre-candidate'),
+  candidate: t('candidate'),
+  leader: t('leader'),
+}
 
 /** Table cells for a server's role, term, vote, commitIndex and log (`children`), as far as they are known. */
 export function ServerStateCells({ server, children }: { server: ServerViewModel; children: ReactNode }) {
   const { state, role, currentTerm, votedFor, commitIndex, unknown = [] } = server
   const cell = (field: (typeof unknown)[number], value: ReactNode) => (
-    <td>{unknown.includes(field) ? 'unknown' : value}</td>
+    <td>{unknown.includes(field) ? t('unknown') : value}</td>
   )
   return (
     <>
-      {state === 'down' ? <td>crashed</td> : cell('role', role)}
+      {state === 'down' ? <td>{t('crashed')}</td> : cell('role', ROLE_NAMES[role])}
       {cell('term', currentTerm)}
       {cell('vote', votedFor === null ? '–' : formatServerName(votedFor))}
       {cell('commit', commitIndex)}

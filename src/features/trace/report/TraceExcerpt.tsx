@@ -1,4 +1,5 @@
 import { locateTraceLine } from '../../../analysis/trace/parsing/parser.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import { formatInteger } from '../../../ui/components/format.ts'
 import type { TraceCheckResult } from '../worker/protocol.ts'
 
@@ -12,7 +13,7 @@ interface Props {
 /** Shows a trace line with up to two lines of context on each side. */
 export function TraceExcerpt({ line, result, field = null }: Props) {
   return (
-    <ol className="trace-excerpt" aria-label="Lines of the trace">
+    <ol className="trace-excerpt" aria-label={t('Lines of the trace')}>
       {getSurroundingTraceLines(line, result.texts).map((row) => {
         const place = locateTraceLine(result, row.line)
         if (place.file !== locateTraceLine(result, line).file) return null

@@ -2,9 +2,12 @@ import type { ReactNode } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { formatMessageTitle } from '../../../content/narration/messages.ts'
+import { formatCitation } from '../../../content/narration/paper-sections.ts'
 import { type EventSentence, formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
 import { describeTraceConventions, formatTraceLines } from '../../../content/narration/trace/summary.ts'
 import type { Micros } from '../../../core/base/ids.ts'
+import { joinSentences } from '../../../core/i18n/join.ts'
+import { activeCatalog, t } from '../../../core/i18n/translate.ts'
 import { formatEntryPayload } from '../../../core/raft/model/format-command.ts'
 import type { MessageRecord } from '../../../core/simulation/records.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
@@ -31,7 +34,7 @@ export async function downloadTraceReport(
 ): Promise<void> {
   const data = problem && (await collectReportData(run, trace, problem))
   if (data === null || trace.result === null)
-    return showToast('The report could not be written. Go to the problem and try again.', 'bad')
+    return showToast(t('The report could not be created. Go to the problem and try again.'), 'bad')
   saveTraceReport(trace.name, trace.result, data)
 }
 
@@ -39,7 +42,7 @@ export async function downloadTraceReport(
 export function saveTraceReport(traceName: string, result: TraceCheckResult, data?: ReportData): void {
   const name = `${traceName.replace(/\.\w+$/, '').replace(/[^\p{L}\p{N}]+/gu, '-') || 'trace'}-report.html`
   downloadFile(name, renderReportHtml(<Report name={traceName} result={result} data={data} />), 'text/html')
-  showToast(`Saved as ${name}`)
+  showToast(t('Saved as {name}', { name }))
 }
 
 /**
@@ -71,15 +74,20 @@ function renderReportHtml(report: ReactNode): string {
   const box = document.createElement('div')
   const root = createRoot(box)
   flushSync(() => root.render(report))
+  const title = document.createElement('title')
+  title.textContent = t('Raft trace report')
   const page = [
-    '<!doctype html><html lang="en"><head><meta charset="utf-8">',
+    `<!doctype html><html lang="${activeCatalog().locale}"><head><meta charset="utf-8">`,
     `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">`,
-    '<meta name="viewport" content="width=device-width"><title>Raft trace report</title>',
+    `<meta name="viewport" content="width=device-width">${title.outerHTML}`,
     `<style>${style}</style></head><body>${box.innerHTML}</body></html>`,
   ]
   root.unmount()
   return page.join('\n')
 }
+
+const prefixWithLine = (result: TraceCheckResult, line: number, text: string) =>
+  t('{line}: {text}', { line: formatTraceLines(result, [line]), text })
 
 /** The body of the downloadable HTML report. */
 function Report({
@@ -97,33 +105,37 @@ function Report({
         <b>{name}</b> · {formatTraceSize(result.servers, result.events, result.runStarts.length)}
       </p>
       {data === undefined ? <TraceOutcome result={result} Heading="h1" /> : <Explanation data={data} />}
-      {Object.entries({ 'All problems': result.problems, 'All warnings': result.warnings }).map(
-        ([title, findings]) =>
-          findings.length === 0 ? null : (
-            <section key={title}>
-              <h2>{title}</h2>
-              {findings.map(({ line, sentence, section, detail, hint, again }) => (
-                <p key={`${line} ${sentence}`}>
-                  <b>
-                    {formatTraceLines(result, [line])}: {sentence}
-                  </b>{' '}
-                  {section}
-                  <br />
-                  {detail} {hint}{' '}
-                  {again.length > 0 && `It happens again: ${formatTraceLines(result, again)}.`}
-                </p>
-              ))}
-            </section>
-          ),
+      {[
+        { title: t('All problems'), findings: result.problems },
+        { title: t('All warnings'), findings: result.warnings },
+      ].map(({ title, findings }) =>
+        findings.length === 0 ? null : (
+          <section key={title}>
+            <h2>{title}</h2>
+            {findings.map(({ line, sentence, section, detail, hint, again }) => (
+              <p key={`${line} ${sentence}`}>
+                <b>{prefixWithLine(result, line, sentence)}</b> {formatCitation(section)}
+                <br />
+                {joinSentences(
+                  detail,
+                  hint,
+                  again.length > 0
+                    ? t('It happens again: {lines}.', { lines: formatTraceLines(result, again) })
+                    : '',
+                )}
+              </p>
+            ))}
+          </section>
+        ),
       )}
       <UncheckedTraceParts result={result} Heading="h2" />
-      <h2>Conventions</h2>
+      <h2>{t('Conventions')}</h2>
       <ul>
         {describeTraceConventions(result.conventions).map((text) => (
           <li key={text}>{text}</li>
         ))}
       </ul>
-      <footer>Written by Whitewater. Open the trace there to step through the run.</footer>
+      <footer>{t('Generated by Whitewater. Open the trace there to step through the run.')}</footer>
     </main>
   )
 }
@@ -136,12 +148,14 @@ function Explanation({ data }: { data: ReportData }) {
     <article className={severity}>
       {severity === 'warning' && (
         <p>
-          This is a warning, not a safety problem.{' '}
-          {result.problems.length > 0 && <b>The trace also has safety problems, which are listed below.</b>}
+          {t('This is a warning, not a safety problem.')}{' '}
+          {result.problems.length > 0 && (
+            <b>{t('The trace also has safety problems, which are listed below.')}</b>
+          )}
         </p>
       )}
       <h1>
-        {formatTraceLines(result, [line])}: {sentence} <small>Raft {section}</small>
+        {prefixWithLine(result, line, sentence)} <small>Raft {formatCitation(section)}</small>
       </h1>
       <p>{detail}</p>
       <TraceExcerpt line={line} result={result} field={field} />
@@ -152,30 +166,31 @@ function Explanation({ data }: { data: ReportData }) {
       <TraceNumberingNote result={result} />
       {steps.length > 0 && (
         <>
-          <h2>How it came about</h2>
+          <h2>{t('How it happened')}</h2>
           <SequenceDiagram data={data} />
         </>
       )}
       <ol className="steps">
         {steps.map(({ event, at, sentences, line }) => (
           <li key={event}>
-            {formatMillisWithoutUnit(at)} ms: {sentences.map(formatEventSentenceAsText).join(' ')}
-            {line !== null && (
-              <code>
-                {formatTraceLines(result, [line.line])}: {line.text}
-              </code>
-            )}
+            {t('{time} ms: {text}', {
+              time: formatMillisWithoutUnit(at),
+              text: joinSentences(...sentences.map(formatEventSentenceAsText)),
+            })}
+            {line !== null && <code>{prefixWithLine(result, line.line, line.text)}</code>}
           </li>
         ))}
       </ol>
 
-      <h2>The servers right after it</h2>
+      <h2>{t('Server state right afterward')}</h2>
       <table>
         <thead>
           <tr>
-            {['Server', 'Role', 'Term', 'Vote', 'Committed', 'Log: term and command'].map((title) => (
-              <th key={title}>{title}</th>
-            ))}
+            {[t('Server'), t('Role'), t('Term'), t('Vote'), t('Committed'), t('Log: term and command')].map(
+              (title) => (
+                <th key={title}>{title}</th>
+              ),
+            )}
           </tr>
         </thead>
         <tbody>
@@ -187,11 +202,11 @@ function Explanation({ data }: { data: ReportData }) {
 
       {consequences.length > 0 && (
         <>
-          <h2>What it led to</h2>
+          <h2>{t('What it led to')}</h2>
           <ul>
             {consequences.slice(0, 10).map((other) => (
               <li key={`${other.line} ${other.sentence}`}>
-                {formatTraceLines(result, [other.line])}: {other.sentence} {other.section}
+                {prefixWithLine(result, other.line, other.sentence)} {formatCitation(other.section)}
               </li>
             ))}
           </ul>
@@ -259,7 +274,7 @@ function SequenceDiagram({ data: { steps, servers, messages, problem } }: { data
     <svg
       viewBox={`0 0 ${DIAGRAM_WIDTH_PX} ${height}`}
       role="img"
-      aria-label="The steps below, on a line for each server"
+      aria-label={t('A diagram of the steps below, with a line for each server')}
     >
       {servers.map(({ id }) => (
         <g key={id}>

@@ -4,7 +4,9 @@ import {
   getTraceOutcome,
   TRACE_OUTCOME_TEXT,
 } from '../../../content/narration/trace/summary.ts'
-import { formatCountWithNoun, formatInteger } from '../../../ui/components/format.ts'
+import { t } from '../../../core/i18n/translate.ts'
+import { tRich } from '../../../ui/components/rich-message.ts'
+
 import type { TraceCheckResult } from '../worker/protocol.ts'
 
 interface Props {
@@ -21,7 +23,11 @@ export function TraceOutcome({ result, Heading }: Props) {
       <Heading className="trace-clean">
         <CircleCheck aria-hidden="true" /> {TRACE_OUTCOME_TEXT.clean}
       </Heading>
-      <p>A bug can still hide in what did not happen here. Try a run with crashes and lost messages too.</p>
+      <p>
+        {t(
+          'There may still be bugs that this run did not trigger. Try a run with crashes and lost messages too.',
+        )}
+      </p>
     </>
   )
 }
@@ -29,9 +35,9 @@ export function TraceOutcome({ result, Heading }: Props) {
 /** Formats a trace's size as "3 servers · 120 events", with the number of runs if there are several. */
 export const formatTraceSize = (servers: number, events: number, runs: number): string =>
   [
-    formatCountWithNoun(servers, 'server'),
-    formatCountWithNoun(events, 'event'),
-    ...(runs > 1 ? [formatCountWithNoun(runs, 'run')] : []),
+    t('{count, plural, one {# server} other {# servers}}', { count: servers }),
+    t('{count, plural, one {# event} other {# events}}', { count: events }),
+    ...(runs > 1 ? [t('{count, plural, one {# run} other {# runs}}', { count: runs })] : []),
   ].join(' · ')
 
 /** This many unreadable lines are always shown. The others start out collapsed. */
@@ -44,12 +50,12 @@ export function UncheckedTraceParts({ result, Heading }: Props) {
   const more = unreadableLines - unreadable.length
   const items = unreadable.map(({ line, why }) => (
     <li key={`${line} ${why}`}>
-      <b>{formatTraceLines(result, [line])}:</b> {why}
+      {tRich('<b>{line}:</b> {text}', { line: formatTraceLines(result, [line]), text: why })}
     </li>
   ))
   return (
-    <section className="trace-unchecked" aria-label="Not checked">
-      <Heading>Not checked</Heading>
+    <section className="trace-unchecked" aria-label={t('Not checked')}>
+      <Heading>{t('Not checked')}</Heading>
       {notChecked.map(({ sentence, hint, lines, count }) => (
         <p key={sentence}>
           {sentence} <b>{hint}</b> <small>{formatTraceLines(result, lines, count)}</small>
@@ -57,16 +63,20 @@ export function UncheckedTraceParts({ result, Heading }: Props) {
       ))}
       {unreadable.length > 0 && (
         <>
-          <p>{formatCountWithNoun(unreadableLines, 'line')} could not be read.</p>
+          <p>
+            {t('{count, plural, one {# line} other {# lines}} could not be read.', {
+              count: unreadableLines,
+            })}
+          </p>
           <ul>{items.slice(0, FEW_LINES)}</ul>
         </>
       )}
       {unreadable.length > FEW_LINES && (
         <details>
-          <summary>Show more</summary>
+          <summary>{t('Show more')}</summary>
           <ul>
             {items.slice(FEW_LINES)}
-            {more > 0 && <li>… and {formatInteger(more)} more</li>}
+            {more > 0 && <li>{t('… and {count, number} more', { count: more })}</li>}
           </ul>
         </details>
       )}
@@ -81,11 +91,15 @@ export function TraceNumberingNote({ result }: Pick<Props, 'result'>) {
     <>
       {firstIndex !== 1 && (
         <p className="trace-note">
-          The replay counts entries from 1, so its entry 1 is your entry {firstIndex}.
+          {t('The replay counts entries from 1, so its entry 1 is your entry {index}.', {
+            index: firstIndex,
+          })}
         </p>
       )}
       {firstTerm !== 1 && (
-        <p className="trace-note">The replay counts terms from 1, so its term 1 is your term {firstTerm}.</p>
+        <p className="trace-note">
+          {t('The replay counts terms from 1, so its term 1 is your term {term}.', { term: firstTerm })}
+        </p>
       )}
     </>
   )

@@ -1,3 +1,5 @@
+import { joinSentences } from '../../../core/i18n/join.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '../../../engine/client/run/safe-store.ts'
@@ -20,7 +22,7 @@ export async function startReferenceSimulation(
 ): Promise<void> {
   const response = await recorded.request({ kind: 'scenario' })
   const { scenario = null, isWhole = true, changesMembers = false } = response ?? {}
-  if (scenario === null) return showToast('This trace cannot be turned into a scenario.', 'bad')
+  if (scenario === null) return showToast(t('This trace cannot be turned into a scenario.'), 'bad')
   stopReferenceSimulation()
   const run = new Run(withReferenceName(scenario, recorded.state.getState().scenario.name))
   run.player.follow({
@@ -30,19 +32,23 @@ export async function startReferenceSimulation(
   run.start()
   referenceSimulationStore.setState({ run })
   const caveats = [
-    ...(isWhole ? [] : ['The trace is long: only its beginning fits into a scenario.']),
-    ...(runs > 1 ? ['The trace has several runs, but the correct Raft is one cluster throughout.'] : []),
-    ...(hasSends ? [] : ['Without “send” lines, partitions and lost requests are not reproduced.']),
+    ...(isWhole ? [] : [t('The trace is long: only its beginning fits into a scenario.')]),
+    ...(runs > 1 ? [t('The trace has several runs, but the simulation uses one cluster throughout.')] : []),
+    ...(hasSends ? [] : [t('Without “send” lines, partitions and lost requests are not reproduced.')]),
     ...(changesMembers
-      ? ['Members seem to change in the trace. Here, all servers are members throughout.']
+      ? [
+          t(
+            'The membership seems to change in the trace. In the simulation, all servers are members throughout.',
+          ),
+        ]
       : []),
   ]
-  if (caveats.length > 0) showToast(caveats.join(' '))
+  if (caveats.length > 0) showToast(joinSentences(...caveats))
 }
 
 const withReferenceName = (scenario: Scenario, trace: string): Scenario => ({
   ...scenario,
-  name: sanitizeNameInput(`${trace}, with a correct Raft`),
+  name: sanitizeNameInput(t('{trace}, with correct Raft', { trace })),
 })
 
 /** Closes the simulation that runs next to the trace, if there is one. */

@@ -1,4 +1,5 @@
 import type { Micros } from '../../../core/base/ids.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import { DEFAULT_SCENARIO, PLAYBACK_SLOWDOWNS } from '../../../core/scenario/scenario.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '../../../engine/client/run/safe-store.ts'
@@ -50,7 +51,10 @@ export function checkTraceFiles(...chosen: readonly File[]): void {
   const files = chosen.map((data) => ({ name: data.name, data }))
   const [first] = files.sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
   if (first === undefined) return
-  const name = files.length === 1 ? first.name : `${first.name} and ${files.length - 1} more`
+  const name =
+    files.length === 1
+      ? first.name
+      : t('{file} and {count} more', { file: first.name, count: files.length - 1 })
   startTraceCheck(name, { files, mapping: {} })
 }
 

@@ -13,12 +13,13 @@ import {
   capitalize,
   describeDuration,
   formatEventSentenceAsText,
-  pluralForm,
 } from '../../../content/narration/sentence.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { RuleId } from '../../../core/raft/model/rules.ts'
 import type { ServerStep } from '../../../core/simulation/notable-events.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { clearBreakpoints } from '../../../services/actions/breakpoints.ts'
+import { tRich } from '../../components/rich-message.ts'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
 import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { useTourStepRules } from '../../hooks/use-tour.ts'
@@ -98,17 +99,17 @@ function EventHeading({ event, step }: { event: ShownEvent; step: ServerStep | u
   if (event === null)
     return (
       <>
-        <h2>The rules of Raft</h2>
-        <p>As servers handle messages and timers, the rules that they evaluate are marked here.</p>
+        <h2>{t('The rules of Raft')}</h2>
+        <p>{t('As servers handle messages and timers, the rules that they evaluate are marked here.')}</p>
       </>
     )
-  const time = `at ${describeDuration(event.at)}`
+  const time = t('at {time}', { time: describeDuration(event.at) })
   const failure = event.facts.find(({ kind }) => kind === 'Impossible')
   const fact = failure ?? (step === undefined ? findMostImportantFact(event.facts) : undefined)
   const sentence = fact && capitalize(formatEventSentenceAsText({ ...describeFact(fact), rule: null }))
   return (
     <>
-      <h2>{step === undefined ? 'No rule was evaluated' : formatStepTitle(step)}</h2>
+      <h2>{step === undefined ? t('No rule was evaluated') : formatStepTitle(step)}</h2>
       <p className="algorithm-arguments">
         {[time, ...(step === undefined ? [] : listStepArguments(step))].map((text) => (
           <span key={text}>{text} </span>
@@ -131,11 +132,11 @@ function StepPicker({ steps, step, onPick }: StepPickerProps) {
   const pick = (by: number) => () => onPick(steps.at((index + by) % steps.length) ?? null)
   return (
     <p className="algorithm-actions">
-      <button type="button" aria-label="Previous input" onClick={pick(-1)}>
+      <button type="button" aria-label={t('Previous input')} onClick={pick(-1)}>
         <ChevronLeft aria-hidden="true" />
       </button>
-      Input {index + 1} of {steps.length} in this event
-      <button type="button" aria-label="Next input" onClick={pick(1)}>
+      {t('Input {number} of {count} in this event', { number: index + 1, count: steps.length })}
+      <button type="button" aria-label={t('Next input')} onClick={pick(1)}>
         <ChevronRight aria-hidden="true" />
       </button>
     </p>
@@ -150,19 +151,20 @@ function BreakpointSummary({ count, isHeld }: { count: number; isHeld: boolean }
       {count > 0 ? (
         <>
           <span className="algorithm-dot" data-set="" />
-          {count} {pluralForm(count, 'breakpoint')}
+          {t('{count, plural, one {# breakpoint} other {# breakpoints}}', { count })}
           <button type="button" onClick={() => clearBreakpoints(run)}>
-            Clear all
+            {t('Clear all')}
           </button>
         </>
       ) : (
         <span>
-          Click <span className="algorithm-dot" role="img" aria-label="a rule’s circle" /> to set a
-          breakpoint.
+          {tRich('Click {circle} to set a breakpoint.', {
+            circle: <span className="algorithm-dot" role="img" aria-label={t('a rule’s circle')} />,
+          })}
         </span>
       )}
       <span className="algorithm-footer-end">
-        {isHeld && playing ? <span>Updates on hold</span> : <PaperSectionLink rule="Fig. 2" />}
+        {isHeld && playing ? <span>{t('Updates paused')}</span> : <PaperSectionLink rule="Fig. 2" />}
       </span>
     </div>
   )

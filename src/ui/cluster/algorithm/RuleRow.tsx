@@ -2,6 +2,7 @@ import { Check, ChevronLeft, ChevronRight, Play, TriangleAlert } from 'lucide-re
 import { memo } from 'react'
 import type { EvaluationText } from '../../../content/algorithm/describe-evaluation.ts'
 import { formatRuleTitle, RULE_TEXT } from '../../../content/algorithm/rule-text.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { RuleId, RuleOutcome } from '../../../core/raft/model/rules.ts'
 import { toggleBreakpoint } from '../../../services/actions/breakpoints.ts'
 import { seekToRuleEffect } from '../../../services/actions/playback.ts'
@@ -72,9 +73,9 @@ export const RuleRow = memo(function RuleRow({
         <button
           type="button"
           className="algorithm-breakpoint"
-          aria-label={`Breakpoint on ${formatRuleTitle(id)}`}
+          aria-label={t('Breakpoint on {rule}', { rule: formatRuleTitle(id) })}
           aria-pressed={hasBreakpoint}
-          title={hasBreakpoint ? 'Remove the breakpoint' : 'Pause when this rule takes effect'}
+          title={hasBreakpoint ? t('Remove the breakpoint') : t('Pause when this rule takes effect')}
           onClick={() => toggleBreakpoint(run, id)}
         >
           <span className="algorithm-dot" data-set={hasBreakpoint ? '' : undefined} />
@@ -95,14 +96,16 @@ export const RuleRow = memo(function RuleRow({
             {label}
           </button>
         )}
-        {brokenBy !== '' && <p className="algorithm-note">Broken by your settings: {brokenBy}</p>}
+        {brokenBy !== '' && (
+          <p className="algorithm-note">{t('Broken by your settings: {settings}', { settings: brokenBy })}</p>
+        )}
         {listed.map((result, i) => (
           <ResultLine key={i} {...result} />
         ))}
         {results.length > listed.length && (
-          <p className="algorithm-more">and {results.length - listed.length} more</p>
+          <p className="algorithm-more">{t('and {count} more', { count: results.length - listed.length })}</p>
         )}
-        {isAtBreakpoint && <p className="algorithm-note">Paused at this breakpoint</p>}
+        {isAtBreakpoint && <p className="algorithm-note">{t('Paused at this breakpoint')}</p>}
         {showsLinks && onExpand !== null && (
           <p className="algorithm-actions">
             <PaperSectionLink rule={citation} />
@@ -110,17 +113,17 @@ export const RuleRow = memo(function RuleRow({
               <>
                 <button
                   type="button"
-                  title="Go to the previous time this rule took effect"
+                  title={t('Go to the previous time this rule took effect')}
                   onClick={() => jump(-1)}
                 >
-                  <ChevronLeft aria-hidden="true" /> Previous time
+                  <ChevronLeft aria-hidden="true" /> {t('Previous time')}
                 </button>
                 <button
                   type="button"
-                  title="Go to the next time this rule takes effect"
+                  title={t('Go to the next time this rule takes effect')}
                   onClick={() => jump(1)}
                 >
-                  Next time <ChevronRight aria-hidden="true" />
+                  {t('Next time')} <ChevronRight aria-hidden="true" />
                 </button>
                 {without !== undefined && <FeatureSlot name="ruleActions" variant={without} />}
               </>
@@ -133,9 +136,9 @@ export const RuleRow = memo(function RuleRow({
 })
 
 const OUTCOME_ICONS = {
-  none: [Check, 'Checked, with no effect:'],
-  effect: [Play, 'Took effect:'],
-  broken: [TriangleAlert, 'Broken:'],
+  none: [Check, t('Checked, with no effect:')],
+  effect: [Play, t('Took effect:')],
+  broken: [TriangleAlert, t('Broken:')],
 } as const
 
 function ResultLine({ outcome, condition, action }: RuleResult) {

@@ -1,0 +1,166 @@
+import { joinSentences } from '../../../../core/i18n/join.ts'
+import { t } from '../../../../core/i18n/translate.ts'
+import type { TraceRuleTexts } from './formatter.ts'
+
+/** The text of the findings about voting and becoming leader. */
+export const ELECTION_FINDINGS = {
+  VotesOncePerTerm: {
+    name: t('one vote per term'),
+    field: 'VoteGranted',
+    hint: t(
+      'Check how the RequestVote handler tests votedFor, and where votedFor is cleared, saved and restored.',
+    ),
+    describe: (server, details, f) => {
+      const [candidate, first] = [f.server(details.candidate), f.server(details.first)]
+      const values = { server, candidate, first, term: f.term(details.term) }
+      return [
+        candidate === server
+          ? t('{server} voted for itself in term {term}, though it had voted for {first}.', values)
+          : first === server
+            ? t('{server} voted for {candidate} in term {term}, though it had voted for itself.', values)
+            : t('{server} voted for {candidate} in term {term}, though it had voted for {first}.', values),
+        t('If a server votes twice in a term, two candidates can each get a majority.'),
+      ]
+    },
+  },
+  VotesForUpToDateLog: {
+    name: t('the election restriction'),
+    field: 'VoteGranted',
+    hint: t(
+      'In the RequestVote handler, compare lastLogTerm first, and lastLogIndex only if the terms are equal.',
+    ),
+    describe: (server, { peer, own, theirs, isLogKnown }, f) => [
+      t('{server} voted for {candidate}, though its own log is more up-to-date.', {
+        server,
+        candidate: f.server(peer),
+      }),
+      joinSentences(
+        isLogKnown
+          ? f.describeLogEnd(server, own)
+          : t('{server} had acknowledged {entry}.', { server, entry: f.entry(own) }),
+        f.describeLogEnd(f.server(peer), theirs),
+      ),
+    ],
+  },
+  RecordsVote: {
+    name: t('votes are recorded'),
+    field: 'vote',
+    hint: t('Check that the RequestVote handler sets votedFor before it replies.'),
+    describe: (server, { peer, term }, f) => [
+      t('{server} voted for {candidate} in term {term}, but did not record it in votedFor.', {
+        server,
+        candidate: f.server(peer),
+        term: f.term(term),
+      }),
+      t('It can now vote again in the same term, which can produce two leaders.'),
+    ],
+  },
+  GrantsVote: {
+    name: t('votes are not refused without reason'),
+    field: 'VoteGranted',
+    hint: t(
+      'Clear votedFor in a new term, and grant the vote for an equally up-to-date log or a repeated request.',
+    ),
+    describe: (server, { peer, term, staleVote }, f) => [
+      t('{server} refused to vote for {candidate} in term {term}, though Figure 2 says to grant the vote.', {
+        server,
+        candidate: f.server(peer),
+        term: f.term(term),
+      }),
+      staleVote === null
+        ? t(
+            'It had not voted for anyone else in this term, and the candidate’s log is at least as up-to-date.',
+          )
+        : t('Its votedFor still names {candidate}, from an earlier term.', {
+            candidate: f.server(staleVote),
+          }),
+    ],
+  },
+  ElectionIncrementsTerm: {
+    name: t('each election has a new term'),
+    field: 'term',
+    hint: t('Increment currentTerm at every election timeout, even if the server is already a candidate.'),
+    describe: (server, { term }, f) => [
+      t('{server} started an election without leaving term {term}.', { server, term: f.term(term) }),
+      t('Servers that have already voted in that term cannot vote again, so a split vote never ends.'),
+    ],
+  },
+  RequestVoteMatchesLog: {
+    name: t('RequestVote describes the candidate’s log'),
+    field: 'LastLogIndex',
+    hint: t(
+      'Take lastLogIndex and lastLogTerm from the last entry in the log, or from the snapshot if there is none.',
+    ),
+    describe: (server, { own, claimed }, f) => {
+      const values = {
+        server,
+        term: f.term(claimed.term),
+        claimed: f.entry(claimed),
+        entry: f.entry(own),
+        isEmpty: own.index === 0,
+      }
+      return [
+        claimed.index > 0
+          ? t(
+              '{server}’s RequestVote says that its log ends with {claimed}, but it {isEmpty, select, true {is empty} other {ends with {entry}}}.',
+              values,
+            )
+          : claimed.term > 0
+            ? t(
+                '{server}’s RequestVote has lastLogTerm {term}, but its log {isEmpty, select, true {is empty} other {ends with {entry}}}.',
+                values,
+              )
+            : t('{server}’s RequestVote says that its log is empty, but it ends with {entry}.', values),
+        t('Voters rely on these values to decide whose log is more up-to-date.'),
+      ]
+    },
+  },
+  ElectedByMajority: {
+    name: t('a leader needs a majority of votes'),
+    field: 'role',
+    hint: t(
+      'Count each server once, count only replies to this term’s requests, and step down on a higher term.',
+    ),
+    describe: (server, { term, supporters, servers, keptRole, isHarmless }, f) => {
+      const values = { server, term: f.term(term), count: servers, supporters: f.servers(supporters) }
+      return [
+        keptRole
+          ? t('{server} remained leader when it moved to term {term}.', values)
+          : isHarmless
+            ? t('{server} became leader of term {term} before it had received a majority of votes.', values)
+            : t('{server} became leader of term {term} without a majority.', values),
+        isHarmless
+          ? t(
+              'Of {count} servers, it had the votes of {supporters}. Enough others had voted for it, but their replies had not arrived.',
+              values,
+            )
+          : t('Of {count} servers, it could count only on {supporters} in that term.', values),
+      ]
+    },
+  },
+  ElectedAsCandidate: {
+    name: t('only a candidate becomes leader'),
+    field: 'role',
+    hint: t('Count a vote only if the server is still a candidate in the term of the request.'),
+    describe: (server, { term }, f) => [
+      t('{server} went from follower to leader within term {term}.', { server, term: f.term(term) }),
+      t('A server that has stepped down or restarted needs a new election.'),
+    ],
+  },
+  CandidateStepsDown: {
+    name: t('candidates step down'),
+    field: 'role',
+    hint: t('Become a follower on a higher term, and on AppendEntries whose term equals currentTerm.'),
+    describe: (server, { peer, term, kind }, f) => [
+      t('{server} remained a candidate after {peer}’s {message} in term {term}.', {
+        server,
+        peer: f.server(peer),
+        message: f.message(kind),
+        term: f.term(term),
+      }),
+      kind === 'AppendEntries'
+        ? t('The term already has a leader, which another election would disrupt.')
+        : t('It did not start an election in that term, so it should be a follower.'),
+    ],
+  },
+} satisfies Partial<TraceRuleTexts>

@@ -1,0 +1,56 @@
+import type { TraceFindingDetails, TraceRuleId } from '../../../../analysis/trace/checks/finding.ts'
+import type { TraceConventions } from '../../../../analysis/trace/normalize/conventions.ts'
+import type { RecordedEntryId } from '../../../../analysis/trace/parsed-line.ts'
+import { formatList } from '../../../../core/i18n/join.ts'
+import { t, tInContext } from '../../../../core/i18n/translate.ts'
+
+const MAX_COMMAND_LENGTH = 40
+
+/** Formats servers, indexes and terms the way the traced program writes them. */
+export function createTraceFormatter(names: readonly string[], { firstIndex, firstTerm }: TraceConventions) {
+  const server = (node: number | null) => (names[node ?? -1] ?? '?').replace(/^\d+$/, 'S$&')
+  const index = (value: number) => value + firstIndex - 1
+  const term = (value: number) => value + firstTerm - 1
+  const entry = (id: RecordedEntryId) =>
+    id.term > 0
+      ? t('entry {index} from term {term}', { index: index(id.index), term: term(id.term) })
+      : t('entry {index}', { index: index(id.index) })
+  return {
+    server,
+    index,
+    term,
+    entry,
+    servers: (nodes: readonly number[]) =>
+      formatList(nodes.map(server)) || tInContext('empty list of servers', 'nobody'),
+    entries: (first: number, last: number) =>
+      first >= last
+        ? t('entry {index}', { index: index(last) })
+        : t('entries {first}–{last}', { first: index(first), last: index(last) }),
+    message: (kind = '') =>
+      kind.endsWith('Reply') ? t('{rpc} reply', { rpc: kind.replace(/Reply$/, '') }) : kind,
+    command: (text = '') =>
+      text.length > MAX_COMMAND_LENGTH ? `${text.slice(0, MAX_COMMAND_LENGTH - 1)}…` : text,
+    describeLogEnd: (name: string, last: RecordedEntryId) =>
+      last.index === 0
+        ? t('{server}’s log is empty.', { server: name })
+        : t('{server}’s log ends with {entry}.', { server: name, entry: entry(last) }),
+  }
+}
+
+/** How a rule is named, and how a violation of it is explained to the program's author. */
+interface TraceRuleText<Rule extends TraceRuleId> {
+  readonly name: string
+  /** The trace field to highlight, if a single one is at fault. */
+  readonly field?: string
+  /** Which part of the implementation to inspect. */
+  readonly hint: string
+  /** `server` is the name of the server at fault. The detail gives the evidence or the consequence. */
+  readonly describe: (
+    server: string,
+    details: TraceFindingDetails<Rule>,
+    format: ReturnType<typeof createTraceFormatter>,
+  ) => readonly [sentence: string, detail: string]
+}
+
+/** The text for each rule, by its ID. */
+export type TraceRuleTexts = { readonly [Rule in TraceRuleId]: TraceRuleText<Rule> }

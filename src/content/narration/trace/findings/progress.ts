@@ -1,0 +1,113 @@
+import { t } from '../../../../core/i18n/translate.ts'
+import { describeDuration } from '../../sentence.ts'
+import type { TraceRuleTexts } from './formatter.ts'
+
+/** The text of the findings about a lack of progress. */
+export const PROGRESS_FINDINGS = {
+  NextIndexBacksOff: {
+    name: t('nextIndex backs off'),
+    field: 'PrevLogIndex',
+    hint: t(
+      'Decrease nextIndex when a follower rejects AppendEntries in the current term, and check the follower’s hint.',
+    ),
+    describe: (server, { follower, index, count }, f) => {
+      const values = { server, follower: f.server(follower), index: f.index(index), count }
+      return [
+        t(
+          '{server} never backed off below prevLogIndex {index}, though {follower} rejected {count} requests in a row.',
+          values,
+        ),
+        t('{follower} cannot catch up until the leader finds an entry on which their logs agree.', values),
+      ]
+    },
+  },
+  HeartbeatResetsTimer: {
+    name: t('heartbeats reset the election timer'),
+    hint: t(
+      'Reset the election timer on every AppendEntries from the current leader, even one that is rejected.',
+    ),
+    describe: (server, { peer, micros, interval }, f) => [
+      t('{server} timed out {duration} after hearing from its leader, {leader}.', {
+        server,
+        duration: describeDuration(micros),
+        leader: f.server(peer),
+      }),
+      t('Requests were arriving about every {interval}, so no election was needed.', {
+        interval: describeDuration(interval),
+      }),
+    ],
+  },
+  TimerResetsOnlyForCause: {
+    name: t('other events do not reset the election timer'),
+    hint: t(
+      'Reset the election timer only on granting a vote, starting an election, or hearing from the current leader.',
+    ),
+    describe: (server, { micros, count, longest }) => [
+      t(
+        '{server} waited {duration} without hearing from a leader, granting a vote or starting an election.',
+        { server, duration: describeDuration(micros) },
+      ),
+      t(
+        'It refused {count, plural, one {# request} other {# requests}} meanwhile, which seems to have reset its timer. Undisturbed timeouts took at most {duration}.',
+        { count, duration: describeDuration(longest) },
+      ),
+    ],
+  },
+  ElectionsSucceed: {
+    name: t('elections produce a leader'),
+    hint: t(
+      'Draw a new random timeout for each election, from a range much wider than a round trip, and check how votes are counted.',
+    ),
+    describe: (_, { cause, term, count }, f) => [
+      t('{count} elections in a row produced no leader, starting in term {term}.', {
+        count,
+        term: f.term(term),
+      }),
+      cause === 'splitVote'
+        ? t('Each time, several candidates ran at once and split the vote.')
+        : t('Each time, a candidate received votes from a majority but did not become leader.'),
+    ],
+  },
+  LeaderMakesProgress: {
+    name: t('leaders replicate and commit'),
+    hint: t(
+      'Check which entries the leader sends, and that each reply updates matchIndex and then commitIndex.',
+    ),
+    describe: (server, { cause, index, count }, f) => {
+      const values = { server, index: f.index(index) }
+      return [
+        cause === 'uncommitted'
+          ? t('{server} never committed entry {index}, though a majority stored it.', values)
+          : t(
+              '{server} never replicated entry {index} to a majority, though a majority was replying.',
+              values,
+            ),
+        t('It received {count} more successful replies before its term or the trace ended.', { count }),
+      ]
+    },
+  },
+  FollowerLearnsCommit: {
+    name: t('followers learn the commitIndex'),
+    field: 'commit',
+    hint: t('Update commitIndex from leaderCommit on every successful AppendEntries, including heartbeats.'),
+    describe: (server, { commit, leaderCommit, count }, f) => [
+      t('{server} left its commitIndex at {index}, though leaderCommit was {leaderCommit}.', {
+        server,
+        index: f.index(commit),
+        leaderCommit: f.index(leaderCommit),
+      }),
+      t('It accepted {count} requests that allowed it to advance.', { count }),
+    ],
+  },
+  AppliesCommittedEntries: {
+    name: t('committed entries are applied'),
+    field: 'commit',
+    hint: t(
+      'Wake the code that applies entries wherever commitIndex advances, and check that it is not blocked.',
+    ),
+    describe: (server, { index, count }, f) => [
+      t('{server} committed entry {index}, but never applied it.', { server, index: f.index(index) }),
+      t('It handled {count} more events afterward.', { count }),
+    ],
+  },
+} satisfies Partial<TraceRuleTexts>

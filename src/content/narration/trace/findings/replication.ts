@@ -1,0 +1,259 @@
+import { t } from '../../../../core/i18n/translate.ts'
+import type { TraceRuleTexts } from './formatter.ts'
+
+/** The text of the findings about replicating, committing and compacting the log. */
+export const REPLICATION_FINDINGS = {
+  ConsistencyCheck: {
+    name: t('the consistency check'),
+    field: 'Success',
+    hint: t('Reject AppendEntries, including heartbeats, unless the log has prevLogTerm at prevLogIndex.'),
+    describe: (server, { peer, prev, ownTerm, length }, f) => {
+      const values = { server, index: f.index(prev.index), term: f.term(prev.term) }
+      return [
+        t('{server} accepted {leader}’s AppendEntries, though its log does not match at prevLogIndex.', {
+          server,
+          leader: f.server(peer),
+        }),
+        ownTerm !== null
+          ? t('prevLogTerm is {term}, but {server}’s entry {index} is from term {ownTerm}.', {
+              ...values,
+              ownTerm: f.term(ownTerm),
+            })
+          : length === 0
+            ? t('prevLogIndex is {index}, but {server}’s log is empty.', values)
+            : t('prevLogIndex is {index}, but {server}’s log ends with entry {last}.', {
+                ...values,
+                last: f.index(length),
+              }),
+      ]
+    },
+  },
+  AcceptsMatchingEntries: {
+    name: t('matching entries are accepted'),
+    field: 'Success',
+    hint: t(
+      'Check how prevLogIndex and prevLogTerm are tested, including at a snapshot, and that only conflicts truncate the log.',
+    ),
+    describe: (server, { peer, prev, acknowledgedIndex }, f) => {
+      const values = { server, leader: f.server(peer), index: f.index(prev.index) }
+      return acknowledgedIndex === null
+        ? [
+            t('{server} rejected {leader}’s AppendEntries, though its log matches at prevLogIndex.', values),
+            t('The request’s term is current, and prevLogIndex is {index}.', values),
+          ]
+        : [
+            t(
+              '{server} rejected prevLogIndex {index} after acknowledging entry {acknowledged} in the same term.',
+              { ...values, acknowledged: f.index(acknowledgedIndex) },
+            ),
+            t('It may have deleted entries that the leader counts on. Add “log” to the trace to find out.'),
+          ]
+    },
+  },
+  DeletesOnlyConflicts: {
+    name: t('only conflicting entries are deleted'),
+    field: 'log',
+    hint: t(
+      'Truncate the log only at an entry whose term differs from the leader’s. Keep the entries after a snapshot.',
+    ),
+    describe: (server, { first, last, trigger, peer, isHarmless }, f) => {
+      const values = { server, entries: f.entries(first, last), leader: f.server(peer) }
+      return [
+        {
+          appendEntries: t(
+            '{server} deleted {entries}, though {leader}’s request showed no conflict there.',
+            values,
+          ),
+          installSnapshot: t(
+            '{server} deleted {entries} when it installed a snapshot that its log already covered.',
+            values,
+          ),
+          compaction: t('{server} deleted {entries}, which its new snapshot does not cover.', values),
+          election: t('{server} deleted {entries} when it became leader.', values),
+          other: t('{server} deleted {entries} without a request from a leader.', values),
+        }[trigger],
+        isHarmless
+          ? t(
+              'No leader needed them here, but the same code can delete committed entries when requests are reordered.',
+            )
+          : t('A leader may already have counted this copy toward a majority.'),
+      ]
+    },
+  },
+  StoresEntries: {
+    name: t('accepted entries are stored'),
+    field: 'log',
+    hint: t(
+      'Compare each new entry with the log. At the first difference, truncate the log and append the rest.',
+    ),
+    describe: (server, { peer, entry, fault }, f) => {
+      const values = { server, leader: f.server(peer), entry: f.entry(entry) }
+      return fault === 'missing'
+        ? [
+            t('{server} acknowledged {entry}, but does not have it.', values),
+            t('{leader} will count {server} as a server that stores it.', values),
+          ]
+        : [
+            t('{server} replaced a conflicting entry, but kept {entry} after it.', values),
+            t('All entries that follow a conflict have to be deleted too.'),
+          ]
+    },
+  },
+  AppendsOnlyLeaderEntries: {
+    name: t('followers append only the leader’s entries'),
+    field: 'log',
+    hint: t('Skip entries that the log already has, and accept client commands only as leader.'),
+    describe: (server, { index, term, isProposal }, f) => [
+      isProposal
+        ? t('{server} appended a command at index {index}, though it is not the leader.', {
+            server,
+            index: f.index(index),
+          })
+        : t('{server} appended {entry}, though the leader’s request has no entry at that index.', {
+            server,
+            entry: f.entry({ index, term }),
+          }),
+      t('Its log can now differ from the leader’s in a way that the consistency check does not detect.'),
+    ],
+  },
+  FollowerCommitIndex: {
+    name: t('a follower’s commitIndex'),
+    field: 'commit',
+    hint: t(
+      'A follower sets commitIndex to min(leaderCommit, prevLogIndex + number of entries), and only on success.',
+    ),
+    describe: (server, { commit, limit, peer, leaderCommit }, f) => {
+      const values = { server, index: f.index(commit), leader: f.server(peer), limit: f.index(limit) }
+      if (peer === null)
+        return [
+          t('{server} advanced its commitIndex to {index} without a request from a leader.', values),
+          t('Only a leader decides what is committed.'),
+        ]
+      return [
+        limit === 0
+          ? t(
+              '{server} advanced its commitIndex to {index}, though {leader}’s request confirms no committed entry in its log.',
+              values,
+            )
+          : t(
+              '{server} advanced its commitIndex to {index}, though {leader}’s request allows only {limit}.',
+              values,
+            ),
+        leaderCommit !== null && leaderCommit < commit
+          ? t('leaderCommit is {index}.', { index: f.index(leaderCommit) })
+          : t('Entries that a request has not matched can differ from the leader’s.'),
+      ]
+    },
+  },
+  SnapshotIsCommitted: {
+    name: t('snapshots cover committed entries'),
+    field: 'snap',
+    hint: t('Check where lastIncludedIndex and lastIncludedTerm are set, and which entries stay in the log.'),
+    describe: (server, { fault, index, term, other }, f) => {
+      const values = { server, index: f.index(index), term: f.term(term) }
+      if (fault === 'wrongTerm')
+        return [
+          t('{server}’s snapshot gives term {term} for entry {index}, which is from term {ownTerm}.', {
+            ...values,
+            ownTerm: f.term(other),
+          }),
+          t('Elections and the consistency check compare this term.'),
+        ]
+      if (fault === 'keptAfterConflict')
+        return [
+          t('{server} kept the entries after a snapshot that conflicts with its log.', values),
+          t('The snapshot ends with {entry}, but {server}’s entry there was from term {ownTerm}.', {
+            server,
+            entry: f.entry({ index, term }),
+            ownTerm: f.term(other),
+          }),
+        ]
+      return [
+        t('{server} took a snapshot through entry {index}, though its commitIndex was {commitIndex}.', {
+          ...values,
+          commitIndex: f.index(other),
+        }),
+        t('A new leader can still replace an entry that is not committed.'),
+      ]
+    },
+  },
+  AppendsInOwnTerm: {
+    name: t('new entries have the leader’s term'),
+    field: 'log',
+    hint: t('Give each new entry the leader’s currentTerm.'),
+    describe: (server, { index, entryTerm, term }, f) => [
+      t('{server} appended entry {index} with term {entryTerm}, though it leads term {term}.', {
+        server,
+        index: f.index(index),
+        entryTerm: f.term(entryTerm),
+        term: f.term(term),
+      }),
+      t('Another leader may have created a different entry with the same index and term.'),
+    ],
+  },
+  RequestMatchesLeader: {
+    name: t('requests match the leader’s state'),
+    hint: t('Build the whole request under the lock, after checking that the server is still the leader.'),
+    describe: (server, { fault, peer, index, value, own }, f) => {
+      const follower = f.server(peer)
+      return fault === 'entry'
+        ? [
+            t('{server}’s request to {follower} names {entry}, which was not in its log as leader.', {
+              server,
+              follower,
+              entry: f.entry({ index, term: value }),
+            }),
+            own < 0
+              ? t('Its log had no entry at that index.')
+              : t('Its entry at that index was from term {term}.', { term: f.term(own) }),
+          ]
+        : [
+            t(
+              '{server} sent {follower} leaderCommit {index}, though its own commitIndex was at most {commitIndex}.',
+              { server, follower, index: f.index(index), commitIndex: f.index(own) },
+            ),
+            t('{follower} may apply entries that a later leader replaces.', { follower }),
+          ]
+    },
+  },
+  CommitsOwnTerm: {
+    name: t('leaders commit entries of their own term'),
+    field: 'commit',
+    hint: t('Advance commitIndex to N only if log[N].term equals currentTerm.'),
+    describe: (server, { index, entryTerm, term }, f) => [
+      t('{server} committed {entry} directly, though it leads term {term}.', {
+        server,
+        entry: f.entry({ index, term: entryTerm }),
+        term: f.term(term),
+      }),
+      t('An entry from an earlier term can be overwritten even when a majority stores it (Figure 8).'),
+    ],
+  },
+  CommitsOnMajority: {
+    name: t('commitment needs a majority'),
+    field: 'commit',
+    hint: t(
+      'Set matchIndex from the request that was acknowledged, not from the current log, and check the majority’s size.',
+    ),
+    describe: (server, { index, supporters, servers, isHarmless }, f) => {
+      const values = { server, index: f.index(index), count: servers, supporters: f.servers(supporters) }
+      if (isHarmless)
+        return [
+          t('{server} committed entry {index} before a majority had acknowledged it.', values),
+          t(
+            'Of {count} servers, it could count only {supporters}. Enough others had the entry, but their replies had not arrived.',
+            values,
+          ),
+        ]
+      return [
+        t('{server} committed entry {index}, though no majority stored it.', values),
+        supporters.length > 0
+          ? t(
+              'Of {count, plural, one {# server} other {# servers}}, only {supporters} had the entry.',
+              values,
+            )
+          : t('Of {count, plural, one {# server} other {# servers}}, none had the entry.', values),
+      ]
+    },
+  },
+} satisfies Partial<TraceRuleTexts>

@@ -1,0 +1,84 @@
+import { t } from '../../../../core/i18n/translate.ts'
+import type { TraceRuleTexts } from './formatter.ts'
+
+/** The text of the findings about the safety properties in Figure 3. */
+export const SAFETY_FINDINGS = {
+  ElectionSafety: {
+    name: t('Election Safety'),
+    hint: t(
+      'Check how votes are granted and counted, and that a server stops sending as leader once it steps down.',
+    ),
+    describe: (server, { other, term }, f) => [
+      t('{server} and {other} both acted as leader in term {term}.', {
+        server,
+        other: f.server(other),
+        term: f.term(term),
+      }),
+      t('At most one leader can be elected in a term.'),
+    ],
+  },
+  LeaderAppendOnly: {
+    name: t('Leader Append-Only'),
+    field: 'log',
+    hint: t('Check every place that shortens the log, and which of them a leader can reach.'),
+    describe: (server, { first, last }, f) => [
+      t('{server} deleted or overwrote {entries} while it was leader.', {
+        server,
+        entries: f.entries(first, last),
+      }),
+      t('A leader only appends to its log.'),
+    ],
+  },
+  LogMatching: {
+    name: t('Log Matching'),
+    field: 'log',
+    hint: t(
+      'Check how the AppendEntries handler uses prevLogIndex and prevLogTerm, and where it stores entries.',
+    ),
+    describe: (server, { other, index, term, differsBefore }, f) => {
+      const values = { server, other: f.server(other), entry: f.entry({ index, term }) }
+      return [
+        differsBefore
+          ? t('{server} has {entry}, which {other} had after a different entry.', values)
+          : t('{server} has {entry}, which {other} had with a different command.', values),
+        t('Logs that share an entry’s index and term must be identical up to that entry.'),
+      ]
+    },
+  },
+  LeaderCompleteness: {
+    name: t('Leader Completeness'),
+    hint: t('Check how voters compare logs, when the leader advances commitIndex, and that logs are saved.'),
+    describe: (server, { term, index, other }, f) => [
+      t('{server} became leader of term {term} without entry {index}, which {other} had committed.', {
+        server,
+        term: f.term(term),
+        index: f.index(index),
+        other: f.server(other),
+      }),
+      t('It will overwrite that entry on the other servers.'),
+    ],
+  },
+  StateMachineSafety: {
+    name: t('State Machine Safety'),
+    hint: t('Check when servers advance commitIndex, and the loop that applies entries.'),
+    describe: (server, { other, index, commands, terms }, f) => {
+      const values = { server, other: f.server(other), index: f.index(index) }
+      return terms === null
+        ? [
+            t('{server} and {other} applied different commands at index {index}.', values),
+            t('{server} applied “{command}”, and {other} applied “{otherCommand}”.', {
+              ...values,
+              command: f.command(commands[0]),
+              otherCommand: f.command(commands[1]),
+            }),
+          ]
+        : [
+            t('{server} and {other} committed different entries at index {index}.', values),
+            t('One is from term {term}, and the other from term {otherTerm}.', {
+              term: f.term(terms[0]),
+              otherTerm: f.term(terms[1]),
+            }),
+          ]
+    },
+  },
+} satisfies Partial<TraceRuleTexts>
