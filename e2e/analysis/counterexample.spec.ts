@@ -87,7 +87,7 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
   expect(await readTimeMs(other)).toBe(at)
   await openPanelTab(other, 'Safety')
   await other.getByRole('button', { name: 'Walk through it' }).click()
-  await expect(tourBar(other)).toContainText('How it came about')
+  await expect(tourBar(other)).toContainText('How it happened')
   expect(await clickLastTourStep(other)).toBe(count - 1)
   await expect(runEndAlert(other)).toHaveText(alertText, INNER_TEXT)
   await expect(tourBar(other).locator('.step-text')).toHaveText(last)
@@ -159,7 +159,7 @@ test('a counterexample survives a reload, and an edit closes its tour', async ({
   await expect(tourBar(page).getByRole('button', { name: 'The end' })).toBeVisible()
   await openPanelTab(page, 'Safety')
   await page.getByRole('button', { name: 'Walk through it' }).click()
-  await expect(tourBar(page)).toContainText('How it came about')
+  await expect(tourBar(page)).toContainText('How it happened')
   // Clear the selection restored from the link.
   await page.keyboard.press('Escape')
   await page.keyboard.press('1')

@@ -1,18 +1,19 @@
 import { micros, serverId } from '../../core/base/ids.ts'
+import { msg } from '../../core/i18n/translate.ts'
 import type { RuleId } from '../../core/raft/model/rules.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { buildScenario, type ScenarioOptions } from '../../core/scenario/script-builders.ts'
 import type { HighlightTarget, TourPanelId, TourQuestion, TourStep } from '../../core/scenario/tour-step.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 
-/** The course's chapter titles, in order. */
+/** The course's chapter titles, in order. They are also identifiers, so show them with `t`. */
 export const LESSON_CHAPTERS = [
-  'Foundations',
-  'Elections',
-  'The log',
-  'Crashes',
-  'Clients and reads',
-  'Snapshots and membership',
+  msg('Foundations'),
+  msg('Elections'),
+  msg('The log'),
+  msg('Crashes'),
+  msg('Clients and reads'),
+  msg('Snapshots and membership'),
 ] as const
 
 /** A guided lesson: one or more scenarios with narrated steps and quiz questions. */
@@ -37,7 +38,7 @@ export interface Lesson {
   readonly scenes: readonly LessonScene[]
   /** Two to four sentences that sum up the lesson. They are shown with the score and may use step markup. */
   readonly recap: readonly string[]
-  /** Search terms that the lesson's text does not contain, such as synonyms. */
+  /** Search terms that the lesson's text does not contain, such as synonyms. Build them with `listSearchTerms`. */
   readonly keywords?: readonly string[]
   /** The ID of a built-in experiment that measures what the lesson shows. It is linked from the recap. */
   readonly experiment?: string
@@ -45,12 +46,12 @@ export interface Lesson {
   readonly sources?: readonly LessonSource[]
 }
 
-/** A public report that a lesson cites. */
+/** A public report that a lesson cites. Its title and publisher are not translated. */
 export interface LessonSource {
   readonly kind: 'Postmortem' | 'Analysis' | 'Bug report' | 'Pull request' | 'Test report' | 'Design document'
   readonly title: string
   readonly publisher: string
-  /** The date of publication, as in `November 27, 2020`. */
+  /** The date of publication, as in `2020-11-27`, or `2020-11` if the day is unknown. */
   readonly date: string
   readonly url: string
 }
@@ -108,7 +109,7 @@ interface StepOptions {
   readonly claims?: LessonStepAssertions
   /** The rules that the step teaches. The Algorithm panel is shown beside the step with these marked. */
   readonly rules?: readonly RuleId[]
-  /** The properties of Figure 3 and other named concepts that the step teaches, such as `Log Matching`. */
+  /** The properties of Figure 3 and other named concepts that the step teaches, such as `Log Matching`, in English. */
   readonly teaches?: readonly string[]
 }
 

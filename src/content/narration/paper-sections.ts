@@ -71,8 +71,9 @@ export function formatPaperSectionTitle(rule: string): string {
 /** Returns the URL of the paper or dissertation for a citation such as `§5.3`, with the page if it is known. */
 export function paperSectionUrl(rule: string): string {
   if (isInDissertation(rule)) return DISSERTATION_URL
-  return Object.hasOwn(PAGES, rule)
-    ? `${RAFT_PAPER_URL}#page=${PAGES[rule as keyof typeof PAGES]}`
+  const key = rule.replace('Figure', 'Fig.')
+  return Object.hasOwn(PAGES, key)
+    ? `${RAFT_PAPER_URL}#page=${PAGES[key as keyof typeof PAGES]}`
     : RAFT_PAPER_URL
 }
 

@@ -5,6 +5,7 @@ import { COURSE_LESSONS } from '../../content/lessons/course/course.ts'
 import { OUTAGES } from '../../content/lessons/course/outages/outages.ts'
 import { gradeLesson } from '../../content/lessons/grading.ts'
 import { LESSON_CHAPTERS, type Lesson } from '../../content/lessons/lesson.ts'
+import { t, tInContext } from '../../core/i18n/translate.ts'
 import { courseProgressStore } from '../../services/persistence/progress.ts'
 import { handoutUrlFragment, lessonUrlFragment, type RouteOfKind } from '../../services/routing/routes.ts'
 import { ClusterThumbnail } from '../../ui/course/ClusterThumbnail.tsx'
@@ -22,7 +23,7 @@ interface Props {
 export function CoursePage({ part, onTry }: Props) {
   const done = useStore(courseProgressStore, (state) => state.done)
   return (
-    <CourseLayout title="Learn Raft by running it" tabs={<CourseTabs current={part} />}>
+    <CourseLayout title={t('Learn Raft by running it')} tabs={<CourseTabs current={part} />}>
       {part === 'lessons' && <Lessons done={done} />}
       {part === 'outages' && <Outages done={done} />}
       {part === 'challenges' && <Challenges done={done} onTry={onTry} />}
@@ -34,10 +35,11 @@ function Outages({ done }: { done: readonly string[] }) {
   return (
     <>
       <p className="learn-about">
-        Each outage is a simplified model of a public report. See what the operators saw and why Raft behaved
-        that way, then compare the same run with and without the remedy.
+        {t(
+          'Each outage is a simplified model of a public report. See what the operators saw and why Raft behaved that way, then compare the same run with and without the remedy.',
+        )}
       </p>
-      <Chapter name="Outages" lessons={OUTAGES} done={done} />
+      <Chapter name={t('Outages')} lessons={OUTAGES} done={done} />
     </>
   )
 }
@@ -46,8 +48,9 @@ function Challenges({ done, onTry }: { done: readonly string[]; onTry: Props['on
   return (
     <>
       <p className="learn-about">
-        Each challenge gives you a cluster and a goal. Use any tool to reach it, and ask for a hint if you get
-        stuck.
+        {t(
+          'Each challenge gives you a cluster and a goal. Use any tool to reach it, and ask for a hint if you get stuck.',
+        )}
       </p>
       <div className="learn-cards">
         {COURSE_CHALLENGES.map((challenge) => (
@@ -57,10 +60,10 @@ function Challenges({ done, onTry }: { done: readonly string[]; onTry: Props['on
             <span className="learn-footer">
               {done.includes(challenge.id) ? (
                 <>
-                  <Check aria-hidden="true" /> Solved
+                  <Check aria-hidden="true" /> {t('Solved')}
                 </>
               ) : (
-                'Start challenge'
+                t('Start challenge')
               )}
             </span>
           </button>
@@ -75,8 +78,9 @@ function Lessons({ done }: { done: readonly string[] }) {
   return (
     <>
       <p className="learn-about">
-        Every lesson runs a simulated Raft cluster. Predict what it will do, watch what happens, and then open
-        it in the simulator to experiment.
+        {t(
+          'Every lesson runs a simulated Raft cluster. Predict what it will do, watch what happens, and then open it in the simulator to experiment.',
+        )}
       </p>
       <CourseSearch />
       {first !== undefined && (
@@ -89,13 +93,15 @@ function Lessons({ done }: { done: readonly string[] }) {
               <LessonStatus lesson={first} isDone={done.includes(first.id)} />
             </span>
           </span>
-          <span className="learn-start">{done.includes(first.id) ? 'Review' : 'Start'}</span>
+          <span className="learn-start">
+            {done.includes(first.id) ? tInContext('a finished lesson', 'Review') : t('Start')}
+          </span>
         </a>
       )}
       {LESSON_CHAPTERS.map((chapter) => (
         <Chapter
           key={chapter}
-          name={chapter}
+          name={t(chapter)}
           done={done}
           lessons={others.filter((lesson) => lesson.chapter === chapter)}
         />
@@ -108,10 +114,16 @@ function Lessons({ done }: { done: readonly string[] }) {
 function LessonStatus({ lesson, isDone }: { lesson: Lesson; isDone: boolean }) {
   const { score, total, questions } = gradeLesson(lesson, loadLessonAnswers(lesson.id))
   const answered = questions.filter(({ isAnswered }) => isAnswered).length
-  if (!isDone) return answered === 0 ? `${lesson.minutes} min` : `${answered} of ${total} answered`
+  if (!isDone)
+    return answered === 0
+      ? t('{minutes} min', { minutes: lesson.minutes })
+      : t('{answered} of {total} answered', { answered, total })
   return (
     <>
-      <Check aria-hidden="true" /> {total > 0 && answered === total ? `Score: ${score} of ${total}` : 'Done'}
+      <Check aria-hidden="true" />{' '}
+      {total > 0 && answered === total
+        ? t('Score: {score} of {total}', { score, total })
+        : tInContext('status of a lesson', 'Done')}
     </>
   )
 }
@@ -125,11 +137,14 @@ interface ChapterProps {
 function Chapter({ name, lessons, done }: ChapterProps) {
   if (lessons.length === 0) return null
   const finished = lessons.filter(({ id }) => done.includes(id)).length
-  const count = `${lessons.length} ${lessons.length === 1 ? 'lesson' : 'lessons'}`
+  const count = t('{count, plural, one {# lesson} other {# lessons}}', { count: lessons.length })
   return (
     <section aria-label={name}>
       <h2>
-        {name} <span>{finished === 0 ? count : `${finished} of ${lessons.length} done`}</span>
+        {name}{' '}
+        <span>
+          {finished === 0 ? count : t('{finished} of {count} done', { finished, count: lessons.length })}
+        </span>
       </h2>
       <div className="learn-cards">
         {lessons.map((lesson) => (
@@ -146,8 +161,8 @@ function Chapter({ name, lessons, done }: ChapterProps) {
             <a
               className="learn-print"
               href={handoutUrlFragment(lessonUrlFragment(lesson.id))}
-              aria-label={`Handout: ${lesson.title}`}
-              title="Print as a handout"
+              aria-label={t('Handout: {title}', { title: lesson.title })}
+              title={t('Print as a handout')}
             >
               <Printer aria-hidden="true" />
             </a>

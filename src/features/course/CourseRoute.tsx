@@ -3,6 +3,7 @@ import type { CourseChallenge } from '../../content/challenges/challenges.ts'
 import { COURSE_LESSONS } from '../../content/lessons/course/course.ts'
 import { gradeLesson } from '../../content/lessons/grading.ts'
 import type { Lesson } from '../../content/lessons/lesson.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { startChallenge } from '../../services/challenges/challenge-attempt.ts'
 import { findLesson, lessonToTourPart } from '../../services/lectures/lecture-parts.ts'
 import { markCourseItemDone } from '../../services/persistence/progress.ts'
@@ -42,7 +43,7 @@ function LessonPage({ id, step }: LessonPageProps) {
 }
 
 const CHALLENGES_ACTION = {
-  label: 'Try a challenge',
+  label: t('Try a challenge'),
   onSelect: () => navigate(`${COURSE_URL_FRAGMENT}/challenges`),
 }
 
@@ -77,14 +78,14 @@ function LessonTour({ lesson, step }: { lesson: Lesson; step: number }) {
       }}
       home={
         isOutage
-          ? { label: 'All outages', fragment: OUTAGES_URL_FRAGMENT }
-          : { label: 'All lessons', fragment: COURSE_URL_FRAGMENT }
+          ? { label: t('All outages'), fragment: OUTAGES_URL_FRAGMENT }
+          : { label: t('All lessons'), fragment: COURSE_URL_FRAGMENT }
       }
       endAction={
         next === undefined
           ? CHALLENGES_ACTION
           : {
-              label: isOutage ? 'Next outage' : 'Next lesson',
+              label: isOutage ? t('Next outage') : t('Next lesson'),
               onSelect: () => navigate(lessonUrlFragment(next.id)),
             }
       }
@@ -95,10 +96,10 @@ function LessonTour({ lesson, step }: { lesson: Lesson; step: number }) {
 function LessonNotFound() {
   return (
     <main className="lesson-missing">
-      <h1>Lesson not found</h1>
-      <p>The link may be incomplete or out of date. You can find every lesson on the course page.</p>
+      <h1>{t('Lesson not found')}</h1>
+      <p>{t('The link may be incomplete or out of date. You can find every lesson on the course page.')}</p>
       <Button variant="primary" onClick={() => navigate(COURSE_URL_FRAGMENT)}>
-        All lessons
+        {t('All lessons')}
       </Button>
     </main>
   )

@@ -1,3 +1,4 @@
+import { t } from '../../core/i18n/translate.ts'
 import {
   COURSE_URL_FRAGMENT,
   OUTAGES_URL_FRAGMENT,
@@ -5,15 +6,15 @@ import {
 } from '../../services/routing/routes.ts'
 
 const TABS = [
-  { part: 'lessons', label: 'Lessons', fragment: COURSE_URL_FRAGMENT },
-  { part: 'practice', label: 'Practice', fragment: PRACTICE_URL_FRAGMENT },
-  { part: 'outages', label: 'Outages', fragment: OUTAGES_URL_FRAGMENT },
-  { part: 'challenges', label: 'Challenges', fragment: `${COURSE_URL_FRAGMENT}/challenges` },
+  { part: 'lessons', label: t('Lessons'), fragment: COURSE_URL_FRAGMENT },
+  { part: 'practice', label: t('Practice'), fragment: PRACTICE_URL_FRAGMENT },
+  { part: 'outages', label: t('Outages'), fragment: OUTAGES_URL_FRAGMENT },
+  { part: 'challenges', label: t('Challenges'), fragment: `${COURSE_URL_FRAGMENT}/challenges` },
 ] as const
 
 /** The links between the pages of the Learn section. */
 export const CourseTabs = ({ current }: { current: (typeof TABS)[number]['part'] }) => (
-  <nav aria-label="Course">
+  <nav aria-label={t('Course')}>
     {TABS.map(({ part, label, fragment }) => (
       <a key={part} href={fragment} aria-current={part === current ? 'page' : undefined}>
         {label}

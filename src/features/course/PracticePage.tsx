@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { PRACTICE_KIND_LABELS } from '../../content/practice/question-text.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { randomSeed } from '../../services/persistence/random.ts'
 import { replaceUrlFragment } from '../../services/routing/navigation.ts'
 import { practiceUrlFragment, type RouteOfKind } from '../../services/routing/routes.ts'
@@ -25,7 +26,7 @@ export function PracticePage({ route }: { route: RouteOfKind<'practice'> }) {
   const { topic, seed, draft, isSubmitted, answered, correct } = session
   const question = useMemo(() => getSessionQuestion({ topic, seed }), [topic, seed])
   const container = useRef<HTMLDivElement>(null)
-  usePageTitle('Practice')
+  usePageTitle(t('Practice'))
   useEffect(() => {
     savePracticeSession(session)
     replaceUrlFragment(practiceUrlFragment(session.topic, session.seed))
@@ -35,30 +36,30 @@ export function PracticePage({ route }: { route: RouteOfKind<'practice'> }) {
     container.current?.querySelector('h2')?.focus()
   }
   return (
-    <CourseLayout title="Practice Raft’s rules" tabs={<CourseTabs current="practice" />}>
+    <CourseLayout title={t('Practice Raft’s rules')} tabs={<CourseTabs current="practice" />}>
       <div className="practice-bar">
-        <fieldset className="practice-actions" aria-label="Topic">
+        <fieldset className="practice-actions" aria-label={t('Topic')}>
           {PRACTICE_TOPICS.map((option) => (
             <Button
               key={option}
               aria-pressed={option === topic}
               onClick={() => option !== topic && setSession(withQuestion(session, option, randomSeed()))}
             >
-              {option === 'mix' ? 'All topics' : PRACTICE_KIND_LABELS[option]}
+              {option === 'mix' ? t('All topics') : PRACTICE_KIND_LABELS[option]}
             </Button>
           ))}
         </fieldset>
         <div className="practice-actions">
-          <span>{`${correct} of ${answered} correct`}</span>
+          <span>{t('{correct} of {answered} correct', { correct, answered })}</span>
           <Button
             variant="quiet"
             disabled={answered === 0}
             onClick={() => setSession({ ...session, answered: 0, correct: 0 })}
           >
-            Reset score
+            {t('Reset score')}
           </Button>
           <Button variant="quiet" disabled={isSubmitted} onClick={showNext}>
-            Skip
+            {t('Skip')}
           </Button>
         </div>
       </div>
@@ -71,7 +72,7 @@ export function PracticePage({ route }: { route: RouteOfKind<'practice'> }) {
           onDraftChange={(next) => setSession({ ...session, draft: next })}
           actions={
             <Button variant="primary" singleClick onClick={showNext}>
-              Next question
+              {t('Next question')}
             </Button>
           }
         />

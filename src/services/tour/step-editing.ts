@@ -1,5 +1,6 @@
 import type { Draft } from 'immer'
 import type { Micros } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import {
   type HighlightTarget,
   MAX_HIGHLIGHT_TARGETS,
@@ -25,7 +26,10 @@ export function addTourStep(run: Run, content: TourStepDraft = { text: '', targe
   if (frame === null) return
   if (!run.isCurrentFrame(frame)) return run.afterLastEdit(() => addTourStep(run, content))
   if (scenario.stops.length >= MAX_TOUR_STEPS)
-    return showToast(`A tour can have at most ${MAX_TOUR_STEPS} steps. Delete one first.`, 'bad')
+    return showToast(
+      t('A tour can have at most {limit} steps. Delete one first.', { limit: MAX_TOUR_STEPS }),
+      'bad',
+    )
   pausePlayback(run)
   const position = currentPosition(run)
   const index = scenario.stops.findLastIndex(({ at }) => at <= position.at) + 1
@@ -96,7 +100,10 @@ export function toggleTourStepHighlight(run: Run, target: HighlightTarget): void
   if (targets === undefined) return
   const remaining = targets.filter((other) => !isSameTarget(other, target))
   if (remaining.length === MAX_HIGHLIGHT_TARGETS)
-    return showToast(`A step can highlight at most ${MAX_HIGHLIGHT_TARGETS} items.`, 'bad')
+    return showToast(
+      t('A step can highlight at most {limit} items.', { limit: MAX_HIGHLIGHT_TARGETS }),
+      'bad',
+    )
   updateTourStep(run, index, {
     targets: remaining.length < targets.length ? remaining : [...targets, target],
   })
@@ -117,16 +124,16 @@ export const TOUR_QUESTION_TEMPLATES: Readonly<
 > = {
   choice: {
     kind: 'choice',
-    text: 'What do you think?',
+    text: t('What do you think?'),
     options: [
-      { text: 'Yes', reply: '' },
-      { text: 'No', reply: '' },
+      { text: t('Yes'), reply: '' },
+      { text: t('No'), reply: '' },
     ],
     right: null,
   },
-  servers: { kind: 'servers', text: 'Which server is it?', right: [], reply: '' },
-  winners: { kind: 'winners', text: 'Who can win an election now?', reply: '' },
-  number: { kind: 'number', text: 'How many are there?', right: 0, reply: '' },
+  servers: { kind: 'servers', text: t('Which server is it?'), right: [], reply: '' },
+  winners: { kind: 'winners', text: t('Who can win an election now?'), reply: '' },
+  number: { kind: 'number', text: t('How many are there?'), right: 0, reply: '' },
 }
 
 /**

@@ -299,7 +299,7 @@ test('a violation tour steps through the causes in the same run', async () => {
   await settle()
   expect(await started).toBe(true)
   const { entries } = getTourStore(run).getState()
-  expect(getCurrentTourPart(getTourStore(run).getState()).title).toBe('How it came about')
+  expect(getCurrentTourPart(getTourStore(run).getState()).title).toBe('How it happened')
   expect(entries.length).toBeGreaterThan(1)
   expect(run.state.getState().scenario).toBe(scenario)
   expect(tourPosition()).toMatchObject({ index: 0, isAtStep: true })

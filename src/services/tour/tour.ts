@@ -2,6 +2,7 @@ import { createStore } from 'zustand/vanilla'
 import type { ElectionForecast } from '../../analysis/ask/elections.ts'
 import type { Lesson, LessonSource } from '../../content/lessons/lesson.ts'
 import type { Micros } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { translateStoredName } from '../../core/scenario/stored-text.ts'
 import type { TourStep } from '../../core/scenario/tour-step.ts'
@@ -185,7 +186,7 @@ export async function startViolationTour(run: Run, event: number): Promise<boole
   const { scenario } = run.state.getState()
   const stops = (await run.request({ kind: 'causes', event }))?.stops ?? []
   if (stops.length === 0 || run.state.getState().scenario !== scenario) return false
-  const tour = createScenarioTour({ ...scenario, name: 'How it came about', stops })
+  const tour = createScenarioTour({ ...scenario, name: t('How it happened'), stops })
   getTourStore(run).setState({ ...tour, ...singleScene(scenario) }, true)
   await jumpToTourStep(run, 0)
   return true

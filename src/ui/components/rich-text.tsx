@@ -1,16 +1,12 @@
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
-import { GLOSSARY, type GlossaryEntry } from '../../content/narration/glossary.ts'
+import { type GlossaryEntry, splitAtGlossaryTerms } from '../../content/narration/glossary.ts'
 import { formatPaperSectionTitle, paperSectionUrl } from '../../content/narration/paper-sections.ts'
 import type { EventSentence } from '../../content/narration/sentence.ts'
+import { ATTACHED_SUFFIX } from '../../content/narration/terms.ts'
 import './glossary.css'
 
-const ENTRY_BY_FORM = new Map(
-  GLOSSARY.flatMap((entry) => entry.forms.map((form) => [form.toLowerCase(), entry] as const)),
-)
-// Longest first, so that "election timeout" matches before "election".
-const FORMS = [...ENTRY_BY_FORM.keys()].sort((a, b) => b.length - a.length)
-const TERM_PATTERN = new RegExp(`\\b(${FORMS.join('|')})\\b`, 'i')
+const SUFFIX_PATTERN = new RegExp(`^${ATTACHED_SUFFIX}`, 'u')
 
 /** Renders text in which the first occurrence of each glossary term shows its definition on click. */
 export function GlossaryText({ text }: { text: string }) {
@@ -21,19 +17,18 @@ export function GlossaryText({ text }: { text: string }) {
  * Turns the glossary terms in `text` into definition buttons. Skips terms in `seen` and adds new ones to it.
  */
 export function linkGlossaryTerms(text: string, seen: Set<GlossaryEntry>): ReactNode[] {
-  const parts = text.split(new RegExp(TERM_PATTERN, 'gi'))
+  const parts = splitAtGlossaryTerms(text)
   let tail = ''
-  return parts.map((whole, i) => {
+  return parts.map(({ text: whole, entry }, i) => {
     const part = whole.slice(tail.length)
     tail = ''
-    const found = i % 2 === 1 ? ENTRY_BY_FORM.get(part.toLowerCase()) : undefined
-    if (found === undefined || seen.has(found)) return part
-    seen.add(found)
+    if (entry === undefined || seen.has(entry)) return part
+    seen.add(entry)
     // Browsers may wrap after a button, so keep suffixes and punctuation attached: `log.`, `leader’s`.
-    tail = /^\S*/.exec(parts[i + 1] ?? '')?.[0] ?? ''
+    tail = SUFFIX_PATTERN.exec(parts[i + 1]?.text ?? '')?.[0] ?? ''
     return (
       <span key={i} className="glossary-term-wrapper">
-        <GlossaryButton entry={found}>{part}</GlossaryButton>
+        <GlossaryButton entry={entry}>{part}</GlossaryButton>
         {tail}
       </span>
     )

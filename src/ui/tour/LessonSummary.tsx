@@ -1,6 +1,7 @@
 import { Check, Minus, X } from 'lucide-react'
 import { gradeLesson, type LessonAnswers, listGradedQuestions } from '../../content/lessons/grading.ts'
 import type { Lesson } from '../../content/lessons/lesson.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { experimentUrlFragment } from '../../services/routing/routes.ts'
 import { jumpToTourStep } from '../../services/tour/tour.ts'
 import { Button } from '../components/Button.tsx'
@@ -16,9 +17,9 @@ interface Props {
 }
 
 const RESULT_ICONS = {
-  correct: <Check role="img" aria-label="Correct" />,
-  incorrect: <X role="img" aria-label="Incorrect" />,
-  unanswered: <Minus role="img" aria-label="Not answered" />,
+  correct: <Check role="img" aria-label={t('Correct')} />,
+  incorrect: <X role="img" aria-label={t('Incorrect')} />,
+  unanswered: <Minus role="img" aria-label={t('Not answered')} />,
 }
 
 /** The end of a lesson: the score, the recap, and each question's result with a way back to it. */
@@ -33,12 +34,12 @@ export function LessonSummary({ lesson, answers, onRetry }: Props) {
   }
   return (
     <div className="lesson-summary">
-      {total > 0 && <h2>{`Your score: ${score} of ${total}`}</h2>}
+      {total > 0 && <h2>{t('Your score: {score} of {total}', { score, total })}</h2>}
       {onRetry !== undefined && questions.some(({ isAnswered }) => !isAnswered) && (
-        <p>To complete this lesson, answer every question without showing its answer first.</p>
+        <p>{t('To complete this lesson, answer every question without showing its answer first.')}</p>
       )}
       {total > 0 && (
-        <ol className="lesson-results" aria-label="Results">
+        <ol className="lesson-results" aria-label={t('Results')}>
           {questions.map(({ id, text, isAnswered, isCorrect }, i) => {
             const result = isCorrect ? 'correct' : isAnswered ? 'incorrect' : 'unanswered'
             return (
@@ -53,7 +54,7 @@ export function LessonSummary({ lesson, answers, onRetry }: Props) {
       )}
       {recap.length > 0 && (
         <>
-          <h2>Recap</h2>
+          <h2>{t('Recap')}</h2>
           <ul className="lesson-recap">
             {recap.map((sentence) => (
               <li key={sentence}>
@@ -64,8 +65,10 @@ export function LessonSummary({ lesson, answers, onRetry }: Props) {
         </>
       )}
       <div className="lesson-summary-actions">
-        {onRetry !== undefined && <Button onClick={retry}>Try again</Button>}
-        {experiment !== undefined && <a href={experimentUrlFragment(experiment)}>Run the experiment</a>}
+        {onRetry !== undefined && <Button onClick={retry}>{t('Try again')}</Button>}
+        {experiment !== undefined && (
+          <a href={experimentUrlFragment(experiment)}>{t('Run the experiment')}</a>
+        )}
       </div>
     </div>
   )

@@ -1,4 +1,5 @@
 import { groupRulesIntoSections, RULE_IDS, RULE_TEXT } from '../../content/algorithm/rule-text.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { RuleList } from '../cluster/algorithm/RuleList.tsx'
 import { useDebuggerTab } from '../debugger/DebuggerPane.tsx'
 import { useThrottledRunState } from '../hooks/run-context.ts'
@@ -28,12 +29,12 @@ export function StepRules({ withContext = false }: { withContext?: boolean }) {
       key={marked.join()}
       ref={withContext ? revealMarkedRules : undefined}
       className="step-rules algorithm"
-      aria-label="Algorithm"
+      aria-label={t('Algorithm')}
       data-compact=""
     >
       {sections.map(({ title, rules }) => (
         <div key={title}>
-          <h2>{`Algorithm: ${title}`}</h2>
+          <h2>{t('Algorithm: {title}', { title })}</h2>
           <RuleList rules={rules} marked={marked} results={NO_RESULTS} deciding={null} compact />
         </div>
       ))}

@@ -1,5 +1,6 @@
 import { Undo2 } from 'lucide-react'
 import { Suspense } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { endTourDetour, startTourDetour } from '../../services/tour/tour.ts'
 import { Button } from '../components/Button.tsx'
 import { FeatureSlot } from '../extensions/registry.ts'
@@ -8,7 +9,7 @@ import { useTour } from '../hooks/use-tour.ts'
 import { isButtonActivationKey, isKeyEventInsideElement } from '../keyboard/use-keyboard-commands.ts'
 
 /** The label of every button that returns from a run to the experiment that it belongs to. */
-export const BACK_TO_EXPERIMENT_LABEL = 'Back to the experiment'
+export const BACK_TO_EXPERIMENT_LABEL = t('Back to the experiment')
 
 /** Shows an experiment in place of the cluster. A run that the user picks is played as a detour of the tour. */
 export function TourExperiment({ source }: { source: string }) {

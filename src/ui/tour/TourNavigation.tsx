@@ -1,4 +1,5 @@
 import { ChevronLeft } from 'lucide-react'
+import { t, tInContext } from '../../core/i18n/translate.ts'
 import {
   hasUnrevealedAnswer,
   isAwaitingAnswer,
@@ -11,7 +12,7 @@ import { useIsAtTourStep, useTour, useTourStepIndex } from '../hooks/use-tour.ts
 import './tour-step.css'
 
 /** Explains why a question that requires an answer cannot be checked yet. */
-export const ANSWER_REQUIRED_MESSAGE = 'Answer the question first.'
+export const ANSWER_REQUIRED_MESSAGE = t('Answer the question first.')
 
 /** The label and handler of the button shown after a tour's last step, such as "Next lesson". */
 export interface TourEndAction {
@@ -54,14 +55,14 @@ export function TourNavigation({
         disabled={stepIndex < 0 || (stepIndex === 0 && isAtStep)}
         onClick={() => goToAdjacentTourStep(run, -1)}
       >
-        <ChevronLeft aria-hidden="true" /> Back
+        <ChevronLeft aria-hidden="true" /> {tInContext('previous step', 'Back')}
       </Button>
-      <ol className="step-dots" aria-label="Steps">
+      <ol className="step-dots" aria-label={t('Steps')}>
         {Array.from({ length: count }, (_, i) => (
           <li key={i}>
             <button
               type="button"
-              aria-label={`Step ${i + 1}`}
+              aria-label={t('Step {number}', { number: i + 1 })}
               aria-current={i === stepIndex ? 'step' : undefined}
               data-past={i < stepIndex ? '' : undefined}
               onClick={() => void jumpToTourStep(run, i)}
@@ -71,13 +72,13 @@ export function TourNavigation({
       </ol>
       {isOver && hasSummary && !isFinished ? (
         <Button variant="primary" onClick={() => finishTour(run)} hotkey={hotkey}>
-          Finish lesson
+          {t('Finish lesson')}
         </Button>
       ) : isOver ? (
         // Show "The end" only while the playhead is actually at the last step.
         (isAtStep || endAction !== null) && (
           <Button variant="primary" disabled={endAction === null} onClick={endAction?.onSelect}>
-            {endAction?.label ?? 'The end'}
+            {endAction?.label ?? t('The end')}
           </Button>
         )
       ) : (
@@ -87,7 +88,7 @@ export function TourNavigation({
           onClick={() => revealAnswerOrAdvanceTour(run)}
           hotkey={hotkey}
         >
-          {isBlocked ? 'Check answer' : nextLabel}
+          {isBlocked ? t('Check answer') : nextLabel}
         </Button>
       )}
     </div>
@@ -105,10 +106,10 @@ function getNextLabel(
   isAtStep: boolean,
 ): string {
   const question = entries[index]?.step.question ?? null
-  if (isAnimating) return 'Skip ahead'
-  if (!isAtStep || question === null) return 'Next'
+  if (isAnimating) return t('Skip ahead')
+  if (!isAtStep || question === null) return t('Next')
   if (question.kind === 'do') return question.button
-  if (isAnswerRevealed) return 'Next'
-  if (question.kind === 'what if') return 'Compare runs'
-  return chosenAnswers.length === 0 ? 'Show answer' : 'Check answer'
+  if (isAnswerRevealed) return t('Next')
+  if (question.kind === 'what if') return t('Compare runs')
+  return chosenAnswers.length === 0 ? t('Show answer') : t('Check answer')
 }

@@ -1,6 +1,7 @@
 import { ChevronLeft, Image, Printer } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
 import type { LessonAnswers } from '../../content/lessons/grading.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { getScenarioForExport } from '../../engine/client/run/view-state.ts'
@@ -197,7 +198,7 @@ function TourLayout({ home, endAction, onExplore, answers, onRetry }: ActiveTour
             <Button
               variant="quiet"
               className="lesson-print"
-              label="Print as a handout"
+              label={t('Print as a handout')}
               onClick={() => navigate(handoutUrlFragment(currentUrlFragment()))}
             >
               <Printer aria-hidden="true" />
@@ -206,9 +207,9 @@ function TourLayout({ home, endAction, onExplore, answers, onRetry }: ActiveTour
               variant="quiet"
               onClick={hasCluster ? openInSimulator : () => navigate(experimentUrlFragment(experiment))}
             >
-              {hasCluster ? 'Open in simulator' : 'Open experiment'}
+              {hasCluster ? t('Open in simulator') : t('Open experiment')}
             </Button>
-            <CommandButton command="presentation.toggle">Present</CommandButton>
+            <CommandButton command="presentation.toggle">{t('Present')}</CommandButton>
           </>
         }
       />
@@ -222,7 +223,7 @@ function TourLayout({ home, endAction, onExplore, answers, onRetry }: ActiveTour
           <div className="lesson-side">
             {shows.includes('logs') && (
               <div className="lesson-logs">
-                <PanelErrorBoundary name="The log view">
+                <PanelErrorBoundary name={t('The log view')}>
                   <LogMatrix plain />
                 </PanelErrorBoundary>
               </div>
@@ -245,7 +246,7 @@ function TourLayout({ home, endAction, onExplore, answers, onRetry }: ActiveTour
       )}
       {shows.includes('timeline') && (
         <footer className="lesson-time">
-          <PanelErrorBoundary name="The timeline">
+          <PanelErrorBoundary name={t('The timeline')}>
             <Timeline />
           </PanelErrorBoundary>
         </footer>
@@ -275,18 +276,18 @@ function StepPanel({ endAction, summary, requiresAnswer, onOpenInSimulator }: St
   const sources = useTour((tour) => getCurrentTourPart(tour).sources)
   const run = useRun()
   return (
-    <section className="step-panel" aria-label="Current step">
+    <section className="step-panel" aria-label={t('Current step')}>
       <div className="step-content" aria-live="polite" data-seeking={isAnimating ? '' : undefined}>
         {/* The text refers to the stage, so it waits until the stage has reached the step. */}
-        {isSeeking && <p className="step-loading">Simulating…</p>}
+        {isSeeking && <p className="step-loading">{t('Simulating…')}</p>}
         {showsSummary && summary}
         {!isSeeking && !isAnimating && !showsSummary && (
           <>
             {!isAtStep && (
               <p className="step-away">
-                The cluster is at a different point in time.
+                {t('The cluster is at a different point in time.')}
                 <Button small onClick={() => void returnToTourStep(run)}>
-                  Return to this step
+                  {t('Return to this step')}
                 </Button>
               </p>
             )}
@@ -294,7 +295,7 @@ function StepPanel({ endAction, summary, requiresAnswer, onOpenInSimulator }: St
             <StepRules />
             <TourSources sources={sources} />
             <Button variant="quiet" className="step-try" aria-live="off" onClick={onOpenInSimulator}>
-              Open in simulator
+              {t('Open in simulator')}
             </Button>
           </>
         )}

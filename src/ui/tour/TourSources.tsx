@@ -1,4 +1,6 @@
 import type { LessonSource } from '../../content/lessons/lesson.ts'
+import { activeCatalog, t, tInContext } from '../../core/i18n/translate.ts'
+import { tRich } from '../components/rich-message.ts'
 import './tour-sources.css'
 
 interface Props {
@@ -7,21 +9,45 @@ interface Props {
   readonly isBrief?: boolean
 }
 
+const KIND_LABELS: Readonly<Record<LessonSource['kind'], string>> = {
+  Postmortem: t('Postmortem'),
+  Analysis: tInContext('kind of report', 'Analysis'),
+  'Bug report': t('Bug report'),
+  'Pull request': t('Pull request'),
+  'Test report': t('Test report'),
+  'Design document': t('Design document'),
+}
+
 /** Cites the reports that a tour is modeled on, as links that open in a new tab. Renders nothing without any. */
 export function TourSources({ sources = [], isBrief = false }: Props) {
   if (sources.length === 0) return null
   return (
     // Not announced again with every step.
-    <ul className="tour-sources" aria-label="Sources" aria-live="off">
-      {sources.map(({ kind, title, publisher, date, url }) => (
-        <li key={url}>
-          {kind}:{' '}
-          <a href={url} target="_blank" rel="noreferrer">
+    <ul className="tour-sources" aria-label={t('Sources')} aria-live="off">
+      {sources.map(({ kind, title, publisher, date, url }) => {
+        const link = (
+          <a href={url} target="_blank" rel="noreferrer" lang="en">
             {isBrief ? publisher : title}
           </a>
-          {isBrief ? `, ${date}` : `, ${publisher}, ${date}`}
-        </li>
-      ))}
+        )
+        const values = { kind: KIND_LABELS[kind], link, publisher, date: formatDate(date) }
+        return (
+          <li key={url}>
+            {isBrief
+              ? tRich('{kind}: {link}, {date}', values)
+              : tRich('{kind}: {link}, {publisher}, {date}', values)}
+          </li>
+        )
+      })}
     </ul>
   )
 }
+
+/** Formats a date such as `2020-11-27`, or a month such as `2019-10`, in the active language. */
+const formatDate = (date: string): string =>
+  new Date(date).toLocaleDateString(activeCatalog().locale, {
+    year: 'numeric',
+    month: 'long',
+    day: date.length > 'YYYY-MM'.length ? 'numeric' : undefined,
+    timeZone: 'UTC',
+  })

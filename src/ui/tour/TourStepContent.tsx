@@ -7,6 +7,9 @@ import {
   formatElectionWinnersHeading,
 } from '../../content/narration/futures/answers.ts'
 import type { GlossaryEntry } from '../../content/narration/glossary.ts'
+import { parseTourMarkup } from '../../content/narration/tour-markup.ts'
+import { formatList } from '../../core/i18n/join.ts'
+import { t, tInContext } from '../../core/i18n/translate.ts'
 import { formatClientCommand, formatCommandResult } from '../../core/raft/model/format-command.ts'
 import { translateStepText } from '../../core/scenario/stored-text.ts'
 import { NO_SERVER_ANSWER, type TourQuestion } from '../../core/scenario/tour-step.ts'
@@ -17,6 +20,8 @@ import { linkGlossaryTerms, PaperSectionLink } from '../components/rich-text.tsx
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useTour } from '../hooks/use-tour.ts'
 import { ShuffleSeedContext } from './lesson-answers.ts'
+
+const NO_SERVER_LABEL = tInContext('no server', 'None')
 
 /** Shows the text and question of the tour's current step. Renders nothing if there is no step. */
 export function TourStepContent() {
@@ -47,17 +52,10 @@ function LastClientCommand() {
     const last = [...open, ...done].sort((a, b) => a.serial - b.serial).at(-1)
     if (last === undefined) return ''
     const { command, result } = last
-    return `${formatClientCommand(command)} → ${result === null ? 'no reply' : formatCommandResult(command, result)}`
+    return `${formatClientCommand(command)} → ${result === null ? t('no reply') : formatCommandResult(command, result)}`
   })
   return text === '' ? null : <p className="step-client mono">C1: {text}</p>
 }
-
-/**
- * Matches `**bold**` with any attached suffix, `_italics_` outside words, and citations such as `§5.4.2` or
- * `Thesis §9.6`. Older tours write the latter as `D 9.6`.
- */
-const MARKUP_PATTERN =
-  /(\*\*[^*]+\*\*[^\s*_]*|(?<!\w)_[^_]+_(?!\w)|(?:Thesis )?§\d+(?:\.\d+)*|\bD \d+(?:\.\d+)+)/
 
 /**
  * Renders a tour step's markup: `**bold**`, `_italics_`, citations as links to the paper, and glossary terms
@@ -65,11 +63,11 @@ const MARKUP_PATTERN =
  */
 export function TourMarkupText({ text }: { text: string }) {
   const seen = new Set<GlossaryEntry>()
-  return text.split(MARKUP_PATTERN).map((part, i) => {
-    if (i % 2 === 0) return <Fragment key={i}>{linkGlossaryTerms(part, seen)}</Fragment>
-    if (part.startsWith('**')) return <b key={i}>{linkGlossaryTerms(part.replaceAll('**', ''), seen)}</b>
-    if (part.startsWith('_')) return <i key={i}>{part.slice(1, -1)}</i>
-    return <PaperSectionLink key={i} rule={part.replace(/^D /, 'Thesis §')} />
+  return parseTourMarkup(text).map(({ kind, text }, i) => {
+    if (kind === 'plain') return <Fragment key={i}>{linkGlossaryTerms(text, seen)}</Fragment>
+    if (kind === 'bold') return <b key={i}>{linkGlossaryTerms(text, seen)}</b>
+    if (kind === 'italic') return <i key={i}>{text}</i>
+    return <PaperSectionLink key={i} rule={text} />
   })
 }
 
@@ -114,8 +112,8 @@ function ChoiceOptions({ question }: { question: TourQuestion & { kind: 'choice'
             disabled={isAnswerRevealed}
             onClick={() => chooseTourAnswer(run, i)}
           >
-            {isCorrect && <Check role="img" aria-label="Correct answer:" />}
-            {isWrong && <X role="img" aria-label="Incorrect answer:" />}
+            {isCorrect && <Check role="img" aria-label={t('Correct answer:')} />}
+            {isWrong && <X role="img" aria-label={t('Incorrect answer:')} />}
             {options[i]?.text}
           </button>
         )
@@ -137,17 +135,20 @@ function Feedback({ question }: { question: TourQuestion }) {
         : ''
   if (correct === null) return explain(chosen) === '' ? null : <Reply text={explain(chosen)} />
   if (isCorrectAnswer(chosen, correct))
-    return <Reply verdict="correct" lead="Correct." text={explain(correct)} />
+    return <Reply verdict="correct" lead={t('Correct.')} text={explain(correct)} />
   const mistake =
     question.kind !== 'choice'
-      ? `Your answer: ${formatAnswer(question, chosen)}`
+      ? t('Your answer: {answer}', { answer: formatAnswer(question, chosen) })
       : explain(chosen) === explain(correct)
         ? ''
         : explain(chosen)
   return (
     <>
-      {chosen.length > 0 && <Reply verdict="wrong" lead="Incorrect." text={mistake} />}
-      <Reply lead={`Correct answer: ${formatAnswer(question, correct)}`} text={explain(correct)} />
+      {chosen.length > 0 && <Reply verdict="wrong" lead={t('Incorrect.')} text={mistake} />}
+      <Reply
+        lead={t('Correct answer: {answer}', { answer: formatAnswer(question, correct) })}
+        text={explain(correct)}
+      />
     </>
   )
 }
@@ -155,7 +156,7 @@ function Feedback({ question }: { question: TourQuestion }) {
 function formatAnswer(question: TourQuestion, answer: readonly number[]): string {
   if (question.kind === 'choice') return question.options[answer[0] ?? 0]?.text ?? ''
   if (question.kind === 'number') return `${answer[0]}`
-  return answer.includes(NO_SERVER_ANSWER) ? 'None' : answer.map(formatServerName).join(', ')
+  return answer.includes(NO_SERVER_ANSWER) ? NO_SERVER_LABEL : formatList(answer.map(formatServerName))
 }
 
 function Reply({ verdict, lead, text }: { verdict?: 'correct' | 'wrong'; lead?: string; text: string }) {
@@ -187,8 +188,8 @@ function ServerOptions({ isSingle }: { isSingle: boolean }) {
     <>
       <p className="question-hint">
         {isSingle
-          ? 'Select a server here or in the diagram.'
-          : 'Select all that apply, here or in the diagram.'}
+          ? t('Select a server here or in the diagram.')
+          : t('Select all that apply, here or in the diagram.')}
       </p>
       <div className="question-options">
         {states.split(',').map((state, i) => (
@@ -198,7 +199,7 @@ function ServerOptions({ isSingle }: { isSingle: boolean }) {
             className="question-option"
             aria-pressed={chosen.includes(i + 1)}
             disabled={state === 'down'}
-            title={state === 'down' ? `${formatServerName(i + 1)} is down` : undefined}
+            title={state === 'down' ? t('{server} is down', { server: formatServerName(i + 1) }) : undefined}
             onClick={() => chooseTourAnswer(run, i + 1)}
           >
             {formatServerName(i + 1)}
@@ -211,7 +212,7 @@ function ServerOptions({ isSingle }: { isSingle: boolean }) {
             aria-pressed={chosen.includes(NO_SERVER_ANSWER)}
             onClick={() => chooseTourAnswer(run, NO_SERVER_ANSWER)}
           >
-            None
+            {NO_SERVER_LABEL}
           </button>
         )}
       </div>
@@ -228,7 +229,7 @@ function NumberField({ isAnswerRevealed }: { isAnswerRevealed: boolean }) {
       type="number"
       min={0}
       inputMode="numeric"
-      aria-label="Your answer"
+      aria-label={t('Your answer')}
       disabled={isAnswerRevealed}
       value={chosen ?? ''}
       onChange={({ target }) =>
@@ -246,7 +247,7 @@ function ElectionResults() {
     <>
       <h2>{formatElectionWinnersHeading(electionForecasts)}</h2>
       <p className="question-hint">
-        <TourMarkupText text="Each server ran for election in a separate copy of this cluster." />
+        <TourMarkupText text={t('Each server ran for election in a separate copy of this cluster.')} />
       </p>
       <ul className="question-results">
         {electionForecasts

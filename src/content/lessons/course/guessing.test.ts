@@ -1,5 +1,7 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
+import { importInChinese } from '../../locales/testing/chinese.ts'
 import { listGradedQuestions } from '../grading.ts'
+import type { Lesson } from '../lesson.ts'
 import { getOptionOrder } from '../option-order.ts'
 import { COURSE_LESSONS } from './course.ts'
 
@@ -8,23 +10,27 @@ import { COURSE_LESSONS } from './course.ts'
 /** How far above chance a strategy may score, as a fraction of the questions. */
 const MAX_ADVANTAGE = 0.12
 
-const GRADED = COURSE_LESSONS.flatMap((lesson) =>
-  listGradedQuestions(lesson).map((graded) => ({ lesson, ...graded })),
-)
+const chinese = await importInChinese(() => import('./course.ts'))
 
-/** Every graded multiple-choice question's options, in the order shown. */
-const CHOICES = GRADED.flatMap(({ lesson, question }) =>
-  question.kind === 'choice'
-    ? [
-        getOptionOrder(question, lesson).map((i) => ({
-          text: question.options[i]?.text ?? '',
-          isCorrect: i === question.right,
-        })),
-      ]
-    : [],
-)
+const listQuestions = (lessons: readonly Lesson[]) =>
+  lessons.flatMap((lesson) => listGradedQuestions(lesson).map((graded) => ({ lesson, ...graded })))
 
-type Options = (typeof CHOICES)[number]
+const GRADED = listQuestions(COURSE_LESSONS)
+
+type Options = readonly { readonly text: string; readonly isCorrect: boolean }[]
+
+/** Lists every graded multiple-choice question's options, in the order shown. */
+const listChoices = (lessons: readonly Lesson[]): Options[] =>
+  listQuestions(lessons).flatMap(({ lesson, question }) =>
+    question.kind === 'choice'
+      ? [
+          getOptionOrder(question, lesson).map((i) => ({
+            text: question.options[i]?.text ?? '',
+            isCorrect: i === question.right,
+          })),
+        ]
+      : [],
+  )
 
 const shareCorrect = (options: Options) =>
   options.filter(({ isCorrect }) => isCorrect).length / options.length
@@ -41,16 +47,37 @@ const STRATEGIES: Record<string, (options: Options) => Options> = {
   'the last option': (options) => options.slice(-1),
   'the longest option': byLength(Math.max),
   'the shortest option': byLength(Math.min),
-  '“Yes”': matching(/^Yes\b/),
-  '“No”': matching(/^No\b/),
+  'an option of middle length': (options) => {
+    const extremes = [Math.min, Math.max].flatMap((extreme) => byLength(extreme)(options))
+    return options.filter((option) => !extremes.includes(option))
+  },
+  '“Yes”': matching(/^Yes\b|^是$/),
+  '“No”': matching(/^No\b|^否$/),
 }
 
-test.each(Object.entries(STRATEGIES))('always choosing %s does little better than chance', (_, strategy) => {
-  const advantages = CHOICES.map((options) => {
-    const guesses = strategy(options)
-    return guesses.length === 0 ? 0 : shareCorrect(guesses) - shareCorrect(options)
+describe.each([
+  ['English', COURSE_LESSONS],
+  ['Chinese', chinese.COURSE_LESSONS],
+])('in %s', (_, lessons) => {
+  test.each(Object.entries(STRATEGIES))(
+    'always choosing %s does little better than chance',
+    (_, strategy) => {
+      const advantages = listChoices(lessons).map((options) => {
+        const guesses = strategy(options)
+        return guesses.length === 0 ? 0 : shareCorrect(guesses) - shareCorrect(options)
+      })
+      expect(average(advantages)).toBeLessThanOrEqual(MAX_ADVANTAGE)
+    },
+  )
+
+  test('every option of a graded question has its own explanation', () => {
+    const faulty = listQuestions(lessons).filter(
+      ({ question }) =>
+        question.kind === 'choice' &&
+        new Set(question.options.map(({ reply }) => reply).filter(Boolean)).size < question.options.length,
+    )
+    expect(faulty.map(({ question }) => question.text)).toEqual([])
   })
-  expect(average(advantages)).toBeLessThanOrEqual(MAX_ADVANTAGE)
 })
 
 test('always choosing the first server does little better than choosing one at random', () => {
@@ -62,15 +89,6 @@ test('always choosing the first server does little better than choosing one at r
     return correct.length === 1 ? Number(correct[0] === 1) - 1 / (scene?.scenario.servers ?? 1) : 0
   })
   expect(average(advantages)).toBeLessThanOrEqual(MAX_ADVANTAGE)
-})
-
-test('every option of a graded question has its own explanation', () => {
-  const faulty = GRADED.filter(
-    ({ question }) =>
-      question.kind === 'choice' &&
-      new Set(question.options.map(({ reply }) => reply).filter(Boolean)).size < question.options.length,
-  )
-  expect(faulty.map(({ question }) => question.text)).toEqual([])
 })
 
 test('question IDs are unique across the course', () => {

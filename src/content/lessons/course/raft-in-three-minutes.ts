@@ -1,3 +1,4 @@
+import { msg, t } from '../../../core/i18n/translate.ts'
 import { DEFAULT_SCENARIO } from '../../../core/scenario/scenario.ts'
 import {
   buildPutCommand,
@@ -6,6 +7,7 @@ import {
   scriptItemAtMs,
 } from '../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../narration/terms.ts'
 import {
   createLessonScene,
   createLessonStep,
@@ -17,13 +19,14 @@ import {
 /** The lesson on the basics of Raft: one election, one replicated command and one leader crash. */
 export const raftInThreeMinutesLesson: Lesson = {
   id: 'raft-in-three-minutes',
-  title: 'Raft in three minutes',
-  description:
+  title: t('Raft in three minutes'),
+  description: t(
     'Five servers keep the same list of commands, even when some of them crash. Start here if Raft is new to you.',
+  ),
   chapter: null,
   minutes: 3,
   thumbnail: 'f1 L1 f1 f1 f1',
-  misconception: 'Raft is too complicated to understand quickly.',
+  misconception: t('Raft is too complicated to understand quickly.'),
   scenes: [
     createLessonScene(
       {
@@ -36,11 +39,13 @@ export const raftInThreeMinutesLesson: Lesson = {
       },
       createLessonStep(
         1,
-        'Five servers keep **the same list** of commands. If one of them crashes, the others carry on.',
+        t('Five servers keep **the same list** of commands. If one of them crashes, the others carry on.'),
       ),
       createLessonStep(
         151,
-        'First they need a **leader**. Each ring shows how much longer a server will wait to hear from one. S3’s ring is about to run out.',
+        t(
+          'First they need a **leader**. Each ring shows how much longer a server will wait to hear from one. S3’s ring is about to run out.',
+        ),
         {
           targets: highlightServers(3),
           claims: { leaders: [], terms: { 3: 0 } },
@@ -48,25 +53,27 @@ export const raftInThreeMinutesLesson: Lesson = {
       ),
       createLessonStep(
         160,
-        'S3 starts an election and asks the others to vote for it. Each server has **one vote**.',
+        t('S3 starts an election and asks the others to vote for it. Each server has **one vote**.'),
         {
           targets: highlightServers(3),
           question: multipleChoiceQuestion(
-            'How many of the five votes does S3 need?',
-            ['2', 'If two votes were enough, two servers could win the same election.'],
+            t('How many of the five votes does S3 need?'),
+            ['2', t('If two votes were enough, two servers could win the same election.')],
             [
               '3',
-              'Three of five is a **majority**. Two servers cannot both get three of the five votes.',
+              t('Three of five is a **majority**. Two servers cannot both get three of the five votes.'),
               'right',
             ],
-            ['5', 'If every vote were needed, a single crashed server would block the election.'],
+            ['5', t('If every vote were needed, a single crashed server would block the election.')],
           ),
           claims: { leaders: [], terms: { 3: 1 } },
         },
       ),
       createLessonStep(
         201,
-        'S3 has a majority, so **it is now the leader**. Its regular messages refill the other rings, so nobody else starts an election.',
+        t(
+          'S3 has a majority, so **it is now the leader**. Its regular messages refill the other rings, so nobody else starts an election.',
+        ),
         {
           targets: highlightServers(3),
           claims: { leaders: [3] },
@@ -74,29 +81,36 @@ export const raftInThreeMinutesLesson: Lesson = {
       ),
       createLessonStep(
         259,
-        'You are a client. The leader adds your command to its list, the **log**, and then copies it to the others. The command x←7 means “set x to 7.”',
+        t(
+          'You are a client. The leader adds your command to its list, the **log**, and then copies it to the others. The command x←7 means “set x to 7.”',
+        ),
         {
           shows: ['logs'],
-          question: lessonActionPrompt('Your turn: send a command.', 'Send x←7'),
+          question: lessonActionPrompt(t('Your turn: send a command.'), t('Send x←7')),
           claims: { leaders: [3], committed: 0 },
         },
       ),
       createLessonStep(
         355,
-        'Each item in the log is called an **entry**. The leader has copied its new entry to a majority, so the entry is **committed**: it can no longer be lost.',
+        t(
+          'Each item in the log is called an **entry**. The leader has copied its new entry to a majority, so the entry is **committed**: it can no longer be lost.',
+        ),
         {
           targets: highlightEntry(1),
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'What happens to x←7 if the leader crashes now?',
-            ['It is lost', 'The leader’s copy is not the only one. Four other servers have the entry too.'],
+            t('What happens to x←7 if the leader crashes now?'),
             [
-              'You have to send it again',
-              'There is no need: the entry is committed, so the next leader will have it.',
+              t('It is lost'),
+              t('The leader’s copy is not the only one. Four other servers have the entry too.'),
             ],
             [
-              'The next leader has it',
-              'All four of the other servers have the entry, so it survives whichever of them wins.',
+              t('You have to send it again'),
+              t('There is no need: the entry is committed, so the next leader will have it.'),
+            ],
+            [
+              t('The next leader has it'),
+              t('All four of the other servers have the entry, so it survives whichever of them wins.'),
               'right',
             ],
           ),
@@ -105,17 +119,19 @@ export const raftInThreeMinutesLesson: Lesson = {
       ),
       createLessonStep(
         359,
-        'If the leader crashes, its messages stop, and the other servers’ rings begin to run out.',
+        t('If the leader crashes, its messages stop, and the other servers’ rings begin to run out.'),
         {
           targets: highlightServers(3),
           shows: ['logs'],
-          question: lessonActionPrompt('Crash the leader.', 'Crash S3', 3),
+          question: lessonActionPrompt(t('Crash the leader.'), t('Crash S3'), 3),
           claims: { leaders: [3] },
         },
       ),
       createLessonStep(
         590,
-        'S2 is now the leader, and **x←7 is in its log**. That is Raft: one leader, decisions by majority, and identical logs.',
+        t(
+          'S2 is now the leader, and **x←7 is in its log**. That is Raft: one leader, decisions by majority, and identical logs.',
+        ),
         {
           targets: [...highlightServers(2), ...highlightEntry(1)],
           shows: ['logs'],
@@ -125,9 +141,11 @@ export const raftInThreeMinutesLesson: Lesson = {
     ),
   ],
   recap: [
-    'Raft keeps the same **log** of commands on several servers.',
-    'A **majority** elects one **leader**, which adds each command to its log and copies it to the others.',
-    'A **committed** command survives the leader’s crash, because the next leader has it too.',
+    t('Raft keeps the same **log** of commands on several servers.'),
+    t(
+      'A **majority** elects one **leader**, which adds each command to its log and copies it to the others.',
+    ),
+    t('A **committed** command survives the leader’s crash, because the next leader has it too.'),
   ],
-  keywords: ['introduction', 'overview', 'basics', 'consensus', 'tutorial'],
+  keywords: listSearchTerms(msg('introduction, overview, basics, consensus, tutorial')),
 }

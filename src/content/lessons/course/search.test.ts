@@ -1,7 +1,14 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
+import { importInChinese } from '../../locales/testing/chinese.ts'
 import { RAFT_FAQ } from '../faq.ts'
 import { COURSE_LESSONS } from './course.ts'
 import { searchCourse } from './search.ts'
+
+const chinese = await importInChinese(async () => ({
+  ...(await import('../faq.ts')),
+  ...(await import('./course.ts')),
+  ...(await import('./search.ts')),
+}))
 
 const findLessons = (query: string) => searchCourse(query).map(({ lesson }) => lesson.id)
 
@@ -38,4 +45,39 @@ test('the text of a step leads to that step', () => {
 
 test('an empty or unrelated search finds nothing', () => {
   expect(['', ' ', '((', 'marmalade'].flatMap(findLessons)).toEqual([])
+})
+
+describe('in Chinese', () => {
+  const find = (query: string) => chinese.searchCourse(query).map(({ lesson }) => lesson.id)
+
+  test.for([
+    ['法定人数', 'more-than-half-down'],
+    ['多数派', 'more-than-half-down'],
+    ['脑裂', 'two-leaders'],
+    ['什么是脑裂？', 'two-leaders'],
+    ['快照', 'log-too-long'],
+    ['节点宕机怎么办', 'more-than-half-down'],
+    ['图8', 'is-a-majority-enough'],
+    ['Figure 13', 'install-snapshot'],
+    ['quorum', 'more-than-half-down'],
+    ['split brain', 'two-leaders'],
+    ['AppendEntries', 'append-entries'],
+    ['AppendEntries消息', 'append-entries'],
+  ] as const)('"%s" finds the lesson %s among the first', ([query, lesson]) =>
+    expect(find(query).slice(0, 5)).toContain(lesson),
+  )
+
+  test('a figure is found by its whole number only', () => {
+    expect(find('图 2').sort()).toEqual(findLessons('Figure 2').sort())
+    expect(find('图 1')).toEqual(['replicated-state-machine'])
+  })
+
+  test('every title and common question finds its lesson', () => {
+    for (const { id, title } of chinese.COURSE_LESSONS) expect(find(title), title).toContain(id)
+    for (const { lesson, text } of chinese.RAFT_FAQ) expect(find(text), text).toContain(lesson)
+  })
+
+  test('an empty or unrelated search finds nothing', () => {
+    expect(['。', '什么', '果酱', '图 99'].flatMap(find)).toEqual([])
+  })
 })

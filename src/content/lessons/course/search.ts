@@ -1,5 +1,8 @@
 import MiniSearch from 'minisearch'
+import { msg, t } from '../../../core/i18n/translate.ts'
 import { GLOSSARY } from '../../narration/glossary.ts'
+import { createTermPattern, listSearchTerms, UNSPACED_CHARACTER } from '../../narration/terms.ts'
+import { FIGURE_CITATION } from '../../narration/tour-markup.ts'
 import { RAFT_FAQ } from '../faq.ts'
 import type { Lesson } from '../lesson.ts'
 import { COURSE_LESSONS } from './course.ts'
@@ -15,22 +18,27 @@ export interface CourseSearchResult {
 
 /** Words that people use for the same thing, beyond the spellings in the glossary. */
 const SYNONYMS: readonly (readonly string[])[] = [
-  ['majority', 'quorum'],
-  ['two leaders', 'split brain', 'dual leaders'],
-  ['partition', 'netsplit', 'network split'],
-  ['stable storage', 'disk', 'durable', 'durability', 'persistence'],
-  ['snapshot', 'compaction', 'checkpoint'],
-  ['membership', 'reconfiguration'],
-  ['leader crashes', 'failover'],
-  ['server', 'node', 'replica'],
-  ['term', 'epoch', 'ballot'],
-  ['exactly once', 'deduplication', 'idempotent'],
-  ['no-op', 'noop'],
-  ['PreVote', 'pre-vote'],
-]
+  msg('majority, quorum'),
+  msg('two leaders, split brain, dual leaders'),
+  msg('partition, netsplit, network split'),
+  msg('stable storage, disk, durable, durability, persistence'),
+  msg('snapshot, compaction, checkpoint'),
+  msg('membership, reconfiguration'),
+  msg('leader crashes, failover'),
+  msg('crash, crashed, crashes'),
+  msg('server, node, replica'),
+  msg('term, epoch, ballot'),
+  msg('exactly once, deduplication, idempotent'),
+  msg('no-op, noop'),
+  msg('PreVote, pre-vote'),
+].map(listSearchTerms)
 
 /** Words of a typed question that say nothing about its subject. */
-const STOP_WORDS = new Set('a an and are can do does how i if in is it of on the to what when why'.split(' '))
+const STOP_WORDS = new Set(
+  listSearchTerms(
+    msg('a, an, and, are, can, do, does, how, i, if, in, is, it, of, on, the, to, what, when, why'),
+  ),
+)
 
 /**
  * Searches the lessons' titles, keywords, steps and common questions for all words of `query`, or their synonyms.
@@ -51,11 +59,13 @@ let index: ReturnType<typeof buildIndex> | undefined
 function buildIndex() {
   const documents = COURSE_LESSONS.flatMap(listDocuments)
   const groups = [...SYNONYMS, ...GLOSSARY.map(({ forms }) => forms)]
+  const knownWords = createTermPattern([...groups.flat(), ...STOP_WORDS])
   const engine = new MiniSearch({
     fields: ['heading', 'text', 'synonyms'],
-    tokenize,
+    tokenize: tokenizeDocument,
     processTerm: (word) => (STOP_WORDS.has(word) ? null : word),
     searchOptions: {
+      tokenize: (query) => tokenizeQuery(query, knownWords),
       combineWith: 'AND',
       // "Figure 1" must not find Figure 13, but "§5.4" should find §5.4.2.
       prefix: (word) => !/^(figure|s)?\d+$/.test(word),
@@ -64,9 +74,10 @@ function buildIndex() {
       boostDocument: (id) => (documents[id]?.lesson.chapter === 'Outages' ? 0.4 : 1),
     },
   })
+  const phrases = groups.map((group) => group.map(toPhrase))
   for (const [id, { heading, text }] of documents.entries()) {
     const words = toPhrase(`${heading} ${text}`)
-    const synonyms = groups.filter((group) => group.some((form) => words.includes(toPhrase(form))))
+    const synonyms = groups.filter((_, i) => phrases[i]?.some((phrase) => words.includes(phrase)))
     engine.add({ id, heading, text, synonyms: synonyms.flat().join(' ') })
   }
   return { documents, engine }
@@ -74,7 +85,7 @@ function buildIndex() {
 
 function listDocuments(lesson: Lesson): (CourseSearchResult & { readonly heading: string })[] {
   const { id, title, description, chapter, keywords = [], sources = [], scenes } = lesson
-  const names = [title, chapter, ...keywords, ...sources.map(({ publisher }) => publisher)]
+  const names = [title, t(chapter ?? ''), ...keywords, ...sources.map(({ publisher }) => publisher)]
   return [
     { lesson, step: 1, text: description, heading: names.join(' ') },
     ...RAFT_FAQ.filter((entry) => entry.lesson === id).map(({ step, text }) => ({
@@ -89,13 +100,43 @@ function listDocuments(lesson: Lesson): (CourseSearchResult & { readonly heading
   ]
 }
 
-/** Splits text into lowercase words. A figure's name and a section number, such as 5.4.2, are one word each. */
-const tokenize = (text: string): string[] =>
+const FIGURE_PATTERN = new RegExp(`\\bfig(?:ure|\\.)?\\s*\\d+|${FIGURE_CITATION}`, 'giu')
+const UNSPACED_RUN = new RegExp(`(${UNSPACED_CHARACTER}+)`, 'u')
+
+/**
+ * Splits text into lowercase words. A figure's name and a section number, such as 5.4.2, are one word each.
+ * @param splitRun Splits a run of text in a script that has no spaces, such as Chinese.
+ */
+const tokenize = (text: string, splitRun: (run: string) => string[]): string[] =>
   text
+    .replace(FIGURE_PATTERN, (figure) => ` figure${figure.replace(/\D/g, '')} `)
     .toLowerCase()
-    .replace(/\bfig(?:ure|\.)?\s*(?=\d)/g, 'figure')
     .replace(/['’]s\b/g, '')
-    .match(/\d+(?:\.\d+)+|[\p{L}\p{N}]+/gu) ?? []
+    .split(UNSPACED_RUN)
+    .flatMap((part, i) =>
+      i % 2 === 1 ? splitRun(part) : (part.match(/\d+(?:\.\d+)+|[\p{L}\p{N}]+/gu) ?? []),
+    )
+
+/**
+ * Tokenizes text for the index. Where words have no spaces, every character and every pair of adjacent characters
+ * counts as a word. (Intl.Segmenter needs Firefox 125, and does not know Raft's terms.)
+ */
+const tokenizeDocument = (text: string): string[] =>
+  tokenize(text, (run) =>
+    [...run].flatMap((character, i, all) => (i === 0 ? character : [all[i - 1] + character, character])),
+  )
+
+/**
+ * Tokenizes a query. Text without spaces is first split at known words, so that they can be found in any order,
+ * and each piece is then looked up by its pairs of characters.
+ */
+const tokenizeQuery = (text: string, knownWords: RegExp): string[] =>
+  tokenize(text, (run) =>
+    run
+      .split(knownWords)
+      .filter((word) => !STOP_WORDS.has(word))
+      .flatMap((word) => tokenizeDocument(word).filter((token) => token === word || token.length > 1)),
+  )
 
 /** Normalizes text so that `includes` matches whole words only. */
-const toPhrase = (text: string): string => ` ${tokenize(text).join(' ')} `
+const toPhrase = (text: string): string => ` ${tokenizeDocument(text).join(' ')} `

@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   buildGetCommand,
   buildPutCommand,
@@ -8,6 +9,7 @@ import {
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { staleReadExamples } from '../../../library/clients.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 const sceneOf = (id: string) => {
@@ -18,33 +20,33 @@ const sceneOf = (id: string) => {
 /** The lesson on stale reads, and how ReadIndex and leases prevent them (Raft §8, Thesis §6.4). */
 export const staleReadLesson: Lesson = {
   id: 'may-the-leader-answer-alone',
-  title: 'Can the leader answer reads on its own?',
-  description: 'Stale reads, and two ways to avoid them',
+  title: t('Can the leader answer reads on its own?'),
+  description: t('Stale reads, and two ways to avoid them'),
   chapter: 'Clients and reads',
   minutes: 6,
   thumbnail: 'L1 L2 f2 f2 f2 | 1',
-  misconception: 'The leader always has the latest data.',
-  keywords: [
-    'linearizable',
-    'strong consistency',
-    'read-only queries',
-    'read index',
-    'leader lease',
-    'clock drift',
-    'clock skew',
-  ],
+  misconception: t('The leader always has the latest data.'),
+  keywords: listSearchTerms(
+    msg(
+      'linearizable, strong consistency, read-only queries, read index, leader lease, clock drift, clock skew',
+    ),
+  ),
   recap: [
-    '**Linearizability** requires a read to reflect every write that completed before the read began. A deposed leader that answers on its own can violate it.',
-    'With **ReadIndex**, the leader first confirms with a majority that it is still the leader.',
-    'A **lease** saves that round trip, but is safe only if clock drift is bounded.',
-    'Either way, a new leader must commit an entry from its own term before it answers any read.',
+    t(
+      '**Linearizability** requires a read to reflect every write that completed before the read began. A deposed leader that answers on its own can violate it.',
+    ),
+    t('With **ReadIndex**, the leader first confirms with a majority that it is still the leader.'),
+    t('A **lease** saves that round trip, but is safe only if clock drift is bounded.'),
+    t('Either way, a new leader must commit an entry from its own term before it answers any read.'),
   ],
   scenes: [
     createLessonScene(
       sceneOf('stale-read'),
       createLessonStep(
         398,
-        'S1 is the leader, and every server has applied **x←1**. A read changes nothing, so it is tempting to skip the log and let S1 answer straight from its state machine.',
+        t(
+          'S1 is the leader, and every server has applied **x←1**. A read changes nothing, so it is tempting to skip the log and let S1 answer straight from its state machine.',
+        ),
         {
           targets: [...highlightServers(1), ...highlightEntry(2)],
           shows: ['logs'],
@@ -53,24 +55,28 @@ export const staleReadLesson: Lesson = {
       ),
       createLessonStep(
         685,
-        'S1 has been cut off from the other servers. They have elected S2, which has committed C1’s next write, **x←2**. S1 knows nothing about this.',
+        t(
+          'S1 has been cut off from the other servers. They have elected S2, which has committed C1’s next write, **x←2**. S1 knows nothing about this.',
+        ),
         {
           targets: [...highlightServers(1, 2), ...highlightEntry(4)],
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'C1 now asks S1 for x. What does it get?',
+            t('C1 now asks S1 for x. What does it get?'),
             [
-              'The value 2',
-              'x←2 is committed, but it never reached S1, and S1 consults only its own state machine.',
+              t('The value 2'),
+              t('x←2 is committed, but it never reached S1, and S1 consults only its own state machine.'),
             ],
             [
-              'The value 1',
-              'S1 still believes that it is the leader, so it answers from its own outdated state machine.',
+              t('The value 1'),
+              t(
+                'S1 still believes that it is the leader, so it answers from its own outdated state machine.',
+              ),
               'right',
             ],
             [
-              'A redirect to S2',
-              'S1 would first have to learn about term 2, and no message from that term can reach it.',
+              t('A redirect to S2'),
+              t('S1 would first have to learn about term 2, and no message from that term can reach it.'),
             ],
           ),
           claims: {
@@ -85,7 +91,9 @@ export const staleReadLesson: Lesson = {
       ),
       createLessonStep(
         717,
-        'C1 got 1 after it had already written 2: a **stale read**. This violates **linearizability**, which requires each operation to appear to take effect at one instant between its request and its reply.',
+        t(
+          'C1 got 1 after it had already written 2: a **stale read**. This violates **linearizability**, which requires each operation to appear to take effect at one instant between its request and its reply.',
+        ),
         {
           targets: highlightServers(1),
           shows: ['logs'],
@@ -98,7 +106,9 @@ export const staleReadLesson: Lesson = {
       sceneOf('stale-read-read-index'),
       createLessonStep(
         740,
-        'Now the same scenario uses **ReadIndex**. The leader saves its commitIndex as the read index, then sends heartbeats to check that it is still the leader. S1 gets no replies, so it does not answer. §8',
+        t(
+          'Now the same scenario uses **ReadIndex**. The leader saves its commitIndex as the read index, then sends heartbeats to check that it is still the leader. S1 gets no replies, so it does not answer. §8',
+        ),
         {
           targets: highlightServers(1),
           shows: ['logs'],
@@ -109,7 +119,9 @@ export const staleReadLesson: Lesson = {
       ),
       createLessonStep(
         993,
-        'C1 timed out and asked S2. **A majority confirmed** that S2 is the leader, and S2 had applied its log up to the read index, so it answered 2. A new leader has one more duty, which we will come to shortly.',
+        t(
+          'C1 timed out and asked S2. **A majority confirmed** that S2 is the leader, and S2 had applied its log up to the read index, so it answered 2. A new leader has one more duty, which we will come to shortly.',
+        ),
         {
           targets: highlightServers(2),
           shows: ['logs'],
@@ -122,7 +134,9 @@ export const staleReadLesson: Lesson = {
       sceneOf('stale-read-lease'),
       createLessonStep(
         717,
-        'A **lease** avoids that round trip. After a majority acknowledges a heartbeat, the leader may answer on its own until the green arc runs out. During that time, those followers vote for no one else.',
+        t(
+          'A **lease** avoids that round trip. After a majority acknowledges a heartbeat, the leader may answer on its own until the green arc runs out. During that time, those followers vote for no one else.',
+        ),
         {
           targets: highlightServers(2),
           shows: ['logs'],
@@ -132,21 +146,27 @@ export const staleReadLesson: Lesson = {
       ),
       createLessonStep(
         795,
-        'S2 holds a valid lease, so it **answers at once**. S1’s lease expired, and it turned C1 away. It has also stepped down under **CheckQuorum**, an extra rule for leaders that stop hearing from a majority.',
+        t(
+          'S2 holds a valid lease, so it **answers at once**. S1’s lease expired, and it turned C1 away. It has also stepped down under **CheckQuorum**, an extra rule for leaders that stop hearing from a majority.',
+        ),
         {
           targets: highlightServers(1, 2),
           shows: ['logs'],
           rules: ['read.lease', 'checkQuorum.stepDown'],
           question: multipleChoiceQuestion(
-            'Could a leader with a slow clock return a stale value?',
+            t('Could a leader with a slow clock return a stale value?'),
             [
-              'Yes',
-              'Each server times the lease on its own clock. A slow leader can still trust a lease that the followers consider over.',
+              t('Yes'),
+              t(
+                'Each server times the lease on its own clock. A slow leader can still trust a lease that the followers consider over.',
+              ),
               'right',
             ],
             [
-              'No',
-              'Raft’s log is safe regardless of timing, but leases are not. They assume that all clocks run at nearly the same speed.',
+              t('No'),
+              t(
+                'Raft’s log is safe regardless of timing, but leases are not. They assume that all clocks run at nearly the same speed.',
+              ),
             ],
           ),
           claims: { leaders: [2], violations: [] },
@@ -157,7 +177,9 @@ export const staleReadLesson: Lesson = {
       sceneOf('stale-read-slow-clock'),
       createLessonStep(
         717,
-        'Here S1’s clock runs at a quarter of the normal speed. By that clock, its lease was still valid, so it returned the **stale value** 1. Leases are safe only if clock drift is bounded. Thesis §6.4.1',
+        t(
+          'Here S1’s clock runs at a quarter of the normal speed. By that clock, its lease was still valid, so it returned the **stale value** 1. Leases are safe only if clock drift is bounded. Thesis §6.4.1',
+        ),
         {
           targets: highlightServers(1),
           shows: ['logs'],
@@ -181,20 +203,28 @@ export const staleReadLesson: Lesson = {
       },
       createLessonStep(
         223,
-        'In this last run, S1 committed x←1, replied to C1 and crashed. The new leader, S2, has the entry but does not know that it is committed. Like every new leader here, it appends a **no-op entry**. §8',
+        t(
+          'In this last run, S1 committed x←1, replied to C1 and crashed. The new leader, S2, has the entry but does not know that it is committed. Like every new leader here, it appends a **no-op entry**. §8',
+        ),
         {
           targets: [...highlightEntry(2, 2), ...highlightEntry(3, 2)],
           shows: ['logs'],
           rules: ['leader.noOp'],
           question: multipleChoiceQuestion(
-            'If a majority confirmed S2 as the leader, could it safely answer a read from its current state?',
+            t(
+              'If a majority confirmed S2 as the leader, could it safely answer a read from its current state?',
+            ),
             [
-              'Yes',
-              'Being the leader is not enough. S2 has not applied x←1 yet, so it would report that x does not exist.',
+              t('Yes'),
+              t(
+                'Being the leader is not enough. S2 has not applied x←1 yet, so it would report that x does not exist.',
+              ),
             ],
             [
-              'No',
-              'Its commitIndex is behind, so its state machine is missing a write that C1 knows has completed.',
+              t('No'),
+              t(
+                'Its commitIndex is behind, so its state machine is missing a write that C1 knows has completed.',
+              ),
               'right',
             ],
           ),
@@ -203,7 +233,9 @@ export const staleReadLesson: Lesson = {
       ),
       createLessonStep(
         303,
-        'S2 **held the read until it had committed an entry from its own term**. Committing the no-op brought its commitIndex up to date, so it applied x←1, confirmed its leadership and answered 1.',
+        t(
+          'S2 **held the read until it had committed an entry from its own term**. Committing the no-op brought its commitIndex up to date, so it applied x←1, confirmed its leadership and answered 1.',
+        ),
         {
           targets: highlightEntry(3, 2, 3),
           shows: ['logs'],

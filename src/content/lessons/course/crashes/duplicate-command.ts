@@ -1,4 +1,5 @@
 import { clientId } from '../../../../core/base/ids.ts'
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   changeSettingsIntervention,
@@ -8,6 +9,7 @@ import {
   scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry } from '../../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 /**
@@ -28,32 +30,34 @@ const lostAnswer = (n: number, ms: number) => ({
 /** The lesson on how client sessions keep a retried command from being applied twice (Raft §8). */
 export const duplicateCommandLesson: Lesson = {
   id: 'carried-out-twice',
-  title: 'Was my command applied twice?',
-  description: 'Why clients number their commands',
+  title: t('Was my command applied twice?'),
+  description: t('Why clients number their commands'),
   chapter: 'Crashes',
   minutes: 4,
   thumbnail: 'L1 f1 f1',
-  misconception: 'It is always safe for a client to resend a command.',
-  keywords: [
-    'exactly-once',
-    'at-most-once',
-    'deduplication',
-    'duplicate detection',
-    'idempotency',
-    'sequence number',
-    'request ID',
-  ],
+  misconception: t('It is always safe for a client to resend a command.'),
+  keywords: listSearchTerms(
+    msg(
+      'exactly-once, at-most-once, deduplication, duplicate detection, idempotency, sequence number, request ID',
+    ),
+  ),
   recap: [
-    'A retry can put the same command in the log twice.',
-    'In a **session**, each command has a **serial number**. The state machine applies each number only once and answers a duplicate with the saved reply.',
-    'Once a session has expired, its commands are rejected, because duplicates could no longer be detected.',
+    t('A retry can put the same command in the log twice.'),
+    t(
+      'In a **session**, each command has a **serial number**. The state machine applies each number only once and answers a duplicate with the saved reply.',
+    ),
+    t(
+      'Once a session has expired, its commands are rejected, because duplicates could no longer be detected.',
+    ),
   ],
   scenes: [
     createLessonScene(
       lostAnswer(1, 140),
       createLessonStep(
         190,
-        'C1 sent x←1, and the leader committed and applied it. However, the **reply was lost** on its way to C1.',
+        t(
+          'C1 sent x←1, and the leader committed and applied it. However, the **reply was lost** on its way to C1.',
+        ),
         {
           targets: highlightEntry(1),
           shows: ['logs'],
@@ -62,20 +66,24 @@ export const duplicateCommandLesson: Lesson = {
       ),
       createLessonStep(
         345,
-        'While it was waiting, C1 also sent **x←2**, which succeeded. The value of x is now 2.',
+        t('While it was waiting, C1 also sent **x←2**, which succeeded. The value of x is now 2.'),
         {
           targets: highlightEntry(2),
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'C1 never got a reply to x←1, so it retries. What will x be afterward?',
+            t('C1 never got a reply to x←1, so it retries. What will x be afterward?'),
             [
               '1',
-              'Nothing marks the command as a retry, so the leader appends it as a new entry and applies it again.',
+              t(
+                'Nothing marks the command as a retry, so the leader appends it as a new entry and applies it again.',
+              ),
               'right',
             ],
             [
               '2',
-              'That would require the servers to recognize the retry. To them, it looks just like a new command.',
+              t(
+                'That would require the servers to recognize the retry. To them, it looks just like a new command.',
+              ),
             ],
           ),
           claims: { data: [[1, 'x', '2']], replies: ['waiting', 'Done'] },
@@ -83,7 +91,9 @@ export const duplicateCommandLesson: Lesson = {
       ),
       createLessonStep(
         499,
-        'x←1 was **applied twice** and has overwritten the newer value. Retrying is safe only if a request is **idempotent**, meaning that a repeat has no further effect. This repeat had one.',
+        t(
+          'x←1 was **applied twice** and has overwritten the newer value. Retrying is safe only if a request is **idempotent**, meaning that a repeat has no further effect. This repeat had one.',
+        ),
         {
           targets: [...highlightEntry(1), ...highlightEntry(3)],
           shows: ['logs'],
@@ -102,25 +112,33 @@ export const duplicateCommandLesson: Lesson = {
       { ...lostAnswer(2, 200), settings: { sessions: true } },
       createLessonStep(
         395,
-        'This time, C1 first opens a **session** with entry 1, and gives each command a unique **serial number**. The session records which numbers have been applied, along with their replies. §8',
+        t(
+          'This time, C1 first opens a **session** with entry 1, and gives each command a unique **serial number**. The session records which numbers have been applied, along with their replies. §8',
+        ),
         {
           targets: [...highlightEntry(1), ...highlightEntry(2), ...highlightEntry(3)],
           shows: ['logs'],
           rules: ['session.open'],
           teaches: ['session', 'serial number'],
           question: multipleChoiceQuestion(
-            'Where does this record have to be kept?',
+            t('Where does this record have to be kept?'),
             [
-              'In the leader’s memory only',
-              'A retry often follows a leader’s crash, and the new leader would then know nothing about the first attempt.',
+              t('In the leader’s memory only'),
+              t(
+                'A retry often follows a leader’s crash, and the new leader would then know nothing about the first attempt.',
+              ),
             ],
             [
-              'On the client',
-              'The client never got the reply, so it is the one party that does not know whether the command was applied.',
+              t('On the client'),
+              t(
+                'The client never got the reply, so it is the one party that does not know whether the command was applied.',
+              ),
             ],
             [
-              'In every server’s state machine',
-              'Each server builds the same record by applying the same log, so any future leader can recognize a retry.',
+              t('In every server’s state machine'),
+              t(
+                'Each server builds the same record by applying the same log, so any future leader can recognize a retry.',
+              ),
               'right',
             ],
           ),
@@ -129,7 +147,9 @@ export const duplicateCommandLesson: Lesson = {
       ),
       createLessonStep(
         500,
-        'C1 retries x←1 with the same serial number. The entry is committed, but the state machine recognizes the number and **skips the duplicate**. C1 gets the saved reply, and x is still 2.',
+        t(
+          'C1 retries x←1 with the same serial number. The entry is committed, but the state machine recognizes the number and **skips the duplicate**. C1 gets the saved reply, and x is still 2.',
+        ),
         {
           targets: highlightEntry(4),
           shows: ['logs'],
@@ -158,20 +178,26 @@ export const duplicateCommandLesson: Lesson = {
       },
       createLessonStep(
         690,
-        'Servers cannot keep sessions forever, and these have room for just one. When C2 opened a session with entry 3, every server **evicted C1’s session**.',
+        t(
+          'Servers cannot keep sessions forever, and these have room for just one. When C2 opened a session with entry 3, every server **evicted C1’s session**.',
+        ),
         {
           targets: highlightEntry(3),
           shows: ['logs'],
           rules: ['session.open'],
           question: multipleChoiceQuestion(
-            'C1 now sends x←2 in its old session. Should the servers apply it?',
+            t('C1 now sends x←2 in its old session. Should the servers apply it?'),
             [
-              'Yes',
-              'It happens to be a new command, but the servers cannot know that. The record that would tell them is gone.',
+              t('Yes'),
+              t(
+                'It happens to be a new command, but the servers cannot know that. The record that would tell them is gone.',
+              ),
             ],
             [
-              'No',
-              'Without the session, they cannot tell a new command from a retry, so applying it might apply it twice.',
+              t('No'),
+              t(
+                'Without the session, they cannot tell a new command from a retry, so applying it might apply it twice.',
+              ),
               'right',
             ],
           ),
@@ -180,7 +206,9 @@ export const duplicateCommandLesson: Lesson = {
       ),
       createLessonStep(
         760,
-        'The state machine **rejects a command whose session has expired**, so x is still 1. C1 gets an error instead of a possible duplicate. Thesis §6.3',
+        t(
+          'The state machine **rejects a command whose session has expired**, so x is still 1. C1 gets an error instead of a possible duplicate. Thesis §6.3',
+        ),
         {
           targets: highlightEntry(5),
           shows: ['logs'],

@@ -1,4 +1,5 @@
 import { clientId } from '../../../../core/base/ids.ts'
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import { DEFAULT_SCENARIO } from '../../../../core/scenario/scenario.ts'
 import {
   buildPutCommand,
@@ -12,6 +13,7 @@ import {
   scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import {
   createLessonScene,
   createLessonStep,
@@ -29,17 +31,17 @@ const upToPut = [
 /** The lesson on what happens to a client request when the leader crashes before or after committing it. */
 export const isMyRequestLostLesson: Lesson = {
   id: 'is-my-request-lost',
-  title: 'The leader crashed: is my request lost?',
-  description: 'What a client can conclude from a timeout',
+  title: t('The leader crashed: is my request lost?'),
+  description: t('What a client can conclude from a timeout'),
   chapter: 'Crashes',
   minutes: 3,
   thumbnail: 'x L2 f2 f2 f2',
-  misconception: 'No reply means that nothing happened.',
-  keywords: ['client interaction', 'failover', 'leader discovery', 'at-least-once', 'NotLeader'],
+  misconception: t('No reply means that nothing happened.'),
+  keywords: listSearchTerms(msg('client interaction, failover, leader discovery, at-least-once, NotLeader')),
   recap: [
-    'A command survives a leader’s crash if it was committed. Otherwise, it may or may not survive.',
-    'A client that times out cannot tell what happened, so it **retries** at another server.',
-    'A follower **redirects** the client to the leader, if it knows of one.',
+    t('A command survives a leader’s crash if it was committed. Otherwise, it may or may not survive.'),
+    t('A client that times out cannot tell what happened, so it **retries** at another server.'),
+    t('A follower **redirects** the client to the leader, if it knows of one.'),
   ],
   scenes: [
     createLessonScene(
@@ -55,7 +57,9 @@ export const isMyRequestLostLesson: Lesson = {
       },
       createLessonStep(
         112.5,
-        'The client C1 sends x←5 to the leader, S1. S1 has appended the command to its log, but **no other server** has it yet.',
+        t(
+          'The client C1 sends x←5 to the leader, S1. S1 has appended the command to its log, but **no other server** has it yet.',
+        ),
         {
           targets: highlightEntry(2, 1),
           shows: ['logs'],
@@ -64,24 +68,28 @@ export const isMyRequestLostLesson: Lesson = {
       ),
       createLessonStep(
         340,
-        'S1 crashed before it could replicate the entry. S2 is now the leader, and x←5 is **not in its log**. C1 is still waiting for a reply.',
+        t(
+          'S1 crashed before it could replicate the entry. S2 is now the leader, and x←5 is **not in its log**. C1 is still waiting for a reply.',
+        ),
         {
           targets: [...highlightServers(2), ...highlightEntry(2, 1, 2)],
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'What should C1 do when its request times out?',
+            t('What should C1 do when its request times out?'),
             [
-              'Retry at another server',
-              'Any server that knows the current leader can point C1 to it, so C1 does not depend on S1.',
+              t('Retry at another server'),
+              t('Any server that knows the current leader can point C1 to it, so C1 does not depend on S1.'),
               'right',
             ],
             [
-              'Wait until S1 has restarted',
-              'S1 may never come back. Even if it does, its entry will be overwritten by S2’s.',
+              t('Wait until S1 has restarted'),
+              t('S1 may never come back. Even if it does, its entry will be overwritten by S2’s.'),
             ],
             [
-              'Report that the write failed',
-              'C1 cannot see the logs. For all it knows, the command was committed and only the reply was lost.',
+              t('Report that the write failed'),
+              t(
+                'C1 cannot see the logs. For all it knows, the command was committed and only the reply was lost.',
+              ),
             ],
           ),
           claims: { leaders: [2], down: [1], data: [[2, 'x', null]], replies: ['waiting'] },
@@ -89,15 +97,15 @@ export const isMyRequestLostLesson: Lesson = {
       ),
       createLessonStep(
         407,
-        'C1 timed out and **retried** at S2. This time x←5 was committed, and C1 has its reply.',
+        t('C1 timed out and **retried** at S2. This time x←5 was committed, and C1 has its reply.'),
         {
           targets: highlightEntry(3),
           shows: ['logs'],
           question: whatIfQuestion(
-            'What if S2 crashes now, just as S1 did?',
+            t('What if S2 crashes now, just as S1 did?'),
             crashServer(2),
             690,
-            'Another server becomes the leader, and **it has x←5**. Committed entries survive.',
+            t('Another server becomes the leader, and **it has x←5**. Committed entries survive.'),
           ),
           claims: {
             committed: 3,
@@ -119,20 +127,26 @@ export const isMyRequestLostLesson: Lesson = {
       },
       createLessonStep(
         145,
-        'In this second run, S1 **has committed** x←5. However, its reply to C1 is lost, and S1 is about to crash without telling the followers that the entry is committed.',
+        t(
+          'In this second run, S1 **has committed** x←5. However, its reply to C1 is lost, and S1 is about to crash without telling the followers that the entry is committed.',
+        ),
         {
           targets: highlightEntry(2),
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'Is the next leader certain to have x←5?',
+            t('Is the next leader certain to have x←5?'),
             [
-              'Yes',
-              'A majority stores the entry, and none of those servers will vote for a candidate whose log is less up-to-date than its own.',
+              t('Yes'),
+              t(
+                'A majority stores the entry, and none of those servers will vote for a candidate whose log is less up-to-date than its own.',
+              ),
               'right',
             ],
             [
-              'No',
-              'The followers do not need to know that it is committed. Storing it is enough to keep a candidate without it from winning.',
+              t('No'),
+              t(
+                'The followers do not need to know that it is committed. Storing it is enough to keep a candidate without it from winning.',
+              ),
             ],
           ),
           claims: { committed: 2, leaders: [1], data: [[2, 'x', null]], replies: ['waiting'] },
@@ -140,7 +154,9 @@ export const isMyRequestLostLesson: Lesson = {
       ),
       createLessonStep(
         403,
-        'S5 is now the leader, and **x is 5**. S1’s entry was lost in the first run and survived in this one, but C1 saw the same thing both times: no reply from S1.',
+        t(
+          'S5 is now the leader, and **x is 5**. S1’s entry was lost in the first run and survived in this one, but C1 saw the same thing both times: no reply from S1.',
+        ),
         {
           targets: [...highlightServers(5), ...highlightEntry(2)],
           shows: ['logs'],
@@ -149,7 +165,9 @@ export const isMyRequestLostLesson: Lesson = {
       ),
       createLessonStep(
         460,
-        'C1 keeps retrying and reaches S3. A follower does not accept commands. Instead, it **redirects** the client to the leader that it last heard from, in this case S5. §8',
+        t(
+          'C1 keeps retrying and reaches S3. A follower does not accept commands. Instead, it **redirects** the client to the leader that it last heard from, in this case S5. §8',
+        ),
         {
           targets: highlightServers(3, 5),
           shows: ['logs'],
@@ -159,7 +177,9 @@ export const isMyRequestLostLesson: Lesson = {
       ),
       createLessonStep(
         535,
-        'C1 finally has its reply, but x←5 is now **in the log twice**, at indexes 2 and 4. That does no harm here. The next lesson shows when it does.',
+        t(
+          'C1 finally has its reply, but x←5 is now **in the log twice**, at indexes 2 and 4. That does no harm here. The next lesson shows when it does.',
+        ),
         {
           targets: [...highlightEntry(2), ...highlightEntry(4)],
           shows: ['logs'],

@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import { DEFAULT_SCENARIO } from '../../../../core/scenario/scenario.ts'
 import {
   buildPutCommand,
@@ -7,17 +8,18 @@ import {
   scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 /** The lesson on why a cluster is unavailable while a majority of its servers is down. */
 export const majorityDownLesson: Lesson = {
   id: 'more-than-half-down',
-  title: 'What if more than half are down?',
-  description: 'A quorum is a majority of all servers, not just the running ones',
+  title: t('What if more than half are down?'),
+  description: t('A quorum is a majority of all servers, not just the running ones'),
   chapter: 'Elections',
   minutes: 3,
   thumbnail: 'x x x f1 c2',
-  misconception: 'A majority of the servers that are still running is enough.',
+  misconception: t('A majority of the servers that are still running is enough.'),
   scenes: [
     createLessonScene(
       {
@@ -33,24 +35,26 @@ export const majorityDownLesson: Lesson = {
       },
       createLessonStep(
         280,
-        'S1 and S2 have crashed. S3 is the leader, and **three of the five** servers are still running.',
+        t('S1 and S2 have crashed. S3 is the leader, and **three of the five** servers are still running.'),
         {
           targets: highlightServers(3, 4, 5),
           question: multipleChoiceQuestion(
-            'Can these three still commit a command?',
+            t('Can these three still commit a command?'),
             [
-              'Yes',
-              'Three of five is still a majority, although every one of the three is now needed.',
+              t('Yes'),
+              t('Three of five is still a majority, although every one of the three is now needed.'),
               'right',
             ],
-            ['No', 'A leader does not wait for every server. Three of five is still a majority.'],
+            [t('No'), t('A leader does not wait for every server. Three of five is still a majority.')],
           ),
           claims: { down: [1, 2], leaders: [3] },
         },
       ),
       createLessonStep(
         395,
-        'All three have stored x←1, so it is committed. A group that is large enough to make a decision is called a **quorum**. In Raft, that is any majority of the cluster.',
+        t(
+          'All three have stored x←1, so it is committed. A group that is large enough to make a decision is called a **quorum**. In Raft, that is any majority of the cluster.',
+        ),
         {
           targets: highlightEntry(1),
           shows: ['logs'],
@@ -58,18 +62,20 @@ export const majorityDownLesson: Lesson = {
           claims: { committed: 1, stored: { index: 1, term: 1, on: [3, 4, 5] } },
         },
       ),
-      createLessonStep(401, 'Now S3 crashes too, which leaves **two of the five** servers.', {
+      createLessonStep(401, t('Now S3 crashes too, which leaves **two of the five** servers.'), {
         targets: highlightServers(4, 5),
         shows: ['logs'],
         question: multipleChoiceQuestion(
-          'Can S4 and S5 elect a leader?',
+          t('Can S4 and S5 elect a leader?'),
           [
-            'Yes',
-            'They cannot tell crashes from a partition. If two votes were enough, the other three could be electing a second leader in the same term.',
+            t('Yes'),
+            t(
+              'They cannot tell crashes from a partition. If two votes were enough, the other three could be electing a second leader in the same term.',
+            ),
           ],
           [
-            'No',
-            'A quorum is a majority of **all five** servers, not just of those that are still running.',
+            t('No'),
+            t('A quorum is a majority of **all five** servers, not just of those that are still running.'),
             'right',
           ],
         ),
@@ -77,7 +83,9 @@ export const majorityDownLesson: Lesson = {
       }),
       createLessonStep(
         890,
-        'S4 and S5 keep holding elections, but **neither can win**. The cluster is unavailable, yet it is still safe: x←1 remains on disk.',
+        t(
+          'S4 and S5 keep holding elections, but **neither can win**. The cluster is unavailable, yet it is still safe: x←1 remains on disk.',
+        ),
         {
           targets: [...highlightServers(4, 5), ...highlightEntry(1)],
           shows: ['logs'],
@@ -86,22 +94,26 @@ export const majorityDownLesson: Lesson = {
       ),
       createLessonStep(
         1100,
-        'S3 has restarted, so there is a quorum again. S5 has been elected, and x←1 is still there.',
+        t('S3 has restarted, so there is a quorum again. S5 has been elected, and x←1 is still there.'),
         {
           targets: [...highlightServers(3, 4, 5), ...highlightEntry(1)],
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'Five servers stay available with two of them down. How many can be down in a cluster of six?',
+            t('Five servers stay available with two of them down. How many can be down in a cluster of six?'),
             [
               '2',
-              'A majority of six is four, so the sixth server adds no fault tolerance. That is why clusters usually have an odd size.',
+              t(
+                'A majority of six is four, so the sixth server adds no fault tolerance. That is why clusters usually have an odd size.',
+              ),
               'right',
             ],
             [
               '3',
-              'Three of six is only half. If half were enough, both halves of a partition could elect a leader.',
+              t(
+                'Three of six is only half. If half were enough, both halves of a partition could elect a leader.',
+              ),
             ],
-            ['4', 'That would leave two servers, and a majority of six is four.'],
+            ['4', t('That would leave two servers, and a majority of six is four.')],
           ),
           claims: { leaders: [5], down: [1, 2], stored: { index: 1, term: 1, on: [3, 4, 5] } },
         },
@@ -109,10 +121,10 @@ export const majorityDownLesson: Lesson = {
     ),
   ],
   recap: [
-    'Elections and commits both need a **quorum**: a majority of all the servers, running or not.',
-    'A cluster of 2f + 1 servers stays available with up to f of them down.',
-    'Without a quorum, the cluster stops making progress but loses no committed entries.',
+    t('Elections and commits both need a **quorum**: a majority of all the servers, running or not.'),
+    t('A cluster of 2f + 1 servers stays available with up to f of them down.'),
+    t('Without a quorum, the cluster stops making progress but loses no committed entries.'),
   ],
-  keywords: ['quorum loss', 'fault tolerance', '2f+1', 'odd number', 'cluster size', 'unavailable'],
+  keywords: listSearchTerms(msg('quorum loss, fault tolerance, 2f+1, odd number, cluster size, unavailable')),
   experiment: 'cluster-size',
 }

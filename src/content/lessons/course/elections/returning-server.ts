@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -7,6 +8,7 @@ import {
   scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 const cluster = {
@@ -22,18 +24,18 @@ const cluster = {
 /** The lesson on how a rejoining server deposes the leader, and how PreVote prevents that (Thesis §9.6). */
 export const returningServerLesson: Lesson = {
   id: 'returning-server',
-  title: 'Why does a rejoining server disrupt the cluster?',
-  description: 'Terms that race ahead, and how PreVote stops them',
+  title: t('Why does a rejoining server disrupt the cluster?'),
+  description: t('Terms that race ahead, and how PreVote stops them'),
   chapter: 'Elections',
   minutes: 4,
   thumbnail: 'f3 c5 f3 L3 f3',
-  misconception: 'A server with an outdated log cannot depose a leader.',
+  misconception: t('A server with an outdated log cannot depose a leader.'),
   scenes: [
     createLessonScene(
       cluster,
       createLessonStep(
         201,
-        'S1 is the leader of term 1. **S2 has just been cut off** from all the other servers.',
+        t('S1 is the leader of term 1. **S2 has just been cut off** from all the other servers.'),
         {
           targets: highlightServers(2),
           claims: { leaders: [1] },
@@ -41,7 +43,9 @@ export const returningServerLesson: Lesson = {
       ),
       createLessonStep(
         382,
-        'S2 doesn’t hear from a leader, so it starts **term 2**, but nobody receives its RequestVote. Meanwhile, the others commit x←1 without it.',
+        t(
+          'S2 doesn’t hear from a leader, so it starts **term 2**, but nobody receives its RequestVote. Meanwhile, the others commit x←1 without it.',
+        ),
         {
           targets: [...highlightServers(2), ...highlightEntry(1)],
           shows: ['logs'],
@@ -54,25 +58,29 @@ export const returningServerLesson: Lesson = {
       ),
       createLessonStep(
         680,
-        'A server **retries an RPC** that gets no reply, so S2 keeps resending RequestVote. It has also timed out again and reached **term 3**, while the others are still in term 1.',
+        t(
+          'A server **retries an RPC** that gets no reply, so S2 keeps resending RequestVote. It has also timed out again and reached **term 3**, while the others are still in term 1.',
+        ),
         {
           targets: highlightServers(2),
           shows: ['logs'],
           rules: ['server.retry'],
           question: multipleChoiceQuestion(
-            'The network is about to heal. What happens when S2’s request reaches S1?',
+            t('The network is about to heal. What happens when S2’s request reaches S1?'),
             [
-              'S1 ignores it',
-              'A server never ignores a higher term in basic Raft, even if the sender’s log is behind.',
+              t('S1 ignores it'),
+              t('A server never ignores a higher term in basic Raft, even if the sender’s log is behind.'),
             ],
             [
-              'S1 steps down',
-              'Any server that sees a higher term adopts it and becomes a follower, even a healthy leader.',
+              t('S1 steps down'),
+              t(
+                'Any server that sees a higher term adopts it and becomes a follower, even a healthy leader.',
+              ),
               'right',
             ],
             [
-              'S2 becomes the leader',
-              'A higher term is not a win. S2 would still need votes from a majority.',
+              t('S2 becomes the leader'),
+              t('A higher term is not a win. S2 would still need votes from a majority.'),
             ],
           ),
           claims: { terms: { 2: 3, 1: 1 }, leaders: [1] },
@@ -80,7 +88,9 @@ export const returningServerLesson: Lesson = {
       ),
       createLessonStep(
         760,
-        'S1 saw term 3 and **stepped down**. Yet S2 cannot win: it lacks x←1, and servers won’t vote for a candidate whose log is behind their own.',
+        t(
+          'S1 saw term 3 and **stepped down**. Yet S2 cannot win: it lacks x←1, and servers won’t vote for a candidate whose log is behind their own.',
+        ),
         {
           targets: [...highlightServers(1, 2), ...highlightEntry(1)],
           shows: ['logs'],
@@ -89,7 +99,9 @@ export const returningServerLesson: Lesson = {
       ),
       createLessonStep(
         884,
-        'S3 is now the leader. One rejoining server left the cluster **without a leader** for about 175 ms, although nothing was wrong with S1.',
+        t(
+          'S3 is now the leader. One rejoining server left the cluster **without a leader** for about 175 ms, although nothing was wrong with S1.',
+        ),
         {
           targets: highlightServers(3),
           shows: ['logs'],
@@ -101,18 +113,26 @@ export const returningServerLesson: Lesson = {
       { ...cluster, settings: { preVote: true } },
       createLessonStep(
         680,
-        'Here is the same scenario with an extension called **PreVote** (Thesis §9.6). Before it starts a new term, S2 asks whether a majority would vote for it. It gets no replies, so it stays in term 1.',
+        t(
+          'Here is the same scenario with an extension called **PreVote** (Thesis §9.6). Before it starts a new term, S2 asks whether a majority would vote for it. It gets no replies, so it stays in term 1.',
+        ),
         {
           targets: highlightServers(2),
           shows: ['logs'],
           rules: ['preVote.start'],
           teaches: ['PreVote'],
           question: multipleChoiceQuestion(
-            'Will S1 remain the leader when S2 rejoins?',
-            ['Yes', 'S2 never raised its term, so there is no higher term to make S1 step down.', 'right'],
+            t('Will S1 remain the leader when S2 rejoins?'),
             [
-              'No',
-              'Only a higher term would make S1 step down. A pre-vote request does not change anyone’s term.',
+              t('Yes'),
+              t('S2 never raised its term, so there is no higher term to make S1 step down.'),
+              'right',
+            ],
+            [
+              t('No'),
+              t(
+                'Only a higher term would make S1 step down. A pre-vote request does not change anyone’s term.',
+              ),
             ],
           ),
           claims: { terms: { 2: 1 }, leaders: [1] },
@@ -120,7 +140,9 @@ export const returningServerLesson: Lesson = {
       ),
       createLessonStep(
         760,
-        'S2 is back, and **S1 is still the leader**. S2 follows it and receives x←1. Had S2 asked again, it would have been refused: a server that has recently heard from a leader grants no pre-votes.',
+        t(
+          'S2 is back, and **S1 is still the leader**. S2 follows it and receives x←1. Had S2 asked again, it would have been refused: a server that has recently heard from a leader grants no pre-votes.',
+        ),
         {
           targets: [...highlightServers(1, 2), ...highlightEntry(1, 2)],
           shows: ['logs'],
@@ -130,17 +152,14 @@ export const returningServerLesson: Lesson = {
     ),
   ],
   recap: [
-    'An isolated server keeps timing out, so its term races ahead.',
-    'When it rejoins, its higher term forces a healthy leader to step down, even if it cannot win the election itself.',
-    'With **PreVote**, a server raises its term only after a majority has said that it would vote for it.',
+    t('An isolated server keeps timing out, so its term races ahead.'),
+    t(
+      'When it rejoins, its higher term forces a healthy leader to step down, even if it cannot win the election itself.',
+    ),
+    t('With **PreVote**, a server raises its term only after a majority has said that it would vote for it.'),
   ],
-  keywords: [
-    'disruptive server',
-    'returning server',
-    'pre-vote',
-    'term inflation',
-    'flaky link',
-    'isolated follower',
-  ],
+  keywords: listSearchTerms(
+    msg('disruptive server, returning server, pre-vote, term inflation, flaky link, isolated follower'),
+  ),
   experiment: 'pre-vote',
 }

@@ -1,6 +1,8 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import { expireElectionTimer, scriptItemAtMs } from '../../../../core/scenario/script-builders.ts'
 import { highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { splitVoteScenario } from '../../../library/elections.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import {
   createLessonScene,
   createLessonStep,
@@ -12,18 +14,20 @@ import {
 /** The lesson on how randomized election timeouts resolve split votes (Raft §5.2). */
 export const splitVoteLesson: Lesson = {
   id: 'two-ask-at-once',
-  title: 'What if two servers run for election at once?',
-  description: 'Split votes, and why election timeouts are random',
+  title: t('What if two servers run for election at once?'),
+  description: t('Split votes, and why election timeouts are random'),
   chapter: 'Elections',
   minutes: 4,
   thumbnail: 'f2 c2 f3 c3 c2',
-  misconception: 'A tie can block the cluster forever.',
+  misconception: t('A tie can block the cluster forever.'),
   scenes: [
     createLessonScene(
       { seed: splitVoteScenario.seed, settings: splitVoteScenario.settings },
       createLessonStep(
         149,
-        'There is no leader yet, and three election timers are about to expire **at almost the same time**.',
+        t(
+          'There is no leader yet, and three election timers are about to expire **at almost the same time**.',
+        ),
         {
           targets: highlightServers(2, 4, 5),
           claims: { leaders: [], terms: { 2: 0, 4: 0, 5: 0 } },
@@ -31,23 +35,27 @@ export const splitVoteLesson: Lesson = {
       ),
       createLessonStep(
         152,
-        'S2, S4 and S5 are all candidates in term 1. Each has voted for itself and sent RequestVote to the others.',
+        t(
+          'S2, S4 and S5 are all candidates in term 1. Each has voted for itself and sent RequestVote to the others.',
+        ),
         {
           targets: highlightServers(2, 4, 5),
           question: multipleChoiceQuestion(
-            'How many of them can win term 1?',
+            t('How many of them can win term 1?'),
             [
-              'Exactly one',
-              'Nothing guarantees a winner. The five votes can be divided so that nobody gets three.',
+              t('Exactly one'),
+              t('Nothing guarantees a winner. The five votes can be divided so that nobody gets three.'),
             ],
             [
-              'At most one',
-              'A winner needs three of the five votes, so there cannot be two winners. There may be none.',
+              t('At most one'),
+              t('A winner needs three of the five votes, so there cannot be two winners. There may be none.'),
               'right',
             ],
             [
-              'Up to three',
-              'Each server votes only once per term. Even two winners would need six votes, and there are only five.',
+              t('Up to three'),
+              t(
+                'Each server votes only once per term. Even two winners would need six votes, and there are only five.',
+              ),
             ],
           ),
           claims: { terms: { 2: 1, 4: 1, 5: 1 } },
@@ -55,7 +63,9 @@ export const splitVoteLesson: Lesson = {
       ),
       createLessonStep(
         190,
-        'A server **refuses a candidate if it has already voted** for another in that term. S3 voted for S2, and S1 voted for S5, so S2 and S5 have two votes each and S4 has one. Nobody wins: this is a **split vote**.',
+        t(
+          'A server **refuses a candidate if it has already voted** for another in that term. S3 voted for S2, and S1 voted for S5, so S2 and S5 have two votes each and S4 has one. Nobody wins: this is a **split vote**.',
+        ),
         {
           targets: highlightServers(2, 4, 5),
           rules: ['requestVote.votedFor'],
@@ -65,19 +75,23 @@ export const splitVoteLesson: Lesson = {
       ),
       createLessonStep(
         230,
-        'Term 1 will have no leader. Each server picked a **new random timeout** when it voted, and all five are now waiting.',
+        t(
+          'Term 1 will have no leader. Each server picked a **new random timeout** when it voted, and all five are now waiting.',
+        ),
         {
           question: pickServersQuestion(
-            'Which server will time out first?',
+            t('Which server will time out first?'),
             [5],
-            'S5 has the least time left on its ring.',
+            t('S5 has the least time left on its ring.'),
           ),
           claims: { leaders: [] },
         },
       ),
       createLessonStep(
         310,
-        'A candidate whose timer expires **starts a new election**. S5 begins term 2 while the others are still waiting, and in a new term every server can vote again.',
+        t(
+          'A candidate whose timer expires **starts a new election**. S5 begins term 2 while the others are still waiting, and in a new term every server can vote again.',
+        ),
         {
           targets: highlightServers(5),
           rules: ['candidate.timeout'],
@@ -86,7 +100,9 @@ export const splitVoteLesson: Lesson = {
       ),
       createLessonStep(
         335,
-        'S5 wins. With equal timeouts, the same candidates could collide again and again. **Random timeouts** usually give one of them enough of a head start.',
+        t(
+          'S5 wins. With equal timeouts, the same candidates could collide again and again. **Random timeouts** usually give one of them enough of a head start.',
+        ),
         {
           targets: highlightServers(5),
           claims: { leaders: [5] },
@@ -100,19 +116,25 @@ export const splitVoteLesson: Lesson = {
       },
       createLessonStep(
         50,
-        'In this run, S1 and S2 both became candidates in term 1, and S1 won. S2 is still a candidate, and S1’s first heartbeat is on its way.',
+        t(
+          'In this run, S1 and S2 both became candidates in term 1, and S1 won. S2 is still a candidate, and S1’s first heartbeat is on its way.',
+        ),
         {
           targets: highlightServers(1, 2),
           question: multipleChoiceQuestion(
-            'Will S2 give up when the heartbeat arrives?',
+            t('Will S2 give up when the heartbeat arrives?'),
             [
-              'Yes',
-              'A heartbeat from term 1 proves that S1 already has a majority in that term, so S2 cannot win it.',
+              t('Yes'),
+              t(
+                'A heartbeat from term 1 proves that S1 already has a majority in that term, so S2 cannot win it.',
+              ),
               'right',
             ],
             [
-              'No',
-              'S2 has no reason to keep trying. The heartbeat proves that S1 already has a majority in term 1.',
+              t('No'),
+              t(
+                'S2 has no reason to keep trying. The heartbeat proves that S1 already has a majority in term 1.',
+              ),
             ],
           ),
           claims: { leaders: [1], terms: { 1: 1, 2: 1 } },
@@ -120,7 +142,9 @@ export const splitVoteLesson: Lesson = {
       ),
       createLessonStep(
         60,
-        'A candidate that hears from the leader of its term **becomes a follower**. Any two majorities share a server, and that server votes only once, so a term has at most one leader. This property is **Election Safety**.',
+        t(
+          'A candidate that hears from the leader of its term **becomes a follower**. Any two majorities share a server, and that server votes only once, so a term has at most one leader. This property is **Election Safety**.',
+        ),
         {
           targets: highlightServers(2),
           rules: ['candidate.yield'],
@@ -131,10 +155,14 @@ export const splitVoteLesson: Lesson = {
     ),
   ],
   recap: [
-    'One vote per server per term gives **Election Safety**: at most one leader can be elected in a term.',
-    'After a **split vote**, a candidate times out and starts a new term. Random timeouts make another split unlikely.',
-    'A candidate that hears from the leader of its own term becomes a follower.',
+    t('One vote per server per term gives **Election Safety**: at most one leader can be elected in a term.'),
+    t(
+      'After a **split vote**, a candidate times out and starts a new term. Random timeouts make another split unlikely.',
+    ),
+    t('A candidate that hears from the leader of its own term becomes a follower.'),
   ],
-  keywords: ['Figure 2', 'Figure 3', 'tie', 'randomized timeouts', 'livelock', 'competing candidates'],
+  keywords: listSearchTerms(
+    msg('Figure 2, Figure 3, tie, randomized timeouts, livelock, competing candidates'),
+  ),
   experiment: 'random-timeouts',
 }

@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -8,17 +9,18 @@ import {
   scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 /** The lesson on how a partition can produce two leaders, but never in the same term. */
 export const twoLeadersLesson: Lesson = {
   id: 'two-leaders',
-  title: 'Can there be two leaders?',
-  description: 'Yes, but never in the same term',
+  title: t('Can there be two leaders?'),
+  description: t('Yes, but never in the same term'),
   chapter: 'Elections',
   minutes: 4,
   thumbnail: 'L1 f1 f2 f2 L2 | 1 2',
-  misconception: 'Raft guarantees that only one server believes it is the leader.',
+  misconception: t('Raft guarantees that only one server believes it is the leader.'),
   scenes: [
     createLessonScene(
       {
@@ -35,7 +37,7 @@ export const twoLeadersLesson: Lesson = {
       },
       createLessonStep(
         199,
-        'S1 is the leader of term 1. All five logs are identical: each has one entry, x←1.',
+        t('S1 is the leader of term 1. All five logs are identical: each has one entry, x←1.'),
         {
           targets: [...highlightServers(1), ...highlightEntry(1)],
           shows: ['logs'],
@@ -44,21 +46,27 @@ export const twoLeadersLesson: Lesson = {
       ),
       createLessonStep(
         270,
-        'The network splits, so that S1 and S2 cannot reach the other three. This is called a **partition**.',
+        t(
+          'The network splits, so that S1 and S2 cannot reach the other three. This is called a **partition**.',
+        ),
         {
           targets: highlightServers(1, 2),
           shows: ['logs'],
           teaches: ['partition'],
           question: multipleChoiceQuestion(
-            'Does S1 remain a leader?',
+            t('Does S1 remain a leader?'),
             [
-              'Yes',
-              'Three servers stop replying to S1, but it cannot tell why. In basic Raft, it keeps trying until it sees a higher term.',
+              t('Yes'),
+              t(
+                'Three servers stop replying to S1, but it cannot tell why. In basic Raft, it keeps trying until it sees a higher term.',
+              ),
               'right',
             ],
             [
-              'No',
-              'Basic Raft has no rule that makes a leader give up when replies stop. S1 keeps trying until it sees a higher term.',
+              t('No'),
+              t(
+                'Basic Raft has no rule that makes a leader give up when replies stop. S1 keeps trying until it sees a higher term.',
+              ),
             ],
           ),
           claims: { leaders: [1] },
@@ -66,7 +74,7 @@ export const twoLeadersLesson: Lesson = {
       ),
       createLessonStep(
         379,
-        'S3, S4 and S5 stopped receiving heartbeats, so they elected S5. Now there are **two leaders**.',
+        t('S3, S4 and S5 stopped receiving heartbeats, so they elected S5. Now there are **two leaders**.'),
         {
           targets: highlightServers(1, 5),
           shows: ['logs'],
@@ -75,24 +83,28 @@ export const twoLeadersLesson: Lesson = {
       ),
       createLessonStep(
         399,
-        'Election Safety still holds, because they lead **different terms**: 1 and 2. The danger is **split brain**: two leaders that both confirm writes, so that the data diverges.',
+        t(
+          'Election Safety still holds, because they lead **different terms**: 1 and 2. The danger is **split brain**: two leaders that both confirm writes, so that the data diverges.',
+        ),
         {
           targets: highlightServers(1, 5),
           shows: ['logs'],
           teaches: ['split brain'],
           question: multipleChoiceQuestion(
-            'Each leader receives a command. Whose will be committed?',
+            t('Each leader receives a command. Whose will be committed?'),
             [
-              'Only S1’s',
-              'Being elected first doesn’t help. S1 can store its entry on only two of the five servers.',
+              t('Only S1’s'),
+              t('Being elected first doesn’t help. S1 can store its entry on only two of the five servers.'),
             ],
             [
-              'Both leaders’',
-              'That would be split brain. Committing takes a majority, and only one side of a partition can have one.',
+              t('Both leaders’'),
+              t(
+                'That would be split brain. Committing takes a majority, and only one side of a partition can have one.',
+              ),
             ],
             [
-              'Only S5’s',
-              'S5 can store its entry on three of the five servers, which is a majority.',
+              t('Only S5’s'),
+              t('S5 can store its entry on three of the five servers, which is a majority.'),
               'right',
             ],
           ),
@@ -101,7 +113,9 @@ export const twoLeadersLesson: Lesson = {
       ),
       createLessonStep(
         499,
-        'S5’s entry y←3 is on three servers and is **committed**. S1’s entry y←2 is on only two, so its client is still waiting for a reply.',
+        t(
+          'S5’s entry y←3 is on three servers and is **committed**. S1’s entry y←2 is on only two, so its client is still waiting for a reply.',
+        ),
         {
           targets: highlightEntry(2),
           shows: ['logs'],
@@ -114,7 +128,9 @@ export const twoLeadersLesson: Lesson = {
       ),
       createLessonStep(
         574.5,
-        'The partition has healed. Every message between servers carries a term, and a server that **sees a higher term** adopts it and becomes a follower. S1 sees term 2, so it **steps down**.',
+        t(
+          'The partition has healed. Every message between servers carries a term, and a server that **sees a higher term** adopts it and becomes a follower. S1 sees term 2, so it **steps down**.',
+        ),
         {
           targets: highlightServers(1),
           shows: ['logs'],
@@ -125,7 +141,9 @@ export const twoLeadersLesson: Lesson = {
       ),
       createLessonStep(
         600,
-        'S5’s entry has **replaced** y←2 on S1 and S2. No client was ever told that y←2 had succeeded, so no promise has been broken.',
+        t(
+          'S5’s entry has **replaced** y←2 on S1 and S2. No client was ever told that y←2 had succeeded, so no promise has been broken.',
+        ),
         {
           targets: highlightEntry(2, 1, 2),
           shows: ['logs'],
@@ -135,17 +153,11 @@ export const twoLeadersLesson: Lesson = {
     ),
   ],
   recap: [
-    'A **partition** can leave two servers acting as leader, but never in the same term.',
-    'Only a leader that can reach a majority can commit new entries, which prevents **split brain**.',
-    'A server that sees a higher term adopts it and becomes a follower, so the old leader **steps down**.',
+    t('A **partition** can leave two servers acting as leader, but never in the same term.'),
+    t('Only a leader that can reach a majority can commit new entries, which prevents **split brain**.'),
+    t('A server that sees a higher term adopts it and becomes a follower, so the old leader **steps down**.'),
   ],
-  keywords: [
-    'Figure 2',
-    'split-brain',
-    'network partition',
-    'netsplit',
-    'stale leader',
-    'deposed leader',
-    'minority',
-  ],
+  keywords: listSearchTerms(
+    msg('Figure 2, split-brain, network partition, netsplit, stale leader, deposed leader, minority'),
+  ),
 }

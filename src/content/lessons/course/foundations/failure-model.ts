@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -10,17 +11,18 @@ import {
   scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 /** The lesson on which failures Raft tolerates, and on safety versus availability (Raft §2). */
 export const failureModelLesson: Lesson = {
   id: 'failure-model',
-  title: 'Which failures can Raft survive?',
-  description: 'Crashes, unreliable networks, safety and availability',
+  title: t('Which failures can Raft survive?'),
+  description: t('Crashes, unreliable networks, safety and availability'),
   chapter: 'Foundations',
   minutes: 4,
   thumbnail: 'L1 x x',
-  misconception: 'A fault-tolerant system keeps working no matter what fails.',
+  misconception: t('A fault-tolerant system keeps working no matter what fails.'),
   scenes: [
     createLessonScene(
       {
@@ -40,25 +42,31 @@ export const failureModelLesson: Lesson = {
       },
       createLessonStep(
         135,
-        'A **failure model** lists what may go wrong. In Raft’s, the network may **lose, delay, duplicate or reorder** messages. Here it has lost both of the messages that carried x←1 from the leader, S1.',
+        t(
+          'A **failure model** lists what may go wrong. In Raft’s, the network may **lose, delay, duplicate or reorder** messages. Here it has lost both of the messages that carried x←1 from the leader, S1.',
+        ),
         {
           targets: highlightEntry(1, 1),
           shows: ['logs'],
           teaches: ['failure model'],
           question: multipleChoiceQuestion(
-            'S1 gets no reply about x←1. What can it conclude?',
+            t('S1 gets no reply about x←1. What can it conclude?'),
             [
-              'The other two have crashed',
-              'Both are running. To S1, a crashed server looks just like a slow server or a broken link.',
+              t('The other two have crashed'),
+              t('Both are running. To S1, a crashed server looks just like a slow server or a broken link.'),
             ],
             [
-              'Nothing for certain',
-              'The request or the reply may be lost or late, or the server may be down. S1 cannot tell which, so it tries again.',
+              t('Nothing for certain'),
+              t(
+                'The request or the reply may be lost or late, or the server may be down. S1 cannot tell which, so it tries again.',
+              ),
               'right',
             ],
             [
-              'Its messages never arrived',
-              'That is what happened here, but S1 cannot know it. Lost replies would look exactly the same.',
+              t('Its messages never arrived'),
+              t(
+                'That is what happened here, but S1 cannot know it. Lost replies would look exactly the same.',
+              ),
             ],
           ),
           claims: { leaders: [1], stored: { index: 1, term: 1, on: [1] } },
@@ -66,7 +74,7 @@ export const failureModelLesson: Lesson = {
       ),
       createLessonStep(
         240,
-        'S1 sent the entry again, and x←1 is now committed. The lost messages cost only time.',
+        t('S1 sent the entry again, and x←1 is now committed. The lost messages cost only time.'),
         {
           targets: highlightEntry(1),
           shows: ['logs'],
@@ -75,25 +83,29 @@ export const failureModelLesson: Lesson = {
       ),
       createLessonStep(
         305,
-        'Servers may also **crash** at any moment and restart later, as S2 and S3 will. In this **crash-recovery** model, a server loses what was in memory but keeps what it saved to disk, including its log.',
+        t(
+          'Servers may also **crash** at any moment and restart later, as S2 and S3 will. In this **crash-recovery** model, a server loses what was in memory but keeps what it saved to disk, including its log.',
+        ),
         {
           targets: highlightServers(2, 3),
           shows: ['logs'],
           teaches: ['crash-recovery'],
           question: multipleChoiceQuestion(
-            'A client sends y←2 while S2 and S3 are down. What does S1 do?',
+            t('A client sends y←2 while S2 and S3 are down. What does S1 do?'),
             [
-              'It stores the command and waits',
-              'One server of three is not a majority, so S1 cannot commit the entry yet.',
+              t('It stores the command and waits'),
+              t('One server of three is not a majority, so S1 cannot commit the entry yet.'),
               'right',
             ],
             [
-              'It commits the command on its own',
-              'If S1 then crashed, S2 and S3 could carry on without y←2, and a confirmed write would be lost.',
+              t('It commits the command on its own'),
+              t(
+                'If S1 then crashed, S2 and S3 could carry on without y←2, and a confirmed write would be lost.',
+              ),
             ],
             [
-              'It shuts down',
-              'S1 keeps running and retrying, because the others could come back at any moment.',
+              t('It shuts down'),
+              t('S1 keeps running and retrying, because the others could come back at any moment.'),
             ],
           ),
           claims: { down: [2, 3], leaders: [1] },
@@ -101,7 +113,9 @@ export const failureModelLesson: Lesson = {
       ),
       createLessonStep(
         590,
-        'The client is still waiting: the cluster has lost **availability**, its ability to serve requests. It has kept **safety**, the guarantee that nothing incorrect ever happens. Raft would rather wait than be wrong.',
+        t(
+          'The client is still waiting: the cluster has lost **availability**, its ability to serve requests. It has kept **safety**, the guarantee that nothing incorrect ever happens. Raft would rather wait than be wrong.',
+        ),
         {
           targets: highlightEntry(2, 1),
           shows: ['logs'],
@@ -111,20 +125,26 @@ export const failureModelLesson: Lesson = {
       ),
       createLessonStep(
         700,
-        'S2 has restarted, and y←2 is committed. The guarantee that the cluster eventually makes progress is called **liveness**. It holds only while a majority is running and can communicate promptly.',
+        t(
+          'S2 has restarted, and y←2 is committed. The guarantee that the cluster eventually makes progress is called **liveness**. It holds only while a majority is running and can communicate promptly.',
+        ),
         {
           targets: highlightEntry(2, 1, 2),
           shows: ['logs'],
           teaches: ['liveness'],
           question: multipleChoiceQuestion(
-            'Suppose a faulty server confirms entries that it never stored. Is Raft still safe?',
+            t('Suppose a faulty server confirms entries that it never stored. Is Raft still safe?'),
             [
-              'Yes',
-              'A majority does not protect against lies. The leader would count a copy that does not exist, so a committed entry could be lost.',
+              t('Yes'),
+              t(
+                'A majority does not protect against lies. The leader would count a copy that does not exist, so a committed entry could be lost.',
+              ),
             ],
             [
-              'No',
-              'The leader trusts every reply. It would count a copy that does not exist, so a committed entry could be lost.',
+              t('No'),
+              t(
+                'The leader trusts every reply. It would count a copy that does not exist, so a committed entry could be lost.',
+              ),
               'right',
             ],
           ),
@@ -133,7 +153,9 @@ export const failureModelLesson: Lesson = {
       ),
       createLessonStep(
         701,
-        'A server that lies or behaves arbitrarily is called **Byzantine**, and it is outside Raft’s failure model. Raft assumes that every server either follows the rules or stops.',
+        t(
+          'A server that lies or behaves arbitrarily is called **Byzantine**, and it is outside Raft’s failure model. Raft assumes that every server either follows the rules or stops.',
+        ),
         {
           shows: ['logs'],
           teaches: ['Byzantine'],
@@ -142,20 +164,18 @@ export const failureModelLesson: Lesson = {
     ),
   ],
   recap: [
-    'Raft tolerates servers that crash and restart, and messages that are lost, delayed, duplicated or reordered.',
-    'It does not tolerate **Byzantine** faults, such as a server that lies.',
-    '**Safety** holds under all the failures that Raft tolerates. **Availability** also requires a majority of servers that can communicate promptly.',
+    t(
+      'Raft tolerates servers that crash and restart, and messages that are lost, delayed, duplicated or reordered.',
+    ),
+    t('It does not tolerate **Byzantine** faults, such as a server that lies.'),
+    t(
+      '**Safety** holds under all the failures that Raft tolerates. **Availability** also requires a majority of servers that can communicate promptly.',
+    ),
   ],
-  keywords: [
-    'failure model',
-    'fault model',
-    'crash-recovery',
-    'fail-stop',
-    'BFT',
-    'CAP theorem',
-    'FLP',
-    'packet loss',
-    'asynchronous',
-  ],
+  keywords: listSearchTerms(
+    msg(
+      'failure model, fault model, crash-recovery, fail-stop, BFT, CAP theorem, FLP, packet loss, asynchronous',
+    ),
+  ),
   experiment: 'message-loss',
 }

@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -8,17 +9,18 @@ import {
   scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 /** The lesson on how a replicated log keeps state machines identical (Raft §2). */
 export const replicatedStateMachineLesson: Lesson = {
   id: 'replicated-state-machine',
-  title: 'What is the log for?',
-  description: 'Replicated state machines and consensus',
+  title: t('What is the log for?'),
+  description: t('Replicated state machines and consensus'),
   chapter: 'Foundations',
   minutes: 3,
   thumbnail: 'L1 f1 f1',
-  misconception: 'Raft copies the data itself from server to server.',
+  misconception: t('Raft copies the data itself from server to server.'),
   scenes: [
     createLessonScene(
       {
@@ -36,7 +38,9 @@ export const replicatedStateMachineLesson: Lesson = {
       },
       createLessonStep(
         80,
-        'A service that runs on one server fails when that server does. This one runs on three. Each has a **state machine**: a program whose state changes only in response to commands. Here it is a key-value store.',
+        t(
+          'A service that runs on one server fails when that server does. This one runs on three. Each has a **state machine**: a program whose state changes only in response to commands. Here it is a key-value store.',
+        ),
         {
           teaches: ['state machine'],
           claims: { leaders: [1], committed: 0 },
@@ -44,23 +48,27 @@ export const replicatedStateMachineLesson: Lesson = {
       ),
       createLessonStep(
         200,
-        'The leader has **replicated** x←1, which means it has copied the entry to the other logs. Each server has then **applied** it: its state machine has run the command, so x is 1 on all three.',
+        t(
+          'The leader has **replicated** x←1, which means it has copied the entry to the other logs. Each server has then **applied** it: its state machine has run the command, so x is 1 on all three.',
+        ),
         {
           targets: highlightEntry(1),
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'Which of these commands would leave the servers with different data?',
+            t('Which of these commands would leave the servers with different data?'),
             [
-              'Add 1 to x',
-              'Every server starts from the same value of x, so every server gets the same result.',
+              t('Add 1 to x'),
+              t('Every server starts from the same value of x, so every server gets the same result.'),
             ],
             [
-              'Set y to twice the value of x',
-              'The result depends only on the state, which is the same on every server.',
+              t('Set y to twice the value of x'),
+              t('The result depends only on the state, which is the same on every server.'),
             ],
             [
-              'Set x to a random number',
-              'Each server would draw its own number. Commands must be **deterministic**: the same state and command always give the same result.',
+              t('Set x to a random number'),
+              t(
+                'Each server would draw its own number. Commands must be **deterministic**: the same state and command always give the same result.',
+              ),
               'right',
             ],
           ),
@@ -75,20 +83,24 @@ export const replicatedStateMachineLesson: Lesson = {
       ),
       createLessonStep(
         345,
-        'S3 has crashed, but the service carries on. S1 and S2 have applied x←2 after x←1, so x is 2. A command’s position in the log is its **index**; this one is at index 2.',
+        t(
+          'S3 has crashed, but the service carries on. S1 and S2 have applied x←2 after x←1, so x is 2. A command’s position in the log is its **index**; this one is at index 2.',
+        ),
         {
           targets: highlightEntry(2, 1, 2),
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'Does it matter in which order S3 applies these two commands?',
+            t('Does it matter in which order S3 applies these two commands?'),
             [
-              'Yes',
-              'In the opposite order, S3 would end with x at 1. The servers must agree on the order as well as on the commands.',
+              t('Yes'),
+              t(
+                'In the opposite order, S3 would end with x at 1. The servers must agree on the order as well as on the commands.',
+              ),
               'right',
             ],
             [
-              'No',
-              'Try the opposite order: x←2 followed by x←1 leaves x at 1, while the other servers have 2.',
+              t('No'),
+              t('Try the opposite order: x←2 followed by x←1 leaves x at 1, while the other servers have 2.'),
             ],
           ),
           claims: {
@@ -103,7 +115,9 @@ export const replicatedStateMachineLesson: Lesson = {
       ),
       createLessonStep(
         400,
-        'S3 has restarted, received the missing entry, and applied its log in order. The same commands in the same order produce the same state. This design is a **replicated state machine** (§2).',
+        t(
+          'S3 has restarted, received the missing entry, and applied its log in order. The same commands in the same order produce the same state. This design is a **replicated state machine** (§2).',
+        ),
         {
           targets: [...highlightServers(3), ...highlightEntry(2, 3)],
           shows: ['logs'],
@@ -113,7 +127,9 @@ export const replicatedStateMachineLesson: Lesson = {
       ),
       createLessonStep(
         790,
-        'S1 has crashed, and S2 has taken over with the same data. The hard part is getting servers to agree on one log despite failures. That problem is called **consensus**, and Raft solves it.',
+        t(
+          'S1 has crashed, and S2 has taken over with the same data. The hard part is getting servers to agree on one log despite failures. That problem is called **consensus**, and Raft solves it.',
+        ),
         {
           targets: highlightServers(2),
           shows: ['logs'],
@@ -124,16 +140,11 @@ export const replicatedStateMachineLesson: Lesson = {
     ),
   ],
   recap: [
-    'In a **replicated state machine**, every server applies the same commands in the same order.',
-    'The state machine must be **deterministic**, so that the same log produces the same state.',
-    'Raft’s job is **consensus** on the log. It does not need to know what the commands mean.',
+    t('In a **replicated state machine**, every server applies the same commands in the same order.'),
+    t('The state machine must be **deterministic**, so that the same log produces the same state.'),
+    t('Raft’s job is **consensus** on the log. It does not need to know what the commands mean.'),
   ],
-  keywords: [
-    'Figure 1',
-    'RSM',
-    'state machine replication',
-    'determinism',
-    'fault tolerance',
-    'key-value store',
-  ],
+  keywords: listSearchTerms(
+    msg('Figure 1, RSM, state machine replication, determinism, fault tolerance, key-value store'),
+  ),
 }

@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -6,17 +7,18 @@ import {
   scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 /** The lesson that follows one AppendEntries RPC and explains its fields (Raft Figure 2, §5.3). */
 export const appendEntriesLesson: Lesson = {
   id: 'append-entries',
-  title: 'What is in an AppendEntries message?',
-  description: 'One RPC, field by field',
+  title: t('What is in an AppendEntries message?'),
+  description: t('One RPC, field by field'),
   chapter: 'The log',
   minutes: 5,
   thumbnail: 'L1 f1 f1',
-  misconception: 'The leader sends only the new command, and followers simply add it to their logs.',
+  misconception: t('The leader sends only the new command, and followers simply add it to their logs.'),
   scenes: [
     createLessonScene(
       {
@@ -31,7 +33,9 @@ export const appendEntriesLesson: Lesson = {
       },
       createLessonStep(
         37,
-        'A new leader sets up two numbers for each follower. **nextIndex**, the index of the next entry to send, starts just past the end of the leader’s log. **matchIndex**, the highest index known to match, starts at 0.',
+        t(
+          'A new leader sets up two numbers for each follower. **nextIndex**, the index of the next entry to send, starts just past the end of the leader’s log. **matchIndex**, the highest index known to match, starts at 0.',
+        ),
         {
           targets: highlightServers(1),
           shows: ['logs'],
@@ -41,7 +45,9 @@ export const appendEntriesLesson: Lesson = {
       ),
       createLessonStep(
         259,
-        'Later, all three servers have x←1, and S1 appends y←2 at index 2. Its log now reaches each follower’s nextIndex, which is 2, so it sends the entries from there on in an **AppendEntries** RPC.',
+        t(
+          'Later, all three servers have x←1, and S1 appends y←2 at index 2. Its log now reaches each follower’s nextIndex, which is 2, so it sends the entries from there on in an **AppendEntries** RPC.',
+        ),
         {
           targets: highlightEntry(2, 1),
           shows: ['logs'],
@@ -52,40 +58,50 @@ export const appendEntriesLesson: Lesson = {
       ),
       createLessonStep(
         263,
-        'Besides the **entries**, the request holds S1’s **term** and ID, and its commitIndex as **leaderCommit**. It also names the entry just before the new ones, by **prevLogIndex** and **prevLogTerm**.',
+        t(
+          'Besides the **entries**, the request holds S1’s **term** and ID, and its commitIndex as **leaderCommit**. It also names the entry just before the new ones, by **prevLogIndex** and **prevLogTerm**.',
+        ),
         {
           targets: highlightEntry(2, 1),
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'What is prevLogIndex in this request?',
-            ['0', 'It would be 0 only if the new entries started at the very beginning of the log.'],
+            t('What is prevLogIndex in this request?'),
+            ['0', t('It would be 0 only if the new entries started at the very beginning of the log.')],
             [
               '1',
-              'The first new entry is at index 2, so the one before it is x←1, at index 1 and from term 1.',
+              t(
+                'The first new entry is at index 2, so the one before it is x←1, at index 1 and from term 1.',
+              ),
               'right',
             ],
-            ['2', 'Index 2 is the new entry itself. prevLogIndex names the entry just before it.'],
+            ['2', t('Index 2 is the new entry itself. prevLogIndex names the entry just before it.')],
           ),
         },
       ),
       createLessonStep(
         270,
-        'S2 runs the **consistency check**: does its log have an entry at index 1 from term 1? It does, so S2 **appends the entries that it lacks** and replies with success. Otherwise, it would have rejected the request.',
+        t(
+          'S2 runs the **consistency check**: does its log have an entry at index 1 from term 1? It does, so S2 **appends the entries that it lacks** and replies with success. Otherwise, it would have rejected the request.',
+        ),
         {
           targets: [...highlightEntry(1, 2), ...highlightEntry(2, 2)],
           shows: ['logs'],
           rules: ['appendEntries.append'],
           teaches: ['consistency check'],
           question: multipleChoiceQuestion(
-            'Is one successful reply enough for S1 to commit y←2?',
+            t('Is one successful reply enough for S1 to commit y←2?'),
             [
-              'Yes',
-              'The leader’s own copy counts, so one follower makes two of three. The entry is also from S1’s own term.',
+              t('Yes'),
+              t(
+                'The leader’s own copy counts, so one follower makes two of three. The entry is also from S1’s own term.',
+              ),
               'right',
             ],
             [
-              'No',
-              'Remember to count the leader’s own copy. Together with one follower’s, that makes a majority of three servers.',
+              t('No'),
+              t(
+                'Remember to count the leader’s own copy. Together with one follower’s, that makes a majority of three servers.',
+              ),
             ],
           ),
           claims: { logs: { 2: '11' }, committed: 1 },
@@ -93,24 +109,28 @@ export const appendEntriesLesson: Lesson = {
       ),
       createLessonStep(
         281,
-        '**On success**, the leader raises that follower’s matchIndex and nextIndex, here to 2 and 3 for S2. Two of the three servers are now known to store index 2, so S1 commits it.',
+        t(
+          '**On success**, the leader raises that follower’s matchIndex and nextIndex, here to 2 and 3 for S2. Two of the three servers are now known to store index 2, so S1 commits it.',
+        ),
         {
           targets: highlightEntry(2, 1, 2),
           shows: ['logs'],
           rules: ['leader.success'],
           question: multipleChoiceQuestion(
-            'How will S2 find out that y←2 is committed?',
+            t('How will S2 find out that y←2 is committed?'),
             [
-              'From a separate Commit RPC',
-              'Basic Raft has only two RPCs, RequestVote and AppendEntries. The news travels in a field of one of them.',
+              t('From a separate Commit RPC'),
+              t(
+                'Basic Raft has only two RPCs, RequestVote and AppendEntries. The news travels in a field of one of them.',
+              ),
             ],
             [
-              'By asking S3',
-              'Followers don’t compare their logs with each other. Only the leader counts copies.',
+              t('By asking S3'),
+              t('Followers don’t compare their logs with each other. Only the leader counts copies.'),
             ],
             [
-              'From the next AppendEntries',
-              'Every AppendEntries carries the leader’s commitIndex in leaderCommit.',
+              t('From the next AppendEntries'),
+              t('Every AppendEntries carries the leader’s commitIndex in leaderCommit.'),
               'right',
             ],
           ),
@@ -125,7 +145,9 @@ export const appendEntriesLesson: Lesson = {
       ),
       createLessonStep(
         323,
-        'A heartbeat is just an AppendEntries with no entries, and this one had leaderCommit 2. S2 **raises its commitIndex** to leaderCommit, but never past the last index that the request has verified. It then applies y←2.',
+        t(
+          'A heartbeat is just an AppendEntries with no entries, and this one had leaderCommit 2. S2 **raises its commitIndex** to leaderCommit, but never past the last index that the request has verified. It then applies y←2.',
+        ),
         {
           targets: highlightEntry(2, 2),
           shows: ['logs'],
@@ -136,9 +158,15 @@ export const appendEntriesLesson: Lesson = {
     ),
   ],
   recap: [
-    '**AppendEntries** carries the entries from a follower’s **nextIndex** onward. A heartbeat is the same RPC with no entries.',
-    'The follower accepts them only if its log has an entry that matches **prevLogIndex** and **prevLogTerm**.',
-    'Successful replies raise **matchIndex**, which the leader uses to decide what is committed. Followers learn the result from **leaderCommit**.',
+    t(
+      '**AppendEntries** carries the entries from a follower’s **nextIndex** onward. A heartbeat is the same RPC with no entries.',
+    ),
+    t(
+      'The follower accepts them only if its log has an entry that matches **prevLogIndex** and **prevLogTerm**.',
+    ),
+    t(
+      'Successful replies raise **matchIndex**, which the leader uses to decide what is committed. Followers learn the result from **leaderCommit**.',
+    ),
   ],
-  keywords: ['Figure 2', 'log replication', 'RPC arguments', 'leaderId', 'lab', 'implementation'],
+  keywords: listSearchTerms(msg('Figure 2, log replication, RPC arguments, leaderId, lab, implementation')),
 }

@@ -1,5 +1,7 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { figure7Scenario } from '../../../library/replication.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import {
   createLessonScene,
   createLessonStep,
@@ -13,35 +15,41 @@ const { seed, servers: size, initial, script } = figure7Scenario
 /** The lesson on why only a candidate with an up-to-date log can win an election (Raft §5.4.1). */
 export const electionRestrictionLesson: Lesson = {
   id: 'which-can-win',
-  title: 'Which of these servers can win?',
-  description: 'Figure 7: a longer log is not always more up-to-date',
+  title: t('Which of these servers can win?'),
+  description: t('Figure 7: a longer log is not always more up-to-date'),
   chapter: 'The log',
   minutes: 4,
   thumbnail: 'f2 f2 f4 f2 f3 f4 f5',
-  misconception: 'The server with the longest log wins.',
+  misconception: t('The server with the longest log wins.'),
   scenes: [
     createLessonScene(
       { seed, servers: size, initial: initial ?? [], script },
       createLessonStep(
         1,
-        'These seven servers, from Figure 7 of the paper, have crashed many times. Each cell is an entry, and its number is the **term** in which a leader created it.',
+        t(
+          'These seven servers, from Figure 7 of the paper, have crashed many times. Each cell is an entry, and its number is the **term** in which a leader created it.',
+        ),
         {
           shows: ['logs'],
           claims: { logs: { 1: '1114455666', 7: '11122233333' }, leaders: [] },
         },
       ),
-      createLessonStep(2, 'S7 has eleven entries, while S1 has only ten.', {
+      createLessonStep(2, t('S7 has eleven entries, while S1 has only ten.'), {
         targets: [...highlightEntry(10, 1), ...highlightEntry(11, 7)],
         shows: ['logs'],
         question: multipleChoiceQuestion(
-          'Can S7 win an election?',
+          t('Can S7 win an election?'),
           [
-            'Yes',
-            'Length is only a tiebreaker. S7’s last entry is from term 3, and every other log ends in a later term.',
+            t('Yes'),
+            t(
+              'Length is only a tiebreaker. S7’s last entry is from term 3, and every other log ends in a later term.',
+            ),
           ],
           [
-            'No',
-            'Voters first compare the terms of the **last entries**. S7’s is from term 3, the earliest of all.',
+            t('No'),
+            t(
+              'Voters first compare the terms of the **last entries**. S7’s is from term 3, the earliest of all.',
+            ),
             'right',
           ],
         ),
@@ -49,7 +57,9 @@ export const electionRestrictionLesson: Lesson = {
       }),
       createLessonStep(
         3,
-        'The log whose last entry has the later term is more **up-to-date**. If those terms are equal, the longer log is. RequestVote carries both values, as **lastLogTerm** and **lastLogIndex**.',
+        t(
+          'The log whose last entry has the later term is more **up-to-date**. If those terms are equal, the longer log is. RequestVote carries both values, as **lastLogTerm** and **lastLogIndex**.',
+        ),
         {
           targets: [
             ...highlightEntry(10, 1),
@@ -66,20 +76,26 @@ export const electionRestrictionLesson: Lesson = {
       ),
       createLessonStep(
         4,
-        'A server votes only for a candidate whose log is **at least as up-to-date** as its own. This rule is the **election restriction** (§5.4.1).',
+        t(
+          'A server votes only for a candidate whose log is **at least as up-to-date** as its own. This rule is the **election restriction** (§5.4.1).',
+        ),
         {
           shows: ['logs'],
           teaches: ['election restriction'],
           question: electionWinnersQuestion(
-            'Which servers could get four of the seven votes?',
-            'From most to least up-to-date, the order is S5, S4, S1, S2, S6, S3, S7. A candidate can count on itself and on those after it, so the first four can win.',
+            t('Which servers could get four of the seven votes?'),
+            t(
+              'From most to least up-to-date, the order is S5, S4, S1, S2, S6, S3, S7. A candidate can count on itself and on those after it, so the first four can win.',
+            ),
           ),
           claims: { winners: [1, 2, 4, 5] },
         },
       ),
       createLessonStep(
         46,
-        'S1 timed out first and **is now the leader**. Two servers refused it because its log is less up-to-date than theirs: S4’s ends in the same term but is longer, and S5’s ends in term 7.',
+        t(
+          'S1 timed out first and **is now the leader**. Two servers refused it because its log is less up-to-date than theirs: S4’s ends in the same term but is longer, and S5’s ends in term 7.',
+        ),
         {
           targets: [
             ...highlightServers(1),
@@ -90,19 +106,25 @@ export const electionRestrictionLesson: Lesson = {
           shows: ['logs'],
           rules: ['requestVote.upToDate'],
           question: multipleChoiceQuestion(
-            'S1 lacks S5’s two entries from term 7. What does that tell you about them?',
+            t('S1 lacks S5’s two entries from term 7. What does that tell you about them?'),
             [
-              'They were never committed',
-              'A committed entry is on a majority, and at least one of S1’s voters would then have refused it.',
+              t('They were never committed'),
+              t(
+                'A committed entry is on a majority, and at least one of S1’s voters would then have refused it.',
+              ),
               'right',
             ],
             [
-              'S1 must fetch them from S5',
-              'Entries flow only from the leader to followers. The election restriction ensures that a leader never needs to fetch any.',
+              t('S1 must fetch them from S5'),
+              t(
+                'Entries flow only from the leader to followers. The election restriction ensures that a leader never needs to fetch any.',
+              ),
             ],
             [
-              'A committed write is lost',
-              'Only S5 has these entries, so they were never committed, and no client was told that they had succeeded.',
+              t('A committed write is lost'),
+              t(
+                'Only S5 has these entries, so they were never committed, and no client was told that they had succeeded.',
+              ),
             ],
           ),
           claims: { leaders: [1], logs: { 1: '1114455666', 4: '11144556666', 5: '111445566677' } },
@@ -110,7 +132,9 @@ export const electionRestrictionLesson: Lesson = {
       ),
       createLessonStep(
         47,
-        'A committed entry is on a majority, a winner needs votes from a majority, and the two always overlap. This is the basis of **Leader Completeness**: a committed entry is in the log of every leader of a later term.',
+        t(
+          'A committed entry is on a majority, a winner needs votes from a majority, and the two always overlap. This is the basis of **Leader Completeness**: a committed entry is in the log of every leader of a later term.',
+        ),
         {
           targets: highlightServers(1),
           shows: ['logs'],
@@ -121,17 +145,17 @@ export const electionRestrictionLesson: Lesson = {
     ),
   ],
   recap: [
-    'Of two logs, the one whose last entry has the later term is more **up-to-date**. If those terms are equal, the longer one is.',
-    'Under the **election restriction**, a server refuses any candidate whose log is less up-to-date than its own.',
-    'Together with the commit rule, this gives **Leader Completeness**: a committed entry is in the log of every later leader.',
+    t(
+      'Of two logs, the one whose last entry has the later term is more **up-to-date**. If those terms are equal, the longer one is.',
+    ),
+    t(
+      'Under the **election restriction**, a server refuses any candidate whose log is less up-to-date than its own.',
+    ),
+    t(
+      'Together with the commit rule, this gives **Leader Completeness**: a committed entry is in the log of every later leader.',
+    ),
   ],
-  keywords: [
-    'Figure 2',
-    'Figure 3',
-    'Figure 7',
-    'up to date',
-    'voting rule',
-    'longest log',
-    'who can be elected',
-  ],
+  keywords: listSearchTerms(
+    msg('Figure 2, Figure 3, Figure 7, up to date, voting rule, longest log, who can be elected'),
+  ),
 }

@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -9,6 +10,7 @@ import {
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { figure8OpeningScript, figure8ScenarioOptions } from '../../../library/replication.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import {
   createLessonScene,
   createLessonStep,
@@ -20,12 +22,12 @@ import {
 /** The lesson on why an entry from an earlier term can be lost even if a majority stores it (Raft Figure 8). */
 export const oldTermCommitRuleLesson: Lesson = {
   id: 'is-a-majority-enough',
-  title: 'Is a majority enough?',
-  description: 'Figure 8: committing entries from earlier terms',
+  title: t('Is a majority enough?'),
+  description: t('Figure 8: committing entries from earlier terms'),
   chapter: 'The log',
   minutes: 5,
   thumbnail: 'x f1 f1 f0 L2',
-  misconception: 'Any entry that is stored on a majority of servers is committed.',
+  misconception: t('Any entry that is stored on a majority of servers is committed.'),
   scenes: [
     createLessonScene(
       {
@@ -41,7 +43,9 @@ export const oldTermCommitRuleLesson: Lesson = {
       },
       createLessonStep(
         116,
-        'This is Figure 8 of the paper. As the leader of term 2, S1 appended **y←2** at index 2 and replicated it only to S2. Then S1 crashed.',
+        t(
+          'This is Figure 8 of the paper. As the leader of term 2, S1 appended **y←2** at index 2 and replicated it only to S2. Then S1 crashed.',
+        ),
         {
           targets: highlightEntry(2, 1, 2),
           shows: ['logs'],
@@ -50,7 +54,9 @@ export const oldTermCommitRuleLesson: Lesson = {
       ),
       createLessonStep(
         201,
-        'S5 won term 3 with votes from S3 and S4. It appended **y←3** at index 2 of its own log, and crashed before it could replicate the entry.',
+        t(
+          'S5 won term 3 with votes from S3 and S4. It appended **y←3** at index 2 of its own log, and crashed before it could replicate the entry.',
+        ),
         {
           targets: highlightEntry(2, 5),
           shows: ['logs'],
@@ -59,54 +65,66 @@ export const oldTermCommitRuleLesson: Lesson = {
       ),
       createLessonStep(
         350,
-        'S1 has restarted and won term 4. It has replicated its old entry to S3, so **three of the five** servers now store y←2.',
+        t(
+          'S1 has restarted and won term 4. It has replicated its old entry to S3, so **three of the five** servers now store y←2.',
+        ),
         {
           targets: highlightEntry(2, 1, 2, 3),
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'Can y←2 still be lost?',
+            t('Can y←2 still be lost?'),
             [
-              'Yes',
-              'The entry is from term 2, and S5 holds a rival entry from a later term. Let’s see what happens if S1 crashes again.',
+              t('Yes'),
+              t(
+                'The entry is from term 2, and S5 holds a rival entry from a later term. Let’s see what happens if S1 crashes again.',
+              ),
               'right',
             ],
             [
-              'No',
-              'A majority would be enough for an entry from S1’s current term, but this one is from term 2. Let’s see what happens if S1 crashes again.',
+              t('No'),
+              t(
+                'A majority would be enough for an entry from S1’s current term, but this one is from term 2. Let’s see what happens if S1 crashes again.',
+              ),
             ],
           ),
           claims: { leaders: [1], stored: { index: 2, term: 2, on: [1, 2, 3] }, committed: 0 },
         },
       ),
-      createLessonStep(386, 'S1 has crashed again, and **S5 has restarted**.', {
+      createLessonStep(386, t('S1 has crashed again, and **S5 has restarted**.'), {
         targets: highlightServers(5),
         shows: ['logs'],
         question: electionWinnersQuestion(
-          'Who can win the next election?',
-          'S2 and S3 can each win with the votes of the other and S4. So can S5: it lacks y←2, but its last entry is from **term 3**, which makes its log the most up-to-date.',
+          t('Who can win the next election?'),
+          t(
+            'S2 and S3 can each win with the votes of the other and S4. So can S5: it lacks y←2, but its last entry is from **term 3**, which makes its log the most up-to-date.',
+          ),
         ),
         claims: { down: [1], winners: [2, 3, 5] },
       }),
       createLessonStep(
         499,
-        'S5 won and replicated its own entry. Although y←2 was on a majority, it has been **overwritten** on S2 and S3.',
+        t(
+          'S5 won and replicated its own entry. Although y←2 was on a majority, it has been **overwritten** on S2 and S3.',
+        ),
         {
           targets: highlightEntry(2, 2, 3, 4, 5),
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'What would have gone wrong if S1 had committed y←2 when it counted three copies?',
+            t('What would have gone wrong if S1 had committed y←2 when it counted three copies?'),
             [
-              'S5 could not have won',
-              'Voters compare logs, not commit indexes. S5 would have won all the same.',
+              t('S5 could not have won'),
+              t('Voters compare logs, not commit indexes. S5 would have won all the same.'),
             ],
             [
-              'Servers could apply different commands',
-              'S1 would have applied y←2 at index 2, and the others could later apply y←3 at the same index.',
+              t('Servers could apply different commands'),
+              t(
+                'S1 would have applied y←2 at index 2, and the others could later apply y←3 at the same index.',
+              ),
               'right',
             ],
             [
-              'Term 4 would have ended up with two leaders',
-              'Committing has no effect on voting. Each term would still have had at most one leader.',
+              t('Term 4 would have ended up with two leaders'),
+              t('Committing has no effect on voting. Each term would still have had at most one leader.'),
             ],
           ),
           claims: { leaders: [5], logs: { 2: '13', 3: '13', 4: '13', 5: '13' }, committed: 0 },
@@ -126,20 +144,26 @@ export const oldTermCommitRuleLesson: Lesson = {
       },
       createLessonStep(
         426,
-        'Here is the same scenario with one difference. Before it crashed, S1 also replicated **z←4** to S2 and S3. That entry is from S1’s own term, term 4.',
+        t(
+          'Here is the same scenario with one difference. Before it crashed, S1 also replicated **z←4** to S2 and S3. That entry is from S1’s own term, term 4.',
+        ),
         {
           targets: highlightEntry(3, 1, 2, 3),
           shows: ['logs'],
           question: electionWinnersQuestion(
-            'Who can win now?',
-            'The logs of S2 and S3 end in **term 4**, so they won’t vote for S4 or S5. Without one of their votes, nobody can get three.',
+            t('Who can win now?'),
+            t(
+              'The logs of S2 and S3 end in **term 4**, so they won’t vote for S4 or S5. Without one of their votes, nobody can get three.',
+            ),
           ),
           claims: { winners: [2, 3], down: [1], stored: { index: 3, term: 4, on: [1, 2, 3] } },
         },
       ),
       createLessonStep(
         427,
-        'A leader therefore counts copies only for entries from its **own term** (§5.4.2). Once z←4 is committed, so is y←2, which comes before it.',
+        t(
+          'A leader therefore counts copies only for entries from its **own term** (§5.4.2). Once z←4 is committed, so is y←2, which comes before it.',
+        ),
         {
           targets: [...highlightEntry(2, 2, 3), ...highlightEntry(3, 2, 3)],
           shows: ['logs'],
@@ -149,7 +173,9 @@ export const oldTermCommitRuleLesson: Lesson = {
       ),
       createLessonStep(
         428,
-        'With this rule and the election restriction, a committed entry is never replaced. The result is **State Machine Safety**: once a server has applied an entry at some index, no server ever applies a different one there.',
+        t(
+          'With this rule and the election restriction, a committed entry is never replaced. The result is **State Machine Safety**: once a server has applied an entry at some index, no server ever applies a different one there.',
+        ),
         {
           targets: highlightEntry(2, 2, 3),
           shows: ['logs'],
@@ -160,17 +186,15 @@ export const oldTermCommitRuleLesson: Lesson = {
     ),
   ],
   recap: [
-    'An entry from an earlier term can be overwritten even though a majority stores it.',
-    'A leader therefore commits by counting copies only for entries from its **own term**. Earlier entries are committed along with them.',
-    'This rule is needed for **State Machine Safety**: no two servers ever apply different entries at the same index.',
+    t('An entry from an earlier term can be overwritten even though a majority stores it.'),
+    t(
+      'A leader therefore commits by counting copies only for entries from its **own term**. Earlier entries are committed along with them.',
+    ),
+    t(
+      'This rule is needed for **State Machine Safety**: no two servers ever apply different entries at the same index.',
+    ),
   ],
-  keywords: [
-    'Figure 2',
-    'Figure 3',
-    'Figure 8',
-    'commit rule',
-    'previous terms',
-    'old term',
-    'counting replicas',
-  ],
+  keywords: listSearchTerms(
+    msg('Figure 2, Figure 3, Figure 8, commit rule, previous terms, old term, counting replicas'),
+  ),
 }

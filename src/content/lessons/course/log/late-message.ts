@@ -1,4 +1,5 @@
 import { millis } from '../../../../core/base/ids.ts'
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -8,6 +9,7 @@ import {
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import type { Intervention } from '../../../../core/simulation/script.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 /** The message ID of the AppendEntries request that carries entry 1 from S1 to S2. */
@@ -22,12 +24,12 @@ const delayCopy = (copy: number, ms: number): Intervention => ({
 /** The lesson on how followers handle delayed and duplicated AppendEntries requests. */
 export const lateMessageLesson: Lesson = {
   id: 'late-message',
-  title: 'What does a late message do?',
-  description: 'Messages that are duplicated, delayed or from an old leader',
+  title: t('What does a late message do?'),
+  description: t('Messages that are duplicated, delayed or from an old leader'),
   chapter: 'The log',
   minutes: 4,
   thumbnail: 'f1 f2 L2',
-  misconception: 'Raft needs a network that delivers messages in order.',
+  misconception: t('Raft needs a network that delivers messages in order.'),
   scenes: [
     createLessonScene(
       {
@@ -47,7 +49,9 @@ export const lateMessageLesson: Lesson = {
       },
       createLessonStep(
         165,
-        'S1 sent entry 1 to S2, and S2 stored it. However, the network made **two extra copies** of that AppendEntries, and both are still on their way.',
+        t(
+          'S1 sent entry 1 to S2, and S2 stored it. However, the network made **two extra copies** of that AppendEntries, and both are still on their way.',
+        ),
         {
           targets: highlightEntry(1, 2),
           shows: ['logs'],
@@ -56,24 +60,32 @@ export const lateMessageLesson: Lesson = {
       ),
       createLessonStep(
         200,
-        'S2 has now stored **entry 2** as well. The first copy is about to arrive, with prevLogIndex 0 and only entry 1.',
+        t(
+          'S2 has now stored **entry 2** as well. The first copy is about to arrive, with prevLogIndex 0 and only entry 1.',
+        ),
         {
           targets: highlightEntry(2, 2),
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'What does S2 do when the copy arrives?',
+            t('What does S2 do when the copy arrives?'),
             [
-              'It deletes entry 2',
-              'This is a classic bug. S2 has already acknowledged entry 2, so deleting it could lose a committed entry.',
+              t('It deletes entry 2'),
+              t(
+                'This is a classic bug. S2 has already acknowledged entry 2, so deleting it could lose a committed entry.',
+              ),
             ],
             [
-              'It keeps both entries',
-              'The entry in the copy matches S2’s entry 1. There is no conflict and nothing new, so S2 simply replies with success.',
+              t('It keeps both entries'),
+              t(
+                'The entry in the copy matches S2’s entry 1. There is no conflict and nothing new, so S2 simply replies with success.',
+              ),
               'right',
             ],
             [
-              'It appends entry 1 again',
-              'Each entry belongs at a specific index. S2 already has this one at index 1, so there is nothing to append.',
+              t('It appends entry 1 again'),
+              t(
+                'Each entry belongs at a specific index. S2 already has this one at index 1, so there is nothing to append.',
+              ),
             ],
           ),
           claims: { logs: { 2: '11' } },
@@ -81,7 +93,9 @@ export const lateMessageLesson: Lesson = {
       ),
       createLessonStep(
         249.5,
-        'S2 **still has both entries**, because a follower truncates its log only on a conflict. AppendEntries is **idempotent**: receiving it twice has the same effect as receiving it once.',
+        t(
+          'S2 **still has both entries**, because a follower truncates its log only on a conflict. AppendEntries is **idempotent**: receiving it twice has the same effect as receiving it once.',
+        ),
         {
           targets: [...highlightEntry(1, 2), ...highlightEntry(2, 2)],
           shows: ['logs'],
@@ -92,19 +106,25 @@ export const lateMessageLesson: Lesson = {
       ),
       createLessonStep(
         317,
-        '**S3 is now the leader of term 2.** The second copy, which S1 sent in term 1, is still on its way to S2.',
+        t(
+          '**S3 is now the leader of term 2.** The second copy, which S1 sent in term 1, is still on its way to S2.',
+        ),
         {
           targets: highlightServers(3),
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'Will S2 reply to this copy with success too?',
+            t('Will S2 reply to this copy with success too?'),
             [
-              'Yes',
-              'The entry is harmless, but S2 checks the term first. It is in term 2, and the request is from term 1.',
+              t('Yes'),
+              t(
+                'The entry is harmless, but S2 checks the term first. It is in term 2, and the request is from term 1.',
+              ),
             ],
             [
-              'No',
-              'S2 is in term 2, and it rejects any request from an earlier term without looking at the entries.',
+              t('No'),
+              t(
+                'S2 is in term 2, and it rejects any request from an earlier term without looking at the entries.',
+              ),
               'right',
             ],
           ),
@@ -113,7 +133,9 @@ export const lateMessageLesson: Lesson = {
       ),
       createLessonStep(
         432,
-        'S2 has **rejected the request from an older term**. Its reply carries its currentTerm, so that a sender that still thinks it is the leader will step down.',
+        t(
+          'S2 has **rejected the request from an older term**. Its reply carries its currentTerm, so that a sender that still thinks it is the leader will step down.',
+        ),
         {
           targets: highlightServers(2),
           shows: ['logs'],
@@ -123,7 +145,9 @@ export const lateMessageLesson: Lesson = {
       ),
       createLessonStep(
         448,
-        'Replies can be late too. This one answers a request from term 1, and S1 is now a follower in term 2, so S1 **ignores the stale reply**. Acting on such replies is a common bug in implementations.',
+        t(
+          'Replies can be late too. This one answers a request from term 1, and S1 is now a follower in term 2, so S1 **ignores the stale reply**. Acting on such replies is a common bug in implementations.',
+        ),
         {
           targets: highlightServers(1),
           shows: ['logs'],
@@ -134,9 +158,13 @@ export const lateMessageLesson: Lesson = {
     ),
   ],
   recap: [
-    'A follower deletes entries only on a conflict, so a duplicate AppendEntries does no harm: the RPC is **idempotent**.',
-    'A server rejects any request from an older term.',
-    'It also ignores replies to requests that it sent in an earlier term.',
+    t(
+      'A follower deletes entries only on a conflict, so a duplicate AppendEntries does no harm: the RPC is **idempotent**.',
+    ),
+    t('A server rejects any request from an older term.'),
+    t('It also ignores replies to requests that it sent in an earlier term.'),
   ],
-  keywords: ['Figure 2', 'reordering', 'out of order', 'stale RPC', 'duplicate message', 'truncation bug'],
+  keywords: listSearchTerms(
+    msg('Figure 2, reordering, out of order, stale RPC, duplicate message, truncation bug'),
+  ),
 }

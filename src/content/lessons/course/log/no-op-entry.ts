@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -7,6 +8,7 @@ import {
   scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 const cluster = {
@@ -23,18 +25,20 @@ const cluster = {
 /** The lesson on why a new leader appends a no-op entry (Raft §8). */
 export const noOpEntryLesson: Lesson = {
   id: 'empty-entry',
-  title: 'Why does a new leader append an empty entry?',
-  description: 'The no-op that commits everything before it',
+  title: t('Why does a new leader append an empty entry?'),
+  description: t('The no-op that commits everything before it'),
   chapter: 'The log',
   minutes: 3,
   thumbnail: 'x L2 f2 f2 f2',
-  misconception: 'A new leader knows which entries are committed.',
+  misconception: t('A new leader knows which entries are committed.'),
   scenes: [
     createLessonScene(
       { ...cluster, settings: LONG_CLIENT_TIMEOUTS },
       createLessonStep(
         122,
-        'S1 has just committed x←1 and sent its reply to the client. The followers **don’t know yet** that the entry is committed.',
+        t(
+          'S1 has just committed x←1 and sent its reply to the client. The followers **don’t know yet** that the entry is committed.',
+        ),
         {
           targets: highlightEntry(1, 1),
           shows: ['logs'],
@@ -43,19 +47,21 @@ export const noOpEntryLesson: Lesson = {
       ),
       createLessonStep(
         311,
-        'S1 crashed before it could tell them. S2 is now the leader of term 2, and x←1 is in its log.',
+        t('S1 crashed before it could tell them. S2 is now the leader of term 2, and x←1 is in its log.'),
         {
           targets: [...highlightServers(2), ...highlightEntry(1, 2)],
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'Does S2 know that x←1 is committed?',
+            t('Does S2 know that x←1 is committed?'),
             [
-              'Yes',
-              'Having an entry is not the same as knowing that it is committed. Only S1 had counted the copies.',
+              t('Yes'),
+              t(
+                'Having an entry is not the same as knowing that it is committed. Only S1 had counted the copies.',
+              ),
             ],
             [
-              'No',
-              'Only S1 had counted the copies, and it crashed before it could send its new commitIndex.',
+              t('No'),
+              t('Only S1 had counted the copies, and it crashed before it could send its new commitIndex.'),
               'right',
             ],
           ),
@@ -64,22 +70,30 @@ export const noOpEntryLesson: Lesson = {
       ),
       createLessonStep(
         690,
-        'x←1 is from term 1, and S2 counts copies only for entries from its **own term**. Although every running server stores x←1, none of them can apply it.',
+        t(
+          'x←1 is from term 1, and S2 counts copies only for entries from its **own term**. Although every running server stores x←1, none of them can apply it.',
+        ),
         {
           targets: highlightEntry(1, 2, 3, 4, 5),
           shows: ['logs'],
           rules: ['leader.ownTerm'],
           question: multipleChoiceQuestion(
-            'What would let S2 apply x←1?',
+            t('What would let S2 apply x←1?'),
             [
-              'Another round of heartbeats',
-              'Heartbeats only confirm the copies. Figure 8 showed that counting copies of an old entry is not enough.',
+              t('Another round of heartbeats'),
+              t(
+                'Heartbeats only confirm the copies. Figure 8 showed that counting copies of an old entry is not enough.',
+              ),
             ],
             [
-              'Waiting for a full election timeout',
-              'The passage of time proves nothing about the logs. The commit rule never consults a clock.',
+              t('Waiting for a full election timeout'),
+              t('The passage of time proves nothing about the logs. The commit rule never consults a clock.'),
             ],
-            ['Committing a term 2 entry', 'Committing an entry also commits every entry before it.', 'right'],
+            [
+              t('Committing a term 2 entry'),
+              t('Committing an entry also commits every entry before it.'),
+              'right',
+            ],
           ),
           claims: {
             data: [
@@ -91,7 +105,9 @@ export const noOpEntryLesson: Lesson = {
       ),
       createLessonStep(
         745,
-        'At last a client sends **y←2**. This entry is from term 2, so S2 commits it, and x←1 along with it.',
+        t(
+          'At last a client sends **y←2**. This entry is from term 2, so S2 commits it, and x←1 along with it.',
+        ),
         {
           targets: [...highlightEntry(1, 2), ...highlightEntry(2, 2)],
           shows: ['logs'],
@@ -109,7 +125,9 @@ export const noOpEntryLesson: Lesson = {
       { ...cluster, settings: { ...LONG_CLIENT_TIMEOUTS, noOp: true } },
       createLessonStep(
         311,
-        'Here is the same crash, but now each new leader immediately appends an entry with no command, called a **no-op** (§8). S1’s no-op is at index 1, and S2 has just appended its own at index 3.',
+        t(
+          'Here is the same crash, but now each new leader immediately appends an entry with no command, called a **no-op** (§8). S1’s no-op is at index 1, and S2 has just appended its own at index 3.',
+        ),
         {
           targets: highlightEntry(3, 2),
           shows: ['logs'],
@@ -120,7 +138,9 @@ export const noOpEntryLesson: Lesson = {
       ),
       createLessonStep(
         339,
-        'A majority stores the no-op, and it is from term 2. S2 commits it, and **x←1 along with it**, without waiting for a client.',
+        t(
+          'A majority stores the no-op, and it is from term 2. S2 commits it, and **x←1 along with it**, without waiting for a client.',
+        ),
         {
           targets: [...highlightEntry(2, 2), ...highlightEntry(3, 2)],
           shows: ['logs'],
@@ -130,9 +150,9 @@ export const noOpEntryLesson: Lesson = {
     ),
   ],
   recap: [
-    'A new leader has every committed entry, but it may not know which of its entries are committed.',
-    'It can find out only by committing an entry from its own term.',
-    'Appending a **no-op** right after the election does that without waiting for a client.',
+    t('A new leader has every committed entry, but it may not know which of its entries are committed.'),
+    t('It can find out only by committing an entry from its own term.'),
+    t('Appending a **no-op** right after the election does that without waiting for a client.'),
   ],
-  keywords: ['noop', 'blank entry', 'dummy entry', 'new leader', 'commit index after election'],
+  keywords: listSearchTerms(msg('noop, blank entry, dummy entry, new leader, commit index after election')),
 }

@@ -1,5 +1,7 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { figure7Scenario } from '../../../library/replication.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 const { seed, servers: size, initial, script } = figure7Scenario
@@ -7,31 +9,33 @@ const { seed, servers: size, initial, script } = figure7Scenario
 /** The lesson on how a leader repairs divergent follower logs (Raft §5.3). */
 export const logRepairLesson: Lesson = {
   id: 'whose-log-is-right',
-  title: 'Whose log is right after a crash?',
-  description: 'How the leader finds and repairs conflicts',
+  title: t('Whose log is right after a crash?'),
+  description: t('How the leader finds and repairs conflicts'),
   chapter: 'The log',
   minutes: 5,
   thumbnail: 'L5 f2 f4 f5 f3 f4 f3',
-  misconception: 'Servers merge their logs after a crash.',
+  misconception: t('Servers merge their logs after a crash.'),
   scenes: [
     createLessonScene(
       { seed, servers: size, initial: initial ?? [], script },
-      createLessonStep(42, 'S1 is the leader of term 8, and **all six other logs differ** from its own.', {
+      createLessonStep(42, t('S1 is the leader of term 8, and **all six other logs differ** from its own.'), {
         targets: highlightServers(1),
         shows: ['logs'],
         question: multipleChoiceQuestion(
-          'Which log will the servers end up with?',
+          t('Which log will the servers end up with?'),
           [
-            'The longest one',
-            'S5 has the longest log, but extra entries that the leader lacks cannot have been committed.',
+            t('The longest one'),
+            t('S5 has the longest log, but extra entries that the leader lacks cannot have been committed.'),
           ],
           [
-            'A merge of all seven',
-            'Raft never merges logs. Each index can hold only one entry, so one log has to prevail.',
+            t('A merge of all seven'),
+            t('Raft never merges logs. Each index can hold only one entry, so one log has to prevail.'),
           ],
           [
-            'The leader’s',
-            'By Leader Completeness, the leader has every committed entry, so the others can safely be made to match it.',
+            t('The leader’s'),
+            t(
+              'By Leader Completeness, the leader has every committed entry, so the others can safely be made to match it.',
+            ),
             'right',
           ],
         ),
@@ -39,7 +43,9 @@ export const logRepairLesson: Lesson = {
       }),
       createLessonStep(
         53,
-        'S1 starts by assuming that every log matches its own. Its first AppendEntries has **prevLogIndex** 10 and **prevLogTerm** 6, which asks S7: “Is your entry at index 10 from term 6, like mine?”',
+        t(
+          'S1 starts by assuming that every log matches its own. Its first AppendEntries has **prevLogIndex** 10 and **prevLogTerm** 6, which asks S7: “Is your entry at index 10 from term 6, like mine?”',
+        ),
         {
           targets: highlightEntry(10, 1, 7),
           shows: ['logs'],
@@ -47,25 +53,27 @@ export const logRepairLesson: Lesson = {
       ),
       createLessonStep(
         54.6,
-        'S7’s entry at index 10 is from term 3, so the **consistency check fails**. A follower rejects the request if its entry at prevLogIndex is missing or is from a different term.',
+        t(
+          'S7’s entry at index 10 is from term 3, so the **consistency check fails**. A follower rejects the request if its entry at prevLogIndex is missing or is from a different term.',
+        ),
         {
           targets: [...highlightServers(7), ...highlightEntry(10, 1, 7)],
           shows: ['logs'],
           rules: ['appendEntries.prevLog'],
           question: multipleChoiceQuestion(
-            'What does S1 do next?',
+            t('What does S1 do next?'),
             [
-              'It tries an earlier index',
-              'S1 backs up until it finds the last index at which the two logs agree.',
+              t('It tries an earlier index'),
+              t('S1 backs up until it finds the last index at which the two logs agree.'),
               'right',
             ],
             [
-              'It sends its whole log',
-              'That could be millions of entries, most of which the follower usually has already.',
+              t('It sends its whole log'),
+              t('That could be millions of entries, most of which the follower usually has already.'),
             ],
             [
-              'It gives up on S7 for this term',
-              'A leader keeps retrying until every follower’s log matches its own.',
+              t('It gives up on S7 for this term'),
+              t('A leader keeps retrying until every follower’s log matches its own.'),
             ],
           ),
           claims: { logs: { 7: '11122233333' } },
@@ -73,7 +81,9 @@ export const logRepairLesson: Lesson = {
       ),
       createLessonStep(
         97,
-        'After each rejection, S1 **lowers nextIndex and retries**. Figure 2 goes back one entry at a time; this leader skips a whole term at a time (§5.3). It has backed up to index 3, and up to that point the logs are identical.',
+        t(
+          'After each rejection, S1 **lowers nextIndex and retries**. Figure 2 goes back one entry at a time; this leader skips a whole term at a time (§5.3). It has backed up to index 3, and up to that point the logs are identical.',
+        ),
         {
           targets: [1, 2, 3].flatMap((index) => highlightEntry(index, 1, 7)),
           shows: ['logs'],
@@ -83,21 +93,27 @@ export const logRepairLesson: Lesson = {
       ),
       createLessonStep(
         106.1,
-        'Two entries **conflict** if they have the same index but different terms. S7’s entry at index 4 conflicted with S1’s, so S7 **deleted it and all that followed**, and then appended S1’s entries.',
+        t(
+          'Two entries **conflict** if they have the same index but different terms. S7’s entry at index 4 conflicted with S1’s, so S7 **deleted it and all that followed**, and then appended S1’s entries.',
+        ),
         {
           targets: [4, 5, 6, 7, 8, 9, 10].flatMap((index) => highlightEntry(index, 7)),
           shows: ['logs'],
           rules: ['appendEntries.truncate'],
           teaches: ['conflict'],
           question: multipleChoiceQuestion(
-            'Could a committed entry be deleted this way?',
+            t('Could a committed entry be deleted this way?'),
             [
-              'Yes',
-              'A follower deletes entries only from the point where its log conflicts with the leader’s, and the leader has every committed entry.',
+              t('Yes'),
+              t(
+                'A follower deletes entries only from the point where its log conflicts with the leader’s, and the leader has every committed entry.',
+              ),
             ],
             [
-              'No',
-              'By Leader Completeness, the leader has every committed entry, so none of them can conflict with its log.',
+              t('No'),
+              t(
+                'By Leader Completeness, the leader has every committed entry, so none of them can conflict with its log.',
+              ),
               'right',
             ],
           ),
@@ -106,7 +122,9 @@ export const logRepairLesson: Lesson = {
       ),
       createLessonStep(
         144,
-        'S4 and S5 passed the check and have kept their extra entries so far. Now S1 appends a new command at **index 11**, where both of them have different entries.',
+        t(
+          'S4 and S5 passed the check and have kept their extra entries so far. Now S1 appends a new command at **index 11**, where both of them have different entries.',
+        ),
         {
           targets: highlightEntry(11, 1, 4, 5),
           shows: ['logs'],
@@ -115,7 +133,9 @@ export const logRepairLesson: Lesson = {
       ),
       createLessonStep(
         240,
-        '**All seven logs are identical**, and only followers deleted anything. A leader never overwrites or deletes entries in its own log; it only appends. This property is **Leader Append-Only**.',
+        t(
+          '**All seven logs are identical**, and only followers deleted anything. A leader never overwrites or deletes entries in its own log; it only appends. This property is **Leader Append-Only**.',
+        ),
         {
           targets: highlightEntry(11),
           shows: ['logs'],
@@ -129,20 +149,16 @@ export const logRepairLesson: Lesson = {
     ),
   ],
   recap: [
-    'When the **consistency check** fails, the leader lowers that follower’s nextIndex and tries again.',
-    'Once the check passes, the follower deletes any **conflicting** entry and all that follow it, and appends the leader’s entries.',
-    'A leader never overwrites or deletes entries in its own log. This is **Leader Append-Only**.',
+    t('When the **consistency check** fails, the leader lowers that follower’s nextIndex and tries again.'),
+    t(
+      'Once the check passes, the follower deletes any **conflicting** entry and all that follow it, and appends the leader’s entries.',
+    ),
+    t('A leader never overwrites or deletes entries in its own log. This is **Leader Append-Only**.'),
   ],
-  keywords: [
-    'Figure 2',
-    'Figure 3',
-    'Figure 7',
-    'log repair',
-    'backtracking',
-    'fast backup',
-    'truncation',
-    'divergent logs',
-    'overwrite',
-  ],
+  keywords: listSearchTerms(
+    msg(
+      'Figure 2, Figure 3, Figure 7, log repair, backtracking, fast backup, truncation, divergent logs, overwrite',
+    ),
+  ),
   experiment: 'back-off',
 }

@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -7,22 +8,29 @@ import {
   scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 /** The lesson on a joint consensus that completes (Raft Figure 11), and on single-server changes (Thesis §4.1). */
 export const completedChangeLesson: Lesson = {
   id: 'completing-a-change',
-  title: 'How does a membership change complete?',
-  description: 'From the old configuration to the new one in two phases',
+  title: t('How does a membership change complete?'),
+  description: t('From the old configuration to the new one in two phases'),
   chapter: 'Snapshots and membership',
   minutes: 5,
   thumbnail: 'L1 f1 f1 f1 f1',
-  misconception: 'A configuration takes effect when it is committed.',
-  keywords: ['Figure 11', 'reconfiguration', 'replace a server', 'AddServer', 'RemoveServer', 'ConfChange'],
+  misconception: t('A configuration takes effect when it is committed.'),
+  keywords: listSearchTerms(
+    msg('Figure 11, reconfiguration, replace a server, AddServer, RemoveServer, ConfChange'),
+  ),
   recap: [
-    'Joint consensus has two phases. The leader first commits **C_old,new** with a majority of each configuration, and then commits **C_new** with a majority of the new one.',
-    'At no point can the old and the new configuration both make decisions on their own.',
-    'A **single-server change** needs no joint phase, provided that the previous change and an entry from the leader’s own term are committed first.',
+    t(
+      'Joint consensus has two phases. The leader first commits **C_old,new** with a majority of each configuration, and then commits **C_new** with a majority of the new one.',
+    ),
+    t('At no point can the old and the new configuration both make decisions on their own.'),
+    t(
+      'A **single-server change** needs no joint phase, provided that the previous change and an entry from the leader’s own term are committed first.',
+    ),
   ],
   scenes: [
     createLessonScene(
@@ -39,7 +47,9 @@ export const completedChangeLesson: Lesson = {
       },
       createLessonStep(
         260,
-        'We want to replace S2 and S3 with S4 and S5, which have just copied the log. The paper calls the old configuration **C_old** (S1, S2, S3) and the new one **C_new** (S1, S4, S5). §6',
+        t(
+          'We want to replace S2 and S3 with S4 and S5, which have just copied the log. The paper calls the old configuration **C_old** (S1, S2, S3) and the new one **C_new** (S1, S4, S5). §6',
+        ),
         {
           targets: highlightServers(4, 5),
           shows: ['logs'],
@@ -48,18 +58,20 @@ export const completedChangeLesson: Lesson = {
       ),
       createLessonStep(
         273,
-        'In the first phase, S1 appends the joint configuration, **C_old,new**, at index 3. It takes effect on each server as soon as it is appended there, without waiting to be committed.',
+        t(
+          'In the first phase, S1 appends the joint configuration, **C_old,new**, at index 3. It takes effect on each server as soon as it is appended there, without waiting to be committed.',
+        ),
         {
           targets: highlightEntry(3, 1),
           shows: ['logs'],
           rules: ['membership.overlap', 'membership.adopt'],
           question: multipleChoiceQuestion(
-            'Which of these groups is enough to commit entry 3?',
-            ['S1, S2 and S3', 'That is all of C_old, but only one of the three servers in C_new.'],
-            ['S1, S4 and S5', 'That is all of C_new, but only one of the three servers in C_old.'],
+            t('Which of these groups is enough to commit entry 3?'),
+            [t('S1, S2 and S3'), t('That is all of C_old, but only one of the three servers in C_new.')],
+            [t('S1, S4 and S5'), t('That is all of C_new, but only one of the three servers in C_old.')],
             [
-              'S1, S2 and S5',
-              'S1 and S2 are a majority of C_old, and S1 and S5 are a majority of C_new.',
+              t('S1, S2 and S5'),
+              t('S1 and S2 are a majority of C_old, and S1 and S5 are a majority of C_new.'),
               'right',
             ],
           ),
@@ -68,20 +80,24 @@ export const completedChangeLesson: Lesson = {
       ),
       createLessonStep(
         305,
-        '**C_old,new is committed**, so every future leader will have it, and C_old can no longer decide anything alone. S1 begins the second phase by **appending C_new** at index 4.',
+        t(
+          '**C_old,new is committed**, so every future leader will have it, and C_old can no longer decide anything alone. S1 begins the second phase by **appending C_new** at index 4.',
+        ),
         {
           targets: [...highlightEntry(3), ...highlightEntry(4, 1)],
           shows: ['logs'],
           rules: ['membership.leaveJoint'],
           question: multipleChoiceQuestion(
-            'Does S1 need S2 or S3 to commit entry 4?',
+            t('Does S1 need S2 or S3 to commit entry 4?'),
             [
-              'Yes',
-              'S1 does not wait for C_new to commit before using it, and C_new includes neither S2 nor S3.',
+              t('Yes'),
+              t(
+                'S1 does not wait for C_new to commit before using it, and C_new includes neither S2 nor S3.',
+              ),
             ],
             [
-              'No',
-              'C_new is now the latest configuration in S1’s log, so two of S1, S4 and S5 are enough.',
+              t('No'),
+              t('C_new is now the latest configuration in S1’s log, so two of S1, S4 and S5 are enough.'),
               'right',
             ],
           ),
@@ -90,7 +106,9 @@ export const completedChangeLesson: Lesson = {
       ),
       createLessonStep(
         457,
-        '**C_new is committed**, and the change is complete. The next command, x←1, was committed without S2 and S3, which can now be shut down.',
+        t(
+          '**C_new is committed**, and the change is complete. The next command, x←1, was committed without S2 and S3, which can now be shut down.',
+        ),
         {
           targets: [...highlightEntry(4, 1, 4, 5), ...highlightEntry(5, 1, 4, 5)],
           shows: ['logs'],
@@ -116,25 +134,34 @@ export const completedChangeLesson: Lesson = {
       },
       createLessonStep(
         31,
-        'Many systems use a simpler method, the **single-server change**, which adds or removes one server at a time. In this new run, we ask to grow the cluster from three servers to four. Thesis §4.1',
+        t(
+          'Many systems use a simpler method, the **single-server change**, which adds or removes one server at a time. In this new run, we ask to grow the cluster from three servers to four. Thesis §4.1',
+        ),
         {
           targets: highlightServers(4),
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'Must a majority of the old three and a majority of the new four have a server in common?',
+            t('Must a majority of the old three and a majority of the new four have a server in common?'),
             [
-              'Yes',
-              'They need two and three servers, and there are only four in all. That overlap makes a joint phase unnecessary.',
+              t('Yes'),
+              t(
+                'They need two and three servers, and there are only four in all. That overlap makes a joint phase unnecessary.',
+              ),
               'right',
             ],
-            ['No', 'Two separate groups of two and three would take five servers, and there are only four.'],
+            [
+              t('No'),
+              t('Two separate groups of two and three would take five servers, and there are only four.'),
+            ],
           ),
           claims: { voters: { 2: [1, 2, 3] } },
         },
       ),
       createLessonStep(
         50,
-        'The new leader, S2, turns the request away until it has **committed an entry from its own term**. Otherwise, an earlier leader’s unfinished change could come back and compete with this one.',
+        t(
+          'The new leader, S2, turns the request away until it has **committed an entry from its own term**. Otherwise, an earlier leader’s unfinished change could come back and compete with this one.',
+        ),
         {
           targets: highlightEntry(1, 2),
           shows: ['logs'],
@@ -144,7 +171,9 @@ export const completedChangeLesson: Lesson = {
       ),
       createLessonStep(
         160,
-        'C1 retried, and S2 appended the configuration with S4. A request to add S5 has to wait until **the previous change is committed**, because majorities of three and of five need not overlap.',
+        t(
+          'C1 retried, and S2 appended the configuration with S4. A request to add S5 has to wait until **the previous change is committed**, because majorities of three and of five need not overlap.',
+        ),
         {
           targets: [...highlightServers(5), ...highlightEntry(2, 2)],
           shows: ['logs'],
@@ -154,7 +183,9 @@ export const completedChangeLesson: Lesson = {
       ),
       createLessonStep(
         350,
-        'Once the first change was committed, S2 accepted the second. The cluster has grown to **five servers in two steps**, and the old and new majorities overlapped in each.',
+        t(
+          'Once the first change was committed, S2 accepted the second. The cluster has grown to **five servers in two steps**, and the old and new majorities overlapped in each.',
+        ),
         {
           targets: [...highlightEntry(2), ...highlightEntry(3)],
           shows: ['logs'],

@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -9,22 +10,29 @@ import {
   scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 /** The lesson on how a follower handles InstallSnapshot, rule by rule (Raft Figure 13). */
 export const installSnapshotLesson: Lesson = {
   id: 'install-snapshot',
-  title: 'How does a follower install a snapshot?',
-  description: 'Figure 13, rule by rule',
+  title: t('How does a follower install a snapshot?'),
+  description: t('Figure 13, rule by rule'),
   chapter: 'Snapshots and membership',
   minutes: 5,
   thumbnail: 'f2 L2 f2',
-  misconception: 'A snapshot always replaces the follower’s whole log.',
-  keywords: ['InstallSnapshot RPC', 'snapshot transfer', 'state transfer', 'chunking'],
+  misconception: t('A snapshot always replaces the follower’s whole log.'),
+  keywords: listSearchTerms(msg('InstallSnapshot RPC, snapshot transfer, state transfer, chunking')),
   recap: [
-    'A follower rejects an InstallSnapshot from an older term. Otherwise, it stores the chunks until the last one arrives.',
-    'If its log has an entry that matches lastIncludedIndex and lastIncludedTerm, it keeps the entries after that one. If not, it discards the whole log.',
-    'It then loads the snapshot into its state machine, unless it has already committed everything that the snapshot covers.',
+    t(
+      'A follower rejects an InstallSnapshot from an older term. Otherwise, it stores the chunks until the last one arrives.',
+    ),
+    t(
+      'If its log has an entry that matches lastIncludedIndex and lastIncludedTerm, it keeps the entries after that one. If not, it discards the whole log.',
+    ),
+    t(
+      'It then loads the snapshot into its state machine, unless it has already committed everything that the snapshot covers.',
+    ),
   ],
   scenes: [
     createLessonScene(
@@ -46,7 +54,9 @@ export const installSnapshotLesson: Lesson = {
       },
       createLessonStep(
         499,
-        'The old leader, S1, is cut off with an uncommitted entry, x←9. Meanwhile, S2 has been elected and has compacted its log up to index 4. When the network heals, S1 will need **S2’s snapshot**.',
+        t(
+          'The old leader, S1, is cut off with an uncommitted entry, x←9. Meanwhile, S2 has been elected and has compacted its log up to index 4. When the network heals, S1 will need **S2’s snapshot**.',
+        ),
         {
           targets: [...highlightServers(2), ...highlightEntry(2, 1)],
           shows: ['logs'],
@@ -56,25 +66,31 @@ export const installSnapshotLesson: Lesson = {
       ),
       createLessonStep(
         533,
-        'S1 has stepped down. A snapshot can be large, so InstallSnapshot carries it in **chunks**, each with a byte offset. S1 stores the first of two chunks, replies and waits for more (rules 2 to 4 of Figure 13).',
+        t(
+          'S1 has stepped down. A snapshot can be large, so InstallSnapshot carries it in **chunks**, each with a byte offset. S1 stores the first of two chunks, replies and waits for more (rules 2 to 4 of Figure 13).',
+        ),
         {
           targets: highlightServers(1),
           shows: ['logs'],
           rules: ['installSnapshot.chunk'],
           question: multipleChoiceQuestion(
-            'What will S1 do with its log when the last chunk arrives?',
+            t('What will S1 do with its log when the last chunk arrives?'),
             [
-              'Keep x←9 after the snapshot',
-              'x←9 is at index 2, which the snapshot covers. A different entry was committed at that index.',
+              t('Keep x←9 after the snapshot'),
+              t(
+                'x←9 is at index 2, which the snapshot covers. A different entry was committed at that index.',
+              ),
             ],
             [
-              'Discard all of it',
-              'Its log ends before index 4, so the snapshot supersedes everything in it.',
+              t('Discard all of it'),
+              t('Its log ends before index 4, so the snapshot supersedes everything in it.'),
               'right',
             ],
             [
-              'Apply it, then the snapshot',
-              'x←9 was never committed, so it must not be applied. The snapshot already holds the complete state.',
+              t('Apply it, then the snapshot'),
+              t(
+                'x←9 was never committed, so it must not be applied. The snapshot already holds the complete state.',
+              ),
             ],
           ),
           claims: { leaders: [2], logs: { 1: '11' }, snapshots: { 1: 0 } },
@@ -82,7 +98,9 @@ export const installSnapshotLesson: Lesson = {
       ),
       createLessonStep(
         561,
-        'The last chunk has arrived. S1 has no entry that matches the snapshot’s lastIncludedIndex and lastIncludedTerm, so it **discards its entire log**, including x←9 (rule 7).',
+        t(
+          'The last chunk has arrived. S1 has no entry that matches the snapshot’s lastIncludedIndex and lastIncludedTerm, so it **discards its entire log**, including x←9 (rule 7).',
+        ),
         {
           targets: highlightServers(1),
           shows: ['logs'],
@@ -92,7 +110,9 @@ export const installSnapshotLesson: Lesson = {
       ),
       createLessonStep(
         562,
-        'S1 also **saves the snapshot and resets its state machine** from it (rules 5 and 8). Both x and y are now 2, although S1 never received the entries that set them.',
+        t(
+          'S1 also **saves the snapshot and resets its state machine** from it (rules 5 and 8). Both x and y are now 2, although S1 never received the entries that set them.',
+        ),
         {
           targets: highlightServers(1),
           shows: ['logs'],
@@ -130,20 +150,26 @@ export const installSnapshotLesson: Lesson = {
       },
       createLessonStep(
         216,
-        'In this run, S3 has all four entries, but **its replies are being lost**. The leader, S1, assumes that S3 is behind and sends a snapshot with lastIncludedIndex 3 and lastIncludedTerm 1.',
+        t(
+          'In this run, S3 has all four entries, but **its replies are being lost**. The leader, S1, assumes that S3 is behind and sends a snapshot with lastIncludedIndex 3 and lastIncludedTerm 1.',
+        ),
         {
           targets: [...highlightServers(1), ...highlightEntry(3, 3), ...highlightEntry(4, 3)],
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'Will S3 still have entry 4 after it installs the snapshot?',
+            t('Will S3 still have entry 4 after it installs the snapshot?'),
             [
-              'Yes',
-              'Its entry 3 matches the end of the snapshot, so the snapshot replaces only a prefix of its log.',
+              t('Yes'),
+              t(
+                'Its entry 3 matches the end of the snapshot, so the snapshot replaces only a prefix of its log.',
+              ),
               'right',
             ],
             [
-              'No',
-              'The snapshot says nothing about entry 4. Dropping an acknowledged entry could erase a copy that a leader has counted.',
+              t('No'),
+              t(
+                'The snapshot says nothing about entry 4. Dropping an acknowledged entry could erase a copy that a leader has counted.',
+              ),
             ],
           ),
           claims: { leaders: [1], logs: { 3: '1111' }, snapshots: { 1: 3, 3: 0 } },
@@ -151,7 +177,9 @@ export const installSnapshotLesson: Lesson = {
       ),
       createLessonStep(
         227,
-        'S3’s entry at index 3 is from term 1, so it matches the snapshot’s last entry. S3 replaces entries 1 to 3 with the snapshot and **keeps the entries that follow** (rule 6).',
+        t(
+          'S3’s entry at index 3 is from term 1, so it matches the snapshot’s last entry. S3 replaces entries 1 to 3 with the snapshot and **keeps the entries that follow** (rule 6).',
+        ),
         {
           targets: highlightEntry(4, 3),
           shows: ['logs'],
@@ -161,7 +189,9 @@ export const installSnapshotLesson: Lesson = {
       ),
       createLessonStep(
         314,
-        'That reply was lost too, so S1 sent the snapshot again. S3 **ignores a snapshot with nothing new**: its commitIndex is already 3. Loading an older snapshot would roll its state machine back.',
+        t(
+          'That reply was lost too, so S1 sent the snapshot again. S3 **ignores a snapshot with nothing new**: its commitIndex is already 3. Loading an older snapshot would roll its state machine back.',
+        ),
         {
           targets: highlightServers(3),
           shows: ['logs'],
@@ -171,24 +201,28 @@ export const installSnapshotLesson: Lesson = {
       ),
       createLessonStep(
         376,
-        'Now S1 has also lost contact with S2, which has **won term 2** with S3’s vote. S1 does not know this, and sends its snapshot once more.',
+        t(
+          'Now S1 has also lost contact with S2, which has **won term 2** with S3’s vote. S1 does not know this, and sends its snapshot once more.',
+        ),
         {
           targets: highlightServers(1, 2),
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'What does S3 check first?',
+            t('What does S3 check first?'),
             [
-              'The request’s term',
-              'As with every RPC, the term comes first. A request from an older term goes no further.',
+              t('The request’s term'),
+              t('As with every RPC, the term comes first. A request from an older term goes no further.'),
               'right',
             ],
             [
               'lastIncludedTerm',
-              'That is the term of the snapshot’s last entry. It does not tell S3 whether the sender is still the leader.',
+              t(
+                'That is the term of the snapshot’s last entry. It does not tell S3 whether the sender is still the leader.',
+              ),
             ],
             [
-              'The offset of the chunk',
-              'The offset matters only once S3 has accepted the sender as the current leader.',
+              t('The offset of the chunk'),
+              t('The offset matters only once S3 has accepted the sender as the current leader.'),
             ],
           ),
           claims: { leaders: [1, 2], terms: { 1: 1, 2: 2, 3: 2 } },
@@ -196,7 +230,9 @@ export const installSnapshotLesson: Lesson = {
       ),
       createLessonStep(
         386,
-        'The request is from term 1 and S3 is in term 2, so S3 **rejects it immediately** (rule 1). InstallSnapshot follows the same rule about terms as AppendEntries and RequestVote.',
+        t(
+          'The request is from term 1 and S3 is in term 2, so S3 **rejects it immediately** (rule 1). InstallSnapshot follows the same rule about terms as AppendEntries and RequestVote.',
+        ),
         {
           targets: highlightServers(1, 3),
           shows: ['logs'],

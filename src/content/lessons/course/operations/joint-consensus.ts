@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -9,6 +10,7 @@ import {
   scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import {
   createLessonScene,
   createLessonStep,
@@ -34,24 +36,32 @@ const settings = { ...LONG_CLIENT_TIMEOUTS, noOp: true, preVote: true }
 /** The lesson on why changing several members at once requires joint consensus (Raft §6). */
 export const jointConsensusLesson: Lesson = {
   id: 'not-all-at-once',
-  title: 'Why not switch servers all at once?',
-  description: 'Two majorities with no server in common',
+  title: t('Why not switch servers all at once?'),
+  description: t('Two majorities with no server in common'),
   chapter: 'Snapshots and membership',
   minutes: 4,
   thumbnail: 'L1 f2 L2 f1 f1 | 2 3',
-  misconception: 'Adding servers is just a change of settings.',
-  keywords: ['Figure 10', 'membership change', 'reconfiguration', 'disjoint majorities', 'split brain'],
+  misconception: t('Adding servers is just a change of settings.'),
+  keywords: listSearchTerms(
+    msg('Figure 10, membership change, reconfiguration, disjoint majorities, split brain'),
+  ),
   recap: [
-    'A **configuration** is stored in the log, and each server uses the latest one that it has, committed or not.',
-    'Servers switch at different times, so a direct change can create two majorities that do not overlap.',
-    '**Joint consensus** prevents this by requiring a majority of both the old and the new configuration during the change.',
+    t(
+      'A **configuration** is stored in the log, and each server uses the latest one that it has, committed or not.',
+    ),
+    t('Servers switch at different times, so a direct change can create two majorities that do not overlap.'),
+    t(
+      '**Joint consensus** prevents this by requiring a majority of both the old and the new configuration during the change.',
+    ),
   ],
   scenes: [
     createLessonScene(
       { ...cluster, settings: { ...settings, membership: 'jump' } },
       createLessonStep(
         204,
-        'The set of servers whose votes count is the cluster’s **configuration**. Here it is S1, S2 and S3. We will try to add S4 and S5 in a single step, with one log entry that lists all five. §6',
+        t(
+          'The set of servers whose votes count is the cluster’s **configuration**. Here it is S1, S2 and S3. We will try to add S4 and S5 in a single step, with one log entry that lists all five. §6',
+        ),
         {
           targets: highlightServers(4, 5),
           shows: ['logs'],
@@ -61,15 +71,19 @@ export const jointConsensusLesson: Lesson = {
       ),
       createLessonStep(
         329,
-        'A partition keeps that entry from reaching S2 and S3. Each server **uses the latest configuration in its own log**, so S1, S4 and S5 count five members, while S2 and S3 still count three.',
+        t(
+          'A partition keeps that entry from reaching S2 and S3. Each server **uses the latest configuration in its own log**, so S1, S4 and S5 count five members, while S2 and S3 still count three.',
+        ),
         {
           targets: highlightServers(2, 3),
           shows: ['logs'],
           rules: ['membership.adopt'],
           question: pickServersQuestion(
-            'S1 has a quorum of three out of five. Which servers could elect a second leader without it?',
+            t('S1 has a quorum of three out of five. Which servers could elect a second leader without it?'),
             [2, 3],
-            'S2 and S3 are **two out of three**, which is a majority of the only configuration that they know about.',
+            t(
+              'S2 and S3 are **two out of three**, which is a majority of the only configuration that they know about.',
+            ),
           ),
           claims: {
             committed: 3,
@@ -80,7 +94,9 @@ export const jointConsensusLesson: Lesson = {
       ),
       createLessonStep(
         443,
-        'S2 and S3 have elected S3, but S1 has already committed **x←1** with S4 and S5. The two majorities do not overlap, so the new leader is missing a committed entry. That violates **Leader Completeness**.',
+        t(
+          'S2 and S3 have elected S3, but S1 has already committed **x←1** with S4 and S5. The two majorities do not overlap, so the new leader is missing a committed entry. That violates **Leader Completeness**.',
+        ),
         {
           targets: [...highlightServers(1, 3), ...highlightEntry(4, 1, 4, 5)],
           shows: ['logs'],
@@ -93,21 +109,27 @@ export const jointConsensusLesson: Lesson = {
       { ...cluster, settings: { ...settings, membership: 'joint' } },
       createLessonStep(
         329,
-        'Now the same scenario uses **joint consensus**. Entry 3 holds both configurations. A server that has it needs two majorities to commit or to win an election: two of the old three, and three of the new five.',
+        t(
+          'Now the same scenario uses **joint consensus**. Entry 3 holds both configurations. A server that has it needs two majorities to commit or to win an election: two of the old three, and three of the new five.',
+        ),
         {
           targets: highlightServers(1, 4, 5),
           shows: ['logs'],
           rules: ['membership.overlap'],
           teaches: ['joint consensus'],
           question: multipleChoiceQuestion(
-            'S1 can reach only S4 and S5. Can it commit x←1?',
+            t('S1 can reach only S4 and S5. Can it commit x←1?'),
             [
-              'Yes',
-              'Three of the new five is only half of the requirement. S1 also needs S2 or S3 for a majority of the old three.',
+              t('Yes'),
+              t(
+                'Three of the new five is only half of the requirement. S1 also needs S2 or S3 for a majority of the old three.',
+              ),
             ],
             [
-              'No',
-              'S1, S4 and S5 are a majority of the new configuration, but they include only one of the old three.',
+              t('No'),
+              t(
+                'S1, S4 and S5 are a majority of the new configuration, but they include only one of the old three.',
+              ),
               'right',
             ],
           ),
@@ -116,25 +138,31 @@ export const jointConsensusLesson: Lesson = {
       ),
       createLessonStep(
         443,
-        'S3 still has only the old configuration, so two votes are enough, and it wins again. This time, however, **x←1 is not committed**, and no client has been told that it succeeded.',
+        t(
+          'S3 still has only the old configuration, so two votes are enough, and it wins again. This time, however, **x←1 is not committed**, and no client has been told that it succeeded.',
+        ),
         {
           targets: [...highlightServers(3), ...highlightEntry(4, 1, 4, 5)],
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'What happens to the membership change when the network heals?',
+            t('What happens to the membership change when the network heals?'),
             [
-              'It is rolled back',
-              'The joint configuration is an uncommitted entry, and S3 overwrites it like any other conflicting entry.',
+              t('It is rolled back'),
+              t(
+                'The joint configuration is an uncommitted entry, and S3 overwrites it like any other conflicting entry.',
+              ),
               'right',
             ],
             [
-              'S3 completes it',
-              'S3 never received the joint configuration, so it does not know that a change was under way.',
+              t('S3 completes it'),
+              t(
+                'S3 never received the joint configuration, so it does not know that a change was under way.',
+              ),
             ],
 
             [
-              'S1 completes it in term 1',
-              'S1 steps down as soon as it sees term 2, and S2 and S3 reject its requests from term 1.',
+              t('S1 completes it in term 1'),
+              t('S1 steps down as soon as it sees term 2, and S2 and S3 reject its requests from term 1.'),
             ],
           ),
           claims: { leaders: [1, 3], committed: 2, voters: { 3: [1, 2, 3] }, violations: [] },
@@ -142,7 +170,9 @@ export const jointConsensusLesson: Lesson = {
       ),
       createLessonStep(
         760,
-        'The network has healed. S3 overwrote S1’s uncommitted entries, so S1 has **fallen back to the old configuration**. The change failed and must be retried, but no committed entry was lost.',
+        t(
+          'The network has healed. S3 overwrote S1’s uncommitted entries, so S1 has **fallen back to the old configuration**. The change failed and must be retried, but no committed entry was lost.',
+        ),
         {
           targets: highlightServers(1, 3),
           shows: ['logs'],

@@ -1,5 +1,7 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { removedServerExamples, removeLeaderExample } from '../../../library/membership.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 const { settings, script } = removeLeaderExample.scenario
@@ -12,24 +14,32 @@ const removedFollowerScene = (id: string) => {
 /** The lesson on removing the leader, and on removed servers that disrupt the cluster (Raft §6). */
 export const leaderRemovesItselfLesson: Lesson = {
   id: 'leader-removes-itself',
-  title: 'Can a leader remove itself?',
-  description: 'Removing servers without disrupting the cluster',
+  title: t('Can a leader remove itself?'),
+  description: t('Removing servers without disrupting the cluster'),
   chapter: 'Snapshots and membership',
   minutes: 4,
   thumbnail: 'f0 f2 f2 L2 f2',
-  misconception: 'The leader must hand over before it can be removed.',
-  keywords: ['remove a server', 'decommission', 'disruptive server', 'leader stickiness', 'scale in'],
+  misconception: t('The leader must hand over before it can be removed.'),
+  keywords: listSearchTerms(
+    msg('remove a server, decommission, disruptive server, leader stickiness, scale in'),
+  ),
   recap: [
-    'A leader that removes itself keeps replicating entries without counting its own copy, and **steps down once the change is committed**.',
-    'A removed server stops getting heartbeats, so it may start elections that depose the leader.',
-    'To prevent that, a server **disregards RequestVote** if it has heard from a leader within the minimum election timeout.',
+    t(
+      'A leader that removes itself keeps replicating entries without counting its own copy, and **steps down once the change is committed**.',
+    ),
+    t('A removed server stops getting heartbeats, so it may start elections that depose the leader.'),
+    t(
+      'To prevent that, a server **disregards RequestVote** if it has heard from a leader within the minimum election timeout.',
+    ),
   ],
   scenes: [
     createLessonScene(
       { seed: 6, settings, script },
       createLessonStep(
         199,
-        'S1 is the leader of a cluster of five. Its machine is being retired, so an operator asks to **remove S1** from the configuration.',
+        t(
+          'S1 is the leader of a cluster of five. Its machine is being retired, so an operator asks to **remove S1** from the configuration.',
+        ),
         {
           targets: highlightServers(1),
           shows: ['logs'],
@@ -38,35 +48,41 @@ export const leaderRemovesItselfLesson: Lesson = {
       ),
       createLessonStep(
         215,
-        'S1 appends the new configuration and starts using it immediately. The members are now **S2, S3, S4 and S5**.',
+        t(
+          'S1 appends the new configuration and starts using it immediately. The members are now **S2, S3, S4 and S5**.',
+        ),
         {
           targets: highlightEntry(3, 1),
           shows: ['logs'],
           rules: ['membership.adopt'],
           question: multipleChoiceQuestion(
-            'How many other servers must store this entry before it is committed?',
+            t('How many other servers must store this entry before it is committed?'),
             [
-              'Two',
-              'Two would be enough if S1 counted its own copy, but S1 is not in the new configuration.',
+              t('Two'),
+              t('Two would be enough if S1 counted its own copy, but S1 is not in the new configuration.'),
             ],
             [
-              'Three',
-              'A majority of the four remaining members is three, and S1’s own copy does not count.',
+              t('Three'),
+              t('A majority of the four remaining members is three, and S1’s own copy does not count.'),
               'right',
             ],
-            ['Four', 'A configuration entry needs only a majority, like any other entry.'],
+            [t('Four'), t('A configuration entry needs only a majority, like any other entry.')],
           ),
           claims: { leaders: [1], stored: { index: 3, term: 1, on: [1] }, voters: { 1: [2, 3, 4, 5] } },
         },
       ),
       createLessonStep(
         228,
-        'For a moment, S1 is **leading a cluster that it does not belong to**. It keeps replicating the entry, because the change is not committed yet.',
+        t(
+          'For a moment, S1 is **leading a cluster that it does not belong to**. It keeps replicating the entry, because the change is not committed yet.',
+        ),
         { targets: highlightServers(1), shows: ['logs'], claims: { leaders: [1], committed: 2 } },
       ),
       createLessonStep(
         247,
-        'Three members have acknowledged the entry, so it is committed. The new configuration can now operate without S1, and **S1 steps down**. §6',
+        t(
+          'Three members have acknowledged the entry, so it is committed. The new configuration can now operate without S1, and **S1 steps down**. §6',
+        ),
         {
           targets: [...highlightServers(1), ...highlightEntry(3, 2, 3, 4, 5)],
           shows: ['logs'],
@@ -76,7 +92,9 @@ export const leaderRemovesItselfLesson: Lesson = {
       ),
       createLessonStep(
         445,
-        'With no more heartbeats arriving, the remaining members held an election. **S4 is now the leader**, and S1 can be shut down.',
+        t(
+          'With no more heartbeats arriving, the remaining members held an election. **S4 is now the leader**, and S1 can be shut down.',
+        ),
         { targets: highlightServers(4), shows: ['logs'], claims: { leaders: [4] } },
       ),
     ),
@@ -84,20 +102,24 @@ export const leaderRemovesItselfLesson: Lesson = {
       removedFollowerScene('removed-server'),
       createLessonStep(
         400,
-        'In this run, a follower has been removed instead. The leader stopped sending to S5 when it appended the change, so **S5 does not know that it was removed**, and its election timer is running out.',
+        t(
+          'In this run, a follower has been removed instead. The leader stopped sending to S5 when it appended the change, so **S5 does not know that it was removed**, and its election timer is running out.',
+        ),
         {
           targets: highlightServers(5),
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'S5 cannot win an election. Can it still depose S1?',
+            t('S5 cannot win an election. Can it still depose S1?'),
             [
-              'Yes',
-              'Its RequestVote carries a higher term, and that alone makes a leader step down.',
+              t('Yes'),
+              t('Its RequestVote carries a higher term, and that alone makes a leader step down.'),
               'right',
             ],
             [
-              'No',
-              'S5 does not need any votes for that. Under the rules of Figure 2, any request with a higher term deposes a leader.',
+              t('No'),
+              t(
+                'S5 does not need any votes for that. Under the rules of Figure 2, any request with a higher term deposes a leader.',
+              ),
             ],
           ),
           claims: {
@@ -110,7 +132,9 @@ export const leaderRemovesItselfLesson: Lesson = {
       ),
       createLessonStep(
         420,
-        'S5 started an election for term 2, and **S1 stepped down**. The members will elect a new leader, but S5 will not hear from that one either, so it will time out and disrupt the cluster again.',
+        t(
+          'S5 started an election for term 2, and **S1 stepped down**. The members will elect a new leader, but S5 will not hear from that one either, so it will time out and disrupt the cluster again.',
+        ),
         { targets: highlightServers(1, 5), shows: ['logs'], claims: { leaders: [], terms: { 1: 2, 5: 2 } } },
       ),
     ),
@@ -118,7 +142,9 @@ export const leaderRemovesItselfLesson: Lesson = {
       removedFollowerScene('removed-server-check-quorum'),
       createLessonStep(
         420,
-        'The fix is to **disregard RequestVote** within the minimum election timeout of hearing from a leader. With this rule, which is part of the CheckQuorum setting, the members ignore S5’s term, and S1 remains the leader. §6',
+        t(
+          'The fix is to **disregard RequestVote** within the minimum election timeout of hearing from a leader. With this rule, which is part of the CheckQuorum setting, the members ignore S5’s term, and S1 remains the leader. §6',
+        ),
         {
           targets: highlightServers(1, 5),
           shows: ['logs'],

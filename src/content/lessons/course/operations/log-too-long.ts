@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -8,22 +9,29 @@ import {
   scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 /** The lesson on log compaction, and on when a leader sends its snapshot (Raft §7). */
 export const logCompactionLesson: Lesson = {
   id: 'log-too-long',
-  title: 'What if the log gets too long?',
-  description: 'A snapshot keeps the state and discards the history',
+  title: t('What if the log gets too long?'),
+  description: t('A snapshot keeps the state and discards the history'),
   chapter: 'Snapshots and membership',
   minutes: 3,
   thumbnail: 'L1 f1 x',
-  misconception: 'A server must keep its whole log forever.',
-  keywords: ['Figure 12', 'checkpoint', 'snapshotting', 'garbage collection', 'lagging follower'],
+  misconception: t('A server must keep its whole log forever.'),
+  keywords: listSearchTerms(msg('Figure 12, checkpoint, snapshotting, garbage collection, lagging follower')),
   recap: [
-    'In **log compaction**, each server independently replaces the entries that it has applied with a **snapshot** of its state machine.',
-    'The snapshot records lastIncludedIndex and lastIncludedTerm, so the consistency check still works for the next entry.',
-    'If a follower needs entries that the leader has discarded, the leader sends its snapshot and then resumes AppendEntries.',
+    t(
+      'In **log compaction**, each server independently replaces the entries that it has applied with a **snapshot** of its state machine.',
+    ),
+    t(
+      'The snapshot records lastIncludedIndex and lastIncludedTerm, so the consistency check still works for the next entry.',
+    ),
+    t(
+      'If a follower needs entries that the leader has discarded, the leader sends its snapshot and then resumes AppendEntries.',
+    ),
   ],
   scenes: [
     createLessonScene(
@@ -46,20 +54,29 @@ export const logCompactionLesson: Lesson = {
       },
       createLessonStep(
         395,
-        'S3 has crashed, and the other two carry on. **Their logs grow with every command**, taking more space and more time to replay after a restart.',
+        t(
+          'S3 has crashed, and the other two carry on. **Their logs grow with every command**, taking more space and more time to replay after a restart.',
+        ),
         {
           targets: [1, 2, 3, 4, 5].flatMap((index) => highlightEntry(index, 1, 2)),
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'Which of these five commands determine the current state?',
+            t('Which of these five commands determine the current state?'),
             [
-              'All five of them',
-              'Three of them wrote values that have since been overwritten, so they no longer affect the state.',
+              t('All five of them'),
+              t(
+                'Three of them wrote values that have since been overwritten, so they no longer affect the state.',
+              ),
             ],
-            ['Only the last one', 'The last command sets only y. The value of x comes from an earlier one.'],
             [
-              'The last write to each key',
-              'x←3 and y←2 describe the whole state, so saving the state takes less space than saving its history.',
+              t('Only the last one'),
+              t('The last command sets only y. The value of x comes from an earlier one.'),
+            ],
+            [
+              t('The last write to each key'),
+              t(
+                'x←3 and y←2 describe the whole state, so saving the state takes less space than saving its history.',
+              ),
               'right',
             ],
           ),
@@ -76,22 +93,28 @@ export const logCompactionLesson: Lesson = {
       ),
       createLessonStep(
         500,
-        'After applying entry 6, S1 and S2 each saved a **snapshot** of the state machine, in which x is 4 and y is 2, and discarded entries 1 to 6. This is **log compaction**. Each server does it independently. §7',
+        t(
+          'After applying entry 6, S1 and S2 each saved a **snapshot** of the state machine, in which x is 4 and y is 2, and discarded entries 1 to 6. This is **log compaction**. Each server does it independently. §7',
+        ),
         {
           targets: highlightServers(1, 2),
           shows: ['logs'],
           rules: ['snapshot.take'],
           teaches: ['snapshot', 'log compaction'],
           question: multipleChoiceQuestion(
-            'Does a snapshot need to record anything about the entries that it replaces?',
+            t('Does a snapshot need to record anything about the entries that it replaces?'),
             [
-              'Yes',
-              'The AppendEntries for entry 7 will name the index and term of entry 6, so those two numbers are still needed.',
+              t('Yes'),
+              t(
+                'The AppendEntries for entry 7 will name the index and term of entry 6, so those two numbers are still needed.',
+              ),
               'right',
             ],
             [
-              'No',
-              'The data alone is not enough. The consistency check for entry 7 needs the index and term of entry 6.',
+              t('No'),
+              t(
+                'The data alone is not enough. The consistency check for entry 7 needs the index and term of entry 6.',
+              ),
             ],
           ),
           claims: {
@@ -106,25 +129,31 @@ export const logCompactionLesson: Lesson = {
       ),
       createLessonStep(
         751,
-        'The snapshot records the last entry that it covers: **lastIncludedIndex** is 6 and **lastIncludedTerm** is 1. Now S3 is back and needs entry 2, which no server has anymore.',
+        t(
+          'The snapshot records the last entry that it covers: **lastIncludedIndex** is 6 and **lastIncludedTerm** is 1. Now S3 is back and needs entry 2, which no server has anymore.',
+        ),
         {
           targets: [...highlightServers(3), ...highlightEntry(1, 3)],
           shows: ['logs'],
           teaches: ['lastIncludedIndex', 'lastIncludedTerm'],
           question: multipleChoiceQuestion(
-            'How does S3 catch up?',
+            t('How does S3 catch up?'),
             [
-              'S1 sends its snapshot',
-              'The snapshot holds the result of entries 1 to 6, so S3 does not need the entries themselves.',
+              t('S1 sends its snapshot'),
+              t(
+                'The snapshot holds the result of entries 1 to 6, so S3 does not need the entries themselves.',
+              ),
               'right',
             ],
             [
-              'S1 rebuilds the old entries',
-              'It cannot. The snapshot holds only the latest values, not the commands that produced them.',
+              t('S1 rebuilds the old entries'),
+              t('It cannot. The snapshot holds only the latest values, not the commands that produced them.'),
             ],
             [
-              'S3 skips ahead to entry 7',
-              'S3 would miss the effects of entries 2 to 6, and its state machine would differ from the others.',
+              t('S3 skips ahead to entry 7'),
+              t(
+                'S3 would miss the effects of entries 2 to 6, and its state machine would differ from the others.',
+              ),
             ],
           ),
           claims: { logs: { 1: '1', 2: '1', 3: '1' }, snapshots: { 1: 6, 2: 6, 3: 0 }, down: [] },
@@ -132,7 +161,9 @@ export const logCompactionLesson: Lesson = {
       ),
       createLessonStep(
         799,
-        'When a follower’s nextIndex points to a discarded entry, the leader sends its snapshot in an **InstallSnapshot** RPC. S3 has installed it, and now has the state as of index 6.',
+        t(
+          'When a follower’s nextIndex points to a discarded entry, the leader sends its snapshot in an **InstallSnapshot** RPC. S3 has installed it, and now has the state as of index 6.',
+        ),
         {
           targets: highlightServers(3),
           shows: ['logs'],
@@ -150,7 +181,9 @@ export const logCompactionLesson: Lesson = {
       ),
       createLessonStep(
         850,
-        'Once S3 acknowledged the snapshot, S1 **resumed AppendEntries** from index 7. S3 has applied that entry, and its state now matches the leader’s.',
+        t(
+          'Once S3 acknowledged the snapshot, S1 **resumed AppendEntries** from index 7. S3 has applied that entry, and its state now matches the leader’s.',
+        ),
         {
           targets: highlightEntry(7),
           shows: ['logs'],

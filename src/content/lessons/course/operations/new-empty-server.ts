@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   crashServer,
   expireElectionTimer,
@@ -7,6 +8,7 @@ import {
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { addServerExamples } from '../../../library/membership.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 const sceneOf = (id: string) => {
@@ -23,52 +25,67 @@ const sceneOf = (id: string) => {
 /** The lesson on why a new server catches up before it becomes a voter (Raft §6, Thesis §4.2.1). */
 export const newEmptyServerLesson: Lesson = {
   id: 'new-empty-server',
-  title: 'Does a new, empty server hold the others up?',
-  description: 'Why a new server catches up before it votes',
+  title: t('Does a new, empty server hold the others up?'),
+  description: t('Why a new server catches up before it votes'),
   chapter: 'Snapshots and membership',
   minutes: 3,
   thumbnail: 'L2 f2 x f0',
-  misconception: 'Adding a server always makes a cluster more available.',
-  keywords: ['add a server', 'catch-up', 'nonvoter', 'availability gap', 'scale out'],
+  misconception: t('Adding a server always makes a cluster more available.'),
+  keywords: listSearchTerms(msg('add a server, catch-up, nonvoter, availability gap, scale out')),
   recap: [
-    'Adding a voter can raise the quorum, and a server with an empty log cannot help commit new entries until it has caught up.',
-    'A new server therefore joins as a **non-voting member**, or learner, which receives the log but does not count toward a majority.',
-    'The leader makes it a voter once it has caught up, and abandons the change if it never does.',
+    t(
+      'Adding a voter can raise the quorum, and a server with an empty log cannot help commit new entries until it has caught up.',
+    ),
+    t(
+      'A new server therefore joins as a **non-voting member**, or learner, which receives the log but does not count toward a majority.',
+    ),
+    t('The leader makes it a voter once it has caught up, and abandons the change if it never does.'),
   ],
   scenes: [
     createLessonScene(
       sceneOf('new-server'),
       createLessonStep(
         199,
-        'S3 is down, but S1 and S2 are **two out of three**, so they can still commit entries. An operator decides to add a fourth server.',
+        t(
+          'S3 is down, but S1 and S2 are **two out of three**, so they can still commit entries. An operator decides to add a fourth server.',
+        ),
         { targets: highlightServers(1, 2), shows: ['logs'], claims: { down: [3], committed: 13 } },
       ),
       createLessonStep(
         244,
-        'S4 has joined as a voter with an **empty log**. The configuration now has four members, so a quorum is three.',
+        t(
+          'S4 has joined as a voter with an **empty log**. The configuration now has four members, so a quorum is three.',
+        ),
         {
           targets: highlightServers(4),
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            'A client sends a command. How soon can it be committed?',
+            t('A client sends a command. How soon can it be committed?'),
             [
-              'Once S4 has caught up',
-              'S4 has to supply the third copy, and it cannot accept the entry until it has all the earlier ones.',
+              t('Once S4 has caught up'),
+              t(
+                'S4 has to supply the third copy, and it cannot accept the entry until it has all the earlier ones.',
+              ),
               'right',
             ],
             [
-              'As soon as S2 has stored it',
-              'S1 and S2 were a majority of three, but they are only half of four.',
+              t('As soon as S2 has stored it'),
+              t('S1 and S2 were a majority of three, but they are only half of four.'),
             ],
 
-            ['Not before S3 has restarted', 'S3 is not essential. S1, S2 and S4 are also three out of four.'],
+            [
+              t('Not before S3 has restarted'),
+              t('S3 is not essential. S1, S2 and S4 are also three out of four.'),
+            ],
           ),
           claims: { committed: 13, down: [3], voters: { 1: [1, 2, 3, 4] }, logs: { 4: '' } },
         },
       ),
       createLessonStep(
         600,
-        'The command at index 15 has been waiting for more than **300 ms**. S4 has only 11 entries so far, and until it catches up, the cluster is unavailable for writes.',
+        t(
+          'The command at index 15 has been waiting for more than **300 ms**. S4 has only 11 entries so far, and until it catches up, the cluster is unavailable for writes.',
+        ),
         {
           targets: [...highlightEntry(15, 1, 2), ...highlightEntry(11, 4)],
           shows: ['logs'],
@@ -80,21 +97,25 @@ export const newEmptyServerLesson: Lesson = {
       sceneOf('new-server-catch-up'),
       createLessonStep(
         312,
-        'This time, S4 joins as a **non-voting member**, also called a learner. It receives the log but does not count toward a majority, so S1 and S2 commit the command without waiting for it. §6',
+        t(
+          'This time, S4 joins as a **non-voting member**, also called a learner. It receives the log but does not count toward a majority, so S1 and S2 commit the command without waiting for it. §6',
+        ),
         {
           targets: [...highlightServers(4), ...highlightEntry(14, 1, 2)],
           shows: ['logs'],
           rules: ['membership.catchUp'],
           teaches: ['non-voting member'],
           question: multipleChoiceQuestion(
-            'If S2 crashed right now, could S1 and S4 commit new entries?',
+            t('If S2 crashed right now, could S1 and S4 commit new entries?'),
             [
-              'Yes',
-              'S4’s copies do not count yet. The voters are still S1, S2 and S3, and only one of them would be running.',
+              t('Yes'),
+              t(
+                'S4’s copies do not count yet. The voters are still S1, S2 and S3, and only one of them would be running.',
+              ),
             ],
             [
-              'No',
-              'A learner does not make the quorum larger, but it does not help to reach it either.',
+              t('No'),
+              t('A learner does not make the quorum larger, but it does not help to reach it either.'),
               'right',
             ],
           ),
@@ -103,7 +124,9 @@ export const newEmptyServerLesson: Lesson = {
       ),
       createLessonStep(
         732,
-        'The leader sends the log in rounds. When a round takes less than an election timeout, the learner is close enough to be **promoted to a voter**. Entry 15 has done that for S4. Thesis §4.2.1',
+        t(
+          'The leader sends the log in rounds. When a round takes less than an election timeout, the learner is close enough to be **promoted to a voter**. Entry 15 has done that for S4. Thesis §4.2.1',
+        ),
         {
           targets: [...highlightServers(4), ...highlightEntry(15, 1, 2, 4)],
           shows: ['logs'],
@@ -125,7 +148,9 @@ export const newEmptyServerLesson: Lesson = {
       },
       createLessonStep(
         3230,
-        'In this last run, S4 crashes and never catches up. After three seconds, the leader **abandons the change** and reports the failure. The configuration never changed, so the quorum is still two.',
+        t(
+          'In this last run, S4 crashes and never catches up. After three seconds, the leader **abandons the change** and reports the failure. The configuration never changed, so the quorum is still two.',
+        ),
         {
           targets: highlightServers(1, 4),
           shows: ['logs'],

@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   buildGetCommand,
   buildPutCommand,
@@ -8,6 +9,7 @@ import {
 } from '../../../../core/scenario/script-builders.ts'
 import { SITE_PRESETS } from '../../../../core/scenario/site-presets.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 import { defineOutage } from './outage.ts'
 
@@ -26,51 +28,59 @@ const FORCE_WEST = forceSurvivors(4, 5)
 /** The site with the majority is lost. Forcing a configuration restores service, but can lose committed writes. */
 export const dataCenterLostOutage = defineOutage({
   id: 'data-center-lost',
-  title: 'One of two data centers is lost',
-  description: 'The majority is gone for good. Forcing a new configuration can lose committed writes.',
+  title: t('One of two data centers is lost'),
+  description: t('The majority is gone for good. Forcing a new configuration can lose committed writes.'),
   thumbnail: 'x x x c4 f4',
-  misconception: 'A cluster that spans two data centers survives the loss of either.',
-  keywords: [
-    'disaster recovery',
-    'multi-region',
-    'availability zone',
-    'unsafe recovery',
-    'force new cluster',
-  ],
+  misconception: t('A cluster that spans two data centers survives the loss of either.'),
+  keywords: listSearchTerms(
+    msg('disaster recovery, multi-region, availability zone, unsafe recovery, force new cluster'),
+  ),
   recap: [
-    'With two sites, at most one has a majority, so surviving the loss of any one site takes at least three.',
-    'Without a majority, Raft can neither elect a leader nor change its configuration.',
-    'A **forced configuration** restores service, but can lose committed writes.',
+    t(
+      'With two sites, at most one has a majority, so surviving the loss of any one site takes at least three.',
+    ),
+    t('Without a majority, Raft can neither elect a leader nor change its configuration.'),
+    t('A **forced configuration** restores service, but can lose committed writes.'),
   ],
   sources: [
     {
       kind: 'Design document',
       title: 'Inconsistent Recovery from Permanent Loss of Quorum',
       publisher: 'CockroachDB',
-      date: 'September 23, 2021',
+      date: '2021-09-23',
       url: 'https://github.com/cockroachdb/cockroach/blob/040bdba101a99815aa9311b09706ddebc4ebae5b/docs/RFCS/20211103_loss_of_quorum_recovery.md',
     },
   ],
-  report:
+  report: t(
     'CockroachDB’s engineers wrote in 2021 that their internal tools for **recovering from a permanent loss of quorum** were in fairly regular use. The tools rewrite the membership by force, and do not guarantee consistent data.',
-  simplifications:
+  ),
+  simplifications: t(
     'The source describes a procedure, not one incident, so the two data centers are our own example. Its tool stops the cluster and keeps one survivor of each Raft group. We keep both survivors of our only group.',
+  ),
   cluster: {
     ...cluster,
     script: [...setUp, ...writeAndLoseEast, scriptItemAtMs(1100, clientRequest(4, buildGetCommand('x')))],
   },
   before: [200, { leaders: [1] }],
   steps: [
-    createLessonStep(390, 'Three servers are in **East** and two are in **West**. All five store x←1.', {
+    createLessonStep(390, t('Three servers are in **East** and two are in **West**. All five store x←1.'), {
       targets: highlightEntry(2),
       shows: ['logs'],
       question: multipleChoiceQuestion(
-        'Which site can the cluster afford to lose?',
-        ['Either one', 'However the servers are split between two sites, at most one site has a majority.'],
-        ['Only East', 'That would leave the two servers in West, and two out of five is not a majority.'],
+        t('Which site can the cluster afford to lose?'),
         [
-          'Only West',
-          'East has three of the five servers. Surviving the loss of any one site takes at least three sites.',
+          t('Either one'),
+          t('However the servers are split between two sites, at most one site has a majority.'),
+        ],
+        [
+          t('Only East'),
+          t('That would leave the two servers in West, and two out of five is not a majority.'),
+        ],
+        [
+          t('Only West'),
+          t(
+            'East has three of the five servers. Surviving the loss of any one site takes at least three sites.',
+          ),
           'right',
         ],
       ),
@@ -78,19 +88,25 @@ export const dataCenterLostOutage = defineOutage({
     }),
     createLessonStep(
       1600,
-      'East goes down for good. S4 and S5 have all the data, but **two of five cannot elect a leader**, so C1’s read waits. They cannot remove the dead servers either, because a membership change needs a majority too.',
+      t(
+        'East goes down for good. S4 and S5 have all the data, but **two of five cannot elect a leader**, so C1’s read waits. They cannot remove the dead servers either, because a membership change needs a majority too.',
+      ),
       {
         targets: highlightServers(4, 5),
         shows: ['logs', 'clients'],
         question: multipleChoiceQuestion(
-          'Can S4 and S5 be sure that they have every committed entry?',
+          t('Can S4 and S5 be sure that they have every committed entry?'),
           [
-            'Yes',
-            'They happen to have them all in this run, but they cannot know that. East could have committed more without them.',
+            t('Yes'),
+            t(
+              'They happen to have them all in this run, but they cannot know that. East could have committed more without them.',
+            ),
           ],
           [
-            'No',
-            'East’s three servers were a majority on their own, so they could have committed entries that never reached West.',
+            t('No'),
+            t(
+              'East’s three servers were a majority on their own, so they could have committed entries that never reached West.',
+            ),
             'right',
           ],
         ),
@@ -101,10 +117,12 @@ export const dataCenterLostOutage = defineOutage({
   remedy: {
     atMs: FORCE_AT_MS,
     act: FORCE_WEST,
-    text: 'Raft has no way out. As a last resort, an operator can **force a new configuration** on the survivors, without the consent of the old majority.',
-    question: 'What if S4 and S5 become the cluster?',
-    result: 'As a cluster of two, S4 and S5 elect a leader, and **C1 reads the value 1**.',
-    cost: 'Raft’s guarantees no longer hold. East must never come back, or there could be two clusters.',
+    text: t(
+      'Raft has no way out. As a last resort, an operator can **force a new configuration** on the survivors, without the consent of the old majority.',
+    ),
+    question: t('What if S4 and S5 become the cluster?'),
+    result: t('As a cluster of two, S4 and S5 elect a leader, and **C1 reads the value 1**.'),
+    cost: t('Raft’s guarantees no longer hold. East must never come back, or there could be two clusters.'),
     targets: highlightServers(4, 5),
     claims: { leaders: [4], voters: { 4: [4, 5], 5: [4, 5] }, replies: ['Done', '1'] },
   },
@@ -120,7 +138,9 @@ export const dataCenterLostOutage = defineOutage({
     },
     createLessonStep(
       FORCE_AT_MS,
-      'Nothing guaranteed that outcome. In this run, the link between the sites failed first, and East committed x←1 on its own. The forced configuration takes its place at index 2, so **an acknowledged write is lost**.',
+      t(
+        'Nothing guaranteed that outcome. In this run, the link between the sites failed first, and East committed x←1 on its own. The forced configuration takes its place at index 2, so **an acknowledged write is lost**.',
+      ),
       {
         targets: [...highlightServers(4), ...highlightEntry(2)],
         shows: ['logs', 'clients'],

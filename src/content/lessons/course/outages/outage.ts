@@ -1,3 +1,5 @@
+import { joinSentences } from '../../../../core/i18n/join.ts'
+import { t } from '../../../../core/i18n/translate.ts'
 import { type ScenarioOptions, scriptItemAtMs } from '../../../../core/scenario/script-builders.ts'
 import type { HighlightTarget } from '../../../../core/scenario/tour-step.ts'
 import type { Intervention } from '../../../../core/simulation/script.ts'
@@ -47,6 +49,7 @@ interface Remedy {
   readonly question: string
   /** What the run with the remedy shows. It is both the answer to `question` and the start of the next step. */
   readonly result: string
+  /** The remedy's drawbacks, in whole sentences. */
   readonly cost: string
   readonly targets: readonly HighlightTarget[]
   /** The state at the end of the run with the remedy. */
@@ -71,19 +74,21 @@ export function defineOutage(definition: OutageDefinition): Outage {
       createLessonScene(
         cluster,
         createLessonStep(beforeMs, report),
-        createLessonStep(beforeMs + 1, `**What we simplified.** ${simplifications}`, { claims }),
+        createLessonStep(beforeMs + 1, joinSentences(t('**What we simplified.**'), simplifications), {
+          claims,
+        }),
         ...steps,
       ),
       createLessonScene(
         cluster,
-        createLessonStep(remedy.atMs, `**The remedy.** ${remedy.text}`, {
+        createLessonStep(remedy.atMs, joinSentences(t('**The remedy.**'), remedy.text), {
           question: whatIfQuestion(remedy.question, remedy.act, endMs, remedy.result),
           claims: { afterWhatIf: remedy.claims },
         }),
       ),
       createLessonScene(
         { ...cluster, script },
-        createLessonStep(endMs, `${remedy.result} **The cost:** ${remedy.cost}`, {
+        createLessonStep(endMs, joinSentences(remedy.result, t('**The cost.**'), remedy.cost), {
           targets: remedy.targets,
           shows: end?.shows ?? [],
           claims: remedy.claims,

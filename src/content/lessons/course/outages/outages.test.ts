@@ -53,7 +53,8 @@ describe.each(OUTAGES)('$id', ({ id, sources, scenes }) => {
 
   test('cites a dated source', () => {
     expect(sources).not.toEqual([])
-    for (const { url, date } of sources) expect(`${url} ${date}`).toMatch(/^https:\/\/\S+ \w+ .*\d{4}$/)
+    for (const { url, date } of sources)
+      expect(`${url} ${date}`).toMatch(/^https:\/\/\S+ \d{4}-\d\d(-\d\d)?$/)
   })
 
   test('answers a question that the search can find', () =>

@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   changeSettingsIntervention,
@@ -8,6 +9,7 @@ import {
   scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonStep, type LessonSource, multipleChoiceQuestion } from '../../lesson.ts'
 import { defineOutage } from './outage.ts'
 
@@ -15,7 +17,7 @@ const CLOUDFLARE_POSTMORTEM: LessonSource = {
   kind: 'Postmortem',
   title: 'A Byzantine failure in the real world',
   publisher: 'Cloudflare',
-  date: 'November 27, 2020',
+  date: '2020-11-27',
   url: 'https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/',
 }
 
@@ -23,7 +25,7 @@ const LIVENESS_ANALYSIS: LessonSource = {
   kind: 'Analysis',
   title: 'Raft does not Guarantee Liveness in the face of Network Faults',
   publisher: 'Decentralized Thoughts',
-  date: 'December 12, 2020',
+  date: '2020-12-12',
   url: 'https://decentralizedthoughts.github.io/2020-12-12-raft-liveness-full-omission/',
 }
 
@@ -36,22 +38,28 @@ const electS3AndCut = (...links: readonly (readonly [number, number])[]) => [
 /** Servers that reach only part of the cluster depose one leader after another (Thesis §9.6). */
 export const partialConnectivityOutage = defineOutage({
   id: 'partial-connectivity',
-  title: 'Partial connectivity',
-  description: 'A faulty switch drops some links, and no leader lasts. PreVote ends the elections.',
+  title: t('Partial connectivity'),
+  description: t('A faulty switch drops some links, and no leader lasts. PreVote ends the elections.'),
   thumbnail: 'f3 f3 L3 c4 c5 | 4 5',
-  misconception: 'Raft stays available as long as a majority of the servers can reach each other.',
+  misconception: t('Raft stays available as long as a majority of the servers can reach each other.'),
   experiment: 'pre-vote',
-  keywords: ['liveness', 'partial partition', 'election storm', 'leader flapping', 'gray failure'],
+  keywords: listSearchTerms(
+    msg('liveness, partial partition, election storm, leader flapping, gray failure'),
+  ),
   recap: [
-    'A server that cannot hear from the leader keeps starting elections, and its higher term deposes the leader even though it cannot win.',
-    'Raft stays safe, but it may never keep a leader for long.',
-    '**PreVote** stops a server from raising its term unless a majority would vote for it.',
+    t(
+      'A server that cannot hear from the leader keeps starting elections, and its higher term deposes the leader even though it cannot win.',
+    ),
+    t('Raft stays safe, but it may never keep a leader for long.'),
+    t('**PreVote** stops a server from raising its term unless a majority would vote for it.'),
   ],
   sources: [CLOUDFLARE_POSTMORTEM, LIVENESS_ANALYSIS],
-  report:
+  report: t(
     'In November 2020, a switch at Cloudflare **failed only in part**, and an etcd cluster could not keep a stable leader. The switch recovered within minutes, but the database failover that followed degraded the API for over six hours.',
-  simplifications:
+  ),
+  simplifications: t(
     'Cloudflare’s report describes three nodes and one bad link. In our simulator, that settles once the node in the middle wins. We use five servers, linked as in the later analysis, and leave out the databases.',
+  ),
   cluster: {
     seed: 1,
     servers: 5,
@@ -62,19 +70,25 @@ export const partialConnectivityOutage = defineOutage({
   steps: [
     createLessonStep(
       301,
-      'Five links fail. Now **S4 can reach only S2**, and **S5 can reach only S3**. S1, S2 and the leader S3 can still reach each other.',
+      t(
+        'Five links fail. Now **S4 can reach only S2**, and **S5 can reach only S3**. S1, S2 and the leader S3 can still reach each other.',
+      ),
       {
         targets: highlightServers(2, 3, 4, 5),
         question: multipleChoiceQuestion(
-          'S3 can still reach a majority. Can it be deposed anyway?',
+          t('S3 can still reach a majority. Can it be deposed anyway?'),
           [
-            'Yes',
-            'S4 will time out and start an election. It cannot win, but its higher term is enough to depose S3.',
+            t('Yes'),
+            t(
+              'S4 will time out and start an election. It cannot win, but its higher term is enough to depose S3.',
+            ),
             'right',
           ],
           [
-            'No',
-            'A majority lets S3 commit entries, but does not protect it from a higher term, and S4 is about to start one.',
+            t('No'),
+            t(
+              'A majority lets S3 commit entries, but does not protect it from a higher term, and S4 is about to start one.',
+            ),
           ],
         ),
         claims: { leaders: [3], down: [] },
@@ -82,16 +96,26 @@ export const partialConnectivityOutage = defineOutage({
     ),
     createLessonStep(
       504,
-      'S4 gets no heartbeats and starts an election. S2 adopts term 2 from it, and S2’s next reply carries that term to S3. **S3 steps down**, as any leader must on seeing a higher term. §5.1',
+      t(
+        'S4 gets no heartbeats and starts an election. S2 adopts term 2 from it, and S2’s next reply carries that term to S3. **S3 steps down**, as any leader must on seeing a higher term. §5.1',
+      ),
       {
         targets: highlightServers(2, 3, 4),
         question: multipleChoiceQuestion(
-          'Which servers can still collect a majority of the votes?',
-          ['S4 and S5', 'Each of them can reach only one other server, which makes two votes out of five.'],
-          ['None of them', 'S1, S2 and S3 can all reach each other, and three out of five is a majority.'],
+          t('Which servers can still collect a majority of the votes?'),
           [
-            'S1, S2 and S3',
-            'Each of them can reach the other two. Electing a leader is easy here, but keeping one is not.',
+            t('S4 and S5'),
+            t('Each of them can reach only one other server, which makes two votes out of five.'),
+          ],
+          [
+            t('None of them'),
+            t('S1, S2 and S3 can all reach each other, and three out of five is a majority.'),
+          ],
+          [
+            t('S1, S2 and S3'),
+            t(
+              'Each of them can reach the other two. Electing a leader is easy here, but keeping one is not.',
+            ),
             'right',
           ],
         ),
@@ -100,22 +124,30 @@ export const partialConnectivityOutage = defineOutage({
     ),
     createLessonStep(
       1082,
-      'S2 won term 3, but S5 could not hear from it. S5’s term has now reached S2 through S3, so **S2 steps down** too. No server is connected to both S4 and S5.',
+      t(
+        'S2 won term 3, but S5 could not hear from it. S5’s term has now reached S2 through S3, so **S2 steps down** too. No server is connected to both S4 and S5.',
+      ),
       { targets: highlightServers(2, 3, 5), claims: { leaders: [], terms: { 2: 4, 3: 4, 5: 4 } } },
     ),
     createLessonStep(
       2560,
-      'S2 is the leader again for now, but **the cluster has reached term 11** in about two seconds. No safety property is violated, yet no write can commit while there is no leader.',
+      t(
+        'S2 is the leader again for now, but **the cluster has reached term 11** in about two seconds. No safety property is violated, yet no write can commit while there is no leader.',
+      ),
       { shows: ['timeline'], claims: { leaders: [2], terms: { 2: 11 }, violations: [] } },
     ),
   ],
   remedy: {
     atMs: 290,
     act: changeSettingsIntervention({ preVote: true }),
-    text: 'Go back to just before the fault. With **PreVote**, a server raises its term only if a majority would vote for it, and a server that still hears from the leader says no. Thesis §9.6',
-    question: 'What if PreVote is on?',
-    result: 'With PreVote, S4 and S5 never raise their terms, and **S3 is still the leader of term 1**.',
-    cost: 'every election takes an extra round trip, and PreVote alone can protect a leader that has lost its majority.',
+    text: t(
+      'Go back to just before the fault. With **PreVote**, a server raises its term only if a majority would vote for it, and a server that still hears from the leader says no. Thesis §9.6',
+    ),
+    question: t('What if PreVote is on?'),
+    result: t('With PreVote, S4 and S5 never raise their terms, and **S3 is still the leader of term 1**.'),
+    cost: t(
+      'Every election takes an extra round trip, and PreVote alone can protect a leader that has lost its majority.',
+    ),
     targets: highlightServers(3, 4, 5),
     claims: { leaders: [3], terms: { 1: 1, 2: 1, 3: 1, 4: 1, 5: 1 } },
   },
@@ -124,20 +156,24 @@ export const partialConnectivityOutage = defineOutage({
 /** With PreVote but without CheckQuorum, a leader that reaches one follower blocks every election (Thesis §6.2). */
 export const leaderWithoutQuorumOutage = defineOutage({
   id: 'leader-without-quorum',
-  title: 'A leader that cannot be replaced',
-  description: 'With PreVote alone, a leader that has lost its majority blocks every election.',
+  title: t('A leader that cannot be replaced'),
+  description: t('With PreVote alone, a leader that has lost its majority blocks every election.'),
   thumbnail: 'f1 f1 L1 f1 f1 | 3',
-  misconception: 'PreVote is enough to keep Raft available under partial connectivity.',
-  keywords: ['liveness', 'partial partition', 'leader stickiness', 'gray failure'],
+  misconception: t('PreVote is enough to keep Raft available under partial connectivity.'),
+  keywords: listSearchTerms(msg('liveness, partial partition, leader stickiness, gray failure')),
   recap: [
-    'With PreVote, a follower that still hears from the leader refuses to help replace it, even if that leader can no longer commit anything.',
-    '**CheckQuorum** makes such a leader step down, so the two extensions belong together.',
+    t(
+      'With PreVote, a follower that still hears from the leader refuses to help replace it, even if that leader can no longer commit anything.',
+    ),
+    t('**CheckQuorum** makes such a leader step down, so the two extensions belong together.'),
   ],
   sources: [LIVENESS_ANALYSIS, CLOUDFLARE_POSTMORTEM],
-  report:
+  report: t(
     'After Cloudflare’s outage, Heidi Howard and Ittai Abraham asked whether PreVote makes Raft survive partial connectivity. They found a failure that **PreVote itself introduces**. It is a constructed example, not something Cloudflare observed.',
-  simplifications:
+  ),
+  simplifications: t(
     'In their example, one server has crashed and the leader reaches a single follower. Here all five servers keep running, and every link fails except those to S1. PreVote is on, and CheckQuorum is off.',
+  ),
   cluster: {
     seed: 1,
     servers: 5,
@@ -151,33 +187,40 @@ export const leaderWithoutQuorumOutage = defineOutage({
   steps: [
     createLessonStep(
       301,
-      'Six links fail. The leader **S3 can reach only S1**, which is not a majority. S1 can reach every server, so it would make a good leader.',
+      t(
+        'Six links fail. The leader **S3 can reach only S1**, which is not a majority. S1 can reach every server, so it would make a good leader.',
+      ),
       {
         targets: highlightServers(1, 3),
         question: multipleChoiceQuestion(
-          'Will S1 take over?',
-          ['Yes', 'S1 would first have to time out, and S3’s heartbeats keep resetting its timer.'],
-          ['No', 'S1 never times out, because S3’s heartbeats still reach it.', 'right'],
+          t('Will S1 take over?'),
+          [t('Yes'), t('S1 would first have to time out, and S3’s heartbeats keep resetting its timer.')],
+          [t('No'), t('S1 never times out, because S3’s heartbeats still reach it.'), 'right'],
         ),
         claims: { leaders: [3], down: [] },
       },
     ),
     createLessonStep(
       572,
-      'S2, S4 and S5 have timed out, but each reaches only S1, which **refuses their pre-votes**. Their terms stay at 1, so nothing makes S3 step down.',
+      t(
+        'S2, S4 and S5 have timed out, but each reaches only S1, which **refuses their pre-votes**. Their terms stay at 1, so nothing makes S3 step down.',
+      ),
       {
         targets: highlightServers(1, 2, 4, 5),
         question: multipleChoiceQuestion(
-          'What will happen to a write that reaches S3?',
-          ['S3 rejects it', 'S3 still considers itself the leader, so it accepts the command as usual.'],
+          t('What will happen to a write that reaches S3?'),
           [
-            'It stays uncommitted',
-            'S3 can replicate it only to S1, and two out of five is not a majority.',
+            t('S3 rejects it'),
+            t('S3 still considers itself the leader, so it accepts the command as usual.'),
+          ],
+          [
+            t('It stays uncommitted'),
+            t('S3 can replicate it only to S1, and two out of five is not a majority.'),
             'right',
           ],
           [
-            'S1 relays it to the others',
-            'Followers never forward entries. Only the leader sends AppendEntries.',
+            t('S1 relays it to the others'),
+            t('Followers never forward entries. Only the leader sends AppendEntries.'),
           ],
         ),
         claims: { leaders: [3], terms: { 1: 1, 2: 1, 3: 1, 4: 1, 5: 1 } },
@@ -185,7 +228,9 @@ export const leaderWithoutQuorumOutage = defineOutage({
     ),
     createLessonStep(
       1800,
-      'C1 has sent a write. S3 and S1 store it, but two of five is not a majority, so **C1 is still waiting**. Every server is up and there is a leader, yet nothing can commit.',
+      t(
+        'C1 has sent a write. S3 and S1 store it, but two of five is not a majority, so **C1 is still waiting**. Every server is up and there is a leader, yet nothing can commit.',
+      ),
       {
         targets: [...highlightServers(1, 3), ...highlightEntry(2, 1, 3)],
         shows: ['logs', 'clients'],
@@ -202,10 +247,12 @@ export const leaderWithoutQuorumOutage = defineOutage({
   remedy: {
     atMs: 290,
     act: changeSettingsIntervention({ checkQuorum: true }),
-    text: 'Go back to just before the fault. With **CheckQuorum**, a leader steps down if it has not heard from a majority within an election timeout. Thesis §6.2',
-    question: 'What if CheckQuorum is on?',
-    result: 'With CheckQuorum, S3 steps down, **S1 is elected**, and the write commits.',
-    cost: 'a brief network delay can now depose a leader that would have recovered.',
+    text: t(
+      'Go back to just before the fault. With **CheckQuorum**, a leader steps down if it has not heard from a majority within an election timeout. Thesis §6.2',
+    ),
+    question: t('What if CheckQuorum is on?'),
+    result: t('With CheckQuorum, S3 steps down, **S1 is elected**, and the write commits.'),
+    cost: t('A brief network delay can now depose a leader that would have recovered.'),
     targets: [...highlightServers(1), ...highlightEntry(3)],
     claims: { leaders: [1], committed: 3, replies: ['Done'] },
   },

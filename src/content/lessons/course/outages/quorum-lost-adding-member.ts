@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   changeSettingsIntervention,
@@ -9,35 +10,40 @@ import {
   scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 import { defineOutage } from './outage.ts'
 
 /** Adding a voter that never starts raises the quorum beyond the running servers (Thesis §4.2.1). */
 export const quorumLostAddingMemberOutage = defineOutage({
   id: 'quorum-lost-adding-member',
-  title: 'Quorum lost while adding a member',
-  description: 'A replacement server never starts, and the change cannot be undone.',
+  title: t('Quorum lost while adding a member'),
+  description: t('A replacement server never starts, and the change cannot be undone.'),
   thumbnail: 'L1 f1 x x',
-  misconception: 'Adding a server can only make a cluster more available.',
-  keywords: ['non-voting member', 'reconfiguration', 'replace a server', 'member add'],
+  misconception: t('Adding a server can only make a cluster more available.'),
+  keywords: listSearchTerms(msg('non-voting member, reconfiguration, replace a server, member add')),
   recap: [
-    'A new voter counts toward the quorum as soon as the configuration is appended, whether or not it is running.',
-    'If that leaves too few running servers, nothing can commit, including a change that would undo it.',
-    'Adding the server as a **learner** first avoids the risk.',
+    t(
+      'A new voter counts toward the quorum as soon as the configuration is appended, whether or not it is running.',
+    ),
+    t('If that leaves too few running servers, nothing can commit, including a change that would undo it.'),
+    t('Adding the server as a **learner** first avoids the risk.'),
   ],
   sources: [
     {
       kind: 'Bug report',
       title: 'can’t add or remove node in unhealthy cluster',
       publisher: 'etcd',
-      date: 'August 4, 2016',
+      date: '2016-08-04',
       url: 'https://github.com/etcd-io/etcd/issues/6103',
     },
   ],
-  report:
+  report: t(
     'In 2016, a production etcd cluster lost a machine. The operator added a replacement, which **failed to join**. With one member dead and one never started, the cluster was down, and it accepted no further membership change.',
-  simplifications:
+  ),
+  simplifications: t(
     'The real replacement had the wrong cluster ID, and ours simply crashes. The operator had first tried in vain to remove the dead member, which we leave out. New servers become voters at once.',
+  ),
   cluster: {
     seed: 1,
     servers: 3,
@@ -56,35 +62,43 @@ export const quorumLostAddingMemberOutage = defineOutage({
   steps: [
     createLessonStep(
       350,
-      '**S3 has failed.** Writes still commit, because S1 and S2 are two of three. The operator decides to add S4.',
+      t(
+        '**S3 has failed.** Writes still commit, because S1 and S2 are two of three. The operator decides to add S4.',
+      ),
       {
         targets: [...highlightServers(3), ...highlightEntry(2, 1, 2)],
         shows: ['logs'],
         question: multipleChoiceQuestion(
-          'How many servers will a commit need after that?',
-          ['Two', 'A majority is counted over all members, including those that are down.'],
-          ['Three', 'A majority of four is three, so S4 has to work from the start.', 'right'],
-          ['Four', 'A commit needs more than half of the members, not all of them.'],
+          t('How many servers will a commit need after that?'),
+          [t('Two'), t('A majority is counted over all members, including those that are down.')],
+          [t('Three'), t('A majority of four is three, so S4 has to work from the start.'), 'right'],
+          [t('Four'), t('A commit needs more than half of the members, not all of them.')],
         ),
         claims: { down: [3], committed: 2, replies: ['Done'] },
       },
     ),
     createLessonStep(
       700,
-      'S4 fails to start, but it already counts: a configuration takes effect as soon as it is appended. **Two of four is not a majority**, so neither the change nor the next write can commit. §6',
+      t(
+        'S4 fails to start, but it already counts: a configuration takes effect as soon as it is appended. **Two of four is not a majority**, so neither the change nor the next write can commit. §6',
+      ),
       {
         targets: [...highlightServers(3, 4), ...highlightEntry(3, 1, 2), ...highlightEntry(4, 1, 2)],
         shows: ['logs'],
         question: multipleChoiceQuestion(
-          'Would restarting S3 get the cluster going again?',
+          t('Would restarting S3 get the cluster going again?'),
           [
-            'Yes',
-            'S1, S2 and S3 are three out of four, which is enough to commit both the change and the write.',
+            t('Yes'),
+            t(
+              'S1, S2 and S3 are three out of four, which is enough to commit both the change and the write.',
+            ),
             'right',
           ],
           [
-            'No',
-            'A new configuration does not need the new server’s approval. Any three of its four members will do.',
+            t('No'),
+            t(
+              'A new configuration does not need the new server’s approval. Any three of its four members will do.',
+            ),
           ],
         ),
         claims: {
@@ -97,7 +111,9 @@ export const quorumLostAddingMemberOutage = defineOutage({
     ),
     createLessonStep(
       3700,
-      'The operator tries to undo this by removing S4, but S1 starts no change until the previous one commits. **The cluster is stuck**, with three requests waiting, until S3 or S4 comes up.',
+      t(
+        'The operator tries to undo this by removing S4, but S1 starts no change until the previous one commits. **The cluster is stuck**, with three requests waiting, until S3 or S4 comes up.',
+      ),
       {
         targets: [...highlightServers(1), ...highlightEntry(3, 1, 2)],
         shows: ['logs'],
@@ -112,10 +128,12 @@ export const quorumLostAddingMemberOutage = defineOutage({
   remedy: {
     atMs: 390,
     act: changeSettingsIntervention({ catchUp: true }),
-    text: 'Go back to just before the change. A new server can join as a **learner**, which receives the log but does not count toward a majority. It becomes a voter only after it has caught up. Thesis §4.2.1',
-    question: 'What if S4 joins as a learner?',
-    result: 'As a learner, S4 never counts. **The write commits**, and S1 eventually gives up adding S4.',
-    cost: 'adding a server takes longer, and until then the cluster cannot survive another failure.',
+    text: t(
+      'Go back to just before the change. A new server can join as a **learner**, which receives the log but does not count toward a majority. It becomes a voter only after it has caught up. Thesis §4.2.1',
+    ),
+    question: t('What if S4 joins as a learner?'),
+    result: t('As a learner, S4 never counts. **The write commits**, and S1 eventually gives up adding S4.'),
+    cost: t('Adding a server takes longer, and until then the cluster cannot survive another failure.'),
     targets: [...highlightServers(1, 2), ...highlightEntry(3, 1, 2)],
     claims: {
       voters: { 1: [1, 2, 3], 2: [1, 2, 3] },

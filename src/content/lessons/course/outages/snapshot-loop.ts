@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   changeSettingsIntervention,
   crashServer,
@@ -6,42 +7,47 @@ import {
   scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 import { defineOutage } from './outage.ts'
 
 /** A leader compacts its log faster than a follower can install a snapshot (§7). */
 export const snapshotLoopOutage = defineOutage({
   id: 'snapshot-loop',
-  title: 'A snapshot loop',
-  description: 'A restarted follower installs one snapshot after another and never catches up.',
+  title: t('A snapshot loop'),
+  description: t('A restarted follower installs one snapshot after another and never catches up.'),
   thumbnail: 'L1 f1 f1',
-  misconception: 'A follower that installs a snapshot has caught up.',
-  keywords: ['InstallSnapshot', 'log compaction', 'trailing logs', 'lagging follower'],
+  misconception: t('A follower that installs a snapshot has caught up.'),
+  keywords: listSearchTerms(msg('InstallSnapshot, log compaction, trailing logs, lagging follower')),
   recap: [
-    'After installing a snapshot, a follower needs the entries that come after it.',
-    'If the leader discards those entries during the transfer, the follower needs another snapshot and may never catch up.',
-    '**Retaining entries** behind each snapshot breaks the loop.',
+    t('After installing a snapshot, a follower needs the entries that come after it.'),
+    t(
+      'If the leader discards those entries during the transfer, the follower needs another snapshot and may never catch up.',
+    ),
+    t('**Retaining entries** behind each snapshot breaks the loop.'),
   ],
   sources: [
     {
       kind: 'Pull request',
       title: 'Allow raft TrailingLogs to be configured',
       publisher: 'Consul',
-      date: 'July 22, 2019',
+      date: '2019-07-22',
       url: 'https://github.com/hashicorp/consul/pull/6186',
     },
     {
       kind: 'Bug report',
       title: 'Improve observability around snapshot size vs trailing logs',
       publisher: 'Consul',
-      date: 'January 21, 2021',
+      date: '2021-01-21',
       url: 'https://github.com/hashicorp/consul/issues/9609',
     },
   ],
-  report:
+  report: t(
     'Consul’s maintainers describe a failure of large, busy clusters. A restarted follower downloads and restores a full snapshot, only to find that the leader’s log has moved on. It then **starts over with a newer snapshot**, indefinitely.',
-  simplifications:
+  ),
+  simplifications: t(
     'Consul kept 10,000 entries behind each snapshot, which was too few for these clusters. We keep none and take a snapshot every two entries. Tiny chunks stand in for a large snapshot that is slow to send and restore.',
+  ),
   cluster: {
     seed: 1,
     servers: 3,
@@ -56,24 +62,26 @@ export const snapshotLoopOutage = defineOutage({
   steps: [
     createLessonStep(
       775,
-      'S3 is back after a crash. S1 has discarded the entries that S3 needs, so it **sends a snapshot**. Clients keep writing. §7',
+      t(
+        'S3 is back after a crash. S1 has discarded the entries that S3 needs, so it **sends a snapshot**. Clients keep writing. §7',
+      ),
       {
         targets: highlightServers(1, 3),
         shows: ['logs'],
         question: multipleChoiceQuestion(
-          'What else does S3 need in order to catch up?',
+          t('What else does S3 need in order to catch up?'),
           [
-            'Nothing else',
-            'The snapshot is already out of date, because clients keep writing while it is being sent.',
+            t('Nothing else'),
+            t('The snapshot is already out of date, because clients keep writing while it is being sent.'),
           ],
           [
-            'The entries after the snapshot',
-            'S3 can catch up only if S1 still has those entries when the transfer ends.',
+            t('The entries after the snapshot'),
+            t('S3 can catch up only if S1 still has those entries when the transfer ends.'),
             'right',
           ],
           [
-            'The entries that the snapshot covers',
-            'The snapshot holds their result, so the entries themselves are no longer needed.',
+            t('The entries that the snapshot covers'),
+            t('The snapshot holds their result, so the entries themselves are no longer needed.'),
           ],
         ),
         claims: { down: [], snapshots: { 1: 6, 3: 0 }, lastIndexes: { 3: 2 } },
@@ -81,25 +89,29 @@ export const snapshotLoopOutage = defineOutage({
     ),
     createLessonStep(
       1172,
-      'S3 has installed the snapshot up to index 4, and needs entry 5 next. But S1 has meanwhile compacted its log up to index 10, so **it has to send another snapshot**.',
+      t(
+        'S3 has installed the snapshot up to index 4, and needs entry 5 next. But S1 has meanwhile compacted its log up to index 10, so **it has to send another snapshot**.',
+      ),
       {
         targets: highlightServers(1, 3),
         shows: ['logs'],
         question: multipleChoiceQuestion(
-          'Can the cluster still commit writes in the meantime?',
+          t('Can the cluster still commit writes in the meantime?'),
           [
-            'Yes',
-            'S1 and S2 are a majority, so clients notice nothing. That makes the problem easy to miss.',
+            t('Yes'),
+            t('S1 and S2 are a majority, so clients notice nothing. That makes the problem easy to miss.'),
             'right',
           ],
-          ['No', 'The leader never waits for a slow follower if it has a majority without it.'],
+          [t('No'), t('The leader never waits for a slow follower if it has a majority without it.')],
         ),
         claims: { snapshots: { 1: 10, 3: 4 } },
       },
     ),
     createLessonStep(
       2110,
-      'Two snapshots later, S3 is at index 12, and S1 has compacted up to 16. Writes still succeed, but **every commit depends on both S1 and S2**. If either fails, writes stop until S3 catches up.',
+      t(
+        'Two snapshots later, S3 is at index 12, and S1 has compacted up to 16. Writes still succeed, but **every commit depends on both S1 and S2**. If either fails, writes stop until S3 catches up.',
+      ),
       {
         targets: highlightServers(1, 3),
         shows: ['logs'],
@@ -110,10 +122,14 @@ export const snapshotLoopOutage = defineOutage({
   remedy: {
     atMs: 1172,
     act: changeSettingsIntervention({ retainedEntries: 8 }),
-    text: 'Go back to the end of the first transfer. Servers can **retain entries behind a snapshot**, enough to cover the writes that arrive during one transfer. Consul made this number configurable.',
-    question: 'What if servers retain eight entries?',
-    result: 'After one more snapshot, S1 still has the entries that follow it, and **S3 catches up**.',
-    cost: 'the log takes more space, and the loop returns if the snapshot or the write rate outgrows the setting.',
+    text: t(
+      'Go back to the end of the first transfer. Servers can **retain entries behind a snapshot**, enough to cover the writes that arrive during one transfer. Consul made this number configurable.',
+    ),
+    question: t('What if servers retain eight entries?'),
+    result: t('After one more snapshot, S1 still has the entries that follow it, and **S3 catches up**.'),
+    cost: t(
+      'The log takes more space, and the loop returns if the snapshot or the write rate outgrows the setting.',
+    ),
     targets: highlightServers(1, 3),
     claims: { leaders: [1], lastIndexes: { 1: 17, 2: 17, 3: 17 } },
   },

@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   buildGetCommand,
   buildPutCommand,
@@ -10,21 +11,24 @@ import {
   scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 import { defineOutage } from './outage.ts'
 
 /** A restarted follower answers a read from a state machine that it has not rebuilt yet (Thesis §6.4). */
 export const staleFollowerReadOutage = defineOutage({
   id: 'stale-follower-read',
-  title: 'A stale follower read',
-  description: 'A restarted follower reports that a committed key does not exist.',
+  title: t('A stale follower read'),
+  description: t('A restarted follower reports that a committed key does not exist.'),
   thumbnail: 'L1 f1 f1 | 3',
-  misconception: 'A read from a follower is at most slightly out of date.',
-  keywords: ['read replica', 'eventual consistency', 'linearizability', 'empty response'],
+  misconception: t('A read from a follower is at most slightly out of date.'),
+  keywords: listSearchTerms(msg('read replica, eventual consistency, linearizability, empty response')),
   recap: [
-    'A restarted follower has its log, but cannot apply it until a leader says what is committed.',
-    'If it answers reads on its own, there is no limit to how stale they can be.',
-    'With **ReadIndex**, a follower first gets the commit index from the leader and applies its log that far.',
+    t('A restarted follower has its log, but cannot apply it until a leader says what is committed.'),
+    t('If it answers reads on its own, there is no limit to how stale they can be.'),
+    t(
+      'With **ReadIndex**, a follower first gets the commit index from the leader and applies its log that far.',
+    ),
   ],
   sources: [
     {
@@ -32,21 +36,23 @@ export const staleFollowerReadOutage = defineOutage({
       title:
         'Flapping consul servers emit empty data for keyprefix watches leading to KV data loss when used with consul-replicate',
       publisher: 'Consul',
-      date: 'March 21, 2018',
+      date: '2018-03-21',
       url: 'https://github.com/hashicorp/consul/issues/3975',
     },
     {
       kind: 'Pull request',
       title: 'Avoid returning empty data on startup of a non-leader server',
       publisher: 'Consul',
-      date: 'August 21, 2018',
+      date: '2018-08-21',
       url: 'https://github.com/hashicorp/consul/pull/4554',
     },
   ],
-  report:
+  report: t(
     'In 2018, an operator was copying Consul keys to other data centers, with stale reads allowed. A restarting server answered with **an empty result instead of an error**, so the copying tool deleted the keys at every destination.',
-  simplifications:
+  ),
+  simplifications: t(
     'We follow the operator’s later reproduction: cut a follower off, restart it and read from it. One key stands for about 150,000, and we leave out the copying tool and the other data centers.',
+  ),
   cluster: {
     seed: 1,
     servers: 3,
@@ -64,45 +70,53 @@ export const staleFollowerReadOutage = defineOutage({
   steps: [
     createLessonStep(
       290,
-      'Every server has applied x←1. To take load off the leader, **followers answer reads** from their own state machines.',
+      t(
+        'Every server has applied x←1. To take load off the leader, **followers answer reads** from their own state machines.',
+      ),
       {
         targets: highlightEntry(2),
         shows: ['logs'],
         question: multipleChoiceQuestion(
-          'Is a follower’s state machine always as current as the leader’s?',
+          t('Is a follower’s state machine always as current as the leader’s?'),
           [
-            'Yes',
-            'They match right now, but a follower learns that an entry is committed only from a later AppendEntries.',
+            t('Yes'),
+            t(
+              'They match right now, but a follower learns that an entry is committed only from a later AppendEntries.',
+            ),
           ],
           [
-            'No',
-            'A follower applies an entry only after the leader says that it is committed, and that message can be late or lost.',
+            t('No'),
+            t(
+              'A follower applies an entry only after the leader says that it is committed, and that message can be late or lost.',
+            ),
             'right',
           ],
         ),
         claims: { data: [1, 2, 3].map((id) => [id, 'x', '1']), replies: ['Done'] },
       },
     ),
-    createLessonStep(401, '**S3 is cut off and restarts.** Its log, with x←1, survives on disk.', {
+    createLessonStep(401, t('**S3 is cut off and restarts.** Its log, with x←1, survives on disk.'), {
       targets: [...highlightServers(3), ...highlightEntry(2, 3)],
       shows: ['logs'],
       question: multipleChoiceQuestion(
-        'C1 asks S3 for x. What does it get?',
+        t('C1 asks S3 for x. What does it get?'),
         [
-          'The value 1',
-          'S3 stores the entry, but cannot apply it until it learns that the entry is committed.',
+          t('The value 1'),
+          t('S3 stores the entry, but cannot apply it until it learns that the entry is committed.'),
         ],
-        ['“No such key”', 'commitIndex restarts at 0, so S3’s state machine is empty.', 'right'],
+        [t('“No such key”'), t('commitIndex restarts at 0, so S3’s state machine is empty.'), 'right'],
         [
-          'A redirect to S1',
-          'Followers answer reads themselves here, and S3 has not heard from a leader since it restarted.',
+          t('A redirect to S1'),
+          t('Followers answer reads themselves here, and S3 has not heard from a leader since it restarted.'),
         ],
       ),
       claims: { down: [], stored: { index: 2, term: 1, on: [1, 2, 3] }, data: [[3, 'x', null]] },
     }),
     createLessonStep(
       720,
-      'S3 has not heard from a leader what is committed, so it has applied nothing. It told C1 that **x does not exist**. The logs are intact, but the read is not linearizable, and nothing limits how stale it can be.',
+      t(
+        'S3 has not heard from a leader what is committed, so it has applied nothing. It told C1 that **x does not exist**. The logs are intact, but the read is not linearizable, and nothing limits how stale it can be.',
+      ),
       {
         targets: [...highlightServers(3), ...highlightEntry(2, 3)],
         shows: ['logs', 'clients'],
@@ -113,10 +127,14 @@ export const staleFollowerReadOutage = defineOutage({
   remedy: {
     atMs: 440,
     act: changeSettingsIntervention({ followerReads: 'readIndex' }),
-    text: 'Consul’s fix was to refuse stale reads until a server has heard from a leader. **ReadIndex** goes further: before each read, a follower gets the commit index from the leader and applies its log that far. Thesis §6.4',
-    question: 'What if followers use ReadIndex?',
-    result: 'With ReadIndex, S3 turns C1 away. C1 retries at the leader and **reads the value 1**.',
-    cost: 'each read waits for the leader to confirm with a majority, and a follower that is cut off serves no reads.',
+    text: t(
+      'Consul’s fix was to refuse stale reads until a server has heard from a leader. **ReadIndex** goes further: before each read, a follower gets the commit index from the leader and applies its log that far. Thesis §6.4',
+    ),
+    question: t('What if followers use ReadIndex?'),
+    result: t('With ReadIndex, S3 turns C1 away. C1 retries at the leader and **reads the value 1**.'),
+    cost: t(
+      'Each read waits for the leader to confirm with a majority, and a follower that is cut off serves no reads.',
+    ),
     targets: highlightServers(1, 3),
     claims: { replies: ['Done', '1'], violations: [] },
   },

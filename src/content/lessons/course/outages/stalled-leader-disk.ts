@@ -1,4 +1,5 @@
 import { millis } from '../../../../core/base/ids.ts'
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -8,41 +9,46 @@ import {
   stallDisk,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 import { defineOutage } from './outage.ts'
 
 /** A leader whose disk has stalled keeps sending heartbeats, so that it is never replaced. */
 export const stalledLeaderDiskOutage = defineOutage({
   id: 'stalled-leader-disk',
-  title: 'A stalled leader disk',
-  description: 'The leader can no longer write, but its heartbeats keep it in office.',
+  title: t('A stalled leader disk'),
+  description: t('The leader can no longer write, but its heartbeats keep it in office.'),
   thumbnail: 'L1 f1 f1',
-  misconception: 'A leader that sends heartbeats is a leader that works.',
-  keywords: ['gray failure', 'fail-slow', 'slow disk', 'hung I/O', 'liveness'],
+  misconception: t('A leader that sends heartbeats is a leader that works.'),
+  keywords: listSearchTerms(msg('gray failure, fail-slow, slow disk, hung I/O, liveness')),
   recap: [
-    'Raft detects a failed leader only by its silence, so a leader that sends heartbeats but cannot write is never replaced.',
-    'A **watchdog** turns the stall into a crash, which Raft knows how to handle.',
+    t(
+      'Raft detects a failed leader only by its silence, so a leader that sends heartbeats but cannot write is never replaced.',
+    ),
+    t('A **watchdog** turns the stall into a crash, which Raft knows how to handle.'),
   ],
   sources: [
     {
       kind: 'Bug report',
       title: 'storage: node with stalled disk holds on to leases indefinitely',
       publisher: 'CockroachDB',
-      date: 'October 2019',
+      date: '2019-10',
       url: 'https://github.com/cockroachdb/cockroach/issues/41691',
     },
     {
       kind: 'Pull request',
       title: 'release-2.1: engine: properly support batches containing only…',
       publisher: 'CockroachDB',
-      date: 'October 19, 2019',
+      date: '2019-10-19',
       url: 'https://github.com/cockroachdb/cockroach/pull/41734',
     },
   ],
-  report:
+  report: t(
     'In 2019, the disk of one CockroachDB node stopped completing writes, and commands hung for a minute or more. Because of a bug, such a node could **keep sending heartbeats**, so other nodes did not take over its work.',
-  simplifications:
+  ),
+  simplifications: t(
     'CockroachDB has many Raft groups, with its own leases and heartbeats on top. We use one group, whose leader sends empty heartbeats while its entries wait for the disk. CheckQuorum is on, and the stall lasts five seconds.',
+  ),
   cluster: {
     seed: 1,
     servers: 3,
@@ -57,31 +63,41 @@ export const stalledLeaderDiskOutage = defineOutage({
   steps: [
     createLessonStep(
       340,
-      '**S1’s disk stalls** just before a write arrives. S1 holds the entry in memory, waiting to store it before sending it on.',
+      t(
+        '**S1’s disk stalls** just before a write arrives. S1 holds the entry in memory, waiting to store it before sending it on.',
+      ),
       {
         targets: [...highlightServers(1), ...highlightEntry(2, 1)],
         shows: ['logs'],
         question: multipleChoiceQuestion(
-          'Will CheckQuorum make S1 step down?',
-          ['Yes', 'The followers still reply to S1’s heartbeats, and CheckQuorum asks for nothing more.'],
-          ['No', 'CheckQuorum tests the network, not the disk, and S1’s network is fine.', 'right'],
+          t('Will CheckQuorum make S1 step down?'),
+          [
+            t('Yes'),
+            t('The followers still reply to S1’s heartbeats, and CheckQuorum asks for nothing more.'),
+          ],
+          [t('No'), t('CheckQuorum tests the network, not the disk, and S1’s network is fine.'), 'right'],
         ),
         claims: { stored: { index: 2, term: 1, on: [1] }, replies: ['waiting'] },
       },
     ),
     createLessonStep(
       981,
-      'An empty heartbeat needs no disk write, so **S2 and S3 still hear from S1** and never time out. They are a healthy majority, but they have no reason to hold an election.',
+      t(
+        'An empty heartbeat needs no disk write, so **S2 and S3 still hear from S1** and never time out. They are a healthy majority, but they have no reason to hold an election.',
+      ),
       {
         targets: highlightServers(2, 3),
         shows: ['logs'],
         question: multipleChoiceQuestion(
-          'What happens if C1 retries at S2?',
-          ['S2 redirects it to S1', 'As far as S2 can tell, S1 is a healthy leader.', 'right'],
-          ['S2 commits it with S3', 'Only a leader can append a client’s command, and S2 is a follower.'],
+          t('What happens if C1 retries at S2?'),
+          [t('S2 redirects it to S1'), t('As far as S2 can tell, S1 is a healthy leader.'), 'right'],
           [
-            'S2 starts an election',
-            'Only an expired election timer starts an election. A client’s request does not.',
+            t('S2 commits it with S3'),
+            t('Only a leader can append a client’s command, and S2 is a follower.'),
+          ],
+          [
+            t('S2 starts an election'),
+            t('Only an expired election timer starts an election. A client’s request does not.'),
           ],
         ),
         claims: { leaders: [1], terms: { 2: 1, 3: 1 }, committed: 1 },
@@ -89,7 +105,9 @@ export const stalledLeaderDiskOutage = defineOutage({
     ),
     createLessonStep(
       1900,
-      'C1 timed out and tried S2, which redirected it to S1. The retry is stuck behind the first attempt. **One bad disk has stopped all writes**, although Raft would have survived the loss of the whole server.',
+      t(
+        'C1 timed out and tried S2, which redirected it to S1. The retry is stuck behind the first attempt. **One bad disk has stopped all writes**, although Raft would have survived the loss of the whole server.',
+      ),
       {
         targets: [...highlightServers(1), ...highlightEntry(2, 1), ...highlightEntry(3, 1)],
         shows: ['logs', 'clients'],
@@ -100,10 +118,14 @@ export const stalledLeaderDiskOutage = defineOutage({
   remedy: {
     atMs: 800,
     act: crashServer(1),
-    text: 'Turn the stall into a failure that Raft handles. CockroachDB ties its heartbeats to a disk write, and has a **watchdog that kills the process** if a write takes too long. Ours allows half a second.',
-    question: 'What if a watchdog kills S1?',
-    result: 'Once S1 is down, **the others elect a leader**, and C1’s retry commits.',
-    cost: 'writes still stop until the watchdog fires, and too short a limit kills servers whose disks are merely busy.',
+    text: t(
+      'Turn the stall into a failure that Raft handles. CockroachDB ties its heartbeats to a disk write, and has a **watchdog that kills the process** if a write takes too long. Ours allows half a second.',
+    ),
+    question: t('What if a watchdog kills S1?'),
+    result: t('Once S1 is down, **the others elect a leader**, and C1’s retry commits.'),
+    cost: t(
+      'Writes still stop until the watchdog fires, and too short a limit kills servers whose disks are merely busy.',
+    ),
     targets: [...highlightServers(2, 3), ...highlightEntry(3, 2, 3)],
     claims: { down: [1], terms: { 2: 2, 3: 2 }, committed: 3, replies: ['Done'] },
   },

@@ -1,4 +1,5 @@
 import { millis } from '../../../../core/base/ids.ts'
+import { msg, t } from '../../../../core/i18n/translate.ts'
 import {
   buildGetCommand,
   buildPutCommand,
@@ -10,6 +11,7 @@ import {
   scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 import { defineOutage } from './outage.ts'
 
@@ -18,35 +20,41 @@ const SERVERS = [1, 2, 3]
 /** Servers that reply before their entries are on disk lose an acknowledged write in a power failure (Figure 2). */
 export const writesLostWithoutFsyncOutage = defineOutage({
   id: 'writes-lost-without-fsync',
-  title: 'Writes lost without fsync',
-  description: 'A power failure erases a write that all three servers had acknowledged.',
+  title: t('Writes lost without fsync'),
+  description: t('A power failure erases a write that all three servers had acknowledged.'),
   thumbnail: 'x x x',
-  misconception: 'Replication makes fsync unnecessary.',
-  keywords: ['durability', 'data loss', 'correlated failure', 'power outage'],
+  misconception: t('Replication makes fsync unnecessary.'),
+  keywords: listSearchTerms(msg('durability, data loss, correlated failure, power outage')),
   recap: [
-    'An entry that is only in the page cache is lost when the power fails, and replication does not help if every server fails at once.',
-    'Raft requires a server to write to **stable storage** before it replies, which in practice means waiting for fsync.',
+    t(
+      'An entry that is only in the page cache is lost when the power fails, and replication does not help if every server fails at once.',
+    ),
+    t(
+      'Raft requires a server to write to **stable storage** before it replies, which in practice means waiting for fsync.',
+    ),
   ],
   sources: [
     {
       kind: 'Test report',
       title: 'NATS 2.12.1',
       publisher: 'Jepsen',
-      date: 'December 8, 2025',
+      date: '2025-12-08',
       url: 'https://jepsen.io/analyses/nats-2.12.1',
     },
     {
       kind: 'Bug report',
       title: 'JetStream loses acknowledged writes by default due to deferred fsync',
       publisher: 'NATS',
-      date: 'November 19, 2025',
+      date: '2025-11-19',
       url: 'https://github.com/nats-io/nats-server/issues/7564',
     },
   ],
-  report:
+  report: t(
     'Jepsen tested NATS JetStream, which replicates with Raft. By default, it acknowledged writes at once but synced them to disk only every two minutes. In simulated power failures, it **lost acknowledged writes**.',
-  simplifications:
+  ),
+  simplifications: t(
     'We use a key-value store instead of a message stream, and flush after half a second. Terms and votes are always synced. We show only a failure of all servers, although Jepsen also lost writes after a single crash combined with delays.',
+  ),
   cluster: {
     seed: 1,
     servers: 3,
@@ -69,24 +77,28 @@ export const writesLostWithoutFsyncOutage = defineOutage({
   steps: [
     createLessonStep(
       1200,
-      'C1 has been told that x←1 is committed. Each server wrote it, but without **fsync**, it is only in the operating system’s page cache, shown hatched.',
+      t(
+        'C1 has been told that x←1 is committed. Each server wrote it, but without **fsync**, it is only in the operating system’s page cache, shown hatched.',
+      ),
       {
         targets: highlightEntry(2),
         shows: ['logs'],
         question: multipleChoiceQuestion(
-          'Which of these failures would lose x←1?',
+          t('Which of these failures would lose x←1?'),
           [
-            'All three lose power',
-            'The page cache is in memory, so all three copies would be erased at once.',
+            t('All three lose power'),
+            t('The page cache is in memory, so all three copies would be erased at once.'),
             'right',
           ],
           [
-            'The leader loses power',
-            'S2 and S3 would keep the entry, and S1 could not win an election without it.',
+            t('The leader loses power'),
+            t('S2 and S3 would keep the entry, and S1 could not win an election without it.'),
           ],
           [
-            'The network splits',
-            'A partition erases nothing. Each server would keep the entry and eventually flush it to disk.',
+            t('The network splits'),
+            t(
+              'A partition erases nothing. Each server would keep the entry and eventually flush it to disk.',
+            ),
           ],
         ),
         claims: { committed: 2, stored: { index: 2, term: 1, on: SERVERS }, replies: ['Done'] },
@@ -94,20 +106,26 @@ export const writesLostWithoutFsyncOutage = defineOutage({
     ),
     createLessonStep(
       1401,
-      'The power fails and returns. Each server restarts from its disk, and **entry 2 is gone from every log**. No server can tell that anything is missing.',
+      t(
+        'The power fails and returns. Each server restarts from its disk, and **entry 2 is gone from every log**. No server can tell that anything is missing.',
+      ),
       {
         targets: highlightServers(...SERVERS),
         shows: ['logs'],
         question: multipleChoiceQuestion(
-          'Will the cluster elect a leader and carry on?',
+          t('Will the cluster elect a leader and carry on?'),
           [
-            'Yes',
-            'The logs are identical and look intact, so an election proceeds as usual. The loss goes unnoticed.',
+            t('Yes'),
+            t(
+              'The logs are identical and look intact, so an election proceeds as usual. The loss goes unnoticed.',
+            ),
             'right',
           ],
           [
-            'No',
-            'To refuse, a server would have to know that an entry is missing, and nothing on its disk says so.',
+            t('No'),
+            t(
+              'To refuse, a server would have to know that an entry is missing, and nothing on its disk says so.',
+            ),
           ],
         ),
         claims: { down: [], logs: { 1: '1', 2: '1', 3: '1' } },
@@ -115,7 +133,9 @@ export const writesLostWithoutFsyncOutage = defineOutage({
     ),
     createLessonStep(
       2500,
-      'A new leader has reused index 2. C1 reads x and is told that **it does not exist**. Raft’s guarantees assume that a server stores an entry durably before it replies, and these servers did not.',
+      t(
+        'A new leader has reused index 2. C1 reads x and is told that **it does not exist**. Raft’s guarantees assume that a server stores an entry durably before it replies, and these servers did not.',
+      ),
       {
         targets: highlightEntry(2),
         shows: ['logs', 'clients'],
@@ -126,10 +146,12 @@ export const writesLostWithoutFsyncOutage = defineOutage({
   remedy: {
     atMs: 1090,
     act: changeSettingsIntervention({ replyBeforeFsync: false }),
-    text: 'Go back to just before the write. Figure 2 of the paper requires a server to **update stable storage before it responds**. In practice, that means calling fsync and waiting for it.',
-    question: 'What if servers wait for fsync?',
-    result: 'With fsync, **x←1 survives** the same power failure, and C1 reads it back.',
-    cost: 'every write now waits for the disks of a majority. Batching lets many writes share one fsync.',
+    text: t(
+      'Go back to just before the write. Figure 2 of the paper requires a server to **update stable storage before it responds**. In practice, that means calling fsync and waiting for it.',
+    ),
+    question: t('What if servers wait for fsync?'),
+    result: t('With fsync, **x←1 survives** the same power failure, and C1 reads it back.'),
+    cost: t('Every write now waits for the disks of a majority. Batching lets many writes share one fsync.'),
     targets: highlightEntry(2),
     claims: { stored: { index: 2, term: 1, on: SERVERS }, replies: ['Done', '1'], violations: [] },
   },

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest'
+import { importInChinese } from '../locales/testing/chinese.ts'
+import { parseTourMarkup } from './tour-markup.ts'
+
+const chinese = await importInChinese(() => import('./tour-markup.ts'))
+
+const outline = (spans: ReturnType<typeof parseTourMarkup>) =>
+  spans.map(({ kind, text }) => (kind === 'plain' ? text : `[${kind} ${text}]`)).join('')
+
+test.for([
+  ['The **leader**’s log is **empty**. Why?', 'The [bold leader’s] log is [bold empty.] Why?'],
+  ['It is _not_ C_old or C_new.', 'It is [italic not] C_old or C_new.'],
+  ['See §5.4.2. Thesis §9.6, D 4.1', 'See [citation §5.4.2]. [citation Thesis §9.6], [citation Thesis §4.1]'],
+  ['Figure 13, not Figure 4.2 or Figure 10.1', '[citation Figure 13], not Figure 4.2 or Figure 10.1'],
+  ['见博士论文 §9.6。', '见[citation Thesis §9.6]。'],
+] as const)('in either language, %s', ([text, expected]) => {
+  expect(outline(parseTourMarkup(text))).toBe(expected)
+  expect(outline(chinese.parseTourMarkup(text))).toBe(expected)
+})
+
+test.for([
+  ['它是**领导者**并且有**日志**。S2 没有。', '它是[bold 领导者]并且有[bold 日志。]S2 没有。'],
+  ['称为**空条目**（§8）。', '称为[bold 空条目]（[citation §8]）。'],
+  ['这_不是_图 2 或图13的规则', '这[italic 不是][citation Figure 2] 或[citation Figure 13]的规则'],
+] as const)('in Chinese, %s', ([text, expected]) => {
+  expect(outline(chinese.parseTourMarkup(text))).toBe(expected)
+})
