@@ -1,4 +1,5 @@
 import { clientId } from '../../core/base/ids.ts'
+import { msg } from '../../core/i18n/translate.ts'
 import {
   buildGetCommand,
   buildPutCommand,
@@ -40,16 +41,17 @@ export const clientSessionExamples = defineExampleScenarioVariants(
   { seed: 12, servers: 3, view: buildScenarioViewState(240, 1) },
   {
     id: 'lost-reply',
-    title: 'Applied twice',
-    description:
+    title: msg('Applied twice'),
+    description: msg(
       'The reply to x←1 is lost, so C1 retries the command. It is applied twice and overwrites the newer x←2 (§8).',
-    watchFor: 'Watch the value of x.',
+    ),
+    watchFor: msg('Watch the value of x.'),
     steps: [
-      [251, 'The command has been applied, and x is 1, but the reply to C1 is lost.', highlightEntry(2)],
-      [419, 'Meanwhile, another command has set x to 2.', highlightEntry(4)],
+      [251, msg('The command has been applied, and x is 1, but the reply to C1 is lost.'), highlightEntry(2)],
+      [419, msg('Meanwhile, another command has set x to 2.'), highlightEntry(4)],
       [
         526,
-        'C1 has retried its command. **It is applied a second time**, and x is 1 again. §8',
+        msg('C1 has retried its command. **It is applied a second time**, and x is 1 again. §8'),
         highlightEntry(2),
         highlightEntry(5),
       ],
@@ -60,16 +62,19 @@ export const clientSessionExamples = defineExampleScenarioVariants(
   },
   {
     id: 'lost-reply-session',
-    title: 'Applied once',
-    description:
+    title: msg('Applied once'),
+    description: msg(
       'In a session, each command has a serial number. The servers recognize the second x←1 and only repeat their reply (§8, Thesis §6.3).',
-    watchFor: 'Watch the value of x.',
+    ),
+    watchFor: msg('Watch the value of x.'),
     steps: [
-      [251, 'The command has been applied, and x is 1, but the reply to C1 is lost.', highlightEntry(3)],
-      [423, 'Meanwhile, another command has set x to 2.', highlightEntry(5)],
+      [251, msg('The command has been applied, and x is 1, but the reply to C1 is lost.'), highlightEntry(3)],
+      [423, msg('Meanwhile, another command has set x to 2.'), highlightEntry(5)],
       [
         530,
-        'C1 has retried its command. The servers recognize its serial number and **do not apply it twice**. §8',
+        msg(
+          'C1 has retried its command. The servers recognize its serial number and **do not apply it twice**. §8',
+        ),
         highlightEntry(3),
         highlightEntry(6),
       ],
@@ -105,14 +110,17 @@ export const staleReadExamples = defineExampleScenarioVariants(
   },
   {
     id: 'stale-read',
-    title: 'A stale read',
-    description:
+    title: msg('A stale read'),
+    description: msg(
       'S1 has been deposed but does not know it. It answers a read from its own state machine, which is out of date (Thesis §6.4).',
-    watchFor: 'Watch which server C1 asks for x.',
+    ),
+    watchFor: msg('Watch which server C1 asks for x.'),
     steps: [
       [
         717,
-        'S1 has replied that x is 1, but S2 is now the leader, and x is 2. **This is a stale read.** Thesis §6.4',
+        msg(
+          'S1 has replied that x is 1, but S2 is now the leader, and x is 2. **This is a stale read.** Thesis §6.4',
+        ),
         highlightEntry(2, 1),
         highlightEntry(4),
       ],
@@ -122,18 +130,21 @@ export const staleReadExamples = defineExampleScenarioVariants(
   },
   {
     id: 'stale-read-read-index',
-    title: 'ReadIndex: ask before you answer',
-    description:
+    title: msg('ReadIndex: ask before you answer'),
+    description: msg(
       'S1 may answer only after a majority confirms that it is still the leader. That never happens, so C1 gets its reply from S2 (Thesis §6.4).',
-    watchFor: 'Watch whether S1 answers.',
+    ),
+    watchFor: msg('Watch whether S1 answers.'),
     steps: [
       [
         720,
-        'S1 sends heartbeats to confirm that it is still the leader. Nobody replies, so **it does not answer**.',
+        msg(
+          'S1 sends heartbeats to confirm that it is still the leader. Nobody replies, so **it does not answer**.',
+        ),
       ],
       [
         993,
-        'C1 has asked S2 instead and learned that x is 2. The reply is late but correct. Thesis §6.4',
+        msg('C1 has asked S2 instead and learned that x is 2. The reply is late but correct. Thesis §6.4'),
         highlightEntry(4),
       ],
     ],
@@ -141,30 +152,34 @@ export const staleReadExamples = defineExampleScenarioVariants(
   },
   {
     id: 'stale-read-lease',
-    title: 'A lease that has expired',
-    description:
+    title: msg('A lease that has expired'),
+    description: msg(
       'S1 may answer on its own only while its lease lasts. The lease has expired and S1 has stepped down, so S2 answers (Thesis §6.4.1).',
-    watchFor: 'Watch whether S1 answers.',
+    ),
+    watchFor: msg('Watch whether S1 answers.'),
     steps: [
       [
         701,
-        'S1’s lease has expired, and it has stepped down. It rejects C1’s request.',
+        msg('S1’s lease has expired, and it has stepped down. It rejects C1’s request.'),
         highlightMessage(1, 11, 2),
       ],
-      [806, 'S2 replies that x is 2. Thesis §6.4.1', highlightEntry(4)],
+      [806, msg('S2 replies that x is 2. Thesis §6.4.1'), highlightEntry(4)],
     ],
     settings: { reads: 'lease' },
   },
   {
     id: 'stale-read-slow-clock',
-    title: 'A lease broken by a slow clock',
-    description:
+    title: msg('A lease broken by a slow clock'),
+    description: msg(
       'S1’s clock runs at a quarter of the normal speed, so S1 trusts a lease that has expired. It returns a stale value (Thesis §6.4.1).',
-    watchFor: 'Watch the lease around S1.',
+    ),
+    watchFor: msg('Watch the lease around S1.'),
     steps: [
       [
         717,
-        'By its own slow clock, S1’s lease is still valid. It replies that x is 1, but **x is 2**. Thesis §6.4.1',
+        msg(
+          'By its own slow clock, S1’s lease is still valid. It replies that x is 1, but **x is 2**. Thesis §6.4.1',
+        ),
         highlightEntry(2, 1),
         highlightEntry(4),
       ],

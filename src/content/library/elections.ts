@@ -1,4 +1,5 @@
 import { millis } from '../../core/base/ids.ts'
+import { msg } from '../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   buildScenario,
@@ -14,7 +15,7 @@ import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.
 import { defineExampleScenarioVariants, scenarioToLibraryEntry } from './entry.ts'
 
 const firstElectionScenario = buildScenario({
-  name: 'The first election',
+  name: msg('The first election'),
   seed: 12,
   view: buildScenarioViewState(165),
 })
@@ -22,13 +23,17 @@ const firstElectionScenario = buildScenario({
 /** Example scenario: the first server to time out becomes a candidate and wins the election (Raft §5.2). */
 export const firstElectionExample = scenarioToLibraryEntry('Leader election', firstElectionScenario, {
   id: 'first-election',
-  title: 'The first election',
-  description: 'S4 times out first and requests votes. With three of the five votes, it becomes the leader.',
-  watchFor: 'Watch S4’s election timer run out.',
+  title: msg('The first election'),
+  description: msg(
+    'S4 times out first and requests votes. With three of the five votes, it becomes the leader.',
+  ),
+  watchFor: msg('Watch S4’s election timer run out.'),
   steps: [
     [
       174,
-      'Nobody has heard from a leader, and S4 times out first. It votes for itself and sends RequestVote to the others.',
+      msg(
+        'Nobody has heard from a leader, and S4 times out first. It votes for itself and sends RequestVote to the others.',
+      ),
       highlightMessage(4, 1, 1),
       highlightMessage(4, 2, 1),
       highlightMessage(4, 3, 1),
@@ -36,7 +41,7 @@ export const firstElectionExample = scenarioToLibraryEntry('Leader election', fi
     ],
     [
       193,
-      'Each server has **one vote** per term. S4 was the first to ask, so it gets all of them.',
+      msg('Each server has **one vote** per term. S4 was the first to ask, so it gets all of them.'),
       highlightMessage(1, 4, 1),
       highlightMessage(2, 4, 1),
       highlightMessage(3, 4, 1),
@@ -44,7 +49,9 @@ export const firstElectionExample = scenarioToLibraryEntry('Leader election', fi
     ],
     [
       203,
-      'S4 has three of the five votes, so **it is the leader of term 1**. Two more votes are still in flight. §5.2',
+      msg(
+        'S4 has three of the five votes, so **it is the leader of term 1**. Two more votes are still in flight. §5.2',
+      ),
       highlightMessage(1, 4, 1),
       highlightMessage(5, 4, 1),
     ],
@@ -53,7 +60,7 @@ export const firstElectionExample = scenarioToLibraryEntry('Leader election', fi
 
 /** A scenario seeded so that three of five servers time out almost simultaneously and none wins term 1. */
 export const splitVoteScenario = buildScenario({
-  name: 'A split vote',
+  name: msg('A split vote'),
   seed: 1936,
   settings: { electionTimeoutMax: millis(180) },
   view: buildScenarioViewState(148),
@@ -62,31 +69,36 @@ export const splitVoteScenario = buildScenario({
 /** Example scenario: randomized election timeouts resolve a split vote (Raft §5.2). */
 export const splitVoteExample = scenarioToLibraryEntry('Leader election', splitVoteScenario, {
   id: 'split-vote',
-  title: 'A split vote',
-  description:
+  title: msg('A split vote'),
+  description: msg(
     'Three servers start an election at almost the same time, and none gets three votes. New random timeouts break the tie.',
-  watchFor: 'Watch the colors: each vote has the color of its candidate.',
+  ),
+  watchFor: msg('Watch the colors: each vote has the color of its candidate.'),
   steps: [
-    [152, 'S2, S4 and S5 have become candidates within two milliseconds. Each has voted for itself.'],
+    [152, msg('S2, S4 and S5 have become candidates within two milliseconds. Each has voted for itself.')],
     [
       171,
-      'S3 has voted for S2, and S1 for S5. S4 has only its own vote. **No candidate can get three.**',
+      msg('S3 has voted for S2, and S1 for S5. S4 has only its own vote. **No candidate can get three.**'),
       highlightMessage(3, 2, 1),
       highlightMessage(1, 5, 1),
     ],
     [
       309,
-      'Each server waits for a new random timeout. S5’s expires well before the others, and it starts term 2.',
+      msg(
+        'Each server waits for a new random timeout. S5’s expires well before the others, and it starts term 2.',
+      ),
     ],
     [
       335,
-      'This time S5 has no rival, and **it wins term 2**. Random timeouts make a second split vote unlikely. §5.2',
+      msg(
+        'This time S5 has no rival, and **it wins term 2**. Random timeouts make a second split vote unlikely. §5.2',
+      ),
     ],
   ],
 })
 
 const leaderCrashScenario = buildScenario({
-  name: 'The leader crashes',
+  name: msg('The leader crashes'),
   seed: 12,
   script: [
     scriptItemAtMs(10, expireElectionTimer(3)),
@@ -101,15 +113,17 @@ const leaderCrashScenario = buildScenario({
 /** Example scenario: followers miss a crashed leader's heartbeats and elect a new leader (Raft §5.2). */
 export const leaderCrashExample = scenarioToLibraryEntry('Leader election', leaderCrashScenario, {
   id: 'leader-crash',
-  title: 'The leader crashes',
-  description: 'The leader, S3, crashes. A follower times out and takes over. S3 then rejoins as a follower.',
-  watchFor: 'Watch how long the cluster goes without a leader.',
+  title: msg('The leader crashes'),
+  description: msg(
+    'The leader, S3, crashes. A follower times out and takes over. S3 then rejoins as a follower.',
+  ),
+  watchFor: msg('Watch how long the cluster goes without a leader.'),
   steps: [
-    [251, 'S3 has crashed. The others don’t know yet, but its heartbeats have stopped.'],
-    [419, 'S1 times out. After 168 ms without a leader, it starts an election for term 2.'],
-    [449, 'S1 has three of the five votes and **is the leader of term 2**.'],
-    [701, 'S3 has restarted. It reloads its log from disk and follows the new leader.'],
-    [875, 'A new command is committed, as if nothing had happened. §5.2', highlightEntry(2)],
+    [251, msg('S3 has crashed. The others don’t know yet, but its heartbeats have stopped.')],
+    [419, msg('S1 times out. After 168 ms without a leader, it starts an election for term 2.')],
+    [449, msg('S1 has three of the five votes and **is the leader of term 2**.')],
+    [701, msg('S3 has restarted. It reloads its log from disk and follows the new leader.')],
+    [875, msg('A new command is committed, as if nothing had happened. §5.2'), highlightEntry(2)],
   ],
 })
 
@@ -119,13 +133,14 @@ export const leadershipTransferExamples = defineExampleScenarioVariants(
   { seed: 16, view: buildScenarioViewState(295, 1) },
   {
     id: 'maintenance',
-    title: 'A leader is switched off',
-    description:
+    title: msg('A leader is switched off'),
+    description: msg(
       'S1 is shut down without warning. There is no leader until another server times out and wins an election (§5.2, Thesis §3.10).',
-    watchFor: 'Watch how long the cluster goes without a leader.',
+    ),
+    watchFor: msg('Watch how long the cluster goes without a leader.'),
     steps: [
-      [401, 'S1 is shut down. The others keep waiting for its heartbeats.'],
-      [601, 'S4 is the new leader. The cluster went 200 ms without one. §5.2'],
+      [401, msg('S1 is shut down. The others keep waiting for its heartbeats.')],
+      [601, msg('S4 is the new leader. The cluster went 200 ms without one. §5.2')],
     ],
     script: [
       scriptItemAtMs(10, expireElectionTimer(1)),
@@ -135,14 +150,15 @@ export const leadershipTransferExamples = defineExampleScenarioVariants(
   },
   {
     id: 'maintenance-transfer',
-    title: 'A leader hands over first',
-    description:
+    title: msg('A leader hands over first'),
+    description: msg(
       'Before it shuts down, S1 tells S3 to start an election. S3 takes over without waiting for a timeout (TimeoutNow, Thesis §3.10).',
-    watchFor: 'Watch the crown move from S1 to S3.',
+    ),
+    watchFor: msg('Watch the crown move from S1 to S3.'),
     steps: [
-      [320, 'S3 does not wait for its timeout, because the leader told it to start an election.'],
-      [352, '**S3 is the new leader.** The cluster went only 16 ms without one.'],
-      [401, 'S1 is shut down, and S3 remains the leader. Thesis §3.10'],
+      [320, msg('S3 does not wait for its timeout, because the leader told it to start an election.')],
+      [352, msg('**S3 is the new leader.** The cluster went only 16 ms without one.')],
+      [401, msg('S1 is shut down, and S3 remains the leader. Thesis §3.10')],
     ],
     script: [
       scriptItemAtMs(10, expireElectionTimer(1)),

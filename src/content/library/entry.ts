@@ -1,5 +1,5 @@
 import { millis } from '../../core/base/ids.ts'
-import { t } from '../../core/i18n/translate.ts'
+import { msg, t } from '../../core/i18n/translate.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { buildScenario, type ScenarioOptions } from '../../core/scenario/script-builders.ts'
 import type { SettingKey } from '../../core/scenario/settings/definition.ts'
@@ -10,16 +10,16 @@ import type { Settings } from '../../core/simulation/settings.ts'
 
 /** The scenario library's chapter titles, in recommended order. Show them with `t`. */
 export const SCENARIO_LIBRARY_CHAPTERS = [
-  'Leader election',
-  'Log replication',
-  'Unreliable networks',
-  'Avoiding needless elections',
-  'Log compaction',
-  'Membership changes',
-  'Handing over leadership',
-  'Clients and reads',
-  'Performance',
-  'Faulty disks',
+  msg('Leader election'),
+  msg('Log replication'),
+  msg('Unreliable networks'),
+  msg('Avoiding needless elections'),
+  msg('Log compaction'),
+  msg('Membership changes'),
+  msg('Handing over leadership'),
+  msg('Clients and reads'),
+  msg('Performance'),
+  msg('Faulty disks'),
 ] as const
 
 /** The title of a chapter in the scenario library. */

@@ -1,3 +1,4 @@
+import { msg } from '../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   buildScenarioViewState,
@@ -35,15 +36,16 @@ export const lostVoteExamples = defineExampleScenarioVariants(
   { seed: 18, servers: 3, view: buildScenarioViewState(72, 3) },
   {
     id: 'kept-vote',
-    title: 'A vote that is remembered',
-    description:
+    title: msg('A vote that is remembered'),
+    description: msg(
       'S3 voted for S1, crashed and restarted. Its vote is on disk, so it won’t vote for S2 in the same term (§5.1, §5.2).',
-    watchFor: 'Watch how S3 replies to S2.',
+    ),
+    watchFor: msg('Watch how S3 replies to S2.'),
     steps: [
-      [77, 'S3 has restarted and reloaded its vote for S1 from disk.'],
+      [77, msg('S3 has restarted and reloaded its vote for S1 from disk.')],
       [
         105,
-        'S2 requests a vote in the same term. S3 **remembers its vote** and refuses. §5.2',
+        msg('S2 requests a vote in the same term. S3 **remembers its vote** and refuses. §5.2'),
         highlightMessage(3, 2, 1),
       ],
     ],
@@ -51,14 +53,15 @@ export const lostVoteExamples = defineExampleScenarioVariants(
   },
   {
     id: 'lost-vote',
-    title: 'A vote that is forgotten',
-    description:
+    title: msg('A vote that is forgotten'),
+    description: msg(
       'S3’s disk loses its vote, which Raft assumes never happens. S3 votes again, and term 1 gets two leaders (§5.2).',
-    watchFor: 'Watch how S3 replies to S2.',
+    ),
+    watchFor: msg('Watch how S3 replies to S2.'),
     steps: [
-      [76, 'S3 has restarted, but its disk has lost the vote for S1.'],
-      [99, 'S2 requests a vote in the same term, and **S3 votes again**.', highlightMessage(3, 2, 1)],
-      [110, 'Now term 1 has two leaders: S1 and S2. §5.2'],
+      [76, msg('S3 has restarted, but its disk has lost the vote for S1.')],
+      [99, msg('S2 requests a vote in the same term, and **S3 votes again**.'), highlightMessage(3, 2, 1)],
+      [110, msg('Now term 1 has two leaders: S1 and S2. §5.2')],
     ],
     script: twoCandidates(restartWithDataLoss(3, 'vote')),
     violatesSafety: true,
@@ -87,32 +90,34 @@ export const lostDiskExamples = defineExampleScenarioVariants(
   { seed: 19, servers: 3, settings: LONG_CLIENT_TIMEOUTS, view: buildScenarioViewState(202, 3) },
   {
     id: 'kept-disk',
-    title: 'A committed entry survives',
-    description:
+    title: msg('A committed entry survives'),
+    description: msg(
       'S3 crashed and restarted with its log intact. It won’t vote for S2, which lacks the committed entry (§5.4.1).',
-    watchFor: 'Watch whether S2 gets S3’s vote.',
+    ),
+    watchFor: msg('Watch whether S2 gets S3’s vote.'),
     steps: [
-      [207, 'S3 has restarted and reloaded the committed entry from disk.', highlightEntry(1, 3)],
+      [207, msg('S3 has restarted and reloaded the committed entry from disk.'), highlightEntry(1, 3)],
       [
         275,
-        'S2 lacks that entry, so **S3 won’t vote for it**.',
+        msg('S2 lacks that entry, so **S3 won’t vote for it**.'),
         highlightEntry(1, 3),
         highlightMessage(3, 2, 1),
       ],
-      [447, 'S3 wins instead, and the entry is safe. §5.4.1', highlightEntry(1, 3)],
+      [447, msg('S3 wins instead, and the entry is safe. §5.4.1'), highlightEntry(1, 3)],
     ],
     script: onTwoOfThree(crashServer(3), restartServer(3)),
   },
   {
     id: 'lost-disk',
-    title: 'A committed entry is lost',
-    description:
+    title: msg('A committed entry is lost'),
+    description: msg(
       'S3 restarts with an empty disk, which Raft assumes never happens. It helps elect S2, which lacks a committed entry (§5.4.1).',
-    watchFor: 'Watch whether S2 gets S3’s vote.',
+    ),
+    watchFor: msg('Watch whether S2 gets S3’s vote.'),
     steps: [
-      [206, 'S3 has restarted with an empty disk.'],
-      [274, 'S3’s log is now empty, so it votes for S2.', highlightMessage(3, 2, 1)],
-      [293, 'S2 is the leader, but it **lacks the committed entry**. §5.4.1', highlightEntry(1, 1)],
+      [206, msg('S3 has restarted with an empty disk.')],
+      [274, msg('S3’s log is now empty, so it votes for S2.'), highlightMessage(3, 2, 1)],
+      [293, msg('S2 is the leader, but it **lacks the committed entry**. §5.4.1'), highlightEntry(1, 1)],
     ],
     script: onTwoOfThree(restartWithDataLoss(3, 'disk')),
     violatesSafety: true,

@@ -1,4 +1,5 @@
 import { millis } from '../../core/base/ids.ts'
+import { msg } from '../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   buildScenarioViewState,
@@ -31,40 +32,44 @@ export const preVoteExamples = defineExampleScenarioVariants(
   },
   {
     id: 'disruptive-rejoin',
-    title: 'A returning server causes trouble',
-    description:
+    title: msg('A returning server causes trouble'),
+    description: msg(
       'While S2 was cut off, it started one election after another. When it rejoins, its higher term deposes a healthy leader (Thesis §9.6).',
-    watchFor: 'Watch S2’s term.',
+    ),
+    watchFor: msg('Watch S2’s term.'),
     steps: [
-      [981, 'S2 is reconnected. It has reached term 4, while all the others are in term 1.'],
-      [1049, 'S1 sees term 4 and **steps down**, although nothing was wrong with it.'],
+      [981, msg('S2 is reconnected. It has reached term 4, while all the others are in term 1.')],
+      [1049, msg('S1 sees term 4 and **steps down**, although nothing was wrong with it.')],
       [
         1237,
-        'S2 requests votes but gets none, because its log is empty. Now there is no leader at all.',
+        msg('S2 requests votes but gets none, because its log is empty. Now there is no leader at all.'),
         highlightMessage(1, 2, 25),
         highlightMessage(3, 2, 3),
         highlightMessage(4, 2, 3),
         highlightMessage(5, 2, 3),
       ],
-      [1289, 'S4 finally wins term 7. S2 has left the cluster without a leader for 240 ms. Thesis §9.6'],
+      [1289, msg('S4 finally wins term 7. S2 has left the cluster without a leader for 240 ms. Thesis §9.6')],
     ],
   },
   {
     id: 'disruptive-rejoin-pre-vote',
-    title: 'A returning server just follows',
-    description:
+    title: msg('A returning server just follows'),
+    description: msg(
       'S2 only asked whether it could win, so it kept its term. When it rejoins, it simply follows the leader again (PreVote, Thesis §9.6).',
-    watchFor: 'Watch S2’s term.',
+    ),
+    watchFor: msg('Watch S2’s term.'),
     steps: [
       [
         1008,
-        'S2 asks whether it could win. The others say no, because they have a leader. **S2 stays in term 1.**',
+        msg(
+          'S2 asks whether it could win. The others say no, because they have a leader. **S2 stays in term 1.**',
+        ),
         highlightMessage(1, 2, 22),
         highlightMessage(3, 2, 1),
         highlightMessage(4, 2, 1),
         highlightMessage(5, 2, 1),
       ],
-      [1033, 'S2 hears from S1 again and follows it. S1 was the leader throughout. Thesis §9.6'],
+      [1033, msg('S2 hears from S1 again and follows it. S1 was the leader throughout. Thesis §9.6')],
     ],
     settings: { preVote: true },
   },
@@ -86,36 +91,40 @@ export const checkQuorumExamples = defineExampleScenarioVariants(
   },
   {
     id: 'lonely-leader',
-    title: 'A leader that is cut off',
-    description:
+    title: msg('A leader that is cut off'),
+    description: msg(
       'S1 is cut off but still believes that it is the leader. It accepts C1’s command and cannot commit it, so C1 waits (Thesis §6.2).',
-    watchFor: 'Watch C1 wait for S1.',
+    ),
+    watchFor: msg('Watch C1 wait for S1.'),
     steps: [
       [
         712,
-        'S1 appends the command to its log. No other server will ever see that entry.',
+        msg('S1 appends the command to its log. No other server will ever see that entry.'),
         highlightEntry(1, 1),
       ],
-      [1901, 'After 1,200 ms, C1 times out and tries another server.'],
-      [1990, 'By now S3 is the leader. It replies within 90 ms.'],
-      [2414, 'The partition heals. S1 learns that it was deposed and deletes its entry. Thesis §6.2'],
+      [1901, msg('After 1,200 ms, C1 times out and tries another server.')],
+      [1990, msg('By now S3 is the leader. It replies within 90 ms.')],
+      [2414, msg('The partition heals. S1 learns that it was deposed and deletes its entry. Thesis §6.2')],
     ],
   },
   {
     id: 'lonely-leader-check-quorum',
-    title: 'A leader that notices the cut',
-    description:
+    title: msg('A leader that notices the cut'),
+    description: msg(
       'S1 does not hear from a majority, so it steps down. It rejects C1’s command at once, and another leader answers (CheckQuorum, Thesis §6.2).',
-    watchFor: 'Watch how soon C1 gets its reply.',
+    ),
+    watchFor: msg('Watch how soon C1 gets its reply.'),
     steps: [
       [
         712,
-        'S1 has not heard from a majority and **has stepped down**. It rejects C1’s command at once.',
+        msg('S1 has not heard from a majority and **has stepped down**. It rejects C1’s command at once.'),
         highlightMessage(1, 11, 1),
       ],
       [
         874,
-        'C1 has found the new leader, S3. It gets its reply after 174 ms instead of 1,289 ms. Thesis §6.2',
+        msg(
+          'C1 has found the new leader, S3. It gets its reply after 174 ms instead of 1,289 ms. Thesis §6.2',
+        ),
       ],
     ],
     settings: { checkQuorum: true },
@@ -141,68 +150,77 @@ export const asymmetricPartitionExamples = defineExampleScenarioVariants(
   },
   {
     id: 'one-way-cut',
-    title: 'A leader that can send, but not receive',
-    description:
+    title: msg('A leader that can send, but not receive'),
+    description: msg(
       'S1’s heartbeats prevent elections, but no reply reaches S1. Nothing is committed while the cut lasts (Thesis §6.2).',
-    watchFor: 'Watch which messages reach S1.',
+    ),
+    watchFor: msg('Watch which messages reach S1.'),
     steps: [
-      [301, 'S1 no longer hears from the others, but they still hear from S1.'],
+      [301, msg('S1 no longer hears from the others, but they still hear from S1.')],
       [
         738,
-        'S1 appends a command and replicates it. Every reply is lost, so **nothing is committed**.',
+        msg('S1 appends a command and replicates it. Every reply is lost, so **nothing is committed**.'),
         highlightEntry(1, 1),
         highlightMessage(1, 2, 16),
         highlightMessage(1, 3, 16),
         highlightMessage(1, 4, 16),
         highlightMessage(1, 5, 16),
       ],
-      [1829, 'The links are restored, and the replies get through. C1 has waited 1,128 ms. Thesis §6.2'],
+      [1829, msg('The links are restored, and the replies get through. C1 has waited 1,128 ms. Thesis §6.2')],
     ],
   },
   {
     id: 'one-way-cut-pre-vote',
-    title: 'One-way cut: PreVote is not enough',
-    description:
+    title: msg('One-way cut: PreVote is not enough'),
+    description: msg(
       'PreVote alone changes nothing. Every server still hears from S1, so none starts an election (Thesis §6.2, Thesis §9.6).',
-    watchFor: 'Watch whether any server starts an election.',
+    ),
+    watchFor: msg('Watch whether any server starts an election.'),
     steps: [
-      [301, 'S1 no longer hears from the others, but they still hear from S1.'],
+      [301, msg('S1 no longer hears from the others, but they still hear from S1.')],
       [
         738,
-        'S1’s heartbeats keep arriving, so no server starts an election. **Nothing is committed.**',
+        msg('S1’s heartbeats keep arriving, so no server starts an election. **Nothing is committed.**'),
         highlightEntry(1, 1),
       ],
-      [1830, 'Only restoring the links helps. C1 gets its reply after 1,130 ms. Thesis §6.2'],
+      [1830, msg('Only restoring the links helps. C1 gets its reply after 1,130 ms. Thesis §6.2')],
     ],
     settings: { preVote: true },
   },
   {
     id: 'one-way-cut-check-quorum',
-    title: 'One-way cut: CheckQuorum is not enough',
-    description:
+    title: msg('One-way cut: CheckQuorum is not enough'),
+    description: msg(
       'S1 steps down, and another server takes over. But S1 keeps raising its term and later deposes the new leader (Thesis §6.2, Thesis §9.6).',
-    watchFor: 'Watch S1’s term after it steps down.',
+    ),
+    watchFor: msg('Watch S1’s term after it steps down.'),
     steps: [
-      [489, 'S1 has not heard from a majority for too long, so it steps down.'],
-      [652, 'S4 is the leader of term 2, and the cluster can commit again.'],
+      [489, msg('S1 has not heard from a majority for too long, so it steps down.')],
+      [652, msg('S4 is the leader of term 2, and the cluster can commit again.')],
       [
         1491,
-        'S1 does not hear from a leader, so it starts one election after another. It has reached term 6.',
+        msg(
+          'S1 does not hear from a leader, so it starts one election after another. It has reached term 6.',
+        ),
       ],
-      [1862, 'The links are restored. S4 sees term 7 and **has to step down**. Thesis §9.6'],
+      [1862, msg('The links are restored. S4 sees term 7 and **has to step down**. Thesis §9.6')],
     ],
     settings: { checkQuorum: true },
   },
   {
     id: 'one-way-cut-both',
-    title: 'One-way cut: PreVote and CheckQuorum',
-    description:
+    title: msg('One-way cut: PreVote and CheckQuorum'),
+    description: msg(
       'S1 steps down, and another server takes over. When the links are restored, S1 follows it without starting a new term (Thesis §6.2, Thesis §9.6).',
-    watchFor: 'Watch S1’s term after it steps down.',
+    ),
+    watchFor: msg('Watch S1’s term after it steps down.'),
     steps: [
-      [518, 'S1 has not heard from a majority for too long, so it steps down.'],
-      [713, 'S4 is the leader of term 2.'],
-      [878, 'C1 has its reply. S1 only asks whether it could win, so **its term stays low**. Thesis §9.6'],
+      [518, msg('S1 has not heard from a majority for too long, so it steps down.')],
+      [713, msg('S4 is the leader of term 2.')],
+      [
+        878,
+        msg('C1 has its reply. S1 only asks whether it could win, so **its term stays low**. Thesis §9.6'),
+      ],
     ],
     settings: { preVote: true, checkQuorum: true },
   },

@@ -1,3 +1,4 @@
+import { t } from '../../core/i18n/translate.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { clientSessionExamples, staleReadExamples } from './clients.ts'
 import {
@@ -40,8 +41,8 @@ export type { ScenarioLibraryEntry as LibraryEntry }
 export const SCENARIO_LIBRARY: readonly ScenarioLibraryEntry[] = [
   {
     id: 'fresh',
-    title: 'Fresh cluster',
-    description: 'Five servers have just started. Wait for a leader, or intervene.',
+    title: t('Fresh cluster'),
+    description: t('Five servers have just started. Wait for a leader, or intervene.'),
     chapter: 'Leader election',
     variantGroup: null,
     violatesSafety: false,

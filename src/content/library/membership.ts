@@ -1,4 +1,5 @@
 import { millis } from '../../core/base/ids.ts'
+import { msg } from '../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   buildScenarioViewState,
@@ -40,34 +41,38 @@ export const addServerExamples = defineExampleScenarioVariants(
   },
   {
     id: 'new-server',
-    title: 'A new server stops all commits',
-    description:
+    title: msg('A new server stops all commits'),
+    description: msg(
       'S4 joins with an empty log but can vote at once. With S3 down, nothing is committed until S4 has the whole log (Thesis §4.2.1).',
-    watchFor: 'Watch how long C1 waits for a reply.',
+    ),
+    watchFor: msg('Watch how long C1 waits for a reply.'),
     steps: [
       [
         215,
-        'S4 is already a voting member, so a majority is three of four. But S3 is down, and S4’s log is empty.',
+        msg(
+          'S4 is already a voting member, so a majority is three of four. But S3 is down, and S4’s log is empty.',
+        ),
       ],
       [
         294,
-        'C1 has sent a command, and S1 and S2 have stored it. **Two of four is not a majority.**',
+        msg('C1 has sent a command, and S1 and S2 have stored it. **Two of four is not a majority.**'),
         highlightEntry(15, 1, 2),
       ],
-      [743, 'S4 has finally caught up, and C1 gets its reply after 482 ms. Thesis §4.2.1'],
+      [743, msg('S4 has finally caught up, and C1 gets its reply after 482 ms. Thesis §4.2.1')],
     ],
     settings: { catchUp: false },
   },
   {
     id: 'new-server-catch-up',
-    title: 'A new server catches up first',
-    description:
+    title: msg('A new server catches up first'),
+    description: msg(
       'S4 receives the log before it can vote. Commits continue, and S4 becomes a member afterward (Thesis §4.2.1).',
-    watchFor: 'Watch how long C1 waits for a reply.',
+    ),
+    watchFor: msg('Watch how long C1 waits for a reply.'),
     steps: [
-      [215, 'S4 is receiving the log but cannot vote yet. Two of the three servers are still enough.'],
-      [323, 'C1 gets its reply after 63 ms, while S4 is still catching up.'],
-      [695, 'S4 has caught up. **Only now does it become a member.** Thesis §4.2.1'],
+      [215, msg('S4 is receiving the log but cannot vote yet. Two of the three servers are still enough.')],
+      [323, msg('C1 gets its reply after 63 ms, while S4 is still catching up.')],
+      [695, msg('S4 has caught up. **Only now does it become a member.** Thesis §4.2.1')],
     ],
     settings: { catchUp: true },
   },
@@ -89,22 +94,25 @@ export const removeLeaderExample = defineLibraryEntry(
   },
   {
     id: 'remove-leader',
-    title: 'A leader removes itself',
-    description:
+    title: msg('A leader removes itself'),
+    description: msg(
       'S1 commits a configuration that excludes it, without counting its own copy. Then it steps down, and another server takes over (§6, Thesis §4.2.2).',
-    watchFor: 'Watch whose copies count.',
+    ),
+    watchFor: msg('Watch whose copies count.'),
     steps: [
       [
         215,
-        'S1 is no longer a member, but it remains the leader until the change is committed.',
+        msg('S1 is no longer a member, but it remains the leader until the change is committed.'),
         highlightEntry(3, 1),
       ],
       [
         247,
-        'S2, S3 and S4 have stored the change, which makes three of the remaining four. **S1 steps down.**',
+        msg(
+          'S2, S3 and S4 have stored the change, which makes three of the remaining four. **S1 steps down.**',
+        ),
         highlightEntry(3, 2, 3, 4),
       ],
-      [411, 'S4 has timed out and now leads the remaining four. Thesis §4.2.2'],
+      [411, msg('S4 has timed out and now leads the remaining four. Thesis §4.2.2')],
     ],
   },
 )
@@ -126,32 +134,40 @@ export const jointConsensusExamples = defineExampleScenarioVariants(
   },
   {
     id: 'replace-two',
-    title: 'Two servers at once are refused',
-    description:
+    title: msg('Two servers at once are refused'),
+    description: msg(
       'An operator tries to replace S2 and S3 with S4 and S5. With single-server changes, the leader refuses (Thesis §4.1).',
-    watchFor: 'Watch how S1 replies.',
+    ),
+    watchFor: msg('Watch how S1 replies.'),
     steps: [
-      [214, 'S1 refuses, because only one server may join or leave at a time.', highlightMessage(1, 11, 2)],
-      [659, 'Nothing has changed. S1, S2 and S3 carry on as before. Thesis §4.1'],
+      [
+        214,
+        msg('S1 refuses, because only one server may join or leave at a time.'),
+        highlightMessage(1, 11, 2),
+      ],
+      [659, msg('Nothing has changed. S1, S2 and S3 carry on as before. Thesis §4.1')],
     ],
     settings: { membership: 'single' },
   },
   {
     id: 'replace-two-joint',
-    title: 'Joint consensus',
-    description:
+    title: msg('Joint consensus'),
+    description: msg(
       'First, decisions need a majority of both the old and the new configuration. Then the new configuration decides alone (§6).',
-    watchFor: 'Watch which majorities S1 needs.',
+    ),
+    watchFor: msg('Watch which majorities S1 needs.'),
     steps: [
       [
         273,
-        'S4 and S5 have caught up. S1 now needs a majority of the old members **and** a majority of the new ones.',
+        msg(
+          'S4 and S5 have caught up. S1 now needs a majority of the old members **and** a majority of the new ones.',
+        ),
         highlightEntry(3, 1),
       ],
-      [307, 'Both majorities have agreed. Now the new members decide alone.', highlightEntry(3)],
+      [307, msg('Both majorities have agreed. Now the new members decide alone.'), highlightEntry(3)],
       [
         329,
-        'The change is complete. At no point could two groups make decisions independently. §6',
+        msg('The change is complete. At no point could two groups make decisions independently. §6'),
         highlightEntry(4),
       ],
     ],
@@ -181,20 +197,27 @@ export const disjointMajoritiesExamples = defineExampleScenarioVariants(
   },
   {
     id: 'disjoint-majorities',
-    title: 'Two majorities without overlap (Figure 10)',
-    description:
+    title: msg('Two majorities without overlap (Figure 10)'),
+    description: msg(
       'The configuration changes in a single step. Two leaders act independently, and a committed entry is lost (§6).',
-    watchFor: 'Watch the two groups: S1, S4, S5 and S2, S3.',
+    ),
+    watchFor: msg('Watch the two groups: S1, S4, S5 and S2, S3.'),
     steps: [
       [
         273,
-        'S1’s configuration is S1, S4 and S5. S2 and S3 have not received it, so theirs is still S1, S2 and S3.',
+        msg(
+          'S1’s configuration is S1, S4 and S5. S2 and S3 have not received it, so theirs is still S1, S2 and S3.',
+        ),
         highlightEntry(3, 1),
       ],
-      [303, 'S1 commits an entry that is stored on two of its three members.', highlightEntry(3, 1, 4, 5)],
+      [
+        303,
+        msg('S1 commits an entry that is stored on two of its three members.'),
+        highlightEntry(3, 1, 4, 5),
+      ],
       [
         443,
-        'S3 wins an election with two of **its** three members, but it lacks the committed entry. §6',
+        msg('S3 wins an election with two of **its** three members, but it lacks the committed entry. §6'),
         highlightEntry(3, 1, 4, 5),
       ],
     ],
@@ -203,14 +226,19 @@ export const disjointMajoritiesExamples = defineExampleScenarioVariants(
   },
   {
     id: 'disjoint-majorities-joint',
-    title: 'The same partition, with joint consensus',
-    description:
+    title: msg('The same partition, with joint consensus'),
+    description: msg(
       'S1 cannot commit anything without the old members. They elect another leader, and S1’s change is rolled back (§6).',
-    watchFor: 'Watch whether S1 can commit its change.',
+    ),
+    watchFor: msg('Watch whether S1 can commit its change.'),
     steps: [
-      [273, 'S1 also needs a majority of the old members, and it cannot reach one.', highlightEntry(3, 1)],
-      [443, 'S2 and S3 elect S3. **Now only one group can commit.**'],
-      [1210, 'The partition heals. S1 steps down, and its change is overwritten. §6'],
+      [
+        273,
+        msg('S1 also needs a majority of the old members, and it cannot reach one.'),
+        highlightEntry(3, 1),
+      ],
+      [443, msg('S2 and S3 elect S3. **Now only one group can commit.**')],
+      [1210, msg('The partition heals. S1 steps down, and its change is overwritten. §6')],
     ],
     settings: { membership: 'joint' },
   },
@@ -246,24 +274,29 @@ export const singleServerChangeBugExamples = defineExampleScenarioVariants(
   },
   {
     id: 'bug-of-2015',
-    title: 'The bug of 2015',
-    description:
+    title: msg('The bug of 2015'),
+    description: msg(
       'S2 changes the configuration before it has committed an entry from its own term. An older change resurfaces, and a committed entry is lost (Thesis §4.1).',
-    watchFor: 'Watch which configuration each leader uses.',
+    ),
+    watchFor: msg('Watch which configuration each leader uses.'),
     steps: [
       [
         321,
-        'S1 added S5, but only those two servers stored the change. Then S1 crashed.',
+        msg('S1 added S5, but only those two servers stored the change. Then S1 crashed.'),
         highlightEntry(2, 1, 5),
       ],
       [
         430,
-        'S2 is now the leader and removes S1. With S3, it has two of three members and commits the change.',
+        msg(
+          'S2 is now the leader and removes S1. With S3, it has two of three members and commits the change.',
+        ),
         highlightEntry(2, 2, 3),
       ],
       [
         553,
-        'S1 restarts with its five-server configuration, and S4 and S5 vote for it. **It lacks the committed entry.** Thesis §4.1',
+        msg(
+          'S1 restarts with its five-server configuration, and S4 and S5 vote for it. **It lacks the committed entry.** Thesis §4.1',
+        ),
         highlightEntry(2, 2, 3),
       ],
     ],
@@ -272,19 +305,24 @@ export const singleServerChangeBugExamples = defineExampleScenarioVariants(
   },
   {
     id: 'bug-of-2015-mended',
-    title: 'The bug of 2015, fixed',
-    description:
+    title: msg('The bug of 2015, fixed'),
+    description: msg(
       'S2 must first commit an entry from its own term, so it postpones its change. The two changes no longer conflict (Thesis §4.1).',
-    watchFor: 'Watch whether S2 can change the configuration.',
+    ),
+    watchFor: msg('Watch whether S2 can change the configuration.'),
     steps: [
       [
         400,
-        'S2 is the leader but has committed nothing in its own term, so it **may not change the configuration yet**.',
+        msg(
+          'S2 is the leader but has committed nothing in its own term, so it **may not change the configuration yet**.',
+        ),
       ],
-      [553, 'S1 restarts and wins with S4 and S5. Nothing was committed while it was down.'],
+      [553, msg('S1 restarts and wins with S4 and S5. Nothing was committed while it was down.')],
       [
         842,
-        'The partition heals. A new entry commits everything before it, and nothing is lost. Thesis §4.1',
+        msg(
+          'The partition heals. A new entry commits everything before it, and nothing is lost. Thesis §4.1',
+        ),
         highlightEntry(3),
       ],
     ],
@@ -311,39 +349,42 @@ export const removedServerExamples = defineExampleScenarioVariants(
   },
   {
     id: 'removed-server',
-    title: 'A removed server causes trouble',
-    description:
+    title: msg('A removed server causes trouble'),
+    description: msg(
       'S5 has been removed but does not know it. It starts one election after another, deposing each leader (Thesis §4.2.3).',
-    watchFor: 'Watch S5, which is no longer a member.',
+    ),
+    watchFor: msg('Watch S5, which is no longer a member.'),
     steps: [
-      [405, 'S5 gets no heartbeats, because it is not a member. It starts an election for term 2.'],
-      [418, 'S1 sees the higher term and **steps down**.'],
-      [584, 'S4 leads now.'],
-      [865, 'S5 tries again and deposes S4 as well. This will not stop by itself. Thesis §4.2.3'],
+      [405, msg('S5 gets no heartbeats, because it is not a member. It starts an election for term 2.')],
+      [418, msg('S1 sees the higher term and **steps down**.')],
+      [584, msg('S4 is now the leader.')],
+      [865, msg('S5 tries again and deposes S4 as well. This will not stop by itself. Thesis §4.2.3')],
     ],
   },
   {
     id: 'removed-server-check-quorum',
-    title: 'A removed server is ignored',
-    description:
+    title: msg('A removed server is ignored'),
+    description: msg(
       'Servers that have recently heard from a leader refuse S5’s vote requests and ignore its term. The leader stays in place (Thesis §4.2.3).',
-    watchFor: 'Watch how the others reply to S5.',
+    ),
+    watchFor: msg('Watch how the others reply to S5.'),
     steps: [
-      [420, 'S5 requests votes. The others have just heard from S1, so **they ignore it**.'],
-      [870, 'S5 has reached term 4, but S1 is still the leader of term 1. Thesis §4.2.3'],
+      [420, msg('S5 requests votes. The others have just heard from S1, so **they ignore it**.')],
+      [870, msg('S5 has reached term 4, but S1 is still the leader of term 1. Thesis §4.2.3')],
     ],
     settings: { checkQuorum: true },
   },
   {
     id: 'removed-server-pre-vote',
-    title: 'A removed server only asks',
-    description:
+    title: msg('A removed server only asks'),
+    description: msg(
       'S5 first asks whether it could win. Every server says no, so it never raises its term (PreVote, Thesis §9.6).',
-    watchFor: 'Watch S5’s term.',
+    ),
+    watchFor: msg('Watch S5’s term.'),
     steps: [
       [
         410,
-        'S5 gets no heartbeats, so it asks whether it could win an election.',
+        msg('S5 gets no heartbeats, so it asks whether it could win an election.'),
         highlightMessage(5, 1, 7),
         highlightMessage(5, 2, 1),
         highlightMessage(5, 3, 1),
@@ -351,7 +392,9 @@ export const removedServerExamples = defineExampleScenarioVariants(
       ],
       [
         870,
-        'S5 keeps asking, and everyone says no. **It never starts a new term**, and S1 remains the leader. Thesis §9.6',
+        msg(
+          'S5 keeps asking, and everyone says no. **It never starts a new term**, and S1 remains the leader. Thesis §9.6',
+        ),
       ],
     ],
     settings: { preVote: true },

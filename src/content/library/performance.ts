@@ -1,4 +1,5 @@
 import { millis } from '../../core/base/ids.ts'
+import { msg } from '../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   buildScenarioViewState,
@@ -30,25 +31,27 @@ export const batchingExamples = defineExampleScenarioVariants(
   },
   {
     id: 'burst',
-    title: 'A message for each command',
-    description:
+    title: msg('A message for each command'),
+    description: msg(
       'Six commands arrive within a few milliseconds. The leader sends each one in a separate AppendEntries (Thesis §10.2.2).',
-    watchFor: 'Count the messages that S1 sends.',
+    ),
+    watchFor: msg('Count the messages that S1 sends.'),
     steps: [
-      [201, 'Six commands have arrived. For each one, S1 has sent a message to every follower.'],
-      [249, 'All six are answered within 54 to 70 ms. Thesis §10.2.2'],
+      [201, msg('Six commands have arrived. For each one, S1 has sent a message to every follower.')],
+      [249, msg('All six are answered within 54 to 70 ms. Thesis §10.2.2')],
     ],
   },
   {
     id: 'burst-batched',
-    title: 'One message for many commands',
-    description:
+    title: msg('One message for many commands'),
+    description: msg(
       'The leader collects commands for 20 ms and then sends them together. That takes far fewer messages but a little more time (Thesis §10.2.2).',
-    watchFor: 'Count the messages that S1 sends.',
+    ),
+    watchFor: msg('Count the messages that S1 sends.'),
     steps: [
-      [201, 'Six commands have arrived. S1 is still collecting them into a batch.'],
-      [235, 'One message per follower was enough. All six entries are committed at once.'],
-      [254, 'All six are answered within 72 to 77 ms. Thesis §10.2.2'],
+      [201, msg('Six commands have arrived. S1 is still collecting them into a batch.')],
+      [235, msg('One message per follower was enough. All six entries are committed at once.')],
+      [254, msg('All six are answered within 72 to 77 ms. Thesis §10.2.2')],
     ],
     settings: { batchDelay: millis(20) },
   },
@@ -66,30 +69,32 @@ export const pipeliningExamples = defineExampleScenarioVariants(
   },
   {
     id: 'pipeline',
-    title: 'One request at a time',
-    description:
+    title: msg('One request at a time'),
+    description: msg(
       'Each AppendEntries waits for the reply to the previous one. Six entries take six round trips (Thesis §10.2.2).',
-    watchFor: 'Watch how S1 waits for each reply.',
+    ),
+    watchFor: msg('Watch how S1 waits for each reply.'),
     steps: [
       [
         242,
-        'The first entry is committed. Only now does S1 send the next one.',
+        msg('The first entry is committed. Only now does S1 send the next one.'),
         highlightEntry(1),
         highlightMessage(1, 2, 7),
       ],
-      [414, 'The last command is answered after 204 ms. Thesis §10.2.2'],
+      [414, msg('The last command is answered after 204 ms. Thesis §10.2.2')],
     ],
     settings: { pipeline: 1 },
   },
   {
     id: 'pipeline-open',
-    title: 'A pipeline of requests',
-    description:
+    title: msg('A pipeline of requests'),
+    description: msg(
       'Up to eight requests are in flight at once. Six entries take little more than one round trip (Thesis §10.2.2).',
-    watchFor: 'Watch how many messages are in flight.',
+    ),
+    watchFor: msg('Watch how many messages are in flight.'),
     steps: [
-      [229, 'S1 has sent six messages to each follower without waiting for a reply.'],
-      [261, 'All six entries are committed. Sending one at a time took 136 ms longer. Thesis §10.2.2'],
+      [229, msg('S1 has sent six messages to each follower without waiting for a reply.')],
+      [261, msg('All six entries are committed. Sending one at a time took 136 ms longer. Thesis §10.2.2')],
     ],
     settings: { pipeline: 8 },
   },
@@ -112,38 +117,40 @@ export const parallelWriteExamples = defineExampleScenarioVariants(
   },
   {
     id: 'slow-disks',
-    title: 'First to disk, then to the others',
-    description:
+    title: msg('First to disk, then to the others'),
+    description: msg(
       'The leader writes an entry to its disk before sending it. The command waits for two writes in a row (Thesis §10.2.1).',
-    watchFor: 'Watch the bar under S1, which shows its disk write.',
+    ),
+    watchFor: msg('Watch the bar under S1, which shows its disk write.'),
     steps: [
       [
         350,
-        'S1 has written the entry to its disk. **Only now does it send the entry.**',
+        msg('S1 has written the entry to its disk. **Only now does it send the entry.**'),
         highlightEntry(1, 1),
         highlightMessage(1, 2, 7),
         highlightMessage(1, 3, 7),
       ],
-      [407, 'Another server has written the entry too, so it is committed.', highlightEntry(1)],
-      [421, 'C1 gets its reply after 120 ms. Thesis §10.2.1'],
+      [407, msg('Another server has written the entry too, so it is committed.'), highlightEntry(1)],
+      [421, msg('C1 gets its reply after 120 ms. Thesis §10.2.1')],
     ],
     settings: { parallelWrite: false },
   },
   {
     id: 'slow-disks-parallel',
-    title: 'To disk and to the others at once',
-    description:
+    title: msg('To disk and to the others at once'),
+    description: msg(
       'The leader sends an entry while its own disk is still writing it. The entry is committed sooner (Thesis §10.2.1).',
-    watchFor: 'Watch the bar under S1, which shows its disk write.',
+    ),
+    watchFor: msg('Watch the bar under S1, which shows its disk write.'),
     steps: [
       [
         320,
-        'S1 has already sent the entry, while its disk is still writing.',
+        msg('S1 has already sent the entry, while its disk is still writing.'),
         highlightEntry(1, 1),
         highlightMessage(1, 2, 7),
         highlightMessage(1, 3, 7),
       ],
-      [391, 'C1 gets its reply after 90 ms, because the two disk writes overlap. Thesis §10.2.1'],
+      [391, msg('C1 gets its reply after 90 ms, because the two disk writes overlap. Thesis §10.2.1')],
     ],
     settings: { parallelWrite: true },
   },
@@ -169,19 +176,20 @@ export const crashBeforeWriteExample = defineLibraryEntry(
   },
   {
     id: 'unwritten',
-    title: 'Lost before it was written',
-    description:
+    title: msg('Lost before it was written'),
+    description: msg(
       'The followers have stored an entry, so it is committed. S1 crashes before its own slow disk has written it, and gets it back later (Thesis §10.2.1).',
-    watchFor: 'Watch the dashed entry under S1.',
+    ),
+    watchFor: msg('Watch the dashed entry under S1.'),
     steps: [
       [
         256,
-        'S2, S4 and S5 have the entry on disk. **That is a majority, even without S1.**',
+        msg('S2, S4 and S5 have the entry on disk. **That is a majority, even without S1.**'),
         highlightEntry(1, 2, 4, 5),
       ],
-      [301, 'S1 crashes before its own disk has written the entry.'],
-      [485, 'S3 is the new leader, and the entry is in its log.', highlightEntry(1, 3)],
-      [1277, 'S1 has restarted and received the entry from S3. Thesis §10.2.1', highlightEntry(1, 1)],
+      [301, msg('S1 crashes before its own disk has written the entry.')],
+      [485, msg('S3 is the new leader, and the entry is in its log.'), highlightEntry(1, 3)],
+      [1277, msg('S1 has restarted and received the entry from S3. Thesis §10.2.1'), highlightEntry(1, 1)],
     ],
   },
 )

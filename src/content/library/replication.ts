@@ -1,3 +1,4 @@
+import { msg } from '../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   buildScenario,
@@ -18,7 +19,7 @@ import type { ScriptItem } from '../../core/simulation/script.ts'
 import { defineExampleScenarioVariants, scenarioToLibraryEntry } from './entry.ts'
 
 const minorityLeaderScenario = buildScenario({
-  name: 'A leader in the minority',
+  name: msg('A leader in the minority'),
   seed: 3,
   settings: LONG_CLIENT_TIMEOUTS,
   script: [
@@ -36,29 +37,34 @@ const minorityLeaderScenario = buildScenario({
 /** Example scenario: a leader in a minority partition accepts commands but cannot commit them (Raft §5.3). */
 export const minorityLeaderExample = scenarioToLibraryEntry('Log replication', minorityLeaderScenario, {
   id: 'minority-leader',
-  title: 'A leader in the minority',
-  description:
+  title: msg('A leader in the minority'),
+  description: msg(
     'A partition leaves the leader, S1, in the minority. It cannot commit anything. Later, its extra entries are deleted.',
-  watchFor: 'Watch the logs of S1 and S2.',
+  ),
+  watchFor: msg('Watch the logs of S1 and S2.'),
   targets: [highlightEntry(2, 1, 2), highlightEntry(3, 1, 2)],
   steps: [
     [
       701,
-      'The partition heals. S1 still believes that it is the leader, and it has two entries that S5 never saw.',
+      msg(
+        'The partition heals. S1 still believes that it is the leader, and it has two entries that S5 never saw.',
+      ),
       highlightEntry(2, 1),
       highlightEntry(3, 1),
     ],
-    [728, 'S5 leads a higher term, so S1 steps down. The extra entries on S1 and S2 **are deleted**.'],
+    [728, msg('S5 leads a higher term, so S1 steps down. The extra entries on S1 and S2 **are deleted**.')],
     [
       760,
-      'No guarantee is broken: the entries were never committed, and no client was told that they succeeded. §5.3',
+      msg(
+        'No guarantee is broken: the entries were never committed, and no client was told that they succeeded. §5.3',
+      ),
     ],
   ],
 })
 
 /** The scenario for Raft Figure 7: S1 is about to lead term 8, and S2 to S7 are followers (a) to (f). */
 export const figure7Scenario = buildScenario({
-  name: 'Figure 7: six logs are repaired',
+  name: msg('Figure 7: six logs are repaired'),
   seed: 7,
   servers: 7,
   initial: [
@@ -80,26 +86,31 @@ export const figure7Scenario = buildScenario({
 /** Example scenario: a new leader repairs the six divergent follower logs of Figure 7 (Raft §5.3). */
 export const logRepairExample = scenarioToLibraryEntry('Log replication', figure7Scenario, {
   id: 'figure-7',
-  title: 'Log repair (Figure 7)',
-  description:
+  title: msg('Log repair (Figure 7)'),
+  description: msg(
     'Six logs differ from the leader’s in six different ways. Watch the leader find the last point at which each one matches.',
-  watchFor: 'Watch how far back S1 has to go for S7.',
+  ),
+  watchFor: msg('Watch how far back S1 has to go for S7.'),
   steps: [
-    [42, 'S1 is the leader of term 8. It has to make six logs match its own.'],
+    [42, msg('S1 is the leader of term 8. It has to make six logs match its own.')],
     [
       62,
-      'S1 first tried the end of its log. S2, S3, S6 and S7 reject that, because **their logs differ earlier**.',
+      msg(
+        'S1 first tried the end of its log. S2, S3, S6 and S7 reject that, because **their logs differ earlier**.',
+      ),
       highlightEntry(10, 1),
     ],
     [
       91,
-      'S1 backs up a whole term at a time. For S7, it has now backed up to entry 4.',
+      msg('S1 backs up a whole term at a time. For S7, it has now backed up to entry 4.'),
       highlightEntry(4, 7),
     ],
-    [122, 'S6 and S7 have deleted their conflicting entries and appended S1’s.'],
+    [122, msg('S6 and S7 have deleted their conflicting entries and appended S1’s.')],
     [
       175,
-      'A new entry from term 8 repairs S4 and S5 as well. It is committed, along with everything before it. §5.3',
+      msg(
+        'A new entry from term 8 repairs S4 and S5 as well. It is committed, along with everything before it. §5.3',
+      ),
       highlightEntry(11),
     ],
   ],
@@ -136,7 +147,7 @@ export const figure8ScenarioOptions = {
 /** The scenario for Raft Figure 8 (e): S1 commits an old entry by replicating one from its own term. */
 const figure8eScenario = buildScenario({
   ...figure8ScenarioOptions,
-  name: 'Figure 8: on a majority, but not committed',
+  name: msg('Figure 8: on a majority, but not committed'),
   script: [
     ...figure8OpeningScript,
     scriptItemAtMs(370, clientRequest(1, buildPutCommand('z', '4'))),
@@ -149,7 +160,7 @@ const figure8eScenario = buildScenario({
 /** The scenario for Raft Figure 8 (d): S5 overwrites an old entry even though a majority stored it. */
 export const figure8dScenario = buildScenario({
   ...figure8ScenarioOptions,
-  name: 'Figure 8: on a majority, but still erased',
+  name: msg('Figure 8: on a majority, but still erased'),
   script: [
     ...figure8OpeningScript,
     scriptItemAtMs(352, isolateServer(1)),
@@ -168,25 +179,28 @@ export const figure8dScenario = buildScenario({
 /** Example scenario: an old-term entry commits only along with one from the current term (Raft §5.4.2). */
 export const figure8CommittedExample = scenarioToLibraryEntry('Log replication', figure8eScenario, {
   id: 'figure-8',
-  title: 'An old entry on a majority (Figure 8)',
-  description:
+  title: msg('An old entry on a majority (Figure 8)'),
+  description: msg(
     'Three of the five servers have an entry from term 2, but it is not committed. An entry from term 4 commits both.',
-  watchFor: 'Watch entry 2 in the logs of S1, S2 and S3.',
+  ),
+  watchFor: msg('Watch entry 2 in the logs of S1, S2 and S3.'),
   targets: [highlightEntry(2, 1, 2)],
   steps: [
     [
       350,
-      'Three of the five servers have entry 2. S1 **does not commit it**, because S5 could still overwrite it.',
+      msg(
+        'Three of the five servers have entry 2. S1 **does not commit it**, because S5 could still overwrite it.',
+      ),
       highlightEntry(2, 1, 2, 3),
     ],
     [
       418,
-      'An entry from S1’s own term, 4, is now on three servers too. **That commits both.**',
+      msg('An entry from S1’s own term, 4, is now on three servers too. **That commits both.**'),
       highlightEntry(3, 1, 2, 3),
     ],
     [
       475,
-      'S5 has restarted but can no longer win. S1 has replaced the entry that S5 had. §5.4.2',
+      msg('S5 has restarted but can no longer win. S1 has replaced the entry that S5 had. §5.4.2'),
       highlightEntry(2, 1, 5),
     ],
   ],
@@ -195,25 +209,26 @@ export const figure8CommittedExample = scenarioToLibraryEntry('Log replication',
 /** Example scenario: an old-term entry is overwritten although a majority stores it (Raft §5.4.2). */
 export const figure8OverwrittenExample = scenarioToLibraryEntry('Log replication', figure8dScenario, {
   id: 'figure-8-overwritten',
-  title: 'Why counting is not enough (Figure 8 d)',
-  description:
+  title: msg('Why counting is not enough (Figure 8 d)'),
+  description: msg(
     'Three of the five servers have the same entry from term 2. Even so, S5 wins term 5 and overwrites it everywhere.',
-  watchFor: 'Watch entry 2 in the logs of S2 and S3.',
+  ),
+  watchFor: msg('Watch entry 2 in the logs of S2 and S3.'),
   targets: [highlightEntry(2, 2, 3)],
   steps: [
     [
       499,
-      'S2 and S3 have accepted S5’s entry instead. **An entry that was on a majority is gone.**',
+      msg('S2 and S3 have accepted S5’s entry instead. **An entry that was on a majority is gone.**'),
       highlightEntry(2, 2, 3),
     ],
     [
       549,
-      'S1 loses it too. The entry was never committed, so no client was told that it succeeded.',
+      msg('S1 loses it too. The entry was never committed, so no client was told that it succeeded.'),
       highlightEntry(2, 1),
     ],
     [
       600,
-      'S5 commits an entry from its own term, 5, along with everything before it. §5.4.2',
+      msg('S5 commits an entry from its own term, 5, along with everything before it. §5.4.2'),
       highlightEntry(3),
     ],
   ],
@@ -239,44 +254,50 @@ export const noOpEntryExamples = defineExampleScenarioVariants(
   },
   {
     id: 'old-tail',
-    title: 'An old entry has to wait',
-    description:
+    title: msg('An old entry has to wait'),
+    description: msg(
       'C1’s write was committed, but the next leader cannot know that. The entry waits until a client writes again (§5.4.2, §8).',
-    watchFor: 'Watch entry 1: it stays dashed.',
+    ),
+    watchFor: msg('Watch entry 1: it stays dashed.'),
     targets: [highlightEntry(1)],
     steps: [
       [
         311,
-        'S2 is the leader of term 2. It has entry 1 but cannot know that S1 committed it.',
+        msg('S2 is the leader of term 2. It has entry 1 but cannot know that S1 committed it.'),
         highlightEntry(1, 2),
       ],
       [
         339,
-        'Three servers have entry 1. It is from an earlier term, so S2 **may not commit it by counting replicas**.',
+        msg(
+          'Three servers have entry 1. It is from an earlier term, so S2 **may not commit it by counting replicas**.',
+        ),
         highlightEntry(1, 2, 3, 4, 5),
       ],
       [
         1144,
-        'A client has written again. The new entry is from term 2, and committing it commits the old one too. §5.4.2',
+        msg(
+          'A client has written again. The new entry is from term 2, and committing it commits the old one too. §5.4.2',
+        ),
         highlightEntry(2),
       ],
     ],
   },
   {
     id: 'old-tail-no-op',
-    title: 'A no-op commits the old entry',
-    description:
+    title: msg('A no-op commits the old entry'),
+    description: msg(
       'After the same crash, the next leader appends a no-op entry. That commits the old entry at once (§8, Thesis §6.4).',
-    watchFor: 'Watch the no-op entry that S2 appends.',
+    ),
+    watchFor: msg('Watch the no-op entry that S2 appends.'),
     steps: [
       [
         311,
-        'S2 is the leader of term 2. It immediately appends a no-op, an entry without a command.',
+        msg('S2 is the leader of term 2. It immediately appends a no-op, an entry without a command.'),
         highlightEntry(3, 2),
       ],
       [
         339,
-        'Three servers have the no-op. It is from term 2, so **it commits the old entry, too**. §8',
+        msg('Three servers have the no-op. It is from term 2, so **it commits the old entry, too**. §8'),
         highlightEntry(3),
       ],
     ],
@@ -285,7 +306,7 @@ export const noOpEntryExamples = defineExampleScenarioVariants(
 )
 
 const lossyNetworkScenario = buildScenario({
-  name: 'A lossy network',
+  name: msg('A lossy network'),
   seed: 4,
   settings: { loss: 100_000, duplicate: 80_000, reorder: 150_000, clientRate: 8, sessions: true },
   view: buildScenarioViewState(285),
@@ -294,16 +315,16 @@ const lossyNetworkScenario = buildScenario({
 /** Example scenario: logs converge despite lost, duplicated and reordered messages (Raft §5.1, §5.3). */
 export const lossyNetworkExample = scenarioToLibraryEntry('Unreliable networks', lossyNetworkScenario, {
   id: 'lossy-network',
-  title: 'A lossy network',
-  description: 'One message in ten is lost, and others arrive twice or late. The logs still converge.',
-  watchFor: 'Watch for messages that burst, which means that they are lost.',
+  title: msg('A lossy network'),
+  description: msg('One message in ten is lost, and others arrive twice or late. The logs still converge.'),
+  watchFor: msg('Watch for messages that burst, which means that they are lost.'),
   steps: [
     [
       370,
-      'S2 is the leader. Its first entry is committed, although some messages were lost.',
+      msg('S2 is the leader. Its first entry is committed, although some messages were lost.'),
       highlightEntry(1),
     ],
-    [709, 'C2 got no reply and retried its command. The servers recognize it and apply it only once.'],
-    [800, 'Lost messages have been resent, and the logs converge entry by entry. §5.3'],
+    [709, msg('C2 got no reply and retried its command. The servers recognize it and apply it only once.')],
+    [800, msg('Lost messages have been resent, and the logs converge entry by entry. §5.3')],
   ],
 })

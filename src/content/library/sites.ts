@@ -1,3 +1,4 @@
+import { msg } from '../../core/i18n/translate.ts'
 import {
   buildPutCommand,
   buildScenarioViewState,
@@ -25,28 +26,30 @@ export const siteFailureExamples = defineExampleScenarioVariants(
   { seed: 7, servers: 5, view: buildScenarioViewState(95, 5) },
   {
     id: 'two-data-centers',
-    title: 'Two data centers',
-    description:
+    title: msg('Two data centers'),
+    description: msg(
       'However you divide the servers between two sites, one site has at least half of them. If that site fails, the rest are not a majority (§5.2).',
-    watchFor: 'Watch what happens when each site fails.',
+    ),
+    watchFor: msg('Watch what happens when each site fails.'),
     steps: [
-      [160, 'West is down, but East has three of the five servers, so S1 **can still commit**.'],
-      [351, 'West has recovered. Now East fails.'],
-      [1000, 'S4 and S5 keep starting elections, but **two votes are not a majority** of five. §5.2'],
-      [1600, 'The cluster has a leader again only because East has recovered.'],
+      [160, msg('West is down, but East has three of the five servers, so S1 **can still commit**.')],
+      [351, msg('West has recovered. Now East fails.')],
+      [1000, msg('S4 and S5 keep starting elections, but **two votes are not a majority** of five. §5.2')],
+      [1600, msg('The cluster has a leader again only because East has recovered.')],
     ],
     script: loseEachSite(SITE_PRESETS.twoDataCenters, 'East', 'West'),
   },
   {
     id: 'three-zones',
-    title: 'Three availability zones',
-    description:
+    title: msg('Three availability zones'),
+    description: msg(
       'With three sites, no site needs to have more than two of the five servers. Whichever site fails, a majority remains (§5.2).',
-    watchFor: 'Watch what happens when two sites fail in turn.',
+    ),
+    watchFor: msg('Watch what happens when two sites fail in turn.'),
     steps: [
-      [160, 'Zone B is down, but three of the five servers are up, so S1 **can still commit**.'],
-      [351, 'Zone B has recovered. Now Zone A fails, and the leader with it.'],
-      [1000, 'The other two zones have three servers, so they have **elected a new leader**. §5.2'],
+      [160, msg('Zone B is down, but three of the five servers are up, so S1 **can still commit**.')],
+      [351, msg('Zone B has recovered. Now Zone A fails, and the leader with it.')],
+      [1000, msg('The other two zones have three servers, so they have **elected a new leader**. §5.2')],
     ],
     script: loseEachSite(SITE_PRESETS.threeZones, 'Zone A', 'Zone B'),
   },

@@ -1,3 +1,4 @@
+import { msg } from '../../core/i18n/translate.ts'
 import {
   buildScenarioViewState,
   changeSettingsIntervention,
@@ -28,52 +29,58 @@ export const snapshotExamples = defineExampleScenarioVariants(
   },
   {
     id: 'long-absent',
-    title: 'Catching up, entry by entry',
-    description:
+    title: msg('Catching up, entry by entry'),
+    description: msg(
       'S3 was down for a long time. The leader still has its whole log and sends a few entries at a time (§5.3, §7).',
-    watchFor: 'Watch S3’s log grow.',
+    ),
+    watchFor: msg('Watch S3’s log grow.'),
     steps: [
-      [1101, 'S3 has restarted with one entry. S1 has fifteen.', highlightEntry(1, 3)],
+      [1101, msg('S3 has restarted with one entry. S1 has fifteen.'), highlightEntry(1, 3)],
       [
         1134,
-        'S1 sends four entries at a time.',
+        msg('S1 sends four entries at a time.'),
         highlightEntry(2, 3),
         highlightEntry(3, 3),
         highlightEntry(4, 3),
         highlightEntry(5, 3),
       ],
-      [1228, 'After four messages, S3 has all of them. §5.3'],
+      [1228, msg('After four messages, S3 has all of them. §5.3')],
     ],
   },
   {
     id: 'long-absent-snapshot',
-    title: 'Catching up with a snapshot',
-    description:
+    title: msg('Catching up with a snapshot'),
+    description: msg(
       'The other servers have compacted their logs. S3 receives the leader’s snapshot and then the few entries after it (§7).',
-    watchFor: 'Watch what S1 sends to S3.',
+    ),
+    watchFor: msg('Watch what S1 sends to S3.'),
     steps: [
       [
         1101,
-        'S3 has restarted with one entry. The others have discarded the entries that it needs.',
+        msg('S3 has restarted with one entry. The others have discarded the entries that it needs.'),
         highlightEntry(1, 3),
       ],
-      [1143, 'S3 has installed **a snapshot of the state machine** in place of the first ten entries. §7'],
+      [
+        1143,
+        msg('S3 has installed **a snapshot of the state machine** in place of the first ten entries. §7'),
+      ],
     ],
     settings: { snapshotAt: 10 },
   },
   {
     id: 'long-absent-chunks',
-    title: 'A snapshot in parts',
-    description:
+    title: msg('A snapshot in parts'),
+    description: msg(
       'The same snapshot arrives in chunks of 16 bytes. S3 installs it only after the last chunk (§7, Figure 13).',
-    watchFor: 'Watch the block fill up, chunk by chunk.',
+    ),
+    watchFor: msg('Watch the block fill up, chunk by chunk.'),
     steps: [
       [
         1101,
-        'S3 has restarted with one entry. The snapshot that it needs is too large for one message.',
+        msg('S3 has restarted with one entry. The snapshot that it needs is too large for one message.'),
         highlightEntry(1, 3),
       ],
-      [1204, 'The last chunk has arrived, and S3 installs the snapshot. §7'],
+      [1204, msg('The last chunk has arrived, and S3 installs the snapshot. §7')],
     ],
     settings: { snapshotAt: 10, snapshotChunk: 16 },
   },
