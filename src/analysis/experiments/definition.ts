@@ -1,5 +1,8 @@
 import { type ServerId, term } from '../../core/base/ids.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
+import { translateStoredName } from '../../core/scenario/stored-text.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
 import type { InitialServerState, ScriptItem } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
@@ -17,7 +20,7 @@ const MAX_TOTAL_SECONDS = 1_000_000
 
 /** An experiment as users edit, save and share it: one scenario, and how each series differs from it. */
 export interface ExperimentDefinition extends Omit<Experiment, 'series' | 'original'> {
-  /** The heading of the results. If it is empty, one is derived from the metric. */
+  /** The heading of the results, in English if built in. If it is empty, one is derived from the metric. */
   readonly title: string
   readonly scenario: Scenario
   /**
@@ -52,18 +55,26 @@ export function resolveExperiment(definition: ExperimentDefinition): Experiment 
   const seconds = Math.ceil((vary.length * runs * limit) / 1_000_000)
   if (seconds > MAX_TOTAL_SECONDS)
     throw new InvalidExperimentError(
-      `This experiment could simulate ${seconds.toLocaleString('en')} seconds, and the maximum is ${MAX_TOTAL_SECONDS.toLocaleString('en')}. Lower the number of runs or the time limit.`,
+      t(
+        'This experiment could simulate {seconds, number} seconds, and the maximum is {limit, number}. Lower the number of runs or the time limit.',
+        { seconds, limit: MAX_TOTAL_SECONDS },
+      ),
     )
   const lastAt = scenario.script.at(-1)?.at ?? 0
   if (lastAt > limit)
     throw new InvalidExperimentError(
-      `The time limit is earlier than the last intervention, which is at ${lastAt / 1000} ms. Raise the limit.`,
+      t('The time limit is earlier than the last intervention, which is at {lastAt} ms. Raise the limit.', {
+        lastAt: lastAt / 1000,
+      }),
     )
   const series = vary.map((variation) => buildSeries(scenario, variation))
   const idle = series.find((each) => METRICS[metric].needsCommands && !sendsCommands(each.scenario))
   if (idle !== undefined)
     throw new InvalidExperimentError(
-      `The series "${idle.label}" sends no commands, which this metric needs. Turn on steady commands (clientRate).`,
+      t(
+        'The series "{label}" sends no commands, which this metric needs. Turn on steady commands (clientRate).',
+        { label: translateStoredName(idle.label) },
+      ),
     )
   const original = { ...scenario, settings: { ...scenario.settings, ...definition.originalSettings } }
   return { metric, runs, limit, randomizeLastIntervention, series, original }
@@ -79,9 +90,16 @@ export const sendsCommands = ({ settings, script }: Scenario): boolean =>
 function buildSeries(base: Scenario, variation: Variation): ExperimentSeries {
   const { label, servers = base.servers, leader, settings } = variation
   const invalid = (reason: string) =>
-    new InvalidExperimentError(`The series "${label}" is not valid. ${reason}`)
+    new InvalidExperimentError(
+      joinSentences(t('The series "{label}" is invalid.', { label: translateStoredName(label) }), reason),
+    )
   if (leader !== undefined && leader > servers)
-    throw invalid(`S${leader} cannot lead a cluster of ${servers} servers.`)
+    throw invalid(
+      t('{server} cannot lead a cluster of {servers, plural, one {# server} other {# servers}}.', {
+        server: `S${leader}`,
+        servers,
+      }),
+    )
   const initial = resizeInitialState(base.initial, servers)
   const read = validateScenario({
     ...base,

@@ -2,6 +2,8 @@
 
 import { MAX_SERVERS, millis } from '../../core/base/ids.ts'
 import { sanitizeDisplayName } from '../../core/base/visible.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { ByteReader, ByteWriter, DecodeError } from '../../core/scenario/encoding/bytes.ts'
 import {
   booleanCodec,
@@ -30,11 +32,14 @@ import { METRICS, type MetricId } from './metrics.ts'
 const MAX_LABEL_LENGTH = 40
 const LINK_PREFIX = 'e'
 
-const textCodec = (min: number, max: number) =>
-  stringCodec(({ length }) => length >= min && length <= max, `must be text of ${min} to ${max} characters`)
+const boundedTextCodec = (min: number, max: number) =>
+  stringCodec(
+    ({ length }) => length >= min && length <= max,
+    (field) => t('{field} must be a string of {min} to {max} characters.', { field, min, max }),
+  )
 
 const OPTION_CODECS = {
-  title: textCodec(0, MAX_SCENARIO_NAME_LENGTH),
+  title: boundedTextCodec(0, MAX_SCENARIO_NAME_LENGTH),
   metric: enumCodec(Object.keys(METRICS) as MetricId[]),
   plot: enumCodec<ExperimentDefinition['plot']>(['distribution', 'sweep']),
   runs: integerCodec(1, MAX_RUNS),
@@ -43,7 +48,7 @@ const OPTION_CODECS = {
 }
 
 const VARIATION_CODECS = {
-  label: textCodec(1, MAX_LABEL_LENGTH),
+  label: boundedTextCodec(1, MAX_LABEL_LENGTH),
   servers: integerCodec(1, MAX_SERVERS),
   leader: integerCodec(1, MAX_SERVERS),
 }
@@ -65,17 +70,17 @@ export function parseExperimentFile(
 ): ExperimentDefinition {
   const { scenario: source, vary, originalSettings = {}, ...options } = parseJsonObject(text)
   const issue = validateFields(options, OPTION_CODECS, ['metric'])
-  if (issue !== null) fail(`The experiment is not valid. ${formatValidationIssue(issue)}`)
+  if (issue !== null) fail(joinSentences(t('The experiment is invalid.'), formatValidationIssue(issue)))
   const given = options as Partial<Decoded<typeof OPTION_CODECS>> & { metric: MetricId }
   const { title = '', metric, runs = 1000, limitMs = 10_000, randomizeLastIntervention = false } = given
   if (!Array.isArray(vary) || vary.length === 0 || vary.length > MAX_SERIES)
-    fail(`"vary" must list from 1 to ${MAX_SERIES} series.`)
+    fail(t('"vary" must list from 1 to {limit} series.', { limit: MAX_SERIES }))
   const scenario = readScenario(source, findScenario)
   if (
     !isJsonObject(originalSettings) ||
     SCENARIO_FIELD_CODECS.settings.validate({ ...scenario.settings, ...originalSettings }) !== null
   )
-    fail('"originalSettings" must be a JSON object of valid settings.')
+    fail(t('"originalSettings" must be a JSON object of valid settings.'))
   return {
     title: sanitizeDisplayName(title),
     metric,
@@ -90,38 +95,44 @@ export function parseExperimentFile(
 }
 
 function parseJsonObject(text: string) {
-  if (text.length > MAX_SCENARIO_FILE_LENGTH) fail('This file is too long for an experiment.')
+  if (text.length > MAX_SCENARIO_FILE_LENGTH) fail(t('This file is too large to be an experiment.'))
   let json: unknown
   try {
     json = JSON.parse(text)
   } catch {
-    fail('This file is not an experiment: it is not JSON.')
+    fail(t('This file is not an experiment: it is not JSON.'))
   }
-  return isJsonObject(json) ? json : fail('This file is not an experiment: it is not a JSON object.')
+  return isJsonObject(json) ? json : fail(t('This file is not an experiment: it is not a JSON object.'))
 }
 
 function readScenario(value: unknown, findScenario: (id: string) => Scenario | undefined): Scenario {
   if (typeof value === 'string')
     return (
       findScenario(value) ??
-      fail(`There is no built-in scenario named "${sanitizeDisplayName(value.slice(0, MAX_LABEL_LENGTH))}".`)
+      fail(
+        t('There is no built-in scenario named "{name}".', {
+          name: sanitizeDisplayName(value.slice(0, MAX_LABEL_LENGTH)),
+        }),
+      )
     )
   if (!isJsonObject(value))
-    fail('"scenario" must be the name of a built-in scenario or the contents of a scenario file.')
+    fail(t('"scenario" must be the name of a built-in scenario or the contents of a scenario file.'))
   const read = scenarioFromJson(value)
-  return read.ok ? read.scenario : fail(`The scenario is not valid. ${read.sentence}`)
+  return read.ok ? read.scenario : fail(joinSentences(t('The scenario is invalid.'), read.sentence))
 }
 
 function readVariation(value: unknown, position: number, base: Scenario): Variation {
-  if (!isJsonObject(value)) fail(`Series ${position} must be a JSON object.`)
+  if (!isJsonObject(value)) fail(t('Series {position} must be a JSON object.', { position }))
   const { settings = {}, ...fields } = value
-  if (!isJsonObject(settings)) fail(`The settings of series ${position} must be a JSON object.`)
+  if (!isJsonObject(settings))
+    fail(t('The settings of series {position} must be a JSON object.', { position }))
   const issue =
     validateFields(fields, VARIATION_CODECS, ['label']) ??
     SCENARIO_FIELD_CODECS.settings.validate({ ...base.settings, ...settings })
-  if (issue !== null) fail(`Series ${position} is not valid. ${formatValidationIssue(issue)}`)
+  if (issue !== null)
+    fail(joinSentences(t('Series {position} is invalid.', { position }), formatValidationIssue(issue)))
   const variation = value as unknown as Variation
-  return { ...variation, label: sanitizeDisplayName(variation.label) || `Series ${position}` }
+  return { ...variation, label: sanitizeDisplayName(variation.label) || t('Series {position}', { position }) }
 }
 
 /** Formats an experiment as a self-contained file. The scenario's tour is left out, since no run uses it. */
@@ -152,12 +163,14 @@ export async function encodeExperimentLink(definition: ExperimentDefinition): Pr
  */
 export async function decodeExperimentLink(encoded: string): Promise<ExperimentDefinition> {
   const payload = await decodeUrlFragment(LINK_PREFIX, encoded)
-  if (payload === 'cut short') fail('The end of this link is missing. Ask for it again, or for a file.')
-  if (payload === 'newer version') fail('This link is from a newer version of Whitewater. Reload the page.')
+  if (payload === 'cut short')
+    fail(t('This link is incomplete. Ask the sender to resend it, or to send a file.'))
+  if (payload === 'newer version')
+    fail(t('This link is from a newer version of Whitewater. Reload the page to update.'))
   try {
     if (typeof payload !== 'string') return parseExperimentFile(new ByteReader(payload).text())
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error
   }
-  return fail('There is no experiment at this address. It may have been typed or copied incorrectly.')
+  return fail(t('There is no experiment at this address. It may have been typed or copied incorrectly.'))
 }

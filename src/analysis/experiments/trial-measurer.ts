@@ -1,3 +1,6 @@
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
+import { translateStoredName } from '../../core/scenario/stored-text.ts'
 import { World } from '../../core/simulation/world.ts'
 import { InvalidExperimentError } from './definition.ts'
 import { buildRunScenario, type Experiment, type ExperimentSeries } from './experiment.ts'
@@ -35,10 +38,15 @@ export class TrialMeasurer {
     const world = new World(scenario, { ...EXPERIMENT_RUN_LIMITS, events })
     const measurement = METRICS[metric].measure(world, limit)
     if (world.events >= events) {
-      const advice = events < this.eventsLeft ? 'the time limit' : 'the time limit or the number of runs'
-      throw new InvalidExperimentError(
-        `This experiment would take too long, because the series "${variant.label}" has too many messages and timers to simulate. Lower ${advice}, or use longer heartbeat intervals and timeouts.`,
+      const problem = t(
+        'This experiment would take too long, because the series "{label}" has too many messages and timers to simulate.',
+        { label: translateStoredName(variant.label) },
       )
+      const advice =
+        events < this.eventsLeft
+          ? t('Lower the time limit, or use longer heartbeat intervals and timeouts.')
+          : t('Lower the time limit or the number of runs, or use longer heartbeat intervals and timeouts.')
+      throw new InvalidExperimentError(joinSentences(problem, advice))
     }
     this.eventsLeft -= world.events
     return measurement

@@ -1,5 +1,6 @@
 import type { ExperimentDefinition, Variation } from '../../analysis/experiments/definition.ts'
 import { clientId, millis, serverId } from '../../core/base/ids.ts'
+import { msg, t } from '../../core/i18n/translate.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import {
   buildScenario,
@@ -12,7 +13,7 @@ import {
 } from '../../core/scenario/script-builders.ts'
 import { SITE_PRESETS } from '../../core/scenario/site-presets.ts'
 
-/** An experiment that ships with Whitewater. */
+/** An experiment that ships with Whitewater. Its title, labels and scenario are stored in English (see stored-text.ts). */
 export interface BuiltInExperiment extends ExperimentDefinition {
   /** Never change it, because links and lectures refer to it. */
   readonly id: string
@@ -47,7 +48,7 @@ const ledByS1 = (
  * docs/experiments.md explains the assumptions.
  */
 export const FIGURE_16_SCENARIO = ledByS1(
-  'The leader crashes (§9.3)',
+  msg('The leader crashes (§9.3)'),
   {
     settings: { latencyMin: millis(7), latencyMax: millis(8), heartbeatInterval: millis(75) },
     script: [
@@ -84,7 +85,7 @@ const SHORT_RUNS = {
   randomizeLastIntervention: false,
 } as const
 
-const STEADY_COMMANDS = ledByS1('Steady commands', { settings: { clientRate: 20 } })
+const STEADY_COMMANDS = ledByS1(msg('Steady commands'), { settings: { clientRate: 20 } })
 
 /** Links that lose 70% of the messages to S5, and none of those from it. */
 const FLAKY_LINKS = [1, 2, 3, 4].map((from) =>
@@ -99,14 +100,16 @@ const FLAKY_LINKS = [1, 2, 3, 4].map((from) =>
 /** More commands than one AppendEntries per round trip can carry. */
 const HEAVY_LOAD = {
   ...SHORT_RUNS,
-  scenario: ledByS1('Heavy load, two entries per message', { settings: { clientRate: 100, maxEntries: 2 } }),
+  scenario: ledByS1(msg('Heavy load, two entries per message'), {
+    settings: { clientRate: 100, maxEntries: 2 },
+  }),
   runs: 100,
   limit: millis(2000),
   vary: [
-    { label: 'neither' },
-    { label: 'batching', settings: { batchDelay: millis(20) } },
-    { label: 'pipelining', settings: { pipeline: 4 } },
-    { label: 'both', settings: { batchDelay: millis(20), pipeline: 4 } },
+    { label: msg('neither') },
+    { label: msg('batching'), settings: { batchDelay: millis(20) } },
+    { label: msg('pipelining'), settings: { pipeline: 4 } },
+    { label: msg('both'), settings: { batchDelay: millis(20), pipeline: 4 } },
   ],
 }
 
@@ -114,7 +117,7 @@ const { layout: REGIONS } = SITE_PRESETS.threeRegions
 
 /** One server per region. The timeouts exceed the longest round trip, so the leader stays and nothing is sent twice. */
 const THREE_REGIONS = ledByS1(
-  'Three regions, with the client in Virginia',
+  msg('Three regions, with the client in Virginia'),
   {
     settings: {
       clientRate: 10,
@@ -142,8 +145,8 @@ const DIVERGED_LOGS = [`1${'3'.repeat(10)}`, `1${'3'.repeat(10)}`, `1${'2'.repea
 export const DEFAULT_EXPERIMENT: BuiltInExperiment = {
   ...FAILOVER,
   id: 'random-timeouts',
-  title: 'Why are election timeouts random?',
-  finding: 'With a narrow range, servers time out together and split the vote, often many times in a row.',
+  title: msg('Why are election timeouts random?'),
+  finding: t('With a narrow range, servers time out together and split the vote, often many times in a row.'),
   vary: [155, 175, 200, 300].map((max) => figure16Variation(150, max)),
 }
 
@@ -153,8 +156,8 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
   {
     ...FAILOVER,
     id: 'figure-16',
-    title: 'Figure 16: replacing a crashed leader',
-    finding: 'More randomness ends split votes sooner, and shorter timeouts detect the crash sooner.',
+    title: msg('Figure 16: replacing a crashed leader'),
+    finding: t('More randomness ends split votes sooner, and shorter timeouts detect the crash sooner.'),
     vary: [
       ...[150, 151, 155, 175, 200, 300].map((max) => figure16Variation(150, max)),
       ...[12, 25, 50, 100].map((min) => figure16Variation(min, 2 * min)),
@@ -163,9 +166,10 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
   {
     ...SHORT_RUNS,
     id: 'cluster-size',
-    title: 'Three servers, five, seven or nine?',
-    finding:
+    title: msg('Three servers, five, seven or nine?'),
+    finding: t(
       'The leader waits only for a majority, so on this uniform network, more servers barely slow a command.',
+    ),
     scenario: STEADY_COMMANDS,
     metric: 'commit-latency',
     vary: [3, 5, 7, 9].map((servers) => ({ label: `${servers}`, servers })),
@@ -173,8 +177,8 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
   {
     ...SHORT_RUNS,
     id: 'message-loss',
-    title: 'How much message loss can Raft take?',
-    finding: 'The more messages are lost, the more commands miss the client’s timeout.',
+    title: msg('How much message loss can Raft take?'),
+    finding: t('The more messages are lost, the more commands miss the client’s timeout.'),
     scenario: STEADY_COMMANDS,
     metric: 'commands-answered',
     vary: [0, 1, 5, 10, 20, 30].map((percent) => ({
@@ -185,51 +189,57 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
   {
     ...SHORT_RUNS,
     id: 'pre-vote',
-    title: 'What does PreVote do on a flaky link?',
-    finding: 'Without PreVote, one follower that misses heartbeats deposes healthy leaders again and again.',
-    scenario: ledByS1('S5 misses most messages', { settings: { clientRate: 10 }, script: FLAKY_LINKS }),
+    title: msg('What does PreVote do on a flaky link?'),
+    finding: t(
+      'Without PreVote, one follower that misses heartbeats deposes healthy leaders again and again.',
+    ),
+    scenario: ledByS1(msg('S5 misses most messages'), { settings: { clientRate: 10 }, script: FLAKY_LINKS }),
     metric: 'elections',
     limit: millis(5000),
     vary: [false, true].map((preVote) => ({
-      label: preVote ? 'PreVote' : 'no PreVote',
+      label: preVote ? 'PreVote' : msg('no PreVote'),
       settings: { preVote },
     })),
   },
   {
     ...SHORT_RUNS,
     id: 'back-off',
-    title: 'Back off by entry or by term?',
-    finding:
+    title: msg('Back off by entry or by term?'),
+    finding: t(
       'Ten conflicting entries cost a round trip each, unless the leader skips their whole term at once.',
-    scenario: ledByS1('Ten conflicting entries', {}, DIVERGED_LOGS, 3),
+    ),
+    scenario: ledByS1(msg('Ten conflicting entries'), {}, DIVERGED_LOGS, 3),
     metric: 'repair-time',
     vary: [
-      { label: 'by entry', settings: { backUp: 'one' } },
-      { label: 'by term', settings: { backUp: 'term' } },
+      { label: msg('by entry'), settings: { backUp: 'one' } },
+      { label: msg('by term'), settings: { backUp: 'term' } },
     ],
   },
   {
     ...HEAVY_LOAD,
     id: 'batching',
-    title: 'How many messages does batching save?',
-    finding:
+    title: msg('How many messages does batching save?'),
+    finding: t(
       'Batching and pipelining each save messages under this load, and together they halve the number.',
+    ),
     metric: 'messages-per-command',
   },
   {
     ...HEAVY_LOAD,
     id: 'pipelining',
-    title: 'How much time does pipelining save?',
-    finding:
+    title: msg('How much time does pipelining save?'),
+    finding: t(
       'When messages are full, pipelining keeps commands from queuing. Batching adds a delay of its own.',
+    ),
     metric: 'commit-latency',
   },
   {
     ...SHORT_RUNS,
     id: 'leader-placement',
-    title: 'Which region should the leader be in?',
-    finding:
+    title: msg('Which region should the leader be in?'),
+    finding: t(
       'A command needs a round trip to the leader, and another from the leader to its nearest follower.',
+    ),
     scenario: THREE_REGIONS,
     metric: 'commit-latency',
     limit: millis(5000),

@@ -1,13 +1,14 @@
 import type { ExperimentDefinition } from '../../analysis/experiments/definition.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { FIGURE_16_SCENARIO } from './built-in.ts'
 
 /** The figures that the text of §9.3 gives, by range of election timeouts in milliseconds. */
 const PAPER_RESULTS: Readonly<Record<string, string>> = {
-  '150-150': 'over 10,000 ms',
-  '150-155': 'median 287 ms',
-  '150-200': 'max 513 ms',
-  '12-24': 'mean 35 ms, max 152 ms',
+  '150-150': t('over 10,000 ms'),
+  '150-155': t('median 287 ms'),
+  '150-200': t('max 513 ms'),
+  '12-24': t('mean 35 ms, max 152 ms'),
 }
 
 /** Whether an experiment measures what Figure 16 of the paper does. Its network settings may differ. */
@@ -24,7 +25,13 @@ export const findPaperResult = ({ servers, settings }: Scenario): string | null 
 
 /** Explains how our setup differs from the paper's, in paragraphs. docs/experiments.md has the measurements. */
 export const FIGURE_16_NOTES: readonly string[] = [
-  'As in §9.3 of the paper, the leader of five servers sends a round of heartbeats and crashes at a random time before the next one. The heartbeat interval is half of the shortest election timeout, and the followers’ logs differ in length.',
-  'Two of the four followers have logs that are too short to win. The broadcast time was about 15 ms, including a disk write. The paper does not say how that time divides, so we spend all of it on the network: 7–8 ms each way.',
-  'That choice is the main reason why our times are longer. Any server that times out before the first RequestVote reaches it becomes a rival candidate, and 7–8 ms is wider than the whole range of 150–155 ms. Move the latency to 2–3 or 3–4 ms, and the results come close to the paper’s. Its cluster had gigabit Ethernet and SSDs, so votes may well have been that fast, but it does not report enough to confirm this.',
+  t(
+    'As in §9.3 of the paper, the leader of five servers sends a round of heartbeats and crashes at a random time before the next one. The heartbeat interval is half of the shortest election timeout, and the followers’ logs differ in length.',
+  ),
+  t(
+    'Two of the four followers have logs that are too short to win. The broadcast time was about 15 ms, including a disk write. The paper does not break that time down, so we attribute all of it to the network: 7–8 ms each way.',
+  ),
+  t(
+    'That choice is the main reason why our times are longer. Any server that times out before the first RequestVote reaches it becomes a rival candidate, and 7–8 ms is wider than the whole range of 150–155 ms. Move the latency to 2–3 or 3–4 ms, and the results come close to the paper’s. Its cluster had gigabit Ethernet and SSDs, so votes may well have been that fast, but it does not report enough to confirm this.',
+  ),
 ]

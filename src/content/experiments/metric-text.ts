@@ -1,4 +1,5 @@
 import { METRICS, type MetricId } from '../../analysis/experiments/metrics.ts'
+import { t } from '../../core/i18n/translate.ts'
 
 interface MetricText {
   readonly name: string
@@ -13,32 +14,38 @@ interface MetricText {
 /** How each metric is named, explained and ranked. */
 export const METRIC_TEXT: Readonly<Record<MetricId, MetricText>> = {
   'time-without-leader': {
-    name: 'Time without a leader',
-    definition: 'The total time in which no leader can reach a quorum.',
+    name: t('Time without a leader'),
+    definition: t('The total time in which no leader can reach a quorum.'),
     isLowerBoundIfUnfinished: true,
   },
   elections: {
-    name: 'Number of elections',
-    definition: 'The elections that start before the time limit. Rival candidates in one term count once.',
+    name: t('Number of elections'),
+    definition: t(
+      'The number of elections that start before the time limit. Rival candidates in one term count once.',
+    ),
   },
   'commit-latency': {
-    name: 'Commit latency',
-    definition: 'The mean time from sending a command to its reply, as the client sees it.',
+    name: t('Commit latency'),
+    definition: t('The mean time from sending a command to receiving its reply, as seen by the client.'),
   },
   'commands-answered': {
-    name: 'Commands answered',
-    definition:
+    name: t('Commands answered'),
+    definition: t(
       'The share of commands that are answered within the client timeout. One that is due but cannot be sent counts as unanswered.',
+    ),
     isHigherBetter: true,
   },
   'messages-per-command': {
-    name: 'Messages per command',
-    definition: 'The messages between servers, including heartbeats, divided by the commands answered.',
+    name: t('Messages per command'),
+    definition: t(
+      'The number of messages between servers, including heartbeats, divided by the number of commands answered.',
+    ),
   },
   'repair-time': {
-    name: 'Time to repair the logs',
-    definition:
+    name: t('Time to repair the logs'),
+    definition: t(
       'The time from the last fault or repair until every follower that the leader can reach has caught up.',
+    ),
     isLowerBoundIfUnfinished: true,
   },
 }

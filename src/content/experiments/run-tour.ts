@@ -5,6 +5,8 @@ import {
 } from '../../analysis/experiments/experiment.ts'
 import type { Measurement } from '../../analysis/experiments/metrics.ts'
 import { type Micros, micros } from '../../core/base/ids.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from '../../core/scenario/scenario.ts'
 import type { TourStep } from '../../core/scenario/tour-step.ts'
 import { formatMetricValue, METRIC_TEXT } from './metric-text.ts'
@@ -20,10 +22,13 @@ export function buildRunTour(
   { value, isFinished, from = micros(0), until = experiment.limit }: Measurement,
 ): Scenario {
   const { name, definition } = METRIC_TEXT[experiment.metric]
-  const formatted = formatMetricValue(experiment.metric, value)
+  const formattedValue = formatMetricValue(experiment.metric, value)
   const result = isFinished
-    ? `The measurement ends here. ${name}: **${formatted}**.`
-    : `The run was stopped here, before it had a final result. ${name} so far: **${formatted}**.`
+    ? t('The measurement ends here. {metric}: **{value}**.', { metric: name, value: formattedValue })
+    : t('The run was stopped here, before it had a final result. {metric} so far: **{value}**.', {
+        metric: name,
+        value: formattedValue,
+      })
   const step = (at: Micros, text: string): TourStep => ({
     at,
     skip: null,
@@ -35,8 +40,18 @@ export function buildRunTour(
   })
   return {
     ...buildRunScenario(experiment, series, run),
-    name: `${series.label}, run ${run + 1}: ${formatted}`.slice(0, MAX_SCENARIO_NAME_LENGTH),
+    name: t('{series}, run {number}: {value}', {
+      series: series.label,
+      number: run + 1,
+      value: formattedValue,
+    }).slice(0, MAX_SCENARIO_NAME_LENGTH),
     view: { at: from, skip: null, selection: null, slowdown: 'auto' },
-    stops: [step(from, `The measurement starts here. **${name}.** ${definition}`), step(until, result)],
+    stops: [
+      step(
+        from,
+        joinSentences(t('The measurement starts here. **{metric}.**', { metric: name }), definition),
+      ),
+      step(until, result),
+    ],
   }
 }

@@ -6,7 +6,7 @@ import {
   enumCodec,
   integerCodec,
   objectCodec,
-  stringCodec,
+  textCodec,
 } from '../../core/scenario/encoding/codec.ts'
 import { crc32, decodeUrlFragment, encodeUrlFragment } from '../../core/scenario/encoding/url-fragment.ts'
 import { COURSE_CHALLENGES, type CourseChallenge } from '../challenges/challenges.ts'
@@ -43,7 +43,7 @@ const LINK_PREFIX = 'h'
 const MAX_ITEMS = 200
 
 /** Validates and encodes text of up to `MAX_NAME_LENGTH` characters. */
-export const shortTextCodec = stringCodec(({ length }) => length <= MAX_NAME_LENGTH, 'must be a short text')
+export const shortTextCodec = textCodec(MAX_NAME_LENGTH)
 
 const definitionCodec = objectCodec<AssignmentDefinition>({
   title: shortTextCodec,

@@ -1,3 +1,4 @@
+import { t } from '../i18n/translate.ts'
 import { isJsonObject } from './encoding/codec.ts'
 import { ENGINE_VERSION, SCENARIO_FORMAT_DEFAULTS, type Scenario } from './scenario.ts'
 import { diffSettings } from './settings/definition.ts'
@@ -37,12 +38,12 @@ export function serializeScenario(scenario: Scenario): string {
  * thrown.
  */
 export function parseScenarioFile(text: string): ScenarioValidationResult {
-  if (text.length > MAX_SCENARIO_FILE_LENGTH) return failure('This file is too long for a scenario.')
+  if (text.length > MAX_SCENARIO_FILE_LENGTH) return failure(t('This file is too large to be a scenario.'))
   let json: unknown
   try {
     json = JSON.parse(text)
   } catch {
-    return failure('This file is not a scenario: it is not JSON.')
+    return failure(t('This file is not a scenario: it is not JSON.'))
   }
   return scenarioFromJson(json)
 }
@@ -50,12 +51,12 @@ export function parseScenarioFile(text: string): ScenarioValidationResult {
 /** Validates the parsed JSON of a scenario file, filling in defaults for omitted fields. */
 export function scenarioFromJson(json: unknown): ScenarioValidationResult {
   if (!isJsonObject(json) || typeof json['whitewater'] !== 'number')
-    return failure('This file is not a scenario: its first field should be "whitewater": 1.')
+    return failure(t('This file is not a scenario: its first field should be "whitewater": 1.'))
   const { whitewater, ...fields } = json
   if (whitewater > FILE_VERSION || isNewer(fields['engine']))
-    return failure('This file was made by a newer version of the program. Reload the page to get it.')
+    return failure(t('This file is from a newer version of Whitewater. Reload the page to update.'))
   if (whitewater !== FILE_VERSION)
-    return failure('This file is not a scenario: its first field should be "whitewater": 1.')
+    return failure(t('This file is not a scenario: its first field should be "whitewater": 1.'))
   return validateScenario(withDefaults(fields))
 }
 

@@ -8,6 +8,7 @@ import {
   type ServerId,
 } from '../base/ids.ts'
 import { revealInvisibleChars } from '../base/visible.ts'
+import { t } from '../i18n/translate.ts'
 import type { KeyValueCommand } from '../raft/model/commands.ts'
 import {
   INTERVENTION_SCHEMAS,
@@ -113,9 +114,11 @@ const isWord = (value: string): boolean =>
   [...value].length <= MAX_WORD_LENGTH && revealInvisibleChars(value) === value
 const key = stringCodec(
   (value) => isWord(value) && value.trim() !== '',
-  `must be 1 to ${MAX_WORD_LENGTH} visible characters`,
+  (field) => t('{field} must be 1 to {maxLength} visible characters.', { field, maxLength: MAX_WORD_LENGTH }),
 )
-const value = stringCodec(isWord, `must be at most ${MAX_WORD_LENGTH} visible characters`)
+const value = stringCodec(isWord, (field) =>
+  t('{field} must be at most {maxLength} visible characters.', { field, maxLength: MAX_WORD_LENGTH }),
+)
 
 /** Validates and encodes a key-value command. Keys and values have at most 16 characters. */
 export const keyValueCommandCodec: Codec<KeyValueCommand> = taggedUnionCodec<KeyValueCommand>('command', {
@@ -130,7 +133,9 @@ const nodeIdCodec: Codec<NodeId> = {
   validate: (id) =>
     Number.isInteger(id) && (id as number) >= 1 && (id as number) <= 16 && id !== 10
       ? null
-      : createValidationIssue('must be a server, 1 to 9, or a client, 11 to 16'),
+      : createValidationIssue((field) =>
+          t('{field} must be a server (1 to 9) or a client (11 to 16).', { field }),
+        ),
 }
 
 /** The original encoding of message IDs, which is still read from old share URLs. */

@@ -1,4 +1,6 @@
-import { revealInvisibleChars, sanitizeDisplayName } from '../base/visible.ts'
+import { sanitizeDisplayName } from '../base/visible.ts'
+import { joinSentences } from '../i18n/join.ts'
+import { t } from '../i18n/translate.ts'
 import { ByteReader, ByteWriter, DecodeError } from './encoding/bytes.ts'
 import {
   arrayCodec,
@@ -10,7 +12,9 @@ import {
   objectCodec,
   stringCodec,
   taggedUnionCodec,
+  textCodec,
   validateFields,
+  visibleTextCodec,
 } from './encoding/codec.ts'
 import {
   decodeUrlFragment,
@@ -51,26 +55,21 @@ export const MAX_LECTURE_DESCRIPTION_LENGTH = 300
 /** The maximum length of a lecture part's speaker notes, in UTF-16 code units. */
 export const MAX_LECTURE_NOTES_LENGTH = 2000
 
-const isVisible = (value: string): boolean =>
-  value.split('\n').every((line) => revealInvisibleChars(line) === line)
-const visibleText = (maxLength: number) =>
-  stringCodec(
-    (value) => value.length <= maxLength && isVisible(value),
-    `must be a text of at most ${maxLength} visible characters`,
-  )
-
 /**
  * The codec for speaker notes. It validates them but encodes nothing, so that share URLs never contain them.
  */
 const notes: Codec<string> = {
-  ...visibleText(MAX_LECTURE_NOTES_LENGTH),
+  ...visibleTextCodec(MAX_LECTURE_NOTES_LENGTH),
   write: () => undefined,
   read: () => '',
 }
-const id = stringCodec((value) => /^[\w-]{1,60}$/.test(value), 'must be the name of a part')
+const id = stringCodec(
+  (value) => /^[\w-]{1,60}$/.test(value),
+  (field) => t('{field} must be the ID of a lesson or scenario.', { field }),
+)
 const source = stringCodec(
   (value) => /^[\w.-]{1,16384}$/.test(value),
-  'must be the name or link of an experiment',
+  (field) => t('{field} must be the ID or link of an experiment.', { field }),
 )
 
 const scenario: Codec<Scenario> = {
@@ -78,7 +77,7 @@ const scenario: Codec<Scenario> = {
     const checked = validateScenario(value)
     return checked.ok
       ? null
-      : createValidationIssue(`cannot be played. ${checked.sentence.replace(/\.$/, '')}`)
+      : createValidationIssue(() => joinSentences(t('The scenario is invalid.'), checked.sentence))
   },
   write(writer, value) {
     const bytes = encodeScenarioBytes(value, null)
@@ -95,17 +94,14 @@ const scenario: Codec<Scenario> = {
 }
 
 const LECTURE_FIELD_CODECS: FieldCodecs<Lecture> = {
-  name: stringCodec(
-    (value) => value.length <= MAX_SCENARIO_NAME_LENGTH,
-    `must be a text of at most ${MAX_SCENARIO_NAME_LENGTH} characters`,
-  ),
-  about: visibleText(MAX_LECTURE_DESCRIPTION_LENGTH),
+  name: textCodec(MAX_SCENARIO_NAME_LENGTH),
+  about: visibleTextCodec(MAX_LECTURE_DESCRIPTION_LENGTH),
   parts: arrayCodec(
     taggedUnionCodec<LecturePart>('part', {
       lesson: [1, { id, notes }],
       library: [2, { id, notes }],
       own: [3, { scenario, notes }],
-      experiment: [4, { source, title: visibleText(MAX_SCENARIO_NAME_LENGTH), notes }],
+      experiment: [4, { source, title: visibleTextCodec(MAX_SCENARIO_NAME_LENGTH), notes }],
     }),
     MAX_LECTURE_PARTS,
   ),
@@ -119,13 +115,7 @@ type LectureValidationResult =
  */
 function validateLecture(value: unknown, errorPrefix: string): LectureValidationResult {
   const issue = validateFields(value, LECTURE_FIELD_CODECS, Object.keys(LECTURE_FIELD_CODECS))
-  if (issue !== null) {
-    const [field, i, ...rest] = issue.path
-    const isInPart = field === 'parts' && typeof i === 'number'
-    const location = isInPart ? `Part ${i + 1}: ` : ''
-    const sentence = formatValidationIssue({ ...issue, path: isInPart ? rest : issue.path })
-    return { ok: false, sentence: `${errorPrefix} ${location}${sentence}` }
-  }
+  if (issue !== null) return failure(joinSentences(errorPrefix, formatValidationIssue(issue)))
   const lecture = value as Lecture
   return { ok: true, lecture: { ...lecture, name: sanitizeDisplayName(lecture.name) } }
 }
@@ -151,24 +141,24 @@ export function serializeLecture({ name, about, parts }: Lecture): string {
 
 /** Parses and validates a lecture file. Errors are returned, not thrown. */
 export function parseLectureFile(text: string): LectureValidationResult {
-  if (text.length > MAX_SCENARIO_FILE_LENGTH) return failure('This file is too long for a lecture.')
+  if (text.length > MAX_SCENARIO_FILE_LENGTH) return failure(t('This file is too large to be a lecture.'))
   let json: unknown
   try {
     json = JSON.parse(text)
   } catch {
-    return failure('This file is not a lecture: it is not JSON.')
+    return failure(t('This file is not a lecture: it is not JSON.'))
   }
   if (!isJsonObject(json) || typeof json[VERSION_FIELD] !== 'number')
-    return failure('This file is not a lecture.')
+    return failure(t('This file is not a lecture.'))
   const { [VERSION_FIELD]: version, ...fields } = json
   if (version > FILE_VERSION)
-    return failure('This file was made by a newer version of the program. Reload the page to get it.')
+    return failure(t('This file is from a newer version of Whitewater. Reload the page to update.'))
   const lecture = { name: '', about: '', parts: [], ...fields }
   const parts =
     Array.isArray(lecture.parts) && lecture.parts.length <= MAX_LECTURE_PARTS
       ? lecture.parts.map(readPart)
       : lecture.parts
-  return validateLecture({ ...lecture, parts }, 'This file cannot be read as a lecture.')
+  return validateLecture({ ...lecture, parts }, t('This file cannot be read as a lecture.'))
 }
 
 /**
@@ -186,10 +176,10 @@ const failure = (sentence: string): LectureValidationResult => ({ ok: false, sen
 const lectureCodec = objectCodec<Lecture>(LECTURE_FIELD_CODECS)
 
 const LINK_ERRORS: Readonly<Record<UrlFragmentDecodeFailure, string>> = {
-  'cut short': 'This link was cut short: its end is missing. Ask for it again, or for a file.',
-  'newer version': 'This link was made by a newer version of the program. Reload the page to get it.',
-  damaged: 'This link does not hold a lecture.',
-  'too long': 'This link does not hold a lecture. It is too long.',
+  'cut short': t('This link is incomplete. Ask the sender to resend it, or to send a file.'),
+  'newer version': t('This link is from a newer version of Whitewater. Reload the page to update.'),
+  damaged: t('This link does not contain a valid lecture.'),
+  'too long': t('This link is too long to be a lecture.'),
 }
 
 /** Encodes a lecture, without its speaker notes, as URL-safe text such as `l1.…`. There is no leading `#`. */

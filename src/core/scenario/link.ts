@@ -1,4 +1,6 @@
 import type { Micros } from '../base/ids.ts'
+import { joinSentences } from '../i18n/join.ts'
+import { t } from '../i18n/translate.ts'
 import { DecodeError } from './encoding/bytes.ts'
 import { decodeUrlFragment, encodeUrlFragment } from './encoding/url-fragment.ts'
 import type { Scenario } from './scenario.ts'
@@ -28,7 +30,7 @@ export const encodeScenarioLink = (scenario: Scenario, stateHash: number | null)
 /** Decodes and validates a fragment from `encodeScenarioLink`. Errors are returned, not thrown. */
 export async function decodeScenarioLink(fragment: string): Promise<ScenarioLinkDecodeResult> {
   const payload = await decodeUrlFragment('w', fragment)
-  if (payload === 'too long') return failure('not a scenario', 'It is too long.')
+  if (payload === 'too long') return failure('not a scenario', t('It is too long.'))
   if (payload === 'damaged') return failure('not a scenario')
   return typeof payload === 'string' ? failure(payload) : decodePayload(payload)
 }
@@ -46,17 +48,20 @@ function decodePayload(payload: Uint8Array): ScenarioLinkDecodeResult {
 }
 
 const LINK_ERRORS: Readonly<Record<LinkProblem, string>> = {
-  'cut short': 'This link was cut short: its end is missing. Ask for it again, or for a file.',
-  'newer version': 'This link was made by a newer version of the program. Reload the page to get it.',
-  'not a scenario': 'This link does not hold a scenario.',
+  'cut short': t('This link is incomplete. Ask the sender to resend it, or to send a file.'),
+  'newer version': t('This link is from a newer version of Whitewater. Reload the page to update.'),
+  'not a scenario': t('This link does not contain a valid scenario.'),
 }
 
-const failure = (problem: LinkProblem, detail?: string): ScenarioLinkDecodeResult => ({
+const failure = (problem: LinkProblem, detail = ''): ScenarioLinkDecodeResult => ({
   ok: false,
   problem,
-  sentence: detail === undefined ? LINK_ERRORS[problem] : `${LINK_ERRORS[problem]} ${detail}`,
+  sentence: joinSentences(LINK_ERRORS[problem], detail),
 })
 
 /** Returns the warning shown when the replayed state at time `at` does not match the hash in the link. */
 export const describeSharedReplayMismatch = (at: Micros): string =>
-  `This scenario replays differently here: by ${at / 1000} ms its history is not the one the link was made from.`
+  t(
+    'This scenario replays differently here: by {time} ms, its history differs from the one that was shared.',
+    { time: at / 1000 },
+  )

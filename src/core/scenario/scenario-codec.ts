@@ -1,5 +1,5 @@
 import { type LogIndex, MAX_SERVERS, type ServerId, type Term } from '../base/ids.ts'
-import { revealInvisibleChars } from '../base/visible.ts'
+
 import type { InitialServerState, ScriptItem } from '../simulation/script.ts'
 import { ByteReader, ByteWriter, DecodeError } from './encoding/bytes.ts'
 import {
@@ -12,9 +12,10 @@ import {
   nullableCodec,
   nullableIntegerCodec,
   objectCodec,
-  stringCodec,
   taggedUnionCodec,
+  textCodec,
   validateFields,
+  visibleTextCodec,
 } from './encoding/codec.ts'
 import {
   interventionCodec,
@@ -119,22 +120,17 @@ const withVolatileState = (disk: object, value: number): object => ({
   ...(value % 2 === 1 && { isLeader: true }),
 })
 
-/**
- * Creates a codec for text that may have line breaks, but no invisible or bidirectional control characters.
- */
-const visibleText = (maxLength: number) =>
-  stringCodec(
-    (value) =>
-      value.length <= maxLength && value.split('\n').every((line) => revealInvisibleChars(line) === line),
-    `must be a text of at most ${maxLength} visible characters`,
-  )
-const stepText = visibleText(MAX_TOUR_STEP_TEXT_LENGTH)
+const stepText = visibleTextCodec(MAX_TOUR_STEP_TEXT_LENGTH)
 
 /**
  * The codec for speaker notes. It writes nothing: notes are private, and adding them would break existing
  * URLs.
  */
-const notes: Codec<string> = { ...visibleText(MAX_TOUR_STEP_NOTES_LENGTH), write: () => {}, read: () => '' }
+const notes: Codec<string> = {
+  ...visibleTextCodec(MAX_TOUR_STEP_NOTES_LENGTH),
+  write: () => {},
+  read: () => '',
+}
 
 const target = taggedUnionCodec<HighlightTarget>('target', {
   server: [1, { server: serverIdCodec }],
@@ -186,10 +182,7 @@ const engine: Codec<number> = {
   },
 }
 
-const name = stringCodec(
-  (value) => value.length <= MAX_SCENARIO_NAME_LENGTH,
-  `must be a text of at most ${MAX_SCENARIO_NAME_LENGTH} characters`,
-)
+const name = textCodec(MAX_SCENARIO_NAME_LENGTH)
 
 const seed: Codec<number> = {
   ...integerCodec(0, 0xffff_ffff),

@@ -1,4 +1,5 @@
 import { sanitizeDisplayName } from '../base/visible.ts'
+import { t } from '../i18n/translate.ts'
 import {
   type InitialServerState,
   type Intervention,
@@ -7,7 +8,7 @@ import {
 } from '../simulation/script.ts'
 import { listReferencedSites } from '../simulation/site-interventions.ts'
 import type { SiteLayout } from '../simulation/topology.ts'
-import { formatValidationIssue, validateFields } from './encoding/codec.ts'
+import { formatValidationIssue, validateFields, withErrorLocation } from './encoding/codec.ts'
 import { interventionCodec } from './intervention-codec.ts'
 import { countScenarioServers, type Scenario } from './scenario.ts'
 import { SCENARIO_FIELD_CODECS } from './scenario-codec.ts'
@@ -39,39 +40,49 @@ export function findScenarioInconsistency(scenario: Scenario): string | null {
     SCENARIO_FIELD_CODECS.view.referencedServers(view),
     countScenarioServers(scenario),
   )
-  if (selected !== null) return `view.selection: ${selected}.`
+  if (selected !== null) return withErrorLocation('view.selection', selected)
   const highlighted = checkServersExist(
     SCENARIO_FIELD_CODECS.stops.referencedServers(stops),
     countScenarioServers(scenario),
   )
-  return highlighted === null ? null : `stops: ${highlighted}.`
+  return highlighted === null ? null : withErrorLocation('stops', highlighted)
 }
 
 function checkInitialState(initial: readonly InitialServerState[] | null, servers: number): string | null {
   if (initial === null) return null
   if (initial.length !== servers)
-    return `initial describes ${initial.length} servers, but the cluster has ${servers}.`
+    return t(
+      'initial describes {count, plural, one {# server} other {# servers}}, but the cluster has {servers}.',
+      { count: initial.length, servers },
+    )
   for (const [i, server] of initial.entries()) {
     const problem = checkInitialServer(server, servers)
-    if (problem !== null) return `Initial state of S${i + 1}: ${problem}.`
+    if (problem !== null)
+      return withErrorLocation(t('Initial state of {server}', { server: `S${i + 1}` }), problem)
   }
   return checkLatestTerm(initial) ?? checkLogMatching(initial) ?? checkVolatileState(initial)
 }
 
 /** Checks the initial leader and commit indexes. Returns an error message or `null`. */
 function checkVolatileState(initial: readonly InitialServerState[]): string | null {
-  if (initial.filter(({ isLeader }) => isLeader).length > 1) return 'Only one server can start as the leader.'
+  if (initial.filter(({ isLeader }) => isLeader).length > 1)
+    return t('Only one server can start as the leader.')
   const isMajority = (holds: (other: InitialServerState) => boolean) =>
     initial.filter(holds).length > initial.length / 2
   for (const [i, { currentTerm, votedFor, log, commitIndex, isLeader }] of initial.entries()) {
     const couldHaveVoted = (other: InitialServerState) =>
       other.currentTerm > currentTerm || (other.currentTerm === currentTerm && other.votedFor === i + 1)
     if (isLeader && (votedFor !== i + 1 || !isMajority(couldHaveVoted)))
-      return `S${i + 1} cannot start as the leader without its own vote and the votes of a majority.`
+      return t('{server} cannot start as the leader without its own vote and the votes of a majority.', {
+        server: `S${i + 1}`,
+      })
     if (commitIndex === undefined) continue
     const term = log[commitIndex - 1]?.term
     if (term === undefined || !isMajority((other) => other.log[commitIndex - 1]?.term === term))
-      return `S${i + 1} cannot start with commitIndex ${commitIndex} unless it and a majority have that entry.`
+      return t(
+        '{server} cannot start with commitIndex {commitIndex} unless it and a majority have that entry.',
+        { server: `S${i + 1}`, commitIndex },
+      )
   }
   return null
 }
@@ -84,9 +95,9 @@ function checkLatestTerm(initial: readonly InitialServerState[]): string | null 
   const latest = Math.max(0, ...initial.flatMap(({ log }) => log.map(({ term }) => term)))
   const reached = initial.filter(({ currentTerm }) => currentTerm >= latest).length
   if (reached > initial.length / 2) return null
-  return (
-    `Only ${reached} of ${initial.length} servers have reached term ${latest}, but a log has an entry of it. ` +
-    'Its leader needed the votes of a majority.'
+  return t(
+    'Only {reached} of {servers} servers have reached term {term}, but a log has an entry from that term. Its leader needed the votes of a majority.',
+    { reached, servers: initial.length, term: latest },
   )
 }
 
@@ -95,11 +106,21 @@ function checkInitialServer(
   servers: number,
 ): string | null {
   if (votedFor !== null && votedFor > servers) return checkServersExist([votedFor], servers)
-  if (votedFor !== null && currentTerm === 0) return 'there are no votes in term 0'
+  if (votedFor !== null && currentTerm === 0) return t('There are no votes in term 0.')
   let last = 0
   for (const [i, { term }] of log.entries()) {
-    if (term < last) return `entry ${i + 1} has term ${term}, but the entry before it has term ${last}`
-    if (term > currentTerm) return `entry ${i + 1} has term ${term}, above currentTerm ${currentTerm}`
+    if (term < last)
+      return t('Entry {index} has term {term}, but the entry before it has term {previousTerm}.', {
+        index: i + 1,
+        term,
+        previousTerm: last,
+      })
+    if (term > currentTerm)
+      return t('Entry {index} has term {term}, which is higher than currentTerm {currentTerm}.', {
+        index: i + 1,
+        term,
+        currentTerm,
+      })
     last = term
   }
   return null
@@ -119,7 +140,10 @@ function checkLogMatching(initial: readonly InitialServerState[]): string | null
       const other = seen.get(key)
       if (other === undefined) seen.set(key, { entry, server: s + 1 })
       else if (other.entry !== entry)
-        return `The initial logs of S${other.server} and S${s + 1} both have an entry of term ${term} at index ${i + 1}, so they must match up to there (Log Matching, §5.3).`
+        return t(
+          'The initial logs of {first} and {second} both have an entry from term {term} at index {index}, so they must match up to that index (Log Matching, §5.3).',
+          { first: `S${other.server}`, second: `S${s + 1}`, term, index: i + 1 },
+        )
       before = term
     }
   }
@@ -137,9 +161,9 @@ function checkScript(script: readonly ScriptItem[], servers: number): string | n
     known = Math.max(known, ...listServersAddedBy(act))
     const problem =
       at < last
-        ? 'it is earlier than the line above it'
+        ? t('Its time is earlier than that of the previous line.')
         : (checkIntervention(act, known) ?? checkSiteNames(act, sites))
-    if (problem !== null) return `Script line ${i + 1}: ${problem}.`
+    if (problem !== null) return withErrorLocation(t('Script line {number}', { number: i + 1 }), problem)
     last = at
   }
   return null
@@ -147,25 +171,33 @@ function checkScript(script: readonly ScriptItem[], servers: number): string | n
 
 function checkIntervention(intervention: Intervention, servers: number): string | null {
   if (intervention.kind === 'ChangeMembers' && intervention.add.length + intervention.remove.length === 0)
-    return 'it changes no members'
+    return t('It does not add or remove any server.')
   const layoutProblem = intervention.kind === 'SetSites' ? checkSiteLayout(intervention) : null
   if (layoutProblem !== null) return layoutProblem
   if (intervention.kind === 'ForceConfiguration' && intervention.survivors.length === 0)
-    return 'a forced configuration needs at least one survivor'
+    return t('A forced configuration needs at least one survivor.')
   const named = interventionCodec.referencedServers(intervention)
   const duplicate = named.find((id, i) => named.indexOf(id) !== i)
-  return duplicate === undefined ? checkServersExist(named, servers) : `it names S${duplicate} twice`
+  return duplicate === undefined
+    ? checkServersExist(named, servers)
+    : t('It names {server} twice.', { server: `S${duplicate}` })
 }
 
 function checkSiteLayout({ sites, latencies }: SiteLayout): string | null {
   const names = sites.map(({ name }) => name)
   const duplicate = names.find((name, i) => names.indexOf(name) !== i)
-  if (duplicate !== undefined) return `two sites are named "${duplicate}"`
+  if (duplicate !== undefined) return t('Two sites are named "{name}".', { name: duplicate })
   if (latencies.length !== names.length || latencies.some((row) => row.length !== names.length))
-    return `latencies must have one row and one column for each site, and there are ${names.length}`
+    return t('latencies must have one row and one column for each site, and there are {count}.', {
+      count: names.length,
+    })
   for (const [i, row] of latencies.entries()) {
     const j = row.findIndex((latency, other) => latency !== latencies[other]?.[i])
-    if (j >= 0) return `the latency between ${names[i]} and ${names[j]} must be the same in both directions`
+    if (j >= 0)
+      return t('The latency between {site} and {other} must be the same in both directions.', {
+        site: names[i] ?? '',
+        other: names[j] ?? '',
+      })
   }
   return null
 }
@@ -173,10 +205,14 @@ function checkSiteLayout({ sites, latencies }: SiteLayout): string | null {
 /** Catches a misspelled site. A script whose `SetSites` was edited out stays valid; its site actions do nothing. */
 function checkSiteNames(intervention: Intervention, sites: readonly string[]): string | null {
   const unknown = listReferencedSites(intervention).find((site) => !sites.includes(site))
-  return unknown === undefined || sites.length === 0 ? null : `there is no site named "${unknown}"`
+  return unknown === undefined || sites.length === 0
+    ? null
+    : t('There is no site named "{name}".', { name: unknown })
 }
 
 function checkServersExist(named: readonly number[], servers: number): string | null {
   const found = named.find((id) => id > servers)
-  return found === undefined ? null : `there is no S${found} in a cluster of ${servers}`
+  return found === undefined
+    ? null
+    : t('There is no {server} in a cluster of {servers}.', { server: `S${found}`, servers })
 }

@@ -1,5 +1,6 @@
 import { useEffect, useEffectEvent, useState } from 'react'
 import { resolveExperiment } from '../../analysis/experiments/definition.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { runExperiment } from '../../engine/client/experiments/run-experiment.ts'
 import { loadExperimentSource } from '../../services/sharing/experiment-source.ts'
 import { getErrorMessage } from '../../services/ui-state/errors.ts'
@@ -29,18 +30,25 @@ export function ExperimentFigure({ source, onSettled }: FeatureSlotProps['experi
     void measureInTurn(source, closed.signal).then((settled) => closed.signal.aborted || settle(settled))
     return () => closed.abort()
   }, [source])
-  if (outcome === null) return <p aria-busy="true">Running the experiment…</p>
+  if (outcome === null) return <p aria-busy="true">{t('Running the experiment…')}</p>
   if (typeof outcome === 'string') return <p role="alert">{outcome}</p>
   const data = toPlotData(outcome)
   const { runs, limit } = outcome.experiment
   return (
     <figure className="experiment-still">
-      <svg viewBox={`0 0 ${WIDTH_PX} ${HEIGHT_PX}`} role="img" aria-label={`Plot: ${data.valueTitle}`}>
+      <svg
+        viewBox={`0 0 ${WIDTH_PX} ${HEIGHT_PX}`}
+        role="img"
+        aria-label={t('Plot: {valueTitle}', { valueTitle: data.valueTitle })}
+      >
         <PlotDrawing layout={layOutPlot(data, WIDTH_PX, HEIGHT_PX, FONT_SIZE_PX)} />
       </svg>
       <ResultsTable results={outcome} />
       <figcaption className="experiment-footnote">
-        Runs per series: {formatInteger(runs)}. Time limit: {formatInteger(limit / 1000)} ms.
+        {t('Runs per series: {runs}. Time limit: {limit} ms.', {
+          runs: formatInteger(runs),
+          limit: formatInteger(limit / 1000),
+        })}
       </figcaption>
     </figure>
   )

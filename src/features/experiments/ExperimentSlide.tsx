@@ -1,8 +1,9 @@
 import { SlidersHorizontal } from 'lucide-react'
 import { useState } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { isPresenting, useUiState } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { formatInteger } from '../../ui/components/format.ts'
+
 import type { FeatureSlotProps } from '../../ui/extensions/registry.ts'
 import { ExperimentForm } from './form/ExperimentForm.tsx'
 import { ResultsView } from './results/ResultsView.tsx'
@@ -31,10 +32,10 @@ export function ExperimentSlide({ source, onWatch }: FeatureSlotProps['experimen
             {showsForm && <ExperimentForm definition={definition} />}
             <ResultsView definition={definition} onWatch={onWatch} />
           </div>
-          <section className="experiment-presenter" aria-label="Experiment">
+          <section className="experiment-presenter" aria-label={t('Experiment')}>
             {!showsForm && <RunCount total={definition.runs * definition.vary.length} />}
             <Button variant="quiet" aria-pressed={showsForm} onClick={() => setShowsForm(!showsForm)}>
-              <SlidersHorizontal aria-hidden="true" /> Setup
+              <SlidersHorizontal aria-hidden="true" /> {t('Setup')}
             </Button>
           </section>
         </>
@@ -46,8 +47,6 @@ export function ExperimentSlide({ source, onWatch }: FeatureSlotProps['experimen
 function RunCount({ total }: { total: number }) {
   const completed = useExperimentState((state) => state.completed)
   return (
-    <span className="tabular">
-      {formatInteger(completed)} of {formatInteger(total)} runs
-    </span>
+    <span className="tabular">{t('{completed, number} of {total, number} runs', { completed, total })}</span>
   )
 }

@@ -1,5 +1,6 @@
 import { Download, Link, Presentation, SlidersHorizontal, X } from 'lucide-react'
 import { useContext, useState } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { pausePlayback } from '../../services/actions/playback.ts'
 import type { ViewCommandHandler } from '../../services/commands/command.ts'
@@ -70,7 +71,7 @@ export function ExperimentsPage({ route }: { route: RouteOfKind<'experiments'> }
   useRoutedExperiment(route)
   useKeyboardCommands({ only: ['presentation.toggle', 'dialog.qrCode'], bindings: BINDINGS })
   useFocusRecovery()
-  usePageTitle('Experiments')
+  usePageTitle(t('Experiments'))
   return (
     <div className="experiments" data-presenting={presenting || undefined}>
       {presenting ? <ToastRegion /> : <ExperimentsHeader />}
@@ -83,16 +84,16 @@ export function ExperimentsPage({ route }: { route: RouteOfKind<'experiments'> }
       {presenting && (
         <footer className="experiment-presenter">
           <Button variant="quiet" aria-pressed={presentsForm} onClick={() => setPresentsForm(!presentsForm)}>
-            <SlidersHorizontal aria-hidden="true" /> Setup
+            <SlidersHorizontal aria-hidden="true" /> {t('Setup')}
           </Button>
-          <CommandButton command="presentation.toggle" variant="quiet" label="Leave present mode">
+          <CommandButton command="presentation.toggle" variant="quiet" label={t('Leave present mode')}>
             <X aria-hidden="true" />
           </CommandButton>
         </footer>
       )}
       {isBlank && <PresentationBlackout />}
       <FileDropZone
-        text="Drop an experiment file to run it"
+        text={t('Drop an experiment file to run it')}
         onFile={(...files) => void openFile?.(run, ...files)}
       />
     </div>
@@ -104,8 +105,9 @@ function ExperimentsHeader() {
     <SiteHeader>
       <DropdownMenu
         trigger={
-          <Button aria-label="Export">
-            <Download className="narrow-only" aria-hidden="true" /> <span className="wide-only">Export</span>
+          <Button aria-label={t('Export')}>
+            <Download className="narrow-only" aria-hidden="true" />{' '}
+            <span className="wide-only">{t('Export')}</span>
           </Button>
         }
       >
@@ -114,11 +116,12 @@ function ExperimentsHeader() {
         ))}
         <LectureMenuItems />
       </DropdownMenu>
-      <CommandButton command="presentation.toggle" hideShortcut aria-label="Present">
-        <Presentation className="narrow-only" aria-hidden="true" /> <span className="wide-only">Present</span>
+      <CommandButton command="presentation.toggle" hideShortcut aria-label={t('Present')}>
+        <Presentation className="narrow-only" aria-hidden="true" />{' '}
+        <span className="wide-only">{t('Present')}</span>
       </CommandButton>
-      <CommandButton command="experiment.share" variant="primary" aria-label="Share">
-        <Link className="narrow-only" aria-hidden="true" /> <span className="wide-only">Share</span>
+      <CommandButton command="experiment.share" variant="primary" aria-label={t('Share')}>
+        <Link className="narrow-only" aria-hidden="true" /> <span className="wide-only">{t('Share')}</span>
       </CommandButton>
     </SiteHeader>
   )
@@ -134,9 +137,9 @@ async function copyExperimentLink(): Promise<void> {
   )
   const isCopied = await copyTextToClipboard(url).catch(() => false)
   if ((await source) === null)
-    showToast('This experiment is too large for a link. Share it as a file instead.', 'bad', {
-      label: 'Save to file',
+    showToast(t('This experiment is too large for a link. Share it as a file instead.'), 'bad', {
+      label: t('Save to file'),
       run: () => void exportExperiment('file'),
     })
-  else showToast(isCopied ? 'Link copied' : 'The address of this page is the link to this experiment.')
+  else showToast(isCopied ? t('Link copied') : t('To share this experiment, copy the address of this page.'))
 }

@@ -1,6 +1,7 @@
 import { Menu } from '@base-ui/react/menu'
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
+import { t } from '../../core/i18n/translate.ts'
 import { MAX_SCENARIO_NAME_LENGTH } from '../../core/scenario/scenario.ts'
 import {
   addLecture,
@@ -26,13 +27,13 @@ export function LectureMenuItems() {
   useEffect(watchLectures, [])
   return (
     <Menu.Group>
-      <Menu.GroupLabel className="menu-heading">Add to a lecture</Menu.GroupLabel>
+      <Menu.GroupLabel className="menu-heading">{t('Add to a lecture')}</Menu.GroupLabel>
       {lectures?.map(({ id, lecture }) => (
         <Menu.Item key={id} className="menu-item" onClick={() => void addExperimentToLecture(id)}>
           {formatLectureTitle(lecture)}
         </Menu.Item>
       ))}
-      <CommandMenuItem command="experiment.lecture" label="New lecture" />
+      <CommandMenuItem command="experiment.lecture" label={t('New lecture')} />
     </Menu.Group>
   )
 }
@@ -42,9 +43,9 @@ export async function addExperimentToLecture(id: string | null): Promise<void> {
   const { definition } = experimentStore.getState()
   if (definition === null) return
   try {
-    const title = getExperimentTitle(definition).slice(0, MAX_SCENARIO_NAME_LENGTH)
+    const title = definition.title || getExperimentTitle(definition).slice(0, MAX_SCENARIO_NAME_LENGTH)
     const source = await encodeExperimentSource({ ...definition, title })
-    if (source === null) return showToast('This experiment is too large for a lecture.', 'bad')
+    if (source === null) return showToast(t('This experiment is too large for a lecture.'), 'bad')
     const part = await createExperimentPart(source)
     await loadSavedLectures()
     if (id !== null) addLecturePart(id, part)

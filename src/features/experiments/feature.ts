@@ -1,4 +1,5 @@
 import { lazy } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { canEditRun } from '../../services/actions/edit.ts'
 import { navigate } from '../../services/routing/navigation.ts'
 import { experimentUrlFragment, OPEN_SCENARIO_SOURCE } from '../../services/routing/routes.ts'
@@ -11,20 +12,20 @@ export const experimentsFeatureModule: FeatureModule = {
   commands: [
     {
       id: 'experiment.new',
-      label: 'Run an experiment on this scenario',
-      keywords: ['many seeds', 'measure', 'plot'],
+      label: t('Run an experiment on this scenario'),
+      keywords: [t('many seeds'), t('measure'), t('plot')],
       enabled: canEditRun,
       run() {
         closeDialog()
         if (tryLeaveComparison()) navigate(experimentUrlFragment(OPEN_SCENARIO_SOURCE))
       },
     },
-    { id: 'experiment.share', label: 'Copy a link to the experiment', keywords: ['share'] },
-    { id: 'experiment.svg', label: 'Export the plot as SVG' },
-    { id: 'experiment.png', label: 'Export the plot as PNG' },
-    { id: 'experiment.csv', label: 'Export every run as CSV' },
-    { id: 'experiment.file', label: 'Save the experiment to a file' },
-    { id: 'experiment.lecture', label: 'Add the experiment to a new lecture', keywords: ['teach'] },
+    { id: 'experiment.share', label: t('Copy a link to the experiment'), keywords: [t('share')] },
+    { id: 'experiment.svg', label: t('Export the plot as SVG') },
+    { id: 'experiment.png', label: t('Export the plot as PNG') },
+    { id: 'experiment.csv', label: t('Export every run as CSV') },
+    { id: 'experiment.file', label: t('Save the experiment to a file') },
+    { id: 'experiment.lecture', label: t('Add the experiment to a new lecture'), keywords: [t('teach')] },
   ],
   slots: {
     experimentView: lazy(() =>

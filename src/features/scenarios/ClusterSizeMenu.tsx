@@ -1,5 +1,6 @@
 import { Menu } from '@base-ui/react/menu'
 import { ChevronDown } from 'lucide-react'
+import { t } from '../../core/i18n/translate.ts'
 import {
   CLUSTER_SIZES,
   formatClusterSize,
@@ -21,7 +22,7 @@ export function ClusterSizeMenu() {
   return (
     <DropdownMenu trigger={trigger}>
       <Menu.Group>
-        <Menu.GroupLabel className="menu-heading">Start a new cluster</Menu.GroupLabel>
+        <Menu.GroupLabel className="menu-heading">{t('Start a new cluster')}</Menu.GroupLabel>
         {CLUSTER_SIZES.map((size) => (
           <Menu.Item key={size} className="menu-item" onClick={() => startClusterOfSize(run, size)}>
             {formatClusterSize(size)}

@@ -1,5 +1,6 @@
 import { Dices } from 'lucide-react'
 import { type FormEvent, useId, useState } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { CLUSTER_SIZES } from '../../services/persistence/cluster-size.ts'
 import { createBlankScenario, parseSeedInput } from '../../services/persistence/library.ts'
@@ -19,11 +20,11 @@ export function NewClusterForm({ onStart }: { onStart: (scenario: Scenario) => v
     if (seed !== null) onStart(createBlankScenario(servers, seed))
   }
   return (
-    <form className="user-scenario-section" onSubmit={start} aria-label="New cluster">
+    <form className="user-scenario-section" onSubmit={start} aria-label={t('New cluster')}>
       <h3>
-        <ClusterSizeIcon servers={servers} /> New cluster
+        <ClusterSizeIcon servers={servers} /> {t('New cluster')}
       </h3>
-      <span id={`${id}-servers`}>Servers</span>
+      <span id={`${id}-servers`}>{t('Servers')}</span>
       <div className="segments" role="radiogroup" aria-labelledby={`${id}-servers`}>
         {CLUSTER_SIZES.map((size) => (
           <label key={size}>
@@ -37,7 +38,7 @@ export function NewClusterForm({ onStart }: { onStart: (scenario: Scenario) => v
           </label>
         ))}
       </div>
-      <label htmlFor={`${id}-seed`}>Seed: the same seed gives the same history</label>
+      <label htmlFor={`${id}-seed`}>{t('Seed: the same seed gives the same history')}</label>
       <div className="user-scenario-row">
         <input
           id={`${id}-seed`}
@@ -49,15 +50,15 @@ export function NewClusterForm({ onStart }: { onStart: (scenario: Scenario) => v
           aria-describedby={`${id}-bad`}
           onChange={({ currentTarget }) => setText(currentTarget.value)}
         />
-        <Button label="Another seed" onClick={() => setText(`${randomSeed()}`)}>
+        <Button label={t('Another seed')} onClick={() => setText(`${randomSeed()}`)}>
           <Dices aria-hidden="true" />
         </Button>
       </div>
       <p id={`${id}-bad`} className="user-scenario-error" aria-live="polite">
-        {seed === null && 'A whole number from 0 to 4,294,967,295.'}
+        {seed === null && t('Enter a whole number from 0 to 4,294,967,295.')}
       </p>
       <button type="submit" className="button primary" disabled={seed === null}>
-        Start
+        {t('Start')}
       </button>
     </form>
   )

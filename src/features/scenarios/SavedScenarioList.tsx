@@ -1,6 +1,7 @@
 import { Trash2 } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { formatInterventionLabel } from '../../content/narration/interventions.ts'
+import { activeCatalog, t } from '../../core/i18n/translate.ts'
 import { listAbandonedScenarioVersions, type UndoEntry } from '../../engine/client/run/edit-history.ts'
 import { restoreScenarioVersion } from '../../services/actions/edit.ts'
 import { downloadUnreadableRecords } from '../../services/persistence/files.ts'
@@ -15,7 +16,7 @@ import type { StoredDocumentListing, UnreadableStoredRecord } from '../../servic
 import type { SavedScenario } from '../../services/persistence/scenario-repository.ts'
 import { closeDialog } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { formatCountWithNoun } from '../../ui/components/format.ts'
+
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 
 const EMPTY_CONTENTS: StoredDocumentListing<SavedScenario> = { records: [], unreadable: [], isPartial: false }
@@ -29,8 +30,8 @@ export function SavedScenarioList() {
   useEffect(() => void listSavedScenariosExceptOpen(run, setContents).then(setContents), [run])
   if (records.length + unreadable.length === 0 && !isPartial) return null
   return (
-    <section className="user-scenario-section saved-scenarios" aria-label="Your earlier work">
-      <h3>Your earlier work</h3>
+    <section className="user-scenario-section saved-scenarios" aria-label={t('Your earlier work')}>
+      <h3>{t('Your earlier work')}</h3>
       <ul className="saved-list">
         {records.slice(0, isExpanded ? Infinity : COLLAPSED_ROW_COUNT).map((saved) => (
           <SavedScenarioRow key={saved.id} saved={saved} />
@@ -38,13 +39,13 @@ export function SavedScenarioList() {
       </ul>
       {!isExpanded && records.length > COLLAPSED_ROW_COUNT && (
         <Button small onClick={() => setExpanded(true)}>
-          Show all {records.length}
+          {t('Show all {count}', { count: records.length })}
         </Button>
       )}
       {unreadable.length > 0 && <UnreadableRow unreadable={unreadable} />}
       {isPartial && (
         <p className="saved-unreadable">
-          This browser’s storage is not responding. Saved work will appear when it does.
+          {t('This browser’s storage is not responding. Saved work will appear when it does.')}
         </p>
       )}
     </section>
@@ -71,9 +72,9 @@ function SavedScenarioRow({ saved }: { saved: SavedScenario }) {
   if (isRemoved) {
     return (
       <li>
-        <span className="saved-deleted">Deleted ‘{title}’</span>
+        <span className="saved-deleted">{t('Deleted “{title}”', { title })}</span>
         <Button small singleClick onClick={restore}>
-          Undo
+          {t('Undo')}
         </Button>
       </li>
     )
@@ -83,10 +84,13 @@ function SavedScenarioRow({ saved }: { saved: SavedScenario }) {
       <button type="button" className="saved-open" onClick={() => void open()}>
         <b>{title}</b>
         <span>
-          {formatCountWithNoun(saved.acts, 'intervention')}, {formatSavedAt(saved.savedAt)}
+          {t('{count, plural, one {# intervention} other {# interventions}}, {date}', {
+            count: saved.acts,
+            date: formatSavedAt(saved.savedAt),
+          })}
         </span>
       </button>
-      <Button small variant="quiet" label={`Delete ‘${title}’`} singleClick onClick={remove}>
+      <Button small variant="quiet" label={t('Delete “{title}”', { title })} singleClick onClick={remove}>
         <Trash2 aria-hidden="true" />
       </Button>
     </li>
@@ -100,17 +104,20 @@ function UnreadableRow({ unreadable }: { unreadable: readonly UnreadableStoredRe
   return (
     <div className="saved-unreadable">
       <p>
-        This browser also keeps {formatCountWithNoun(unreadable.length, 'work')} that the page cannot read.
+        {t(
+          'This browser also has {count, plural, one {# saved scenario} other {# saved scenarios}} that the page cannot read.',
+          { count: unreadable.length },
+        )}
       </p>
       <Button small onClick={() => downloadUnreadableRecords(unreadable)}>
-        Save to file
+        {t('Save to file')}
       </Button>
     </div>
   )
 }
 
 const formatSavedAt = (savedAt: number): string =>
-  new Date(savedAt).toLocaleString('en', {
+  new Date(savedAt).toLocaleString(activeCatalog().locale, {
     day: 'numeric',
     month: 'short',
     hour: '2-digit',
@@ -133,8 +140,8 @@ export function UndoneScenarioVersionList() {
     closeDialog()
   }
   return (
-    <section className="user-scenario-section" aria-label="Changes you undid">
-      <h3>Changes you undid</h3>
+    <section className="user-scenario-section" aria-label={t('Changes you undid')}>
+      <h3>{t('Changes you undid')}</h3>
       <ul className="saved-list">
         {versions.map((version) => {
           const { script } = version.scenario
@@ -143,7 +150,11 @@ export function UndoneScenarioVersionList() {
             <li key={JSON.stringify(script)}>
               <button type="button" className="saved-open" onClick={() => open(version)}>
                 <b>{last && formatInterventionLabel(last.act)}</b>
-                <span>{formatCountWithNoun(script.length, 'intervention')}</span>
+                <span>
+                  {t('{count, plural, one {# intervention} other {# interventions}}', {
+                    count: script.length,
+                  })}
+                </span>
               </button>
             </li>
           )

@@ -1,10 +1,13 @@
 import { ChartLine, Columns2, Download, FolderOpen, MessageSquarePlus } from 'lucide-react'
 import { useId, useState } from 'react'
 import type { LibraryEntry } from '../../content/library/library.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from '../../core/scenario/scenario.ts'
+import { translateStoredName } from '../../core/scenario/stored-text.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { renameScenario } from '../../services/actions/edit.ts'
 import { setPlaying } from '../../services/actions/playback.ts'
+import { formatClusterSize } from '../../services/persistence/cluster-size.ts'
 import { downloadCurrentScenario } from '../../services/persistence/files.ts'
 import { findLibraryEntry, SCENARIO_LIBRARY_GROUPS } from '../../services/persistence/library.ts'
 import { sanitizeNameInput } from '../../services/persistence/names.ts'
@@ -33,7 +36,7 @@ function openAndClose(run: Run, scenario: Scenario): void {
 export function ScenariosDialog() {
   const run = useRun()
   return (
-    <DialogFrame title="Scenarios" shape="wide">
+    <DialogFrame title={t('Scenarios')} shape="wide">
       <div className="scenarios">
         <div className="scenarios-library">
           {SCENARIO_LIBRARY_GROUPS.map(({ name, entries }) => (
@@ -64,8 +67,8 @@ function OutageSection() {
   const outages = useCourseLessons().filter(({ chapter }) => chapter === 'Outages')
   if (outages.length === 0) return null
   return (
-    <section aria-label="Outages">
-      <h3>Outages</h3>
+    <section aria-label={t('Outages')}>
+      <h3>{t('Outages')}</h3>
       <div className="scenarios-cards">
         {outages.map(({ id, title, description, scenes, sources }) => (
           <a key={id} className="scenarios-card" href={lessonUrlFragment(id)} onClick={closeDialog}>
@@ -74,7 +77,9 @@ function OutageSection() {
               <b>{title}</b>
             </span>
             <span>{description}</span>
-            <span className="scenarios-card-footer">Guided lesson · {sources?.[0]?.publisher}</span>
+            <span className="scenarios-card-footer">
+              {t('Guided lesson')} · {sources?.[0]?.publisher}
+            </span>
           </a>
         ))}
       </div>
@@ -103,11 +108,14 @@ function LibraryCard({ entry }: { entry: LibraryEntry }) {
       <Button
         small
         variant="quiet"
-        aria-label={`See both side by side: “${baseline.title}” and “${entry.title}”`}
+        aria-label={t('Compare side by side: “{first}” and “{second}”', {
+          first: baseline.title,
+          second: entry.title,
+        })}
         onClick={compare}
       >
         <Columns2 aria-hidden="true" />
-        See both side by side
+        {t('Compare side by side')}
       </Button>
     </div>
   )
@@ -127,8 +135,8 @@ function OpenScenarioButton({
       </span>
       <span>{description}</span>
       <span className="scenarios-card-footer">
-        {scenario.servers === 1 ? 'One server' : `${scenario.servers} servers`}
-        {violatesSafety && ' · breaks a promise of Raft'}
+        {formatClusterSize(scenario.servers)}
+        {violatesSafety && ` · ${t('violates a safety property')}`}
       </span>
     </button>
   )
@@ -139,23 +147,23 @@ function CurrentScenarioSection() {
   const run = useRun()
   const pickFile = useFilePicker(closeDialog)
   const id = useId()
-  const name = useRunState(({ scenario }) => scenario.name)
+  const name = useRunState(({ scenario }) => translateStoredName(scenario.name))
   /** The scenario name being typed, or `null` when not editing. */
   const [text, setText] = useState<string | null>(null)
   const commit = () => {
-    if (text !== null) renameScenario(run, sanitizeNameInput(text))
+    if (text !== null && text !== name) renameScenario(run, sanitizeNameInput(text))
     setText(null)
   }
   return (
-    <section className="user-scenario-section" aria-label="This scenario">
-      <h3>This scenario</h3>
-      <label htmlFor={id}>Name</label>
+    <section className="user-scenario-section" aria-label={t('This scenario')}>
+      <h3>{t('This scenario')}</h3>
+      <label htmlFor={id}>{t('Name')}</label>
       <input
         id={id}
         className="field"
         maxLength={MAX_SCENARIO_NAME_LENGTH}
         autoComplete="off"
-        placeholder="Unnamed"
+        placeholder={t('Unnamed')}
         value={text ?? name}
         onChange={({ currentTarget }) => setText(currentTarget.value)}
         onBlur={commit}
@@ -163,20 +171,23 @@ function CurrentScenarioSection() {
       />
       <div className="user-scenario-row">
         <Button onClick={() => void downloadCurrentScenario(run)}>
-          <Download aria-hidden="true" /> Save to file
+          <Download aria-hidden="true" /> {t('Save to file')}
         </Button>
         <Button onClick={pickFile}>
-          <FolderOpen aria-hidden="true" /> Open file…
+          <FolderOpen aria-hidden="true" /> {t('Open file…')}
         </Button>
       </div>
       <CommandButton
         command="tour.addStep"
-        title="A tour pauses the scenario at each step and shows your explanation"
+        title={t('A tour pauses the scenario at each step and shows your explanation')}
       >
-        <MessageSquarePlus aria-hidden="true" /> Add a tour step here
+        <MessageSquarePlus aria-hidden="true" /> {t('Add a tour step here')}
       </CommandButton>
-      <CommandButton command="experiment.new" title="Run this scenario with many seeds and plot the results">
-        <ChartLine aria-hidden="true" /> Run an experiment
+      <CommandButton
+        command="experiment.new"
+        title={t('Run this scenario with many seeds and plot the results')}
+      >
+        <ChartLine aria-hidden="true" /> {t('Run an experiment')}
       </CommandButton>
     </section>
   )

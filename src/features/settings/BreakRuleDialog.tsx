@@ -1,6 +1,8 @@
 import { RotateCcw } from 'lucide-react'
 import { useId } from 'react'
 import { REQUIREMENT_BY_UNSAFE_VARIANT } from '../../content/narration/requirements.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import {
   findUnsafeSettingKeys,
   isUnsafeVariantActive,
@@ -28,14 +30,16 @@ export function BreakRuleDialog() {
   useRevealSetting(focused, '.setting.unsafe')
   return (
     <DialogFrame
-      title="Break a rule"
-      description="Break a rule to see why Raft needs it. The change starts at the current time and can be undone."
+      title={t('Break a rule')}
+      description={t(
+        'Break a rule to see why Raft needs it. The change takes effect at the current time and can be undone.',
+      )}
       shape="side"
       footer={
         <div className="settings-footer">
           <FeatureSlot name="safetyActions" />
           <Button small disabled={disabled || broken.length === 0} onClick={restoreAll}>
-            <RotateCcw aria-hidden="true" /> Enforce all
+            <RotateCcw aria-hidden="true" /> {t('Enforce all')}
           </Button>
         </div>
       }
@@ -69,17 +73,17 @@ function RuleField({ variant, editor: { settings, clockRates, commit, disabled }
         {(needsClockDrift === undefined || isBroken) && (
           <OnOffSwitch
             labelId={id}
-            labels={{ on: 'Enforced', off: key === 'sessions' ? 'Off' : 'Broken' }}
+            labels={{ on: t('Enforced'), off: key === 'sessions' ? t('Off') : t('Broken') }}
             value={!isBroken}
             disabled={disabled}
             onCommit={(isEnforced) => commit(isEnforced ? safeSettings : unsafeSettings)}
           />
         )}
       </div>
-      <SettingDescription about={`If broken: ${about}`} rule={rule} />
+      <SettingDescription about={joinSentences(t('If broken:'), about)} rule={rule} />
       {key === 'sessions' && (
         <p className="setting-description">
-          Sessions are optional in the paper, so a run without them is not marked as unsafe.
+          {t('Sessions are optional in the paper, so a run without them is not marked as unsafe.')}
         </p>
       )}
       {warning && <p className="setting-warning">{warning.sentence}</p>}

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, useMemo, useState } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import {
   formatSettingNumber,
   formatSettingWithUnit,
@@ -89,8 +90,10 @@ function NumberField({ definition, descriptionId, value, disabled, onDraft, onCo
       />
       {isInvalid && (
         <p className="setting-error" role="alert">
-          From {formatSettingWithUnit(definition, definition.min)} to{' '}
-          {formatSettingWithUnit(definition, definition.max)}.
+          {t('Enter a value from {min} to {max}.', {
+            min: formatSettingWithUnit(definition, definition.min),
+            max: formatSettingWithUnit(definition, definition.max),
+          })}
         </p>
       )}
     </>

@@ -1,5 +1,6 @@
 import { RotateCcw, TriangleAlert } from 'lucide-react'
 import { memo, useId } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import type { SettingDefinition } from '../../core/scenario/settings/definition.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -36,11 +37,15 @@ export const SettingField = memo(function SettingField(props: Props) {
     >
       <div className="setting-name">
         <span id={id}>{definition.label}</span>
-        {unsafe && !definition.label.endsWith('(unsafe)') && <span className="setting-unsafe">unsafe</span>}
-        {warned && !unsafe && <TriangleAlert aria-label="see the warning" />}
+        {/* The label of replyBeforeFsync already says that it is unsafe. */}
+        {unsafe && definition.key !== 'replyBeforeFsync' && (
+          <span className="setting-unsafe">{t('unsafe')}</span>
+        )}
+        {warned && !unsafe && <TriangleAlert aria-label={t('see the warning')} />}
         {value !== defaultValue && (
           <Button small variant="quiet" className="setting-reset" disabled={disabled} onClick={reset}>
-            <RotateCcw aria-hidden="true" /> Default: {formatDefault(definition, defaultValue)}
+            <RotateCcw aria-hidden="true" />{' '}
+            {t('Default: {value}', { value: formatDefault(definition, defaultValue) })}
           </Button>
         )}
         {definition.kind === 'switch' && (
@@ -107,7 +112,7 @@ export function SettingDescription({
 }
 
 function formatDefault(definition: SettingDefinition, defaultValue: Settings[keyof Settings]): string {
-  if (definition.kind === 'switch') return defaultValue === true ? 'on' : 'off'
+  if (definition.kind === 'switch') return defaultValue === true ? t('on') : t('off')
   if (definition.kind !== 'choice') return formatSettingWithUnit(definition, defaultValue as number)
   return definition.choices.find(({ value }) => value === defaultValue)?.label ?? ''
 }
@@ -141,5 +146,5 @@ function Choice({ definition, labelId, value, disabled, onCommit }: ChoiceProps)
 
 /** Explains why the settings are disabled. */
 export const RunEndedNotice = () => (
-  <p className="settings-fixed">The run has ended. Go back to an earlier moment to change settings.</p>
+  <p className="settings-fixed">{t('The run has ended. Go back to an earlier moment to change settings.')}</p>
 )

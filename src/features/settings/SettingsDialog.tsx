@@ -1,5 +1,6 @@
 import { RotateCcw, TriangleAlert } from 'lucide-react'
 import { useState } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { findUnsafeSettingKeys } from '../../core/scenario/settings/unsafe-variants.ts'
 import { findSettingsWarnings, type SettingsWarning } from '../../core/scenario/settings/warnings.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
@@ -27,7 +28,7 @@ export const SettingsDialog = () => <SettingsPages first={SETTINGS_PAGES[0]} />
 export const SitesDialog = () => <SettingsPages first={SITES_PAGE} />
 
 /** Sites are not settings, so this page has no rows. */
-const SITES_PAGE: SettingsPage = { title: 'Sites', sections: [] }
+const SITES_PAGE: SettingsPage = { title: t('Sites'), sections: [] }
 
 function SettingsPages({ first }: { first: SettingsPage }) {
   const run = useRun()
@@ -55,12 +56,12 @@ function SettingsPages({ first }: { first: SettingsPage }) {
       : keys.some((key) => settings[key] !== DEFAULT_SCENARIO_SETTINGS[key])
   return (
     <DialogFrame
-      title="Settings"
-      description="A change starts at the current time and can be undone."
+      title={t('Settings')}
+      description={t('Changes take effect at the current time and can be undone.')}
       shape="side"
       footer={<Footer warnings={warnings} canReset={!disabled && isChanged} onReset={reset} />}
     >
-      <nav className="segments settings-tabs" aria-label="Settings">
+      <nav className="segments settings-tabs" aria-label={t('Settings')}>
         {[...SETTINGS_PAGES, SITES_PAGE].map((each) => (
           <button
             key={each.title}
@@ -75,12 +76,13 @@ function SettingsPages({ first }: { first: SettingsPage }) {
       {disabled && <RunEndedNotice />}
       {page === SITES_PAGE && <SitesPage warnings={warnings} />}
       {page.sections.map(({ name, rows }) => (
-        <section key={name} className="settings-group" aria-label={name}>
-          <h3>{name}</h3>
+        <section key={name} className="settings-group" aria-label={t(name)}>
+          <h3>{t(name)}</h3>
           {name === 'Network' && hasSites && (
             <p className="settings-fixed">
-              The Sites page sets the latency between servers. The latency here applies only to clients
-              outside the network.
+              {t(
+                'The Sites page sets the latency between servers. The latency here applies only to clients outside the network.',
+              )}
             </p>
           )}
           {rows.map((definition) => (
@@ -134,16 +136,16 @@ function Footer({ warnings, canReset, onReset }: FooterProps) {
     <div className="settings-footer">
       <div aria-live="polite">
         {warnings.length === 0 ? (
-          <span className="settings-no-warnings">No warnings</span>
+          <span className="settings-no-warnings">{t('No warnings')}</span>
         ) : (
           <Button small variant="quiet" className="settings-warnings" onClick={scrollToFirstWarning}>
             <TriangleAlert aria-hidden="true" />
-            {warnings.length === 1 ? 'One warning' : `${warnings.length} warnings`}
+            {t('{count, plural, one {# warning} other {# warnings}}', { count: warnings.length })}
           </Button>
         )}
       </div>
       <Button small disabled={!canReset} onClick={onReset}>
-        <RotateCcw aria-hidden="true" /> Reset this page
+        <RotateCcw aria-hidden="true" /> {t('Reset this page')}
       </Button>
     </div>
   )

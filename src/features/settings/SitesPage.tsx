@@ -1,9 +1,9 @@
 import { type KeyboardEvent, useState } from 'react'
-import { capitalize } from '../../content/narration/sentence.ts'
-import { describeSitePair } from '../../content/narration/sites.ts'
 import { formatNodeName, type Micros, millis } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { SettingsWarning } from '../../core/scenario/settings/warnings.ts'
 import { SITE_PRESETS } from '../../core/scenario/site-presets.ts'
+import { translateStoredName } from '../../core/scenario/stored-text.ts'
 import { CLIENT_IDS, findSiteIndex, MAX_SITE_LATENCY } from '../../core/simulation/topology.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
 import { addIntervention } from '../../services/actions/edit.ts'
@@ -20,27 +20,29 @@ export function SitesPage({ warnings }: { warnings: readonly SettingsWarning[] }
   const names = frame.topology.sites.map(({ name }) => name).join()
   return (
     <fieldset className="sites-page" disabled={frame.end !== null}>
-      <section className="settings-group" aria-label="Layout">
-        <h3>Layout</h3>
+      <section className="settings-group" aria-label={t('Layout')}>
+        <h3>{t('Layout')}</h3>
         <p className="setting-description">
-          A site is a group of servers that are close together and can fail together. Click a site on the
-          stage to crash or disconnect it.
+          {t(
+            'A site is a group of servers that are close together and can fail together. Click a site in the diagram to crash or disconnect it.',
+          )}
         </p>
         <div className="sites-presets">
-          {[{ label: 'No sites', layout: { sites: [], latencies: [] } }, ...Object.values(SITE_PRESETS)].map(
-            ({ label, layout }) => (
-              <Button
-                key={label}
-                aria-pressed={layout.sites.map(({ name }) => name).join() === names}
-                onClick={() =>
-                  (names !== '' || layout.sites.length > 0) &&
-                  addIntervention(run, { kind: 'SetSites', ...layout })
-                }
-              >
-                {label}
-              </Button>
-            ),
-          )}
+          {[
+            { label: t('No sites'), layout: { sites: [], latencies: [] } },
+            ...Object.values(SITE_PRESETS),
+          ].map(({ label, layout }) => (
+            <Button
+              key={label}
+              aria-pressed={layout.sites.map(({ name }) => name).join() === names}
+              onClick={() =>
+                (names !== '' || layout.sites.length > 0) &&
+                addIntervention(run, { kind: 'SetSites', ...layout })
+              }
+            >
+              {label}
+            </Button>
+          ))}
         </div>
       </section>
       {names !== '' && (
@@ -49,11 +51,12 @@ export function SitesPage({ warnings }: { warnings: readonly SettingsWarning[] }
           <ServerSites frame={frame} />
         </>
       )}
-      <section className="settings-group" aria-label="Clients">
-        <h3>Clients</h3>
+      <section className="settings-group" aria-label={t('Clients')}>
+        <h3>{t('Clients')}</h3>
         <p className="setting-description">
-          C1 sends your commands, and C2 sends the automatic ones. A client outside the network reaches every
-          server, even during a partition. A client next to a server shares that server’s links.
+          {t(
+            'C1 sends your commands, and C2 sends the automatic ones. A client outside the network reaches every server, even during a partition. A client next to a server shares that server’s links.',
+          )}
         </p>
         <div className="sites-places clients">
           {CLIENT_IDS.map((client) => (
@@ -77,18 +80,18 @@ function Latencies({ frame, warnings }: { frame: Frame; warnings: readonly Setti
     )
     .sort((a, b) => Number(a.site === a.other) - Number(b.site === b.other))
   return (
-    <section className="settings-group" aria-label="One-way latency">
-      <h3>One-way latency</h3>
+    <section className="settings-group" aria-label={t('One-way latency')}>
+      <h3>{t('One-way latency')}</h3>
       {pairs.map(({ site, other, latency }) => (
         <LatencyField
           key={`${site}\n${other}`}
-          label={capitalize(describeSitePair(site, other))}
+          label={formatSitePair(site, other)}
           value={latency}
           onCommit={(next) => addIntervention(run, { kind: 'SetSiteLatency', site, other, latency: next })}
         />
       ))}
       <p className="setting-description">
-        Each message takes up to 10% more or less. A link’s own settings take priority.
+        {t('Each message’s latency varies by up to 10%. A link’s own settings take priority.')}
       </p>
       {warnings.map(({ sentence }) => (
         <p key={sentence} className="setting-warning">
@@ -98,6 +101,11 @@ function Latencies({ frame, warnings }: { frame: Frame; warnings: readonly Setti
     </section>
   )
 }
+
+const formatSitePair = (site: string, other: string): string =>
+  site === other
+    ? t('Within {site}', { site: translateStoredName(site) })
+    : t('Between {site} and {other}', { site: translateStoredName(site), other: translateStoredName(other) })
 
 interface LatencyFieldProps {
   readonly label: string
@@ -123,7 +131,7 @@ function LatencyField({ label, value, onCommit }: LatencyFieldProps) {
         className="field"
         inputMode="decimal"
         autoComplete="off"
-        aria-label={`${label}, in milliseconds`}
+        aria-label={t('{label}, in milliseconds', { label })}
         aria-invalid={isInvalid}
         value={text ?? value / 1000}
         onChange={({ currentTarget }) => setText(currentTarget.value)}
@@ -133,7 +141,7 @@ function LatencyField({ label, value, onCommit }: LatencyFieldProps) {
       <span className="setting-unit">ms</span>
       {isInvalid && (
         <p className="setting-error" role="alert">
-          Enter a latency from 0.001 to {(MAX_SITE_LATENCY / 1000).toLocaleString('en')} ms.
+          {t('Enter a latency from 0.001 to {max, number} ms.', { max: MAX_SITE_LATENCY / 1000 })}
         </p>
       )}
     </div>
@@ -143,15 +151,15 @@ function LatencyField({ label, value, onCommit }: LatencyFieldProps) {
 function ServerSites({ frame: { servers, topology } }: { frame: Frame }) {
   const run = useRun()
   return (
-    <section className="settings-group" aria-label="Servers">
-      <h3>Servers</h3>
+    <section className="settings-group" aria-label={t('Servers')}>
+      <h3>{t('Servers')}</h3>
       <div className="sites-places">
         {servers.map(({ id: server }) => (
           <div key={server}>
             {formatNodeName(server)}
             <select
               className="field"
-              aria-label={`Site of ${formatNodeName(server)}`}
+              aria-label={t('Site of {server}', { server: formatNodeName(server) })}
               value={topology.sites[findSiteIndex(topology, server)]?.name}
               onChange={({ target }) =>
                 addIntervention(run, { kind: 'MoveServer', server, site: target.value })
@@ -159,7 +167,7 @@ function ServerSites({ frame: { servers, topology } }: { frame: Frame }) {
             >
               {topology.sites.map(({ name }) => (
                 <option key={name} value={name}>
-                  {name}
+                  {translateStoredName(name)}
                 </option>
               ))}
             </select>

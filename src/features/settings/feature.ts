@@ -1,3 +1,4 @@
+import { t } from '../../core/i18n/translate.ts'
 import { SITE_PRESETS } from '../../core/scenario/site-presets.ts'
 import { addIntervention, canEditRun } from '../../services/actions/edit.ts'
 import { createDialogCommand, type UiCommand } from '../../services/commands/command.ts'
@@ -5,24 +6,30 @@ import type { FeatureModule } from '../../ui/extensions/registry.ts'
 import { BreakRuleDialog } from './BreakRuleDialog.tsx'
 import { SettingsDialog, SitesDialog } from './SettingsDialog.tsx'
 
+const SET_UP_LABELS: Readonly<Record<keyof typeof SITE_PRESETS, string>> = {
+  twoDataCenters: t('Set up two data centers'),
+  threeZones: t('Set up three availability zones'),
+  threeRegions: t('Set up three regions'),
+}
+
 /** Registers the dialogs that edit the simulation settings and break Raft's rules. */
 export const settingsFeatureModule: FeatureModule = {
   commands: [
-    createDialogCommand('settings', 'Open the settings'),
+    createDialogCommand('settings', t('Open the settings')),
     {
-      ...createDialogCommand('sites', 'Edit sites and client locations'),
-      keywords: ['data center', 'region', 'availability zone', 'topology'],
+      ...createDialogCommand('sites', t('Edit sites and client locations')),
+      keywords: [t('data center'), t('region'), t('availability zone'), t('topology')],
     },
     ...(Object.keys(SITE_PRESETS) as (keyof typeof SITE_PRESETS)[]).map(
       (id): UiCommand => ({
         id: `sites.${id}`,
-        label: `Set up ${SITE_PRESETS[id].label.toLowerCase()}`,
-        keywords: ['sites'],
+        label: SET_UP_LABELS[id],
+        keywords: [t('sites')],
         enabled: canEditRun,
         run: (run) => addIntervention(run, { kind: 'SetSites', ...SITE_PRESETS[id].layout }),
       }),
     ),
-    createDialogCommand('rules', 'Break a rule', { key: 'r', order: 10 }),
+    createDialogCommand('rules', t('Break a rule'), { key: 'r', order: 10 }),
   ],
   dialogs: { settings: SettingsDialog, sites: SitesDialog, rules: BreakRuleDialog },
 }

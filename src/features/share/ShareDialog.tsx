@@ -1,6 +1,7 @@
 import { Check, ChevronDown, Copy, Download, Printer, QrCode, TriangleAlert } from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
 import { formatNodeName, serverId } from '../../core/base/ids.ts'
+import { t, tInContext } from '../../core/i18n/translate.ts'
 import type { SelectedServerOrMessage } from '../../core/scenario/scenario.ts'
 import { pausePlayback } from '../../services/actions/playback.ts'
 import { downloadCurrentScenario, downloadRunHistory } from '../../services/persistence/files.ts'
@@ -17,12 +18,8 @@ import { closeDialog, showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
-import {
-  formatCountWithNoun,
-  formatInteger,
-  formatMillisWithoutUnit,
-  formatPlaybackSpeed,
-} from '../../ui/components/format.ts'
+import { formatInteger, formatMillisWithoutUnit, formatPlaybackSpeed } from '../../ui/components/format.ts'
+import { tRich } from '../../ui/components/rich-message.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import './share-dialog.css'
 
@@ -43,8 +40,8 @@ export function ShareDialog() {
   }, [run])
   return (
     <DialogFrame
-      title="Share"
-      description="The link opens the same cluster at the same moment."
+      title={t('Share')}
+      description={t('The link opens the same cluster at the same moment.')}
       shape="small"
     >
       <LinkField link={link} />
@@ -63,18 +60,21 @@ function LinkField({ link }: { link: ShareLink | null }) {
   return (
     <div className="share-link">
       <div className="share-label">
-        <label htmlFor={id}>Link</label>
+        <label htmlFor={id}>{t('Link')}</label>
         <span className={link?.fits === false ? 'share-length long' : 'share-length'}>
           {link === null
             ? ''
-            : `${formatInteger(link.url.length)} of ${formatInteger(link.maxLength)} characters`}
+            : t('{length} of {maxLength} characters', {
+                length: formatInteger(link.url.length),
+                maxLength: formatInteger(link.maxLength),
+              })}
         </span>
       </div>
       <input
         id={id}
         className="field mono"
         readOnly
-        value={link?.url ?? 'Making the link…'}
+        value={link?.url ?? t('Creating link…')}
         onFocus={({ currentTarget }) => currentTarget.select()}
       />
       <div className="share-actions">
@@ -83,14 +83,14 @@ function LinkField({ link }: { link: ShareLink | null }) {
           variant={link?.fits === false ? 'primary' : 'plain'}
           onClick={() => void downloadCurrentScenario(run)}
         >
-          <Download aria-hidden="true" /> Save to file
+          <Download aria-hidden="true" /> {t('Save to file')}
         </Button>
         <CommandButton command="dialog.qrCode" hideShortcut>
-          <QrCode aria-hidden="true" /> QR code
+          <QrCode aria-hidden="true" /> {t('QR code')}
         </CommandButton>
         {run.state.getState().scenario.stops.length > 0 && (
           <Button onClick={printHandout}>
-            <Printer aria-hidden="true" /> Handout
+            <Printer aria-hidden="true" /> {t('Handout')}
           </Button>
         )}
       </div>
@@ -112,7 +112,7 @@ function CopyButton({ link }: { link: ShareLink | null }) {
   return (
     <Button variant={fits ? 'primary' : 'plain'} disabled={link === null} onClick={() => void copy()}>
       {copied ? <Check aria-hidden="true" /> : <Copy aria-hidden="true" />}
-      {copied ? 'Copied' : fits ? 'Copy link' : 'Copy anyway'}
+      {copied ? t('Copied') : fits ? t('Copy link') : t('Copy anyway')}
     </Button>
   )
 }
@@ -122,9 +122,10 @@ function LongLinkWarning({ link }: { link: ShareLink }) {
     <p className="share-long" role="status">
       <TriangleAlert aria-hidden="true" />
       <span>
-        <b>This link is too long to send.</b> It has {formatInteger(link.url.length)} characters, and chat
-        programs cut links at about 2,000. Save it to a file instead. The file opens when it is dropped onto
-        this page.
+        {tRich(
+          '<b>This link is too long to send.</b> It has {length} characters, and some chat apps truncate links at about 2,000. Save the scenario to a file instead. To open the file, drop it onto this page.',
+          { length: formatInteger(link.url.length) },
+        )}
       </span>
     </p>
   )
@@ -138,26 +139,34 @@ function LinkSummary() {
   const { servers, script } = scenario
   return (
     <dl className="share-contents">
-      <dt>Scenario</dt>
+      <dt>{t('Scenario')}</dt>
       <dd>
-        <b>{formatScenarioTitle(scenario.name)}</b>, {formatCountWithNoun(servers, 'server')},{' '}
-        {formatCountWithNoun(script.length, 'intervention')}
+        {tRich(
+          '<b>{name}</b>, {servers, plural, one {# server} other {# servers}}, {interventions, plural, one {# intervention} other {# interventions}}',
+          { name: formatScenarioTitle(scenario.name), servers, interventions: script.length },
+        )}
       </dd>
-      <dt>Moment</dt>
+      <dt>{t('Time')}</dt>
       <dd className="tabular">
-        {formatMillisWithoutUnit(run.player.now)} ms, at {formatPlaybackSpeed(slowdown)} speed
+        {t('{time} ms, at {speed} speed', {
+          time: formatMillisWithoutUnit(run.player.now),
+          speed: formatPlaybackSpeed(slowdown),
+        })}
       </dd>
-      <dt>Selected</dt>
+      <dt>{t('Selected')}</dt>
       <dd>{describeSelection(selection)}</dd>
     </dl>
   )
 }
 
 function describeSelection(selection: SelectedServerOrMessage | null): string {
-  if (selection === null) return 'nothing'
+  if (selection === null) return tInContext('selection', 'nothing')
   if (selection.kind === 'server') return formatNodeName(selection.server)
   const { from, to } = selection.message
-  return `a message from ${formatNodeName(serverId(from))} to ${formatNodeName(serverId(to))}`
+  return t('a message from {from} to {to}', {
+    from: formatNodeName(serverId(from)),
+    to: formatNodeName(serverId(to)),
+  })
 }
 
 /** A collapsible section that downloads the events so far as text, a Mermaid diagram or JSON. */
@@ -166,14 +175,14 @@ function HistoryExportSection() {
   return (
     <details className="share-more">
       <summary>
-        Save what happened as a file <ChevronDown size={15} aria-hidden="true" />
+        {t('Export the event history')} <ChevronDown size={15} aria-hidden="true" />
       </summary>
       <div className="share-actions">
         <Button onClick={() => downloadRunHistory(run, 'text')}>
-          <Download aria-hidden="true" /> Text
+          <Download aria-hidden="true" /> {t('Text')}
         </Button>
         <Button onClick={() => downloadRunHistory(run, 'mermaid')}>
-          <Download aria-hidden="true" /> Mermaid diagram
+          <Download aria-hidden="true" /> {t('Mermaid diagram')}
         </Button>
         <Button onClick={() => downloadRunHistory(run, 'json')}>
           <Download aria-hidden="true" /> JSON
@@ -189,7 +198,7 @@ function EmbedSection({ url }: { url: string }) {
   return (
     <details className="share-more" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>
-        Show it in slides or on a web page <ChevronDown size={15} aria-hidden="true" />
+        {t('Embed in slides or a web page')} <ChevronDown size={15} aria-hidden="true" />
       </summary>
       {isOpen && <EmbedPreview url={url} />}
     </details>
@@ -202,23 +211,22 @@ function EmbedPreview({ url }: { url: string }) {
   const copy = async () => {
     const isDone = await copyTextToClipboard(Promise.resolve(code))
     setCopied(isDone)
-    if (!isDone)
-      showToast('This browser does not let the page copy: select the code and copy it yourself.', 'bad')
+    if (!isDone) showToast(t('The browser blocked copying. Select the code and copy it manually.'), 'bad')
   }
   return (
     <>
-      <iframe title="What it will look like" src={`./embed.html${new URL(url).hash}`} />
+      <iframe title={t('Preview')} src={`./embed.html${new URL(url).hash}`} />
       <textarea
         className="field mono"
         readOnly
         rows={3}
-        aria-label="Code"
+        aria-label={t('Code')}
         value={code}
         onFocus={({ currentTarget }) => currentTarget.select()}
       />
       <Button onClick={() => void copy()}>
         {copied ? <Check aria-hidden="true" /> : <Copy aria-hidden="true" />}{' '}
-        {copied ? 'Copied' : 'Copy code'}
+        {copied ? t('Copied') : t('Copy code')}
       </Button>
     </>
   )

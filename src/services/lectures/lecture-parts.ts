@@ -5,6 +5,7 @@ import { micros } from '../../core/base/ids.ts'
 import { t } from '../../core/i18n/translate.ts'
 import type { Lecture, LecturePart } from '../../core/scenario/lecture.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
+import { translateStoredName } from '../../core/scenario/stored-text.ts'
 import { findLibraryEntry } from '../persistence/library.ts'
 import { formatScenarioTitle } from '../persistence/names.ts'
 import { experimentUrlFragment, lessonUrlFragment, scenarioUrlFragment } from '../routing/routes.ts'
@@ -53,7 +54,7 @@ function resolveExperimentPart({
   const text = builtIn?.finding ?? t('Each point of the plot is one simulated run.')
   const step = { at: micros(0), skip: null, text, targets: [], shows: [], question: null, notes: '' }
   return {
-    title: builtIn?.title ?? (title || t('Experiment')),
+    title: translateStoredName(builtIn?.title ?? title) || t('Experiment'),
     scenes: [{ ...DEFAULT_SCENARIO, stops: [step] }],
     experiment: source,
     notes,

@@ -1,4 +1,5 @@
 import { MAX_SERVERS, micros } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { FLAT_TOPOLOGY } from '../../core/simulation/topology.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { setPlaying } from '../actions/playback.ts'
@@ -11,7 +12,7 @@ export const CLUSTER_SIZES = Array.from({ length: MAX_SERVERS }, (_, i) => i + 1
 
 /** Formats a cluster size, such as "5 servers". */
 export const formatClusterSize = (servers: number): string =>
-  servers === 1 ? '1 server' : `${servers} servers`
+  t('{count, plural, one {# server} other {# servers}}', { count: servers })
 
 /** Opens and plays a new cluster with the current seed, settings and sites. An edited scenario is saved first. */
 export function startClusterOfSize(run: Run, servers: number): void {

@@ -3,6 +3,7 @@ import {
   formatHistoryAsMermaid,
   formatHistoryAsText,
 } from '../../content/narration/facts/history-export.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { serializeScenario } from '../../core/scenario/file.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
@@ -27,7 +28,7 @@ export async function downloadCurrentScenario(run: Run): Promise<void> {
 export function downloadScenario(scenario: Scenario): void {
   const name = toScenarioFileName(scenario.name)
   downloadFile(name, serializeScenario(scenario))
-  showToast(`Saved as ${name}`)
+  showToast(t('Saved as {name}', { name }))
 }
 
 /** Downloads stored records that failed validation as raw JSON, for manual recovery. */
@@ -63,7 +64,7 @@ export function downloadRunHistory(run: Run, format: keyof typeof HISTORY_EXTENS
         : formatHistoryAsMermaid(messages, facts)
   const name = toScenarioFileName(scenario.name).replace('.whitewater.json', HISTORY_EXTENSIONS[format])
   downloadFile(name, text, 'text/plain')
-  showToast(`Saved as ${name}`)
+  showToast(t('Saved as {name}', { name }))
 }
 
 /**

@@ -1,3 +1,4 @@
+import { t } from '../../core/i18n/translate.ts'
 import { fillMissingSpeakerNotes, parseScenarioFile } from '../../core/scenario/file.ts'
 import { nonNegativeIntegerCodec, timestampCodec } from '../../core/scenario/intervention-codec.ts'
 import type { Scenario, ScenarioViewState } from '../../core/scenario/scenario.ts'
@@ -26,7 +27,11 @@ export function parseEditJournal(text: string, view: ScenarioViewState): EditJou
   const scenarios = [edits.scenario]
   for (const [i, line] of lines.entries()) {
     const next = applyJournalLine(edits, line)
-    if (next === null) return { ok: false, sentence: `Step ${i + 1} of ${lines.length} is damaged.` }
+    if (next === null)
+      return {
+        ok: false,
+        sentence: t('Edit {number} of {count} is damaged.', { number: i + 1, count: lines.length }),
+      }
     edits = next
     scenarios.push(edits.scenario)
   }

@@ -32,7 +32,7 @@ export function findNextLibraryEntry(name: string): LibraryEntry | null {
 export function createBlankScenario(servers: number, seed: number): Scenario {
   return {
     ...DEFAULT_SCENARIO,
-    name: servers === 1 ? 'A single server' : `A cluster of ${servers}`,
+    name: servers === 1 ? t('A single server') : t('A cluster of {servers}', { servers }),
     servers,
     seed,
   }

@@ -1,3 +1,5 @@
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import type { EditHistory } from '../../engine/client/run/edit-history.ts'
@@ -90,7 +92,10 @@ function replaceScenario(
 export function openSavedScenario(run: Run, saved: SavedScenario | SessionStorageScenario): boolean {
   const read = parseEditJournal(saved.journal, saved.view)
   if (!read.ok) {
-    showToast(`This browser kept your work, but the page cannot read it. ${read.sentence}`, 'bad')
+    showToast(
+      joinSentences(t('Your work was saved in this browser, but the page cannot read it.'), read.sentence),
+      'bad',
+    )
     return false
   }
   const {
@@ -146,15 +151,15 @@ function onSaved(run: Run, record: SavedScenario, { id, problem }: DocumentSaveR
     saveState.id = id
     saveState.conflictCopyId = createRandomId()
     replaceScenarioHistoryEntry(id, null)
-    showToast('Another tab has changed this work too. Both are kept under Scenarios.')
+    showToast(t('Another tab has also changed this scenario. Both versions are saved under Scenarios.'))
   }
   if (problem === null && record.left) notifySaved(run, { ...record, id })
 }
 
 function notifySaved(run: Run, { id, name }: SavedScenario): void {
   const goBack = () => void openSavedScenarioById(run, id)
-  showToast(`Your work ‘${formatScenarioTitle(name)}’ is kept under Scenarios.`, 'plain', {
-    label: 'Back to it',
+  showToast(t('Your work “{name}” is saved under Scenarios.', { name: formatScenarioTitle(name) }), 'plain', {
+    label: t('Reopen'),
     run: goBack,
   })
 }

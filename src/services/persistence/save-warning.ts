@@ -1,11 +1,12 @@
+import { t } from '../../core/i18n/translate.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 import { STORAGE_TIMEOUT_MS, withTimeout } from './database.ts'
 import type { DocumentSaveResult } from './repository.ts'
 
 const WARNINGS = {
-  full: 'This browser’s storage is full. Save your work to a file before you leave.',
-  forbidden: 'This browser does not keep your work. Save it to a file before you leave.',
-  slow: 'This browser’s storage is not responding. Save your work to a file before you leave.',
+  full: t('This browser’s storage is full. Save your work to a file before you leave.'),
+  forbidden: t('This browser cannot store your work. Save it to a file before you leave.'),
+  slow: t('This browser’s storage is not responding. Save your work to a file before you leave.'),
 }
 
 /**
@@ -26,12 +27,12 @@ export function createSaveFailureNotifier(
       if (warned.has(id) || !repository.hasUnsaved) return
       warned.add(id)
       addEventListener('beforeunload', confirmLeaving)
-      showToast(WARNINGS[problem], 'bad', { label: 'Save to file', run: () => saveToFile(id) })
+      showToast(WARNINGS[problem], 'bad', { label: t('Save to file'), run: () => saveToFile(id) })
     }
     await withTimeout(saving, STORAGE_TIMEOUT_MS, () => warn('slow'))
     const saved = await saving
     if (saved.problem !== null) warn(saved.problem)
-    else if (warned.delete(id)) showToast('Storage is working again, and your work has been saved.')
+    else if (warned.delete(id)) showToast(t('Storage is working again, and your work has been saved.'))
     return saved
   }
 }
@@ -39,9 +40,9 @@ export function createSaveFailureNotifier(
 /** Awaits the deletion of a document and returns its result. Shows a toast if it fails or hangs. */
 export async function warnIfDeletionFails(deleting: Promise<boolean>): Promise<boolean> {
   await withTimeout(deleting, STORAGE_TIMEOUT_MS, () =>
-    showToast('This browser’s storage is not responding, so what you deleted may still be saved.', 'bad'),
+    showToast(t('This browser’s storage is not responding, so what you deleted may still be saved.'), 'bad'),
   )
   const isDeleted = await deleting
-  if (!isDeleted) showToast('This browser could not delete your work, so it is still saved.', 'bad')
+  if (!isDeleted) showToast(t('This browser could not delete your work, so it is still saved.'), 'bad')
   return isDeleted
 }

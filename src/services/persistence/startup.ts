@@ -1,3 +1,4 @@
+import { t } from '../../core/i18n/translate.ts'
 import { currentRoute, getHistoryEntryScenarioId } from '../routing/navigation.ts'
 import type { SafeStorage } from '../storage/safe-storage.ts'
 import { showToast } from '../ui-state/ui-store.ts'
@@ -52,7 +53,10 @@ export async function migrateLegacyScenarios(
     )
     if (results.every(Boolean)) store.remove(key)
     if (!entries.every(({ record }) => isSavedScenario(record)))
-      showToast('The page cannot read some of your earlier work. It stays under Scenarios.', 'bad')
+      showToast(
+        t('The page cannot read some of your earlier work. You can still download it under Scenarios.'),
+        'bad',
+      )
   }
 }
 

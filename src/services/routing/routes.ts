@@ -1,3 +1,5 @@
+import { t } from '../../core/i18n/translate.ts'
+
 /** Where a linked scenario comes from: the built-in library, or the link itself (`#w1.…`). */
 export type LinkedScenarioSource =
   | { readonly kind: 'library'; readonly id: string; readonly stepNumber: number }
@@ -170,40 +172,40 @@ export interface SiteSection {
 /** The sections of the site, in the order of the header's links. */
 export const SITE_SECTIONS: readonly SiteSection[] = [
   {
-    label: 'Explore',
+    label: t('Explore'),
     fragment: SIMULATOR_URL_FRAGMENT,
     routes: ['cluster'],
-    keywords: ['simulator', 'sandbox', 'cluster'],
+    keywords: [t('simulator'), t('sandbox'), t('cluster')],
   },
   {
-    label: 'Learn',
+    label: t('Learn'),
     fragment: COURSE_URL_FRAGMENT,
     routes: ['course', 'lesson', 'practice', 'assignment'],
-    keywords: ['lessons', 'course', 'challenges'],
+    keywords: [t('lessons'), t('course'), t('challenges')],
   },
   {
-    label: 'Teach',
+    label: t('Teach'),
     fragment: LECTURES_URL_FRAGMENT,
     routes: ['lectures', 'talk', 'homework', 'grading'],
-    keywords: ['lectures', 'slides'],
+    keywords: [t('lectures'), t('slides')],
   },
   {
-    label: 'Experiments',
+    label: t('Experiments'),
     fragment: EXPERIMENTS_URL_FRAGMENT,
     routes: ['experiments'],
-    keywords: ['many runs', 'plots', 'statistics', 'percentiles'],
+    keywords: [t('many runs'), t('plots'), t('statistics'), t('percentiles')],
   },
   {
-    label: 'Log board',
+    label: t('Log board'),
     fragment: LOG_BOARD_URL_FRAGMENT,
     routes: ['board'],
-    keywords: ['edit logs', 'puzzles'],
+    keywords: [t('edit logs'), t('puzzles')],
   },
   {
-    label: 'Check your Raft',
+    label: t('Check your Raft'),
     fragment: TRACE_CHECKER_URL_FRAGMENT,
     routes: ['trace'],
-    keywords: ['check a trace', 'debug my implementation'],
+    keywords: [t('check a trace'), t('debug my implementation')],
   },
 ]
 

@@ -1,4 +1,5 @@
 import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
+import { t } from '../../core/i18n/translate.ts'
 import {
   decodeScenarioLink,
   encodeScenarioLink,
@@ -16,7 +17,9 @@ export async function loadLinkedScenario(source: LinkedScenarioSource): Promise<
   return { ok: true, scenario: openingAtStep(found.scenario, stepNumber), stateHash: null }
 }
 
-const NOT_FOUND_MESSAGE = 'There is no scenario at this address. It may have been typed or copied wrongly.'
+const NOT_FOUND_MESSAGE = t(
+  'There is no scenario at this address. It may have been typed or copied incorrectly.',
+)
 
 function openingAtStep(scenario: Scenario, stepNumber: number): Scenario {
   const { stops, view } = scenario

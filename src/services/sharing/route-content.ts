@@ -1,4 +1,5 @@
 import type { Lesson } from '../../content/lessons/lesson.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { Lecture } from '../../core/scenario/lecture.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { loadLectureByIdOrLink } from '../lectures/lectures.ts'
@@ -39,7 +40,7 @@ export async function loadRouteContent(route: Route): Promise<RouteContent | str
   if (route.kind === 'lesson') {
     const { findLesson, lessonToTourPart, countTourSteps } = await importLectureParts()
     const lesson = findLesson(route.id)
-    if (lesson === undefined) return 'There is no lesson at this address.'
+    if (lesson === undefined) return t('There is no lesson at this address.')
     const part = lessonToTourPart(lesson)
     const start = lessonUrlFragment(route.id)
     return {
@@ -67,7 +68,7 @@ export async function loadRouteContent(route: Route): Promise<RouteContent | str
     }
   }
   const link = getScenarioLink(route)
-  if (link === null) return 'The address is not complete.'
+  if (link === null) return t('This address is incomplete.')
   const decoded = await loadLinkedScenario(link.source)
   return decoded.ok ? { kind: 'scenario', scenario: decoded.scenario, link } : decoded.sentence
 }

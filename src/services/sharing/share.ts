@@ -1,4 +1,11 @@
-import { encodeScenarioLink, fitsShareUrlLimit, MAX_SHARE_URL_LENGTH } from '../../core/scenario/link.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
+import {
+  describeSharedReplayMismatch,
+  encodeScenarioLink,
+  fitsShareUrlLimit,
+  MAX_SHARE_URL_LENGTH,
+} from '../../core/scenario/link.ts'
 import { ENGINE_VERSION, type Scenario } from '../../core/scenario/scenario.ts'
 import { type Run, viewStateToSeekPosition } from '../../engine/client/run/run.ts'
 import { waitForScenarioToExport } from '../../engine/client/run/view-state.ts'
@@ -46,10 +53,10 @@ async function fetchStateHash(run: Run, scenario: Scenario): Promise<number | nu
 export async function copyLinkToClipboard(url: Promise<string>): Promise<boolean> {
   const copied = await copyTextToClipboard(url)
   if (copied) {
-    showToast('Link copied')
+    showToast(t('Link copied'))
   } else {
     openDialog('share')
-    showToast('This browser does not let the page copy: select the link and copy it yourself.', 'bad')
+    showToast(t('The browser blocked copying. Select the link and copy it manually.'), 'bad')
   }
   return copied
 }
@@ -94,7 +101,7 @@ export async function openScenarioLink(run: Run, link: ScenarioLink, signal?: Ab
   if (signal?.aborted) return false
   if (!decoded.ok) {
     const needsReload = decoded.problem === 'newer version'
-    showToast(decoded.sentence, 'bad', needsReload ? { label: 'Reload', run: reloadPage } : null)
+    showToast(decoded.sentence, 'bad', needsReload ? { label: t('Reload'), run: reloadPage } : null)
     return false
   }
   const { scenario, stateHash } = decoded
@@ -113,7 +120,7 @@ export async function openLinkedComparison(link: ScenarioLink | null, signal: Ab
   const decoded = await loadLinkedScenario(source)
   if (signal.aborted) return
   if (decoded.ok) startComparison({ scenario: decoded.scenario })
-  else showToast(`Only one of two scenarios could be opened. ${decoded.sentence}`, 'bad')
+  else showToast(joinSentences(t('Only one of the two scenarios could be opened.'), decoded.sentence), 'bad')
 }
 
 /** Shows a warning if the replayed state does not match the hash in the link. */
@@ -141,10 +148,8 @@ export async function describeLinkReplayMismatch(
   const { engine, view } = scenario
   const known = expectedHash !== null && actualHash !== null
   if (known && expectedHash !== actualHash) {
-    const differs = `This scenario replays differently here: by ${view.at / 1000} ms its history is not the one the link was made from`
-    return engine < ENGINE_VERSION
-      ? `${differs}, since ${describeOlderEngine('link', engine)}.`
-      : `${differs}.`
+    const reason = engine < ENGINE_VERSION ? describeOlderEngine('link', engine) : ''
+    return joinSentences(describeSharedReplayMismatch(view.at), reason)
   }
   // Equal hashes say nothing about what happens after the shared time.
   const mayDiffer =
@@ -169,10 +174,18 @@ async function isAffectedByCombinedWrites(scenario: Scenario): Promise<boolean> 
 }
 
 const describePossibleMismatch = (source: 'link' | 'file', engine: number): string =>
-  `This scenario may replay differently here: ${describeOlderEngine(source, engine)}.`
+  joinSentences(t('This scenario may replay differently here.'), describeOlderEngine(source, engine))
 
 const describeOlderEngine = (source: 'link' | 'file', engine: number): string =>
-  `the ${source} was made with an older engine (${engine}; this is ${ENGINE_VERSION})`
+  source === 'link'
+    ? t('The link was made with an older engine (version {engine}; this is version {current}).', {
+        engine,
+        current: ENGINE_VERSION,
+      })
+    : t('The file was made with an older engine (version {engine}; this is version {current}).', {
+        engine,
+        current: ENGINE_VERSION,
+      })
 
 /** Shows the warning that a link replayed differently than for its author; null dismisses it. */
 export function setReplayMismatchWarning(run: Run, warning: string | null): void {

@@ -1,6 +1,7 @@
 import { least } from 'd3'
 import { Play } from 'lucide-react'
 import { type KeyboardEvent, type MouseEvent, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { formatInteger } from '../components/format.ts'
 import { useElementSize } from '../hooks/browser.ts'
 import { PlotDrawing, seriesColor } from './PlotDrawing.tsx'
@@ -35,9 +36,9 @@ export function RunPlot({ data, emphasized, onWatch }: Props) {
   const picked = selection && layout.series[selection.series]?.points.find(({ run }) => run === selection.run)
   const watch = (point: PlotPoint | undefined) => point && onWatch(point.series, point.run)
   const describeValue = ({ value, isFinished }: PlotPoint) =>
-    data.formatValue(value) + (isFinished ? '' : ' (unfinished)')
+    isFinished ? data.formatValue(value) : t('{value} (unfinished)', { value: data.formatValue(value) })
   const describeRun = ({ series, run }: PlotPoint) =>
-    `${data.series[series]?.label}, run ${formatInteger(run + 1)}`
+    t('{series}, run {number}', { series: data.series[series]?.label ?? '', number: formatInteger(run + 1) })
   const onKeyDown = (event: KeyboardEvent) => {
     const next = movePoint(layout, picked, event.key)
     if (event.key === 'Enter' && picked !== undefined) watch(picked)
@@ -53,8 +54,15 @@ export function RunPlot({ data, emphasized, onWatch }: Props) {
         role="slider"
         aria-valuenow={picked?.value ?? 0}
         aria-valuemax={Math.max(0, ...layout.series.map(({ points }) => points.at(-1)?.value ?? 0))}
-        aria-valuetext={picked ? `${describeValue(picked)}, ${describeRun(picked)}` : 'No run is picked'}
-        aria-label={`Plot: ${data.valueTitle}. Use the arrow keys to pick a run, and Enter to watch it.`}
+        aria-valuetext={
+          picked
+            ? t('{value}, {run}', { value: describeValue(picked), run: describeRun(picked) })
+            : t('No run selected')
+        }
+        aria-label={t(
+          'Plot: {valueTitle}. Use the arrow keys to select a run, and press Enter to watch it.',
+          { valueTitle: data.valueTitle },
+        )}
         tabIndex={0}
         data-pointing={picked !== undefined || undefined}
         onKeyDown={onKeyDown}
@@ -92,7 +100,7 @@ export function RunPlot({ data, emphasized, onWatch }: Props) {
           <b>{describeValue(picked)}</b>
           <span>{describeRun(picked)}</span>
           <button type="button" tabIndex={-1} onClick={() => watch(picked)}>
-            <Play aria-hidden="true" /> Watch this run
+            <Play aria-hidden="true" /> {t('Watch this run')}
           </button>
         </div>
       )}

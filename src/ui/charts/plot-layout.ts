@@ -14,6 +14,7 @@ import {
 import type { ExperimentDefinition } from '../../analysis/experiments/definition.ts'
 import { findRunAtQuantile } from '../../analysis/experiments/experiment.ts'
 import type { Measurement } from '../../analysis/experiments/metrics.ts'
+import { t } from '../../core/i18n/translate.ts'
 
 /** What to plot. */
 export interface PlotData {
@@ -77,7 +78,7 @@ export function layOutPlot(data: PlotData, width: number, height: number, fontSi
     data.series.flatMap((each) => extent(each.measurements, ({ value }) => value) as number[]),
   )
   const isLog = low > 0 && high / low >= MIN_LOG_SCALE_RATIO
-  const valueTitle = isLog ? `${data.valueTitle} (log scale)` : data.valueTitle
+  const valueTitle = isLog ? t('{valueTitle} (log scale)', { valueTitle: data.valueTitle }) : data.valueTitle
   const valueLabelWidth = (formatValue(Math.ceil(high)).length + 1) * CHARACTER_WIDTH * fontSize
   const frame = {
     left: fontSize + (kind === 'sweep' ? valueLabelWidth : 4 * CHARACTER_WIDTH * fontSize),
@@ -103,7 +104,7 @@ export function layOutPlot(data: PlotData, width: number, height: number, fontSi
       frame,
       xAxis: valueAxis,
       yAxis: {
-        title: 'Runs at or below this value',
+        title: t('Runs at or below this value'),
         ticks: [0, 25, 50, 75, 100].map((percent) => ({ at: share(percent / 100), label: `${percent}%` })),
       },
       series: data.series.map(({ measurements }, series) => {

@@ -1,5 +1,6 @@
 import { assert } from '../../base/assert.ts'
 import { revealInvisibleChars } from '../../base/visible.ts'
+import { t } from '../../i18n/translate.ts'
 import { type ByteReader, type ByteWriter, DecodeError } from './bytes.ts'
 
 /** Validates values of type `T` and converts them to and from the binary format of share URLs. */
@@ -20,7 +21,11 @@ export interface Codec<T> {
 export const integerCodec = <T extends number>(min: number, max: number): Codec<T> => ({
   validate(value) {
     const isValid = Number.isInteger(value) && (value as number) >= min && (value as number) <= max
-    return isValid ? null : createValidationIssue(`must be a whole number from ${min} to ${max}`)
+    return isValid
+      ? null
+      : createValidationIssue((field) =>
+          t('{field} must be a whole number from {min} to {max}.', { field, min, max }),
+        )
   },
   write: (writer, value) => void writer.varint(value),
   read: (reader) => reader.varint(),
@@ -36,21 +41,40 @@ export const microsCodec = <T extends number>(min: number, max: number): Codec<T
 
 /** Validates a boolean and encodes it as one byte. */
 export const booleanCodec: Codec<boolean> = {
-  validate: (value) => (typeof value === 'boolean' ? null : createValidationIssue('must be true or false')),
+  validate: (value) =>
+    typeof value === 'boolean'
+      ? null
+      : createValidationIssue((field) => t('{field} must be true or false.', { field })),
   write: (writer, value) => void writer.varint(value ? 1 : 0),
   read: (reader) => reader.varint() === 1,
   referencedServers: () => [],
 }
 
-/**
- * Creates a codec for strings that satisfy `isValid`. `rule` is the error text, such as "must not be empty".
- */
-export const stringCodec = (isValid: (value: string) => boolean, rule: string): Codec<string> => ({
-  validate: (value) => (typeof value === 'string' && isValid(value) ? null : createValidationIssue(rule)),
+/** Creates a codec for strings that satisfy `isValid`. `describe` returns the error message for any other value. */
+export const stringCodec = (
+  isValid: (value: string) => boolean,
+  describe: ValidationIssue['describe'],
+): Codec<string> => ({
+  validate: (value) => (typeof value === 'string' && isValid(value) ? null : createValidationIssue(describe)),
   write: (writer, value) => void writer.text(value),
   read: (reader) => reader.text(),
   referencedServers: () => [],
 })
+
+/** Creates a codec for any text of up to `maxLength` UTF-16 code units. */
+export const textCodec = (maxLength: number): Codec<string> =>
+  stringCodec(
+    (value) => value.length <= maxLength,
+    (field) => t('{field} must be a string of at most {maxLength} characters.', { field, maxLength }),
+  )
+
+/** Creates a codec for text that may have line breaks, but no invisible or bidirectional control characters. */
+export const visibleTextCodec = (maxLength: number): Codec<string> =>
+  stringCodec(
+    (value) =>
+      value.length <= maxLength && value.split('\n').every((line) => revealInvisibleChars(line) === line),
+    (field) => t('{field} must be a string of at most {maxLength} visible characters.', { field, maxLength }),
+  )
 
 /**
  * Creates a codec for one of a fixed list of strings. Share URLs store the index, so never reorder `options`.
@@ -59,7 +83,9 @@ export const enumCodec = <T extends string>(options: readonly T[]): Codec<T> => 
   validate: (value) =>
     options.some((option) => option === value)
       ? null
-      : createValidationIssue(`must be one of ${options.join(', ')}`),
+      : createValidationIssue((field) =>
+          t('{field} must be one of {options}.', { field, options: options.join(', ') }),
+        ),
   write: (writer, value) => void writer.varint(options.indexOf(value)),
   read: (reader) => options[reader.varint()] ?? throwNewerVersion(),
   referencedServers: () => [],
@@ -89,8 +115,12 @@ export const nullableIntegerCodec = <T extends number>(codec: Codec<T>): Codec<T
 /** Creates a codec for arrays of up to `maxLength` items, encoded with a length prefix. */
 export const arrayCodec = <T>(item: Codec<T>, maxLength: number): Codec<readonly T[]> => ({
   validate(value) {
-    if (!Array.isArray(value)) return createValidationIssue('must be a list')
-    if (value.length > maxLength) return createValidationIssue(`must have at most ${maxLength} items`)
+    if (!Array.isArray(value))
+      return createValidationIssue((field) => t('{field} must be a list.', { field }))
+    if (value.length > maxLength)
+      return createValidationIssue((field) =>
+        t('{field} must have at most {maxLength} items.', { field, maxLength }),
+      )
     for (const [i, element] of value.entries()) {
       const issue = item.validate(element)
       if (issue !== null) return nestIssue(i, issue)
@@ -134,12 +164,18 @@ export function validateFields<T>(
   fields: FieldCodecs<T>,
   required: readonly string[],
 ): ValidationIssue | null {
-  if (!isJsonObject(value)) return createValidationIssue('must be an object')
+  if (!isJsonObject(value)) return NOT_AN_OBJECT
   const missing = required.find((name) => !Object.hasOwn(value, name))
-  if (missing !== undefined) return nestIssue(missing, createValidationIssue('is missing'))
+  if (missing !== undefined)
+    return nestIssue(
+      missing,
+      createValidationIssue((field) => t('{field} is missing.', { field })),
+    )
   for (const [name, inner] of Object.entries(value)) {
     if (!Object.hasOwn(fields, name))
-      return createValidationIssue(`has a field that is not known, ${quoted(name)}`)
+      return createValidationIssue((field) =>
+        t('{field} has an unknown field, "{name}".', { field, name: excerpt(name) }),
+      )
     const issue = fields[name as keyof T].validate(inner)
     if (issue !== null) return nestIssue(name, issue)
   }
@@ -167,7 +203,7 @@ interface UnionCodec<T> extends Codec<T> {
 }
 
 /**
- * Creates a codec for a union discriminated by `kind`. `typeName` appears in error messages. `legacyKinds`
+ * Creates a codec for a union discriminated by `kind`. `typeName` appears in assertions. `legacyKinds`
  * lists older encodings that are still read but no longer written.
  */
 export function taggedUnionCodec<T extends Tagged>(
@@ -196,13 +232,21 @@ export function taggedUnionCodec<T extends Tagged>(
   }
   return {
     validate(value) {
-      if (!isJsonObject(value)) return createValidationIssue('must be an object')
+      if (!isJsonObject(value)) return NOT_AN_OBJECT
       const { kind, ...fields } = value
       if (typeof kind !== 'string')
-        return nestIssue('kind', createValidationIssue(`must name a kind of ${typeName}`))
+        return nestIssue(
+          'kind',
+          createValidationIssue((field) => t('{field} must be a string.', { field })),
+        )
       const variant = byKind.get(kind)
       return variant === undefined
-        ? nestIssue('kind', createValidationIssue(`there is no ${typeName} ${quoted(kind)}`))
+        ? nestIssue(
+            'kind',
+            createValidationIssue((field) =>
+              t('{field} has an unknown value, "{value}".', { field, value: excerpt(kind) }),
+            ),
+          )
         : variant.codec.validate(fields)
     },
     write(writer, value) {
@@ -220,40 +264,56 @@ function throwNewerVersion(): never {
   throw new DecodeError('newer')
 }
 
-/** A problem in untrusted input: the path to the invalid field, and a message such as "must be a list". */
+/** A problem in untrusted input. */
 interface ValidationIssue {
+  /** The path to the invalid field. */
   readonly path: readonly (string | number)[]
-  readonly text: string
+  /** Returns a sentence about the problem, given the field's name, such as "script must be a list." */
+  readonly describe: (field: string) => string
 }
 
 /** Creates a validation error that applies to a whole value rather than to one of its fields. */
-export const createValidationIssue = (text: string): ValidationIssue => ({ path: [], text })
-
-/** Prepends a field name or array index to an issue's path. */
-const nestIssue = (location: string | number, { path, text }: ValidationIssue): ValidationIssue => ({
-  path: [location, ...path],
-  text,
+export const createValidationIssue = (describe: ValidationIssue['describe']): ValidationIssue => ({
+  path: [],
+  describe,
 })
 
-/** Quotes untrusted text for an error message, truncating it and replacing invisible characters. */
-const quoted = (text: string): string => `"${revealInvisibleChars(text.slice(0, 40))}"`
+const NOT_AN_OBJECT = createValidationIssue((field) => t('{field} must be an object.', { field }))
+
+/** Prepends a field name or array index to an issue's path. */
+const nestIssue = (location: string | number, { path, describe }: ValidationIssue): ValidationIssue => ({
+  path: [location, ...path],
+  describe,
+})
+
+/** Prepares untrusted text for an error message, truncating it and replacing invisible characters. */
+const excerpt = (text: string): string => revealInvisibleChars(text.slice(0, 40))
+
+/** Labels an error message with the place in a file that it is about, such as "Script line 3". */
+export const withErrorLocation = (location: string, sentence: string): string =>
+  t('{location}: {sentence}', { location, sentence })
 
 /** Formats an issue for the user, as in "Script line 3: act.server must be a whole number from 1 to 9." */
-export function formatValidationIssue({ path, text }: ValidationIssue): string {
+export function formatValidationIssue({ path, describe }: ValidationIssue): string {
   const [location, rest] = splitLocation(path)
-  const field = rest.map((part) => (typeof part === 'number' ? `[${part + 1}]` : `.${part}`)).join('')
-  const fieldPath = field.replace(/^\./, '')
-  const colon = text.startsWith('there is') ? ':' : ''
-  if (location === '') return `${fieldPath || 'It'}${colon} ${text}.`
-  return `${location}${fieldPath === '' ? ' ' : `: ${fieldPath}${colon} `}${text}.`
+  const field = rest
+    .map((part) => (typeof part === 'number' ? `[${part + 1}]` : `.${part}`))
+    .join('')
+    .replace(/^\./, '')
+  if (field === '') return describe(location ?? t('The top level'))
+  return location === null ? describe(field) : withErrorLocation(location, describe(field))
 }
 
-function splitLocation(path: ValidationIssue['path']): [place: string, rest: ValidationIssue['path']] {
+function splitLocation(
+  path: ValidationIssue['path'],
+): [location: string | null, rest: ValidationIssue['path']] {
   const [list, i, inner, j] = path
-  if (typeof i !== 'number') return ['', path]
-  if (list === 'script') return [`Script line ${i + 1}`, path.slice(2)]
-  if (list === 'stops') return [`Stop ${i + 1}`, path.slice(2)]
+  if (typeof i !== 'number') return [null, path]
+  if (list === 'script') return [t('Script line {number}', { number: i + 1 }), path.slice(2)]
+  if (list === 'stops') return [t('Tour step {number}', { number: i + 1 }), path.slice(2)]
+  if (list === 'parts') return [t('Part {number}', { number: i + 1 }), path.slice(2)]
+  const server = `S${i + 1}`
   if (inner === 'log' && typeof j === 'number')
-    return [`Initial log of S${i + 1}, entry ${j + 1}`, path.slice(4)]
-  return [`Initial state of S${i + 1}`, path.slice(2)]
+    return [t('Initial log of {server}, entry {index}', { server, index: j + 1 }), path.slice(4)]
+  return [t('Initial state of {server}', { server }), path.slice(2)]
 }

@@ -3,7 +3,7 @@ import type { Settings } from '../../simulation/settings.ts'
 
 /** The name of a simulation setting, such as `heartbeatInterval`. */
 export type SettingKey = keyof Settings
-/** The heading under which a setting appears in the settings panel. */
+/** The heading under which a setting appears in the settings panel. Show it with `t`. */
 export type SettingGroup =
   | 'Timing'
   | 'Network'

@@ -1,3 +1,4 @@
+import { t } from '../../i18n/translate.ts'
 import type { PaperSection } from '../../raft/model/facts.ts'
 import { BREAKABLE_RULES } from '../../raft/model/settings.ts'
 import type { Settings } from '../../simulation/settings.ts'
@@ -31,8 +32,10 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
   {
     id: 'jump-between-configurations',
     key: 'membership',
-    label: 'Jump between configurations',
-    about: 'All members change at once. The old and the new members can each form a majority of their own.',
+    label: t('Jump between configurations'),
+    about: t(
+      'All members change at once. The old and the new members can each form a majority of their own.',
+    ),
     rule: '§6',
     unsafeSettings: { membership: 'jump' },
     safeSettings: { membership: 'single' },
@@ -40,9 +43,10 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
   {
     id: 'change-before-own-entry',
     key: 'changeAfterOwnEntry',
-    label: 'Change members before the first commit',
-    about:
+    label: t('Change members before the first commit'),
+    about: t(
       'A new leader’s change and an older one can rely on majorities that do not overlap (found in 2015).',
+    ),
     rule: 'Thesis §4.1',
     unsafeSettings: { membership: 'single', changeAfterOwnEntry: false },
     safeSettings: { changeAfterOwnEntry: true },
@@ -50,9 +54,10 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
   {
     id: 'read-locally',
     key: 'reads',
-    label: 'Answer reads locally',
-    about:
-      'A leader answers without asking the others. If it has been deposed, or was just elected, the value can be old.',
+    label: t('Answer reads locally'),
+    about: t(
+      'A leader answers without checking with the other servers. If it has been deposed or was just elected, the value can be stale.',
+    ),
     rule: 'Thesis §6.4',
     unsafeSettings: { reads: 'local' },
     safeSettings: { reads: 'log' },
@@ -60,8 +65,10 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
   {
     id: 'stale-follower-reads',
     key: 'followerReads',
-    label: 'Stale follower reads',
-    about: 'A follower answers without asking the leader. If it is behind or cut off, the value can be old.',
+    label: t('Stale follower reads'),
+    about: t(
+      'A follower answers without checking with the leader. If it is behind or cut off, the value can be stale.',
+    ),
     rule: 'Thesis §6.4',
     unsafeSettings: { followerReads: 'stale' },
     safeSettings: { followerReads: 'readIndex' },
@@ -69,8 +76,8 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
   {
     id: 'drifting-clocks',
     key: 'reads',
-    label: 'Lease with drifting clocks',
-    about: 'On a slow clock, a lease lasts too long. To see it, give one server a clock of its own.',
+    label: t('Lease with drifting clocks'),
+    about: t('On a slow clock, a lease lasts too long. To see this, change the speed of one server’s clock.'),
     rule: 'Thesis §6.4.1',
     unsafeSettings: { reads: 'lease' },
     safeSettings: { reads: 'log' },
@@ -79,9 +86,10 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
   {
     id: 'reply-before-fsync',
     key: 'replyBeforeFsync',
-    label: 'Reply before fsync',
-    about:
-      'Servers acknowledge entries that are only in the page cache. A power cut can then lose a committed write.',
+    label: t('Reply before fsync'),
+    about: t(
+      'Servers acknowledge entries that are only in the page cache. A power failure can then lose a committed write.',
+    ),
     rule: 'Fig. 2',
     unsafeSettings: { replyBeforeFsync: true },
     safeSettings: { replyBeforeFsync: false },
@@ -89,8 +97,8 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
   {
     id: 'no-sessions',
     key: 'sessions',
-    label: 'No client sessions',
-    about: 'A command whose answer is lost is sent again, and can be applied twice.',
+    label: t('No client sessions'),
+    about: t('A command whose reply is lost is retried and can be applied twice.'),
     rule: '§8',
     unsafeSettings: { sessions: false },
     safeSettings: { sessions: true },

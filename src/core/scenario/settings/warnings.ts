@@ -1,4 +1,6 @@
 import { micros } from '../../base/ids.ts'
+import { joinSentences } from '../../i18n/join.ts'
+import { t } from '../../i18n/translate.ts'
 import type { BreakableRule } from '../../raft/model/settings.ts'
 import type { Settings } from '../../simulation/settings.ts'
 import {
@@ -8,6 +10,7 @@ import {
   type Topology,
   toLatencyRange,
 } from '../../simulation/topology.ts'
+import { translateStoredName } from '../stored-text.ts'
 import type { SettingKey } from './definition.ts'
 import { findUnsafeSettingKeys } from './unsafe-variants.ts'
 
@@ -24,8 +27,8 @@ export function findSettingsWarnings(
   if (slowest === null) return listWarnings(settings, clocks, maxLatency(settings))
   // The sites replace the cluster-wide latency. The warnings that do not hold without latency are due to them.
   const instant = listWarnings({ ...settings, ...toLatencyRange(micros(0)) }, clocks, 0)
-  const { site, other, latency } = slowest
-  const cause = `The latency ${site === other ? `within ${site}` : `between ${site} and ${other}`} is ${ms(latency)}.`
+  const { latency } = slowest
+  const cause = describeSiteLatency(slowest.site, slowest.other, latency)
   return listWarnings(
     { ...settings, ...toLatencyRange(latency) },
     clocks,
@@ -36,10 +39,17 @@ export function findSettingsWarnings(
       : {
           ...warning,
           keys: warning.keys.filter((key) => key !== 'latencyMax'),
-          sentence: `${cause} ${warning.sentence}`,
+          sentence: joinSentences(cause, warning.sentence),
           isAboutSites: true,
         },
   )
+}
+
+function describeSiteLatency(first: string, second: string, time: number): string {
+  const [site, other, latency] = [translateStoredName(first), translateStoredName(second), ms(time)]
+  return first === second
+    ? t('The latency within {site} is {latency}.', { site, latency })
+    : t('The latency between {site} and {other} is {latency}.', { site, other, latency })
 }
 
 /** Returns the sites of the two servers with the longest latency between them, or `null` if there are none. */
@@ -87,13 +97,19 @@ function rangeWarnings(settings: Settings): SettingsWarning[] {
   if (electionTimeoutMin > electionTimeoutMax) {
     found.push({
       keys: ['electionTimeoutMin', 'electionTimeoutMax'],
-      sentence: `The shortest election timeout (${ms(electionTimeoutMin)}) is longer than the longest (${ms(electionTimeoutMax)}). Every server waits exactly ${ms(electionTimeoutMin)}.`,
+      sentence: t(
+        'The shortest election timeout ({min}) is longer than the longest ({max}). Every server waits exactly {min}.',
+        { min: ms(electionTimeoutMin), max: ms(electionTimeoutMax) },
+      ),
     })
   }
   if (latencyMin > latencyMax) {
     found.push({
       keys: ['latencyMin', 'latencyMax'],
-      sentence: `The shortest latency (${ms(latencyMin)}) is longer than the longest (${ms(latencyMax)}). Every message takes ${ms(latencyMin)}.`,
+      sentence: t(
+        'The shortest latency ({min}) is longer than the longest ({max}). Every message takes {min}.',
+        { min: ms(latencyMin), max: ms(latencyMax) },
+      ),
     })
   }
   return found
@@ -112,31 +128,56 @@ function electionWarnings(settings: Settings): SettingsWarning[] {
   if (heartbeat >= shortest) {
     found.push({
       keys: ['heartbeatInterval', 'electionTimeoutMin'],
-      sentence: `Heartbeats come every ${ms(heartbeat)}, but election timeouts start at ${ms(shortest)}. Followers will depose a healthy leader.`,
+      sentence: t(
+        'Heartbeats are sent every {interval}, but election timeouts start at {timeout}. Followers will depose a healthy leader.',
+        { interval: ms(heartbeat), timeout: ms(shortest) },
+      ),
     })
   } else if (heartbeat + jitter >= shortest) {
     found.push({
       keys: ['heartbeatInterval', 'latencyMax', 'electionTimeoutMin'],
-      sentence: `Heartbeats can arrive ${ms(heartbeat + jitter)} apart, but election timeouts start at ${ms(shortest)}. Sometimes a follower will depose a healthy leader.`,
+      sentence: t(
+        'Heartbeats can arrive {gap} apart, but election timeouts start at {timeout}. Sometimes a follower will depose a healthy leader.',
+        { gap: ms(heartbeat + jitter), timeout: ms(shortest) },
+      ),
     })
   }
   if (longest - shortest < latency) {
-    const waits = longest === shortest ? ms(shortest) : `from ${ms(shortest)} to ${ms(longest)}`
+    const cause =
+      longest === shortest
+        ? t('All election timeouts are {timeout}, and a message can take {latency}.', {
+            timeout: ms(shortest),
+            latency: ms(latency),
+          })
+        : t('All election timeouts are between {min} and {max}, and a message can take {latency}.', {
+            min: ms(shortest),
+            max: ms(longest),
+            latency: ms(latency),
+          })
     found.push({
       keys: ['electionTimeoutMin', 'electionTimeoutMax', 'latencyMax'],
-      sentence: `All election timeouts are ${waits}, and a message can take ${ms(latency)}. Servers start elections together and split the votes, perhaps forever.`,
+      sentence: joinSentences(
+        cause,
+        t('Servers start elections together and split the vote, perhaps forever.'),
+      ),
     })
   }
   const round = 2 * latency
   if (round >= shortest) {
     found.push({
       keys: ['latencyMax', 'electionTimeoutMin'],
-      sentence: `A vote can take ${ms(round)} to arrive, but election timeouts start at ${ms(shortest)}. Elections can end before they are won.`,
+      sentence: t(
+        'A vote can take {roundTrip} to arrive, but election timeouts start at {timeout}. Elections can time out before they are won.',
+        { roundTrip: ms(round), timeout: ms(shortest) },
+      ),
     })
   } else if (3 * round > shortest) {
     found.push({
       keys: ['latencyMax', 'electionTimeoutMin'],
-      sentence: `A round trip can take ${ms(round)}. Election timeouts start at ${ms(shortest)}, and should be several times longer (§5.6).`,
+      sentence: t(
+        'A round trip can take {roundTrip}. Election timeouts start at {timeout}, but should be several times longer than a round trip (§5.6).',
+        { roundTrip: ms(round), timeout: ms(shortest) },
+      ),
     })
   }
   return found
@@ -149,20 +190,32 @@ function timeoutWarnings(settings: Settings, clientLatency: number): SettingsWar
   if (rpcTimeout < round + diskLatency) {
     found.push({
       keys: diskLatency > 0 ? ['rpcTimeout', 'latencyMax', 'diskLatency'] : ['rpcTimeout', 'latencyMax'],
-      sentence: `Requests are sent again after ${ms(rpcTimeout)}, but an answer can take ${ms(round + diskLatency)}. Many are sent twice for nothing.`,
+      sentence: t(
+        'Requests are resent after {timeout}, but a reply can take {duration}. Many are sent twice unnecessarily.',
+        { timeout: ms(rpcTimeout), duration: ms(round + diskLatency) },
+      ),
     })
   }
   const command = round + 2 * clientLatency
   if (clientTimeout < command) {
     found.push({
       keys: ['clientTimeout', 'latencyMax'],
-      sentence: `Clients try another server after ${ms(clientTimeout)}, but a command can take ${ms(command)}. Some commands are ${sessions ? 'sent twice for nothing' : 'carried out twice'}.`,
+      sentence: joinSentences(
+        t('Clients try another server after {timeout}, but a command can take {duration}.', {
+          timeout: ms(clientTimeout),
+          duration: ms(command),
+        }),
+        sessions ? t('Some commands are sent twice unnecessarily.') : t('Some commands are applied twice.'),
+      ),
     })
   }
   if (clientPatience < clientTimeout) {
     found.push({
       keys: ['clientPatience', 'clientTimeout'],
-      sentence: `Clients give up a command after ${ms(clientPatience)}, before their first timeout of ${ms(clientTimeout)}. They try each server at most once.`,
+      sentence: t(
+        'Clients give up on a command after {patience}, before their first timeout of {timeout}. They try each server at most once.',
+        { patience: ms(clientPatience), timeout: ms(clientTimeout) },
+      ),
     })
   }
   return found
@@ -172,12 +225,15 @@ function lossWarnings({ loss }: Settings): SettingsWarning[] {
   if (loss < 300_000) return []
   const keys = ['loss'] as const
   if (loss >= 1_000_000) {
-    return [{ keys, sentence: 'Every message is lost, so no server can get votes from others.' }]
+    return [{ keys, sentence: t('Every message is lost, so no server can get votes from others.') }]
   }
   return [
     {
       keys,
-      sentence: `${loss / 10_000} % of all messages are lost. Healthy leaders are often deposed because their heartbeats do not arrive.`,
+      sentence: t(
+        '{percent}% of all messages are lost. Healthy leaders are often deposed because their heartbeats do not arrive.',
+        { percent: loss / 10_000 },
+      ),
     },
   ]
 }
@@ -200,40 +256,52 @@ export interface SettingsWarning {
 
 /** The warning for each injected bug: what can go wrong and how to trigger it. */
 const BROKEN_RULE_TEXT: Readonly<Record<BreakableRule, string>> = {
-  voteWithoutComparing:
-    'Leader Completeness can break. Let a server miss a committed entry, then make it start an election.',
-  voteTwice: 'Election Safety can break. Let two servers start an election at the same time.',
-  forgetVote: 'Election Safety can break. Restart a voter between the requests of two candidates.',
-  forgetTerm: 'Terms can go backwards. Restart a server that has seen a term.',
-  commitOldTerms:
-    'Leader Completeness can break. A returning leader copies an old entry to a majority, then is replaced by a leader that lacks it.',
-  truncateAlways: 'Stored entries can disappear. Delay an AppendEntries until later ones have arrived.',
-  skipConsistencyCheck:
-    'Log Matching can break. Give a follower entries that no other server has, then let another leader send to it.',
-  countMinority: 'Election Safety can break. Split the cluster, and let both sides elect a leader.',
-  applyUncommitted:
+  voteWithoutComparing: t(
+    'Leader Completeness can be violated. Let a server miss a committed entry, then make it start an election.',
+  ),
+  voteTwice: t('Election Safety can be violated. Let two servers start an election at the same time.'),
+  forgetVote: t('Election Safety can be violated. Restart a voter between the requests of two candidates.'),
+  forgetTerm: t('Terms can go backward. Restart a server whose term is above 0.'),
+  commitOldTerms: t(
+    'Leader Completeness can be violated. Let a reelected leader replicate an old entry to a majority, then replace it with a leader that lacks the entry.',
+  ),
+  truncateAlways: t('Stored entries can disappear. Delay an AppendEntries until later ones have arrived.'),
+  skipConsistencyCheck: t(
+    'Log Matching can be violated. Give a follower entries that no other server has, then let another leader replicate to it.',
+  ),
+  countMinority: t(
+    'Election Safety can be violated. Partition the cluster and let both sides elect a leader.',
+  ),
+  applyUncommitted: t(
     'Servers apply entries that can still be lost. Send a command to a leader that is cut off.',
-  readBeforeOwnEntry:
-    'Reads can be out of date. Ask a new leader for a value before it has committed an entry.',
-  ignoreSnapshotBoundary:
-    'Leader Completeness can break. Let a server that lacks entries ask one with only a snapshot for its vote.',
-  acceptStaleSnapshot: 'Commit indexes can go backwards. Delay an InstallSnapshot, or let it arrive twice.',
-  keepOldVotes:
-    'Election Safety can break. Split the votes, so that a candidate starts its next election with some of them.',
-  ignoreTermsInReplies:
-    'Reads by ReadIndex or lease can be out of date. Cut the links to a leader, but not from it, until another is elected.',
+  ),
+  readBeforeOwnEntry: t('Reads can be stale. Ask a new leader for a value before it has committed an entry.'),
+  ignoreSnapshotBoundary: t(
+    'Leader Completeness can be violated. Let a server that lacks entries request a vote from one that has only a snapshot.',
+  ),
+  acceptStaleSnapshot: t('Commit indexes can go backward. Delay an InstallSnapshot, or let it arrive twice.'),
+  keepOldVotes: t(
+    'Election Safety can be violated. Cause a split vote, so that a candidate carries some votes into its next election.',
+  ),
+  ignoreTermsInReplies: t(
+    'Reads that use ReadIndex or a lease can be stale. Cut the links to a leader, but not from it, until another is elected.',
+  ),
 }
 
 const UNSAFE_SETTING_TEXT: Partial<Record<keyof Settings, string>> = {
   ...BROKEN_RULE_TEXT,
-  membership:
+  membership: t(
     'All members change at once. The old and the new members can each elect a leader in the same term.',
-  changeAfterOwnEntry:
-    'A new leader changes members too early. Its majority and that of an older change may not overlap, so committed entries can be lost.',
-  reads:
-    'A leader answers gets without asking the others. If it has been deposed, or was just elected, it returns values that are out of date.',
-  followerReads:
-    'Followers answer gets without asking the leader. One that is behind or cut off returns values that are out of date.',
+  ),
+  changeAfterOwnEntry: t(
+    'A new leader changes the configuration too early. Its majority and that of an older change may not overlap, so committed entries can be lost.',
+  ),
+  reads: t(
+    'A leader answers reads without checking with the other servers. If it has been deposed or was just elected, it can return stale values.',
+  ),
+  followerReads: t(
+    'Followers answer reads without checking with the leader. One that is behind or cut off can return stale values.',
+  ),
 }
 
 /**
@@ -244,7 +312,7 @@ function unsafeWarnings(settings: Settings, clocks: readonly number[]): Settings
     const isLease = key === 'reads' && settings.reads === 'lease'
     const sentence = isLease
       ? leaseSentence(clocks)
-      : `${UNSAFE_SETTING_TEXT[key] ?? ''}${noEffectNote(key, settings)}`
+      : joinSentences(UNSAFE_SETTING_TEXT[key] ?? '', noEffectNote(key, settings))
     return { keys: [key], sentence, unsafe: true }
   })
 }
@@ -253,14 +321,17 @@ function unsafeWarnings(settings: Settings, clocks: readonly number[]): Settings
 function noEffectNote(key: keyof Settings, { reads, followerReads, snapshotAt }: Settings): string {
   const isOfReads = key === 'readBeforeOwnEntry' || key === 'ignoreTermsInReplies'
   if (isOfReads && reads !== 'readIndex' && reads !== 'lease' && followerReads !== 'readIndex')
-    return ' This has no effect unless gets are answered by ReadIndex or lease.'
+    return t('This has no effect unless reads use ReadIndex or a lease.')
   const isOfSnapshots = key === 'ignoreSnapshotBoundary' || key === 'acceptStaleSnapshot'
-  return isOfSnapshots && snapshotAt === 0 ? ' This has no effect while no snapshots are taken.' : ''
+  return isOfSnapshots && snapshotAt === 0 ? t('This has no effect while no snapshots are taken.') : ''
 }
 
 function leaseSentence(clocks: readonly number[]): string {
   const [slowest, fastest] = [Math.min(...clocks), Math.max(...clocks)]
-  return `Clocks run at ${slowest / 10} % to ${fastest / 10} % of normal speed. On a slow clock, a lease lasts too long, so a deposed leader can return old values.`
+  return t(
+    'Clocks run at {slowest}% to {fastest}% of normal speed. On a slow clock, a lease lasts too long, so a deposed leader can return stale values.',
+    { slowest: slowest / 10, fastest: fastest / 10 },
+  )
 }
 
 /** Returns warnings about risky membership, snapshot, client and disk settings. */
@@ -275,15 +346,18 @@ function extensionWarnings(settings: Settings): SettingsWarning[] {
 
 function memberWarnings({ catchUp }: Settings): SettingsWarning[] {
   if (catchUp) return []
-  const sentence =
-    'A new server has a vote at once, with an empty log. Until it has caught up, fewer failures than usual stop all commits.'
+  const sentence = t(
+    'A new server can vote immediately, while its log is still empty. Until it catches up, the cluster tolerates fewer failures than usual.',
+  )
   return [{ keys: ['catchUp'], sentence }]
 }
 
 function snapshotWarnings({ snapshotAt }: Settings): SettingsWarning[] {
   if (snapshotAt === 0 || snapshotAt >= 5) return []
-  const often = snapshotAt === 1 ? 'after each entry' : `every ${snapshotAt} entries`
-  const sentence = `With a snapshot ${often}, a follower that misses a message or two needs a whole snapshot.`
+  const sentence = t(
+    'With a snapshot {count, plural, one {after each entry} other {every # entries}}, a follower that misses a message or two needs a whole snapshot.',
+    { count: snapshotAt },
+  )
   return [{ keys: ['snapshotAt'], sentence }]
 }
 
@@ -291,21 +365,27 @@ function clientWarnings(settings: Settings): SettingsWarning[] {
   const { sessions, mostSessions, clientRate, reads, noOp, batchDelay, clientTimeout } = settings
   const found: SettingsWarning[] = []
   if (sessions && mostSessions === 1 && clientRate > 0) {
-    const sentence =
-      'C1 and C2 have one session between them. Each keeps ending the other’s session, so commands are given up.'
+    const sentence = t(
+      'C1 and C2 compete for a single session. Each keeps evicting the other’s session, so commands are abandoned.',
+    )
     found.push({ keys: ['clientRate', 'mostSessions'], sentence })
   }
   if (!noOp && (reads === 'readIndex' || reads === 'lease')) {
-    const sentence =
-      'Without a no-op, a new leader does not know what is committed. Gets wait for the first command of its term.'
+    const sentence = t(
+      'Without a no-op, a new leader does not know which entries are committed. Reads wait for the first command of its term.',
+    )
     found.push({ keys: ['noOp', 'reads'], sentence })
   } else if (!noOp && settings.followerReads === 'readIndex') {
-    const sentence =
-      'Without a no-op, a new leader has no readIndex to give. Follower reads wait for the first command of its term.'
+    const sentence = t(
+      'Without a no-op, a new leader cannot provide a readIndex. Follower reads wait for the first command of its term.',
+    )
     found.push({ keys: ['noOp', 'followerReads'], sentence })
   }
   if (batchDelay >= clientTimeout) {
-    const sentence = `Commands are collected for ${ms(batchDelay)}, but clients stop waiting after ${ms(clientTimeout)}. They try another server before anything is sent.`
+    const sentence = t(
+      'Commands are batched for {delay}, but clients time out after {timeout}. They try another server before anything is sent.',
+      { delay: ms(batchDelay), timeout: ms(clientTimeout) },
+    )
     found.push({ keys: ['clientTimeout', 'batchDelay'], sentence })
   }
   return found
@@ -314,18 +394,25 @@ function clientWarnings(settings: Settings): SettingsWarning[] {
 function diskWarnings(settings: Settings): SettingsWarning[] {
   const { diskLatency, heartbeatInterval, parallelWrite } = settings
   if (diskLatency === 0) {
-    const sentence =
-      'Writes take no time, so parallel writing changes nothing, unless a server has a slower disk.'
+    const sentence = t(
+      'Writes take no time, so writing in parallel has no effect unless a server has a slower disk.',
+    )
     return parallelWrite ? [{ keys: ['diskLatency', 'parallelWrite'], sentence }] : []
   }
   const { electionTimeoutMin, latencyMin, latencyMax } = settings
   // The candidate and the voter each write their vote to disk before sending (Figure 2).
   const election = 2 * (diskLatency + Math.max(latencyMin, latencyMax))
   if (election >= electionTimeoutMin) {
-    const sentence = `Each vote waits ${ms(diskLatency)} for a disk, so an election can take ${ms(election)}. Election timeouts start at ${ms(electionTimeoutMin)}, so it can end before it is won.`
+    const sentence = t(
+      'Each vote waits {latency} for a disk write, so an election can take {duration}. Election timeouts start at {timeout}, so it can time out before it is won.',
+      { latency: ms(diskLatency), duration: ms(election), timeout: ms(electionTimeoutMin) },
+    )
     return [{ keys: ['electionTimeoutMin', 'diskLatency'], sentence }]
   }
   if (diskLatency < heartbeatInterval) return []
-  const sentence = `A write takes ${ms(diskLatency)}, but heartbeats leave every ${ms(heartbeatInterval)}. Acknowledgements wait for writes, so commits are slow.`
+  const sentence = t(
+    'A write takes {latency}, but heartbeats are sent every {interval}. Acknowledgments wait for writes, so commits are slow.',
+    { latency: ms(diskLatency), interval: ms(heartbeatInterval) },
+  )
   return [{ keys: ['heartbeatInterval', 'diskLatency'], sentence }]
 }

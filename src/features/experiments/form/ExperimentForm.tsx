@@ -10,7 +10,9 @@ import { METRICS, type MetricId } from '../../../analysis/experiments/metrics.ts
 import { BUILT_IN_EXPERIMENTS, findBuiltInExperiment } from '../../../content/experiments/built-in.ts'
 import { METRIC_TEXT } from '../../../content/experiments/metric-text.ts'
 import { micros, millis } from '../../../core/base/ids.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import { MAX_SCENARIO_NAME_LENGTH } from '../../../core/scenario/scenario.ts'
+import { translateStoredName } from '../../../core/scenario/stored-text.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
 import { sanitizeNameInput } from '../../../services/persistence/names.ts'
 import { Button } from '../../../ui/components/Button.tsx'
@@ -33,13 +35,13 @@ export function ExperimentForm({ definition }: Props) {
   const { metric, runs, limit } = definition
   const canUndo = useExperimentState(({ undoStack }) => undoStack.length > 0)
   return (
-    <section className="experiment-form" aria-label="Setup">
+    <section className="experiment-form" aria-label={t('Setup')}>
       <div className="experiment-fields">
         <ExperimentPicker definition={definition} />
         <ScenarioPicker definition={definition} />
         <VariationEditor definition={definition} />
         <label>
-          Measure
+          {t('Measure')}
           <select
             className="field"
             value={metric}
@@ -58,13 +60,13 @@ export function ExperimentForm({ definition }: Props) {
         <SettingSliders definition={definition} />
         <div className="experiment-limits">
           <IntegerField
-            label="Runs per series"
+            label={t('Runs per series')}
             value={runs}
             max={MAX_RUNS}
             onChange={(next) => setExperiment({ ...definition, runs: next })}
           />
           <IntegerField
-            label="Time limit (ms)"
+            label={t('Time limit (ms)')}
             value={limit / 1000}
             max={MAX_LIMIT_MS}
             onChange={(next) => setExperiment({ ...definition, limit: millis(next) })}
@@ -74,7 +76,7 @@ export function ExperimentForm({ definition }: Props) {
       </div>
       <div className="experiment-progress">
         <Progress total={runs * definition.vary.length} />
-        <Button variant="quiet" small label="Undo" disabled={!canUndo} onClick={undoExperimentEdit}>
+        <Button variant="quiet" small label={t('Undo')} disabled={!canUndo} onClick={undoExperimentEdit}>
           <Undo2 aria-hidden="true" />
         </Button>
       </div>
@@ -86,7 +88,7 @@ function ExperimentPicker({ definition }: Props) {
   const id = findUneditedBuiltIn(definition)?.id ?? ''
   return (
     <label>
-      Experiment
+      {t('Experiment')}
       <select
         className="field"
         value={id}
@@ -94,10 +96,10 @@ function ExperimentPicker({ definition }: Props) {
           setExperiment(findBuiltInExperiment(currentTarget.value) ?? definition)
         }
       >
-        {id === '' && <option value="">Your own experiment</option>}
+        {id === '' && <option value="">{t('Your own experiment')}</option>}
         {BUILT_IN_EXPERIMENTS.map((builtIn) => (
           <option key={builtIn.id} value={builtIn.id}>
-            {builtIn.title}
+            {translateStoredName(builtIn.title)}
           </option>
         ))}
       </select>
@@ -119,7 +121,7 @@ function SettingSliders({ definition }: Props) {
     <>
       {!varied.has('latencyMin') && !varied.has('latencyMax') && !startsWithSites(definition.scenario) && (
         <Slider
-          label="One-way latency"
+          label={t('One-way latency')}
           text={`${latencyMin / 1000}–${latencyMax / 1000} ms`}
           stops={LATENCY_STOPS}
           value={latencyMin}
@@ -130,7 +132,7 @@ function SettingSliders({ definition }: Props) {
       )}
       {!varied.has('loss') && (
         <Slider
-          label="Message loss"
+          label={t('Message loss')}
           text={`${loss / 10_000}%`}
           stops={LOSS_STOPS}
           value={loss}
@@ -139,8 +141,8 @@ function SettingSliders({ definition }: Props) {
       )}
       {!varied.has('clientRate') && (METRICS[definition.metric].needsCommands || clientRate > 0) && (
         <Slider
-          label="Steady commands"
-          text={`${clientRate} per second`}
+          label={t('Steady commands')}
+          text={t('{count} per second', { count: clientRate })}
           stops={CLIENT_RATE_STOPS}
           value={clientRate}
           onChange={(next) => change({ clientRate: next })}
@@ -207,7 +209,9 @@ function IntegerField({ label, value, max, onChange }: IntegerFieldProps) {
         onBlur={commit}
         onKeyDown={({ key }) => key === 'Enter' && isValid && commit()}
       />
-      {!isValid && <p role="alert">Enter a whole number from 1 to {formatInteger(max)}.</p>}
+      {!isValid && (
+        <p role="alert">{t('Enter a whole number from 1 to {max}.', { max: formatInteger(max) })}</p>
+      )}
     </div>
   )
 }
@@ -217,12 +221,12 @@ function MoreOptions({ definition }: Props) {
   const { title, randomizeLastIntervention } = definition
   return (
     <details className="experiment-more">
-      <summary>More options</summary>
+      <summary>{t('More options')}</summary>
       <label>
-        Title
+        {t('Title')}
         <input
           className="field"
-          value={title}
+          value={translateStoredName(title)}
           maxLength={MAX_SCENARIO_NAME_LENGTH}
           onChange={({ currentTarget }) =>
             setExperiment({ ...definition, title: sanitizeNameInput(currentTarget.value) }, 'title')
@@ -237,9 +241,9 @@ function MoreOptions({ definition }: Props) {
             setExperiment({ ...definition, randomizeLastIntervention: !randomizeLastIntervention })
           }
         />
-        Delay the last intervention by a random part of the heartbeat interval
+        {t('Delay the last intervention by a random fraction of the heartbeat interval')}
       </label>
-      <Button onClick={openFile}>Open an experiment file…</Button>
+      <Button onClick={openFile}>{t('Open an experiment file…')}</Button>
     </details>
   )
 }
@@ -249,13 +253,13 @@ function Progress({ total }: { total: number }) {
   const completed = useExperimentState((state) => state.completed)
   return (
     <>
-      <progress aria-label="Progress" value={completed} max={total} />
+      <progress aria-label={t('Progress')} value={completed} max={total} />
       <span className="tabular" role="status" aria-live={status === 'running' ? 'off' : 'polite'}>
-        {formatInteger(completed)} of {formatInteger(total)} runs
+        {t('{completed, number} of {total, number} runs', { completed, total })}
       </span>
       {status !== 'done' && (
         <Button small onClick={status === 'running' ? stopRuns : () => void startRuns()}>
-          {status === 'running' ? 'Cancel' : 'Run again'}
+          {status === 'running' ? t('Cancel') : t('Run again')}
         </Button>
       )}
     </>

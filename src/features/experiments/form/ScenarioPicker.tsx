@@ -2,6 +2,7 @@ import { useEffect, useId, useState } from 'react'
 import type { ExperimentDefinition } from '../../../analysis/experiments/definition.ts'
 import { BUILT_IN_EXPERIMENTS } from '../../../content/experiments/built-in.ts'
 import { SCENARIO_LIBRARY } from '../../../content/library/library.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 import { parseEditJournal } from '../../../services/persistence/journal.ts'
 import { formatScenarioTitle } from '../../../services/persistence/names.ts'
@@ -27,7 +28,11 @@ const LIBRARY_CHOICES = SCENARIO_LIBRARY.map(
 )
 
 const EXPERIMENT_CHOICES = [...new Set(BUILT_IN_EXPERIMENTS.map(({ scenario }) => scenario))].map(
-  (scenario): Choice => ({ id: `experiment ${scenario.name}`, name: scenario.name, load: () => scenario }),
+  (scenario): Choice => ({
+    id: `experiment ${scenario.name}`,
+    name: formatScenarioTitle(scenario.name),
+    load: () => scenario,
+  }),
 )
 
 /** Chooses the experiment's scenario from the simulator, saved work or the library, or opens it for editing. */
@@ -37,12 +42,13 @@ export function ScenarioPicker({ definition }: { definition: ExperimentDefinitio
   const openInSimulator = useOpenInSimulator()
   const open = useRunState((state) => state.scenario)
   const isEdited = useRunState((state) => state.edited)
-  const openName = `${formatScenarioTitle(open.name)}${isEdited ? ', with your changes' : ''}`
+  const title = formatScenarioTitle(open.name)
+  const openName = isEdited ? t('{title}, with your changes', { title }) : title
   const groups: readonly (readonly [string, readonly Choice[]])[] = [
-    ['Open in Explore', [{ id: ':open', name: openName, load: () => open }]],
-    ['Saved', useSavedChoices()],
-    ['From built-in experiments', EXPERIMENT_CHOICES],
-    ['Library', LIBRARY_CHOICES],
+    [t('Open in Explore'), [{ id: ':open', name: openName, load: () => open }]],
+    [t('Saved'), useSavedChoices()],
+    [t('From built-in experiments'), EXPERIMENT_CHOICES],
+    [t('Library'), LIBRARY_CHOICES],
   ]
   const choose = (chosenId: string) => {
     const loaded = groups
@@ -58,7 +64,7 @@ export function ScenarioPicker({ definition }: { definition: ExperimentDefinitio
   }
   return (
     <div className="experiment-scenario">
-      <label htmlFor={id}>Scenario</label>
+      <label htmlFor={id}>{t('Scenario')}</label>
       <select
         id={id}
         className="field"
@@ -80,11 +86,11 @@ export function ScenarioPicker({ definition }: { definition: ExperimentDefinitio
         )}
       </select>
       <Button
-        aria-label="Edit the scenario"
-        title="Edit the scenario in the simulator, then come back"
+        aria-label={t('Edit the scenario')}
+        title={t('Edit the scenario in the simulator, then come back')}
         onClick={edit}
       >
-        Edit
+        {t('Edit')}
       </Button>
     </div>
   )

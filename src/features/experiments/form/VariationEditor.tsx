@@ -6,6 +6,8 @@ import {
   MAX_SERIES,
   type Variation,
 } from '../../../analysis/experiments/definition.ts'
+import { t } from '../../../core/i18n/translate.ts'
+import { translateStoredName } from '../../../core/scenario/stored-text.ts'
 import { seriesColor } from '../../../ui/charts/PlotDrawing.tsx'
 import { Button } from '../../../ui/components/Button.tsx'
 import { withParameter } from '../state/edits.ts'
@@ -29,15 +31,15 @@ export function VariationEditor({ definition }: { definition: ExperimentDefiniti
   return (
     <div className="experiment-vary">
       <label>
-        Vary
+        {t('Vary')}
         <select
           className="field"
           value={parameter?.name ?? ''}
           onChange={({ currentTarget }) => choose(currentTarget.value)}
         >
-          {parameter === undefined && <option value="">Custom series</option>}
+          {parameter === undefined && <option value="">{t('Custom series')}</option>}
           {PARAMETER_GROUPS.map(([name, parameters]) => (
-            <optgroup key={name} label={name}>
+            <optgroup key={name} label={t(name)}>
               {parameters.map(({ name }) => (
                 <option key={name}>{name}</option>
               ))}
@@ -45,7 +47,7 @@ export function VariationEditor({ definition }: { definition: ExperimentDefiniti
           ))}
         </select>
       </label>
-      <ul aria-label="Series">
+      <ul aria-label={t('Series')}>
         {vary.map((variation, i) => (
           <li key={seriesColor(i) + variation.label} className="chip" style={{ color: seriesColor(i) }}>
             {names[i]}
@@ -54,7 +56,7 @@ export function VariationEditor({ definition }: { definition: ExperimentDefiniti
                 variant="quiet"
                 small
                 singleClick
-                label={`Remove ${names[i]}`}
+                label={t('Remove {name}', { name: names[i] ?? '' })}
                 onClick={() => setVary(vary.filter((other) => other !== variation))}
               >
                 <X aria-hidden="true" />
@@ -64,8 +66,12 @@ export function VariationEditor({ definition }: { definition: ExperimentDefiniti
         ))}
         {unused.map((variation) => (
           <li key={variation.label}>
-            <Button small aria-label={`Add ${variation.label}`} onClick={() => setVary([...vary, variation])}>
-              <Plus aria-hidden="true" /> {variation.label}
+            <Button
+              small
+              aria-label={t('Add {name}', { name: translateStoredName(variation.label) })}
+              onClick={() => setVary([...vary, variation])}
+            >
+              <Plus aria-hidden="true" /> {translateStoredName(variation.label)}
             </Button>
           </li>
         ))}
@@ -123,8 +129,8 @@ function NewValueField({
     <form className="experiment-add" onSubmit={submit}>
       <input
         className="field"
-        aria-label="Another value"
-        placeholder="Another value"
+        aria-label={t('Another value')}
+        placeholder={t('Another value')}
         autoComplete="off"
         aria-invalid={isInvalid}
         aria-describedby={hintId}
@@ -134,7 +140,7 @@ function NewValueField({
           setInvalid(false)
         }}
       />
-      <Button onClick={submit}>Add</Button>
+      <Button onClick={submit}>{t('Add')}</Button>
       <p id={hintId} role={isInvalid ? 'alert' : undefined}>
         {parameter.hint}
       </p>

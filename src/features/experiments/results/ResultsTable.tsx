@@ -3,6 +3,7 @@ import { memo } from 'react'
 import { findRunAtQuantile } from '../../../analysis/experiments/experiment.ts'
 import { findPaperResult, isFigure16Setup } from '../../../content/experiments/figure-16.ts'
 import { getWorstQuantile } from '../../../content/experiments/metric-text.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import { SeriesSymbol, seriesColor } from '../../../ui/charts/PlotDrawing.tsx'
 import { formatInteger } from '../../../ui/components/format.ts'
 import type { ExperimentResults } from '../state/store.ts'
@@ -28,8 +29,12 @@ export const ResultsTable = memo(function ResultsTable({ results, onEmphasize, o
   )
   const [hasUnfinished, hasPaper] = [unfinished.some(Boolean), paper.some(Boolean)]
   const shortcuts = [
-    ['Typical', 0.5],
-    ['Worst', getWorstQuantile(experiment.metric)],
+    [t('Typical'), 0.5, (series: string) => t('Typical run of {series}', { series })],
+    [
+      t('Worst'),
+      getWorstQuantile(experiment.metric),
+      (series: string) => t('Worst run of {series}', { series }),
+    ],
   ] as const
   return (
     <div className="experiment-table">
@@ -42,13 +47,13 @@ export const ResultsTable = memo(function ResultsTable({ results, onEmphasize, o
           <tr>
             <th scope="col">{seriesTitle}</th>
             {STATISTICS.map((column) => (
-              <th key={column.name} scope="col" data-statistic={column.name}>
+              <th key={column.id} scope="col" data-statistic={column.id}>
                 {'fullName' in column ? <abbr title={column.fullName}>{column.name}</abbr> : column.name}
               </th>
             ))}
-            {hasUnfinished && <th scope="col">Unfinished</th>}
-            {hasPaper && <th scope="col">The paper</th>}
-            {onWatch && <th scope="col">Watch</th>}
+            {hasUnfinished && <th scope="col">{t('Unfinished')}</th>}
+            {hasPaper && <th scope="col">{t('The paper')}</th>}
+            {onWatch && <th scope="col">{t('Watch')}</th>}
           </tr>
         </thead>
         <tbody>
@@ -64,8 +69,8 @@ export const ResultsTable = memo(function ResultsTable({ results, onEmphasize, o
                 </svg>
                 {label}
               </th>
-              {STATISTICS.map(({ name, quantile }) => (
-                <td key={name} data-statistic={name}>
+              {STATISTICS.map(({ id, quantile }) => (
+                <td key={id} data-statistic={id}>
                   {formatStatistic(experiment.metric, measurements, quantile)}
                 </td>
               ))}
@@ -73,12 +78,12 @@ export const ResultsTable = memo(function ResultsTable({ results, onEmphasize, o
               {hasPaper && <td className="experiment-paper">{paper[i]}</td>}
               {onWatch && (
                 <td>
-                  {shortcuts.map(([name, quantile]) => (
+                  {shortcuts.map(([name, quantile, describe]) => (
                     <button
                       key={name}
                       type="button"
                       className="experiment-link"
-                      aria-label={`${name} run of ${label}`}
+                      aria-label={describe(label)}
                       onClick={() => onWatch(i, findRunAtQuantile(measurements, quantile))}
                     >
                       <Play aria-hidden="true" /> {name}

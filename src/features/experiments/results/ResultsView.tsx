@@ -3,6 +3,7 @@ import type { ExperimentDefinition } from '../../../analysis/experiments/definit
 import { FIGURE_16_NOTES, isFigure16Setup } from '../../../content/experiments/figure-16.ts'
 import { METRIC_TEXT } from '../../../content/experiments/metric-text.ts'
 import { buildRunTour } from '../../../content/experiments/run-tour.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 import { findLibraryEntry } from '../../../services/persistence/library.ts'
 import { RunPlot } from '../../../ui/charts/RunPlot.tsx'
@@ -23,8 +24,8 @@ interface Props {
 }
 
 const PLOT_KINDS = [
-  ['distribution', 'Distribution'],
-  ['sweep', 'Sweep'],
+  ['distribution', t('Distribution')],
+  ['sweep', t('Sweep')],
 ] as const
 
 /** The open experiment's title, plot and table. */
@@ -37,7 +38,7 @@ export function ResultsView({ definition, onWatch }: Props) {
     <main className="experiment-results">
       <div className="experiment-heading">
         <h1>{getExperimentTitle(definition)}</h1>
-        <div className="segments" role="radiogroup" aria-label="Kind of plot">
+        <div className="segments" role="radiogroup" aria-label={t('Plot type')}>
           {PLOT_KINDS.map(([plot, label]) => (
             <label key={plot}>
               <input
@@ -52,7 +53,7 @@ export function ResultsView({ definition, onWatch }: Props) {
         </div>
         <p>
           {findUneditedBuiltIn(definition)?.finding ?? describeMetric(definition)}{' '}
-          <span className="experiment-instructions">Every point is a run that you can watch.</span>
+          <span className="experiment-instructions">{t('Every point is a run that you can watch.')}</span>
         </p>
       </div>
       {error !== null && (
@@ -61,14 +62,16 @@ export function ResultsView({ definition, onWatch }: Props) {
         </p>
       )}
       {results !== null && !isOutdated && <NoFailureHint results={results} />}
-      {results === null && !isStopped && <p className="experiment-pending">Starting the first runs…</p>}
+      {results === null && !isStopped && (
+        <p className="experiment-pending">{t('Starting the first runs…')}</p>
+      )}
       {/* Earlier results stay only until new ones arrive, which keeps the plot from flickering under a slider. */}
       {results !== null && !(isOutdated && isStopped) && (
         <Results results={results} isOutdated={isOutdated} onWatch={onWatch} />
       )}
       {isFigure16Setup(definition) && (
         <details className="experiment-notes">
-          <summary>Why our times differ from the paper’s Figure 16</summary>
+          <summary>{t('Why our times differ from the paper’s Figure 16')}</summary>
           {FIGURE_16_NOTES.map((paragraph) => (
             <p key={paragraph}>{paragraph}</p>
           ))}
@@ -80,7 +83,7 @@ export function ResultsView({ definition, onWatch }: Props) {
 
 function describeMetric({ metric }: ExperimentDefinition): string {
   const { name, definition } = METRIC_TEXT[metric]
-  return `${name}: ${definition.charAt(0).toLowerCase()}${definition.slice(1)}`
+  return t('{metric}: {definition}', { metric: name, definition })
 }
 
 /** Explains a plot of zeros when the metric is about failover and the scenario has none, and offers one that does. */
@@ -91,9 +94,9 @@ function NoFailureHint({ results: { definition, measurements } }: { results: Exp
   if (!needsFailure || !isAllZero || crash === undefined) return null
   return (
     <p className="experiment-hint">
-      Every run so far measures zero. To compare recovery, use a scenario in which the leader fails.
+      {t('Every run so far measures zero. To compare recovery, use a scenario in which the leader fails.')}
       <Button onClick={() => setExperiment(withScenario(definition, crash.scenario))}>
-        Use “{crash.title}”
+        {t('Use “{title}”', { title: crash.title })}
       </Button>
     </p>
   )
@@ -121,8 +124,10 @@ function Results({
       <ResultsTable results={results} onEmphasize={setEmphasized} onWatch={watch} />
       {measurements.some((series) => series.some(({ isFinished }) => !isFinished)) && (
         <p className="experiment-footnote">
-          × marks runs that had no final result at the time limit of {formatInteger(experiment.limit / 1000)}{' '}
-          ms. They count with the value that they had reached.
+          {t(
+            '× marks runs that had no final result at the time limit of {limit} ms. They are counted at the value they had reached.',
+            { limit: formatInteger(experiment.limit / 1000) },
+          )}
         </p>
       )}
     </div>

@@ -1,6 +1,8 @@
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { serializeExperiment } from '../../../analysis/experiments/experiment-file.ts'
+import { joinSentences } from '../../../core/i18n/join.ts'
+import { t, tInContext } from '../../../core/i18n/translate.ts'
 import { downloadFile } from '../../../services/persistence/files.ts'
 import { formatScenarioTitle, toScenarioFileName } from '../../../services/persistence/names.ts'
 import { showToast } from '../../../services/ui-state/ui-store.ts'
@@ -37,11 +39,11 @@ export async function exportExperiment(format: 'file' | 'csv' | 'svg' | 'png'): 
   const save = (extension: string, content: BlobPart, type: string) => {
     const name = toScenarioFileName(getExperimentTitle(definition)).replace('whitewater.json', extension)
     downloadFile(name, content, type)
-    showToast(`Saved as ${name}`)
+    showToast(t('Saved as {name}', { name }))
   }
   if (format === 'file')
     return save('experiment.json', `${serializeExperiment(definition)}\n`, 'application/json')
-  if (results?.definition !== definition) return showToast('There are no results to export yet.')
+  if (results?.definition !== definition) return showToast(t('There are no results to export yet.'))
   if (format === 'csv') return save('csv', formatResultsAsCsv(results), 'text/csv')
   try {
     await loadExportFonts()
@@ -49,7 +51,7 @@ export async function exportExperiment(format: 'file' | 'csv' | 'svg' | 'png'): 
     if (format === 'svg') save('svg', image.svg, 'image/svg+xml')
     else save('png', await rasterizeToPng(image, PNG_SCALE), 'image/png')
   } catch {
-    showToast('The browser could not create the image. Try another format.', 'bad')
+    showToast(t('The browser could not create the image. Try another format.'), 'bad')
   }
 }
 
@@ -82,7 +84,7 @@ function Figure({ results }: { results: ExperimentResults }) {
   const { name } = definition.scenario
   const data = toPlotData(results)
   const width = WIDTH_PX - 2 * MARGIN_PX
-  const columns = [...STATISTICS.map((column) => column.name), 'Runs', 'Unfinished ×']
+  const columns = [...STATISTICS.map((column) => column.name), tInContext('count', 'Runs'), 'Unfinished ×']
   const row = (cells: readonly string[]) =>
     cells.map((cell, i) => (
       <text key={columns[i]} x={width - (cells.length - 1 - i) * COLUMN_WIDTH_PX} textAnchor="end">
@@ -96,7 +98,13 @@ function Figure({ results }: { results: ExperimentResults }) {
           {getExperimentTitle(definition)}
         </text>
         <text y={66} fill="var(--ink-2)">
-          {`Scenario: ${formatScenarioTitle(name)}. Time limit: ${formatInteger(experiment.limit / 1000)} ms. ${describeNetwork(results)}`}
+          {joinSentences(
+            t('Scenario: {name}. Time limit: {limit} ms.', {
+              name: formatScenarioTitle(name),
+              limit: formatInteger(experiment.limit / 1000),
+            }),
+            describeNetwork(results),
+          )}
         </text>
         <g transform={`translate(0 ${HEADING_HEIGHT_PX})`}>
           <PlotDrawing layout={layOutPlot(data, width, PLOT_HEIGHT_PX, FONT_SIZE_PX)} />
@@ -130,9 +138,12 @@ function Figure({ results }: { results: ExperimentResults }) {
 /** States the settings that the page's sliders change, if every series has the same ones. */
 function describeNetwork({ definition, experiment }: ExperimentResults): string {
   const descriptions = new Set(
-    experiment.series.map(
-      ({ scenario: { settings } }) =>
-        `One-way latency: ${settings.latencyMin / 1000}–${settings.latencyMax / 1000} ms. Message loss: ${settings.loss / 10_000}%.`,
+    experiment.series.map(({ scenario: { settings } }) =>
+      t('One-way latency: {min}–{max} ms. Message loss: {loss}%.', {
+        min: settings.latencyMin / 1000,
+        max: settings.latencyMax / 1000,
+        loss: settings.loss / 10_000,
+      }),
     ),
   )
   return descriptions.size === 1 && !startsWithSites(definition.scenario) ? [...descriptions].join('') : ''

@@ -2,6 +2,8 @@ import type { ExperimentDefinition } from '../../../analysis/experiments/definit
 import { findRunAtQuantile, getRunSeed, summarizeSeries } from '../../../analysis/experiments/experiment.ts'
 import { METRICS, type Measurement, type MetricId } from '../../../analysis/experiments/metrics.ts'
 import { formatMetricValue, METRIC_TEXT } from '../../../content/experiments/metric-text.ts'
+import { t, tInContext } from '../../../core/i18n/translate.ts'
+import { translateStoredName } from '../../../core/scenario/stored-text.ts'
 import { formatCsv } from '../../../services/persistence/csv.ts'
 import type { PlotData } from '../../../ui/charts/plot-layout.ts'
 import { findParameter, listSeriesNames } from '../state/parameters.ts'
@@ -9,12 +11,12 @@ import type { ExperimentResults } from '../state/store.ts'
 
 /** The columns of the results table. The mean has no quantile. */
 export const STATISTICS = [
-  { name: 'Min', quantile: 0 },
-  { name: 'Median', quantile: 0.5 },
-  { name: 'Mean', quantile: null },
-  { name: 'p90', fullName: '90th percentile', quantile: 0.9 },
-  { name: 'p99', fullName: '99th percentile', quantile: 0.99 },
-  { name: 'Max', quantile: 1 },
+  { id: 'Min', name: tInContext('statistic', 'Min'), quantile: 0 },
+  { id: 'Median', name: tInContext('statistic', 'Median'), quantile: 0.5 },
+  { id: 'Mean', name: tInContext('statistic', 'Mean'), quantile: null },
+  { id: 'p90', name: 'p90', fullName: t('90th percentile'), quantile: 0.9 },
+  { id: 'p99', name: 'p99', fullName: t('99th percentile'), quantile: 0.99 },
+  { id: 'Max', name: tInContext('statistic', 'Max'), quantile: 1 },
 ] as const
 
 /**
@@ -40,10 +42,11 @@ export function formatStatistic(
   return `${isLowerBound ? '≥ ' : ''}${formatMetricValue(metric, value)}`
 }
 
-/** Returns an experiment's title, or else one that names its metric and what it varies. */
+/** Returns an experiment's title for display, or else one that names its metric and what it varies. */
 export function getExperimentTitle(definition: ExperimentDefinition): string {
   const [metric, parameter] = [METRIC_TEXT[definition.metric].name, findParameter(definition)?.name]
-  return definition.title || (parameter === undefined ? metric : `${parameter}: ${metric.toLowerCase()}`)
+  if (definition.title !== '') return translateStoredName(definition.title)
+  return parameter === undefined ? metric : t('{parameter}: {metric}', { parameter, metric })
 }
 
 /** Converts results to the input of a plot. */
@@ -52,7 +55,7 @@ export function toPlotData({ definition, measurements }: ExperimentResults): Plo
     kind: definition.plot,
     series: listSeriesNames(definition).map((label, i) => ({ label, measurements: measurements[i] ?? [] })),
     valueTitle: METRIC_TEXT[definition.metric].name,
-    seriesTitle: findParameter(definition)?.name ?? 'Series',
+    seriesTitle: findParameter(definition)?.name ?? t('Series'),
     formatValue: (value) => formatMetricValue(definition.metric, value),
   }
 }

@@ -3,9 +3,12 @@
 import { range } from 'd3'
 import type { ExperimentDefinition, Variation } from '../../../analysis/experiments/definition.ts'
 import { MAX_SERVERS, micros, serverId } from '../../../core/base/ids.ts'
+import { msg, t } from '../../../core/i18n/translate.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 import type { SettingDefinition, SettingKey } from '../../../core/scenario/settings/definition.ts'
 import { getSettingDefinition, SETTING_DEFINITIONS } from '../../../core/scenario/settings/table.ts'
+import { translateStoredName } from '../../../core/scenario/stored-text.ts'
+import { formatClusterSize } from '../../../services/persistence/cluster-size.ts'
 import {
   formatSettingNumber,
   formatSettingWithUnit,
@@ -16,7 +19,7 @@ import {
 /** Something that can differ between the series of an experiment. */
 export interface Parameter {
   readonly name: string
-  /** The heading under which the form lists it. */
+  /** The heading under which the form lists it, in English. Show it with `t`. */
   readonly group: string
   /** The fields and settings that its variations change. */
   readonly keys: readonly ('servers' | 'leader' | SettingKey)[]
@@ -87,7 +90,7 @@ function settingParameter(setting: SettingDefinition): Parameter {
   const variation = (label: string, value: unknown): Variation => ({ label, settings: { [key]: value } })
   const common = { name, group, keys: [key] }
   if (setting.kind === 'switch')
-    return { ...common, suggest: () => [variation('off', false), variation('on', true)] }
+    return { ...common, suggest: () => [variation(msg('off'), false), variation(msg('on'), true)] }
   if (setting.kind === 'choice')
     return { ...common, suggest: () => setting.choices.map(({ label, value }) => variation(label, value)) }
   const toVariation = (value: number | null) =>
@@ -105,14 +108,17 @@ function settingParameter(setting: SettingDefinition): Parameter {
       return distinct(values.map((value) => toVariation(Math.round(value))))
     },
     parse: (text) => toVariation(parseSettingInput(setting, text.replace(setting.unit, ''))),
-    hint: `Enter a value from ${formatSettingNumber(setting, setting.min)} to ${formatSettingWithUnit(setting, setting.max)}.`,
+    hint: t('Enter a value from {min} to {max}.', {
+      min: formatSettingNumber(setting, setting.min),
+      max: formatSettingWithUnit(setting, setting.max),
+    }),
   }
 }
 
 const ELECTION_TIMEOUT = rangeParameter(
-  'Election timeout',
+  t('Election timeout'),
   ['electionTimeoutMin', 'electionTimeoutMax'],
-  'Enter a range in milliseconds, such as 150-250. The heartbeat interval scales with its lower end.',
+  t('Enter a range in milliseconds, such as 150-250. The heartbeat interval scales with its lower end.'),
   (min, max) => [
     [min, Math.round(min * 1.1)],
     [min, max],
@@ -121,27 +127,27 @@ const ELECTION_TIMEOUT = rangeParameter(
 )
 
 const LATENCY = rangeParameter(
-  'One-way latency',
+  t('One-way latency'),
   ['latencyMin', 'latencyMax'],
-  'Enter a range in milliseconds, such as 5-10.',
+  t('Enter a range in milliseconds, such as 5-10.'),
   (min, max) => [0.1, 1, 2, 4].map((factor) => [Math.round(factor * min), Math.round(factor * max)]),
 )
 
 const withServers = (servers: number): Variation => ({ label: `${servers}`, servers })
 
 const CLUSTER_SIZE: Parameter = {
-  name: 'Number of servers',
-  group: 'Cluster',
+  name: t('Number of servers'),
+  group: msg('Cluster'),
   keys: ['servers'],
   suggest: () => [3, 5, 7, 9].map(withServers),
   parse: (text) => (range(1, MAX_SERVERS + 1).includes(Number(text)) ? withServers(Number(text)) : null),
-  hint: `Enter a number from 1 to ${MAX_SERVERS}.`,
-  display: (label) => (label === '1' ? '1 server' : /^\d$/.test(label) ? `${label} servers` : label),
+  hint: t('Enter a number from 1 to {limit}.', { limit: MAX_SERVERS }),
+  display: (label) => (/^\d$/.test(label) ? formatClusterSize(Number(label)) : label),
 }
 
 const INITIAL_LEADER: Parameter = {
-  name: 'Initial leader',
-  group: 'Cluster',
+  name: t('Initial leader'),
+  group: msg('Cluster'),
   keys: ['leader'],
   suggest: ({ servers }) => range(1, servers + 1).map((id) => ({ label: `S${id}`, leader: serverId(id) })),
 }
@@ -177,7 +183,7 @@ export function findParameter({ vary }: Pick<ExperimentDefinition, 'vary'>): Par
 /** Returns the display name of each series. */
 export function listSeriesNames(definition: Pick<ExperimentDefinition, 'vary'>): string[] {
   const display = findParameter(definition)?.display
-  return definition.vary.map(({ label }) => display?.(label) ?? label)
+  return definition.vary.map(({ label }) => display?.(label) ?? translateStoredName(label))
 }
 
 /** Whether sites determine the latencies from the start, so that the latency settings have no effect. */
