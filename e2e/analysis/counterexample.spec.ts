@@ -57,7 +57,7 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
   await expect(searchDialog(page)).toBeHidden()
   await expect(page.getByRole('tab', { name: 'Algorithm' })).toBeVisible()
   await expect(page).toHaveTitle(/^Commit old entries by counting: /)
-  const savedToast = page.getByText('Your work ‘Fresh cluster’ is kept under Scenarios.')
+  const savedToast = page.getByText('Your work “Fresh cluster” is saved under Scenarios.')
   await expect(savedToast).toBeVisible()
   expect(new URL(page.url()).hash).toMatch(/^#w/)
 

@@ -123,7 +123,7 @@ test('results follow edits, which survive a reload, a link and a file', async ({
   const file = await download(page, /to a file/)
   const link = await encodeExperimentLink(parseExperimentFile(file.toString()))
   await page.getByRole('button', { name: 'Share' }).click()
-  await expect(page.getByText(/Link copied|is the link to this experiment/)).toBeVisible()
+  await expect(page.getByText(/Link copied|copy the address of this page/)).toBeVisible()
   await expect.poll(() => page.url().split('/').at(-1)?.length).toBeCloseTo(link?.length ?? 0, -2)
   await page.reload()
   await expect.poll(() => readMedians(page)).toEqual(expected)

@@ -227,7 +227,7 @@ test('older saved scenarios are not evicted', async ({ page }) => {
     await page.evaluate((hash) => {
       location.hash = hash
     }, next)
-    await expect(page.getByRole('status').getByText(`‘${name}’ is kept`)).toBeVisible()
+    await expect(page.getByRole('status').getByText(`“${name}” is saved`)).toBeVisible()
   }
   await page.reload()
   await waitForCluster(page)
@@ -303,7 +303,9 @@ test.describe('an edited scenario', () => {
     await other.bringToFront()
     await other.keyboard.press('3')
     await other.keyboard.press('x')
-    await expect(other.getByRole('status').getByText(/Another tab has changed this work too/)).toBeVisible()
+    await expect(
+      other.getByRole('status').getByText(/Another tab has also changed this scenario/),
+    ).toBeVisible()
     await other.getByRole('button', { name: /^Scenarios/ }).click()
     const savedList = dialogByTitle(other, 'Scenarios').getByRole('region', { name: 'Your earlier work' })
     await savedList.getByRole('button', { name: /^Fresh cluster/ }).click()
@@ -359,7 +361,7 @@ test.describe('an edited scenario', () => {
     await page.goto('about:blank')
     await openApp(page)
     await expect(
-      page.getByRole('alert').getByText(/This browser kept your work, but the page cannot read it/),
+      page.getByRole('alert').getByText(/Your work was saved in this browser, but the page cannot read it/),
     ).toBeVisible()
     await expect(scenarioName(page, 'Fresh cluster')).toBeVisible()
     await expect(page.getByText('edited')).toBeHidden()
@@ -378,7 +380,7 @@ test.describe('an edited scenario', () => {
     })
     await openApp(page)
     await crashFirstServer(page)
-    await expect(page.getByRole('alert').getByText(/does not keep your work/)).toBeVisible()
+    await expect(page.getByRole('alert').getByText(/cannot store your work/)).toBeVisible()
     await runCommand(page, 'Switch between light and dark')
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
     await openFromLibrary(page, 'A split vote')
@@ -476,7 +478,7 @@ test.describe('a file', () => {
   const INVALID_FILES = [
     ['binary data', Buffer.from([0x89, 0x50, 0x4e, 0x47, 0]), /not a scenario: it is not JSON/],
     ['unrelated JSON', '{"name":"package"}', /its first field should be "whitewater": 1/],
-    ['a newer version', '{"whitewater":2}', /made by a newer version of the program/],
+    ['a newer version', '{"whitewater":2}', /from a newer version of Whitewater/],
     [
       'an invalid value',
       '{"whitewater":1,"seed":1,"servers":12}',
@@ -485,7 +487,7 @@ test.describe('a file', () => {
     [
       'logs that violate Log Matching',
       JSON.stringify(unmatched),
-      /S1 and S2 both have an entry of term 1 at index 1/,
+      /S1 and S2 both have an entry from term 1 at index 1/,
     ],
     ['5 MB of data', `"${'x'.repeat(5_000_000)}"`, /too large for a scenario: 5.0 MB/],
   ] as const

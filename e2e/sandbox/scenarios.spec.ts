@@ -114,7 +114,7 @@ test('the new-cluster form sets the server count and validates the seed', async 
   await form.getByRole('radio', { name: '9' }).check({ force: true })
   const seed = form.getByRole('textbox', { name: /Seed/ })
   await seed.fill('minus one')
-  await expect(form.getByText('A whole number from 0 to 4,294,967,295.')).toBeVisible()
+  await expect(form.getByText('Enter a whole number from 0 to 4,294,967,295.')).toBeVisible()
   await expect(form.getByRole('button', { name: 'Start' })).toBeDisabled()
   await seed.fill('31')
   await form.getByRole('button', { name: 'Start' }).click()

@@ -38,7 +38,7 @@ test('two data centers take three clicks, and can then be edited and shared', as
   await expect(settings.getByRole('alert')).toContainText('Enter a latency from')
   await latency.fill('90')
   await latency.press('Enter')
-  await expect(settings.getByText(/East and West is 90 ms.*Elections can end before/)).toBeVisible()
+  await expect(settings.getByText(/East and West is 90 ms.*Elections can time out before/)).toBeVisible()
   await expectNoAxeViolations(page, 'the Sites page')
 
   await page.keyboard.press('Escape')

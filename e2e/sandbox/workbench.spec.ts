@@ -151,7 +151,7 @@ test('changing the cluster size keeps the settings and saves the edited scenario
   await page.getByRole('menuitem', { name: '7 servers' }).click()
   await expect(serverButton(page, 7)).toBeVisible()
   await expect(page.getByRole('button', { name: /^1 rule broken/ })).toBeVisible()
-  await page.getByRole('button', { name: 'Back to it' }).click()
+  await page.getByRole('button', { name: 'Reopen' }).click()
   await expect(serverButton(page, 2, 'crashed')).toBeVisible()
 })
 

@@ -141,14 +141,14 @@ test('in a reveal.js deck the cluster plays while its slide is shown', async ({
 
 test('an invalid fragment shows an error', async ({ page }) => {
   await page.goto('/embed.html#nonsense')
-  await expect(page.getByText('This link does not hold a scenario.')).toBeVisible()
+  await expect(page.getByText('This link does not contain a valid scenario.')).toBeVisible()
 })
 
 test('the Share dialog provides working embed code and a preview', async ({ page, visitHost }) => {
   await openApp(page)
   await clickPause(page)
   await page.getByRole('button', { name: 'Share', exact: true }).click()
-  await dialogByTitle(page, 'Share').getByText('Show it in slides or on a web page').click()
+  await dialogByTitle(page, 'Share').getByText('Embed in slides or a web page').click()
   await expect(page.frameLocator('iframe').getByRole('button', { name: 'Play' })).toBeVisible()
   const code = await dialogByTitle(page, 'Share').getByLabel('Code').inputValue()
   await visitHost(code)

@@ -20,9 +20,9 @@ import {
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
-const TRUNCATED_ERROR = 'This link was cut short: its end is missing. Ask for it again, or for a file.'
-const VERSION_ERROR = 'This link was made by a newer version of the program. Reload the page to get it.'
-const INVALID_ERROR = 'This link does not hold a scenario.'
+const TRUNCATED_ERROR = 'This link is incomplete. Ask the sender to resend it, or to send a file.'
+const VERSION_ERROR = 'This link is from a newer version of Whitewater. Reload the page to update.'
+const INVALID_ERROR = 'This link does not contain a valid scenario.'
 
 const minority = libraryScenarioWithoutTour('minority-leader')
 const validLink = await scenarioLinkAt(minority, 900)
@@ -100,7 +100,7 @@ test('opening a link preserves the user’s edits', async ({ page }) => {
   }, validLink)
   await expect(page.getByRole('button', { name: minority.name })).toBeVisible()
   await expect(serverButton(page, 1, 'crashed')).toBeHidden()
-  await page.getByRole('status').getByRole('button', { name: 'Back to it' }).click()
+  await page.getByRole('status').getByRole('button', { name: 'Reopen' }).click()
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()
   await expect.poll(() => readDisplayedState(page)).toEqual(state)
 
@@ -159,7 +159,7 @@ test('an overlong link shows a warning and offers a file instead', async ({ page
 test('the event history exports as text and as a Mermaid diagram', async ({ page }) => {
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('figure-8'), 200))
   await page.getByRole('button', { name: 'Share', exact: true }).click()
-  await dialogByTitle(page, 'Share').getByText('Save what happened as a file').click()
+  await dialogByTitle(page, 'Share').getByText('Export the event history').click()
   for (const [name, text] of [
     ['Text', 'S1 was elected leader of term 2'],
     ['Mermaid diagram', 'S1->>S2: RequestVote'],

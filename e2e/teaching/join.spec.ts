@@ -124,15 +124,15 @@ test('opening a library route preserves the user’s edits', async ({ page }) =>
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()
   await page.goto('/#/scenario/split-vote/2')
   await expect(page.getByRole('button', { name: 'A split vote' })).toBeVisible()
-  await page.getByRole('status').getByRole('button', { name: 'Back to it' }).click()
+  await page.getByRole('status').getByRole('button', { name: 'Reopen' }).click()
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()
 })
 
 test('an invalid join URL shows an error and links to the first lesson', async ({ page }) => {
   for (const [url, message] of [
-    ['w1.abc', 'This link was cut short'],
+    ['w1.abc', 'This link is incomplete'],
     ['learn/no-such-lesson/3', 'There is no lesson at this address.'],
-    ['', 'The address is not complete.'],
+    ['', 'This address is incomplete.'],
   ] as const) {
     await page.goto(`/#/join/${url}`)
     await expect(page.getByText(message)).toBeVisible()

@@ -30,7 +30,7 @@ test('a lecture shows experiments and their runs with a clicker, in the speaker 
   const field = add.getByLabel('Link to your own experiment')
   await field.fill(link.slice(0, -9))
   await field.press('Enter')
-  await expect(add.getByRole('alert')).toContainText('The end of this link is missing')
+  await expect(add.getByRole('alert')).toContainText('This link is incomplete')
   await field.fill(`https://example.org${link}`)
   await field.press('Enter')
   await expect(page.getByRole('list', { name: 'Parts' }).getByRole('listitem')).toHaveCount(4)

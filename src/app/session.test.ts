@@ -177,7 +177,9 @@ describe('a saved scenario that is also open in another tab', () => {
     await editInOtherTab()
     renameScenario(run, 'Mine too')
     await readSaved()
-    expect(toastText()).toBe('Another tab has changed this work too. Both are kept under Scenarios.')
+    expect(toastText()).toBe(
+      'Another tab has also changed this scenario. Both versions are saved under Scenarios.',
+    )
     expect([(await readSaved())?.name, await otherSavedNames()]).toEqual(['Mine too', ['Theirs']])
     setToast(null)
     await port.respondToAll()
@@ -206,7 +208,7 @@ test('a reopened scenario keeps its ID and position', async () => {
   await port.respondToAll()
   await readSaved()
   expect([toastText(), await otherSavedNames()]).toEqual([
-    'Your work ‘Mine’ is kept under Scenarios.',
+    'Your work “Mine” is saved under Scenarios.',
     ['Mine'],
   ])
   expect(await openSavedScenarioById(run, id)).toBe(true)
@@ -252,7 +254,9 @@ describe('scenarios saved in the legacy localStorage format', () => {
       ['First', true],
     ])
     expect(unreadable).toMatchObject([{ entry: { format: 2 } }])
-    expect(toastText()).toBe('The page cannot read some of your earlier work. It stays under Scenarios.')
+    expect(toastText()).toBe(
+      'The page cannot read some of your earlier work. You can still download it under Scenarios.',
+    )
     expect(before.items.size).toBe(0)
   })
 

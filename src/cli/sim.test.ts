@@ -82,8 +82,8 @@ test.each([
   ],
   [['fresh', '--until', 'soon'], /^--until needs a time in milliseconds, not "soon"\.$/],
   [['fresh', '--fast'], /--fast/],
-  [['#w9.AAAA'], /^This link was made by a newer version/],
-  [['#w1.'], /^This link was cut short/],
+  [['#w9.AAAA'], /^This link is from a newer version/],
+  [['#w1.'], /^This link is incomplete/],
 ])('%j is a usage error', (args, message) => {
   const { status, stdout, stderr } = sim(...args)
   expect([status, stdout]).toEqual([2, ''])

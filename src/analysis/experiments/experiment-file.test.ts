@@ -36,18 +36,18 @@ const crashOf = (server: number, at: number) => ({
 
 test.for([
   [{ metric: 'toString' }, 'metric must be one of'],
-  [{ seeds: 5 }, 'not known, "seeds"'],
+  [{ seeds: 5 }, 'unknown field, "seeds"'],
   [{ runs: 0 }, 'runs must be a whole number'],
   [{ runs: 100_000, limitMs: 600_000 }, 'Lower the number of runs'],
   [{ vary: [] }, '"vary" must list'],
   [{ vary: [{}] }, 'label is missing'],
-  [{ vary: [{ label: 'a', servers: 10 }] }, 'Series 1 is not valid'],
+  [{ vary: [{ label: 'a', servers: 10 }] }, 'Series 1 is invalid'],
   [{ vary: [{ label: 'a', settings: { lose: 1 } }] }, 'lose'],
   [{ vary: [{ label: 'a', servers: 3, leader: 4 }] }, 'S4 cannot lead'],
   [{ vary: [{ label: 'a', settings: [] }] }, 'must be a JSON object'],
-  [{ scenario: crashOf(5, 0), vary: [{ label: 'a', servers: 3 }] }, 'The series "a" is not valid'],
+  [{ scenario: crashOf(5, 0), vary: [{ label: 'a', servers: 3 }] }, 'The series "a" is invalid'],
   [{ scenario: 'nothing' }, 'no built-in scenario named "nothing"'],
-  [{ scenario: { seed: 1 } }, 'The scenario is not valid'],
+  [{ scenario: { seed: 1 } }, 'The scenario is invalid'],
   [{ scenario: crashOf(1, 20_000_000) }, 'earlier than the last intervention'],
   [{ metric: 'commit-latency' }, 'sends no commands'],
 ] as const)('%j is rejected', ([change, message]) => {
@@ -85,7 +85,7 @@ test('an experiment survives its file and its link', async () => {
 
 test('a truncated or mistyped link is rejected', async () => {
   const link = (await encodeExperimentLink(read({}))) ?? ''
-  await expect(decodeExperimentLink(link.slice(0, -9))).rejects.toThrow('The end of this link is missing')
+  await expect(decodeExperimentLink(link.slice(0, -9))).rejects.toThrow('This link is incomplete')
   await expect(decodeExperimentLink('figure-61')).rejects.toThrow('no experiment at this address')
 })
 

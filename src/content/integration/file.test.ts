@@ -92,10 +92,10 @@ describe('a scenario file', () => {
       '{"whitewater": 0, "seed": 1}',
       'This file is not a scenario: its first field should be "whitewater": 1.',
     ],
-    ['{"whitewater": 2}', 'This file was made by a newer version of the program. Reload the page to get it.'],
+    ['{"whitewater": 2}', 'This file is from a newer version of Whitewater. Reload the page to update.'],
     [
       '{"whitewater": 1, "engine": 9, "later": true}',
-      'This file was made by a newer version of the program. Reload the page to get it.',
+      'This file is from a newer version of Whitewater. Reload the page to update.',
     ],
     ['{"whitewater": 1}', 'seed is missing.'],
     [

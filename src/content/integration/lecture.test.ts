@@ -41,7 +41,7 @@ describe('a lecture link', () => {
     const link = await encodeLectureLink(lecture)
     for (let length = 1; length < link.length; length += 7)
       expect(await decodeLectureLink(link.slice(0, length))).toMatchObject({
-        sentence: expect.stringContaining('cut short'),
+        sentence: expect.stringContaining('is incomplete'),
       })
   })
 
@@ -70,12 +70,12 @@ describe('a lecture file', () => {
     ['{"whitewaterLecture":1,"parts":7}', 'parts must be a list.'],
     [
       '{"whitewaterLecture":1,"parts":[{"kind":"lesson","id":"<b>"}]}',
-      'Part 1: id must be the name of a part.',
+      'Part 1: id must be the ID of a lesson or scenario.',
     ],
     ['{"whitewaterLecture":1,"parts":[{"kind":"own"}]}', 'Part 1: scenario'],
     ['{"whitewaterLecture":2,"parts":[{"kind":"experiment","source":"a/b","title":""}]}', 'Part 1: source'],
-    ['{"whitewaterLecture":1,"parts":[null]}', 'Part 1: It must be an object.'],
-    ['{"whitewaterLecture":1,"parts":[],"name":{"toString":1}}', 'name must be a text'],
+    ['{"whitewaterLecture":1,"parts":[null]}', 'Part 1 must be an object.'],
+    ['{"whitewaterLecture":1,"parts":[],"name":{"toString":1}}', 'name must be a string'],
   ])('rejects %s: %s', (text, sentence) => {
     expect(parseLectureFile(text)).toMatchObject({ ok: false, sentence: expect.stringContaining(sentence) })
   })

@@ -369,7 +369,8 @@ describe('a forged link with a valid checksum', () => {
   it('reports the scenario’s validation error', async () => {
     const link = forged(0, Uint8Array.of(2, 1, 0, 0, 0, 7, 1, 0, 1, 7))
     expect(await decodeScenarioLink(link)).toMatchObject({
-      sentence: 'This link does not hold a scenario. Script line 1: there is no S7 in a cluster of 5.',
+      sentence:
+        'This link does not contain a valid scenario. Script line 1: There is no S7 in a cluster of 5.',
     })
   })
 })

@@ -267,7 +267,7 @@ describe('timing warnings', () => {
   it('do not blame the sites for other problems', () => {
     expect(warnings([TWO_SITES])).toEqual([])
     expect(warnings([TWO_SITES], 5, { heartbeatInterval: millis(400) })).toEqual([
-      expect.stringMatching(/^Heartbeats come/),
+      expect.stringMatching(/^Heartbeats are sent/),
     ])
   })
 
@@ -285,8 +285,8 @@ const square = [
 ]
 
 it.each<[Act, string]>([
-  [{ kind: 'SetSites', sites: [site('A'), site('A')], latencies: square }, 'two sites are named "A"'],
-  [{ kind: 'SetSites', sites: [site('A', 1), site('B', 1)], latencies: square }, 'it names S1 twice'],
+  [{ kind: 'SetSites', sites: [site('A'), site('A')], latencies: square }, 'Two sites are named "A"'],
+  [{ kind: 'SetSites', sites: [site('A', 1), site('B', 1)], latencies: square }, 'It names S1 twice'],
   [{ kind: 'SetSites', sites: [site('A')], latencies: square }, 'one row and one column for each site'],
   [
     {
@@ -299,8 +299,8 @@ it.each<[Act, string]>([
     },
     'between A and B must be the same',
   ],
-  [{ kind: 'CrashSite', site: 'Wets' }, 'there is no site named "Wets"'],
-  [nextTo(6), 'there is no S6'],
+  [{ kind: 'CrashSite', site: 'Wets' }, 'There is no site named "Wets"'],
+  [nextTo(6), 'There is no S6'],
 ])('rejects %j', (act, error) => {
   expect(validateScenario({ ...DEFAULT_SCENARIO, script: [TWO_SITES, at(1, act)] })).toEqual({
     ok: false,

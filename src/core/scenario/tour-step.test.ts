@@ -88,7 +88,7 @@ test('rejects a step that highlights a nonexistent server', () => {
   const far: TourStep = { ...(stops[0] as TourStep), targets: [{ kind: 'server', server: serverId(9) }] }
   expect(parseScenarioFile(serializeScenario({ ...DEFAULT_SCENARIO, stops: [far] }))).toEqual({
     ok: false,
-    sentence: 'stops: there is no S9 in a cluster of 5.',
+    sentence: 'stops: There is no S9 in a cluster of 5.',
   })
 })
 
@@ -96,6 +96,6 @@ test('a validation error identifies the step', () => {
   const given = { ...DEFAULT_SCENARIO, stops: [...stops, { ...stops[0], text: '\0' }] }
   expect(validateScenario(given)).toEqual({
     ok: false,
-    sentence: `Stop ${stops.length + 1}: text must be a text of at most 600 visible characters.`,
+    sentence: `Tour step ${stops.length + 1}: text must be a string of at most 600 visible characters.`,
   })
 })

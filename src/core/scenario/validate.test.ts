@@ -26,37 +26,40 @@ test.each([
   [{ servers: 0 }, 'servers must be a whole number from 1 to 9.'],
   [{ servers: '5' }, 'servers must be a whole number from 1 to 9.'],
   [{ engine: 99 }, `engine must be a whole number from 1 to ${ENGINE_VERSION}.`],
-  [{ name: 'x'.repeat(81) }, 'name must be a text of at most 80 characters.'],
-  [{ colour: 'red' }, 'It has a field that is not known, "colour".'],
+  [{ name: 'x'.repeat(81) }, 'name must be a string of at most 80 characters.'],
+  [{ colour: 'red' }, 'The top level has an unknown field, "colour".'],
   [settings({ loss: 1_000_001 }), 'settings.loss must be a whole number from 0 to 1000000.'],
   [settings({ backUp: 'two' }), 'settings.backUp must be one of term, one.'],
-  [settings({ wind: 1 }), 'settings has a field that is not known, "wind".'],
+  [settings({ wind: 1 }), 'settings has an unknown field, "wind".'],
   [{ settings: {} }, 'settings.electionTimeoutMin is missing.'],
   [{ script: {} }, 'script must be a list.'],
   [{ script: [{ skip: 0, act: S1 }] }, 'Script line 1: at is missing.'],
   [{ script: [line(S1, 1e12 + 1)] }, 'Script line 1: at must be a whole number from 0 to 1000000000000.'],
-  [{ script: [line(S1, 2), line(S1, 1)] }, 'Script line 2: it is earlier than the line above it.'],
+  [
+    { script: [line(S1, 2), line(S1, 1)] },
+    'Script line 2: Its time is earlier than that of the previous line.',
+  ],
   [{ script: Array.from({ length: 2001 }, () => line(S1)) }, 'script must have at most 2000 items.'],
-  [script({ kind: 'Explode' }), 'Script line 1: act.kind: there is no intervention "Explode".'],
-  [script({ kind: 7 }), 'Script line 1: act.kind must name a kind of intervention.'],
-  [script(S1, S1, { kind: 'Crash', server: 7 }), 'Script line 3: there is no S7 in a cluster of 5.'],
-  [script({ ...S1, why: 'fun' }), 'Script line 1: act has a field that is not known, "why".'],
+  [script({ kind: 'Explode' }), 'Script line 1: act.kind has an unknown value, "Explode".'],
+  [script({ kind: 7 }), 'Script line 1: act.kind must be a string.'],
+  [script(S1, S1, { kind: 'Crash', server: 7 }), 'Script line 3: There is no S7 in a cluster of 5.'],
+  [script({ ...S1, why: 'fun' }), 'Script line 1: act has an unknown field, "why".'],
   [script({ kind: 'Crash' }), 'Script line 1: act.server is missing.'],
-  [script({ kind: 'Cut', from: 2, to: 2 }), 'Script line 1: it names S2 twice.'],
-  [script({ kind: 'Retry', server: 1, peer: 6 }), 'Script line 1: there is no S6 in a cluster of 5.'],
-  [script({ kind: 'Partition', groups: [[1, 2], [2]] }), 'Script line 1: it names S2 twice.'],
-  [script({ kind: 'Partition', groups: [[9]] }), 'Script line 1: there is no S9 in a cluster of 5.'],
+  [script({ kind: 'Cut', from: 2, to: 2 }), 'Script line 1: It names S2 twice.'],
+  [script({ kind: 'Retry', server: 1, peer: 6 }), 'Script line 1: There is no S6 in a cluster of 5.'],
+  [script({ kind: 'Partition', groups: [[1, 2], [2]] }), 'Script line 1: It names S2 twice.'],
+  [script({ kind: 'Partition', groups: [[9]] }), 'Script line 1: There is no S9 in a cluster of 5.'],
   [
     script({ kind: 'SetClock', server: 1, rate: 99 }),
     'Script line 1: act.rate must be a whole number from 100 to 10000.',
   ],
   [
     script({ kind: 'Drop', message: { ...message, to: 10 } }),
-    'Script line 1: act.message.to must be a server, 1 to 9, or a client, 11 to 16.',
+    'Script line 1: act.message.to must be a server (1 to 9) or a client (11 to 16).',
   ],
   [
     script({ kind: 'Drop', message: { ...message, from: 8 } }),
-    'Script line 1: there is no S8 in a cluster of 5.',
+    'Script line 1: There is no S8 in a cluster of 5.',
   ],
   [
     script({ kind: 'Drop', message: { ...message, copy: 32 } }),
@@ -72,7 +75,7 @@ test.each([
   ],
   [
     script({ kind: 'Command', server: null, command: { kind: 'Add', key: 'x' } }),
-    'Script line 1: act.command.kind: there is no command "Add".',
+    'Script line 1: act.command.kind has an unknown value, "Add".',
   ],
   [
     script({ kind: 'Change', settings: { loss: -1 } }),
@@ -83,25 +86,28 @@ test.each([
     'Script line 1: act.settings.latencyMin is missing.',
   ],
   [{ initial: [] }, 'initial describes 0 servers, but the cluster has 5.'],
-  [initial({ votedFor: 3 }), 'Initial state of S1: there is no S3 in a cluster of 2.'],
-  [initial({ currentTerm: 0, votedFor: 1 }), 'Initial state of S1: there are no votes in term 0.'],
-  [initial({}, { log: log(1, 4) }), 'Initial state of S2: entry 2 has term 4, above currentTerm 3.'],
+  [initial({ votedFor: 3 }), 'Initial state of S1: There is no S3 in a cluster of 2.'],
+  [initial({ currentTerm: 0, votedFor: 1 }), 'Initial state of S1: There are no votes in term 0.'],
+  [
+    initial({}, { log: log(1, 4) }),
+    'Initial state of S2: Entry 2 has term 4, which is higher than currentTerm 3.',
+  ],
   [
     initial({}, { log: log(2, 1) }),
-    'Initial state of S2: entry 2 has term 1, but the entry before it has term 2.',
+    'Initial state of S2: Entry 2 has term 1, but the entry before it has term 2.',
   ],
   [initial({ log: log(0) }), 'Initial log of S1, entry 1: term must be a whole number from 1 to 1000000.'],
   [
     initial({ log: log(1) }, { log: [{ term: 1, command: other }] }),
-    'The initial logs of S1 and S2 both have an entry of term 1 at index 1, so they must match up to there (Log Matching, §5.3).',
+    'The initial logs of S1 and S2 both have an entry from term 1 at index 1, so they must match up to that index (Log Matching, §5.3).',
   ],
   [
     initial({ log: log(1, 3) }, { log: log(2, 3) }),
-    'The initial logs of S1 and S2 both have an entry of term 3 at index 2, so they must match up to there (Log Matching, §5.3).',
+    'The initial logs of S1 and S2 both have an entry from term 3 at index 2, so they must match up to that index (Log Matching, §5.3).',
   ],
   [view({ slowdown: 0 }), 'view.slowdown must be a whole number from 1 to 10000.'],
-  [view({ selection: { kind: 'server', server: 6 } }), 'view.selection: there is no S6 in a cluster of 5.'],
-  [view({ selection: { kind: 'star' } }), 'view.selection.kind: there is no selection "star".'],
+  [view({ selection: { kind: 'server', server: 6 } }), 'view.selection: There is no S6 in a cluster of 5.'],
+  [view({ selection: { kind: 'star' } }), 'view.selection.kind has an unknown value, "star".'],
 ])('rejects %j: %s', (changed, sentence) => {
   expect(validateScenario({ ...DEFAULT_SCENARIO, ...changed })).toEqual({ ok: false, sentence })
 })
@@ -138,6 +144,6 @@ test('treats __proto__ as an ordinary unknown field', () => {
     JSON.stringify(DEFAULT_SCENARIO).replace('{', '{"__proto__":{"seed":1},'),
   )
   expect(validateScenario(hostile)).toMatchObject({
-    sentence: 'It has a field that is not known, "__proto__".',
+    sentence: 'The top level has an unknown field, "__proto__".',
   })
 })

@@ -52,11 +52,11 @@ test('keeps descriptions short and free of markup and citations', async () => {
 })
 
 test.for([
-  ['#/', /not complete/],
-  ['#/elsewhere/3', /not complete/],
+  ['#/', /is incomplete/],
+  ['#/elsewhere/3', /is incomplete/],
   ['#/learn/no-such-lesson/2', /no lesson/],
   ['#/scenario/no-such-one', /no scenario/],
-  ['#w1.abc', /cut short/],
+  ['#w1.abc', /link is incomplete/],
 ] as const)('returns an error message for %s', async ([fragment, text]) => {
   expect(await loadLinkPreview(fragment)).toMatch(text)
 })

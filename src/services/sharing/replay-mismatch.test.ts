@@ -16,16 +16,16 @@ test('matching hashes give no warning without slow disks, whatever the engine ve
 
 test('a mismatch is reported with its time', async () => {
   expect(await describeLinkReplayMismatch(scenario, 7, 8)).toBe(
-    'This scenario replays differently here: by 1842.6 ms its history is not the one the link was made from.',
+    'This scenario replays differently here: by 1842.6 ms, its history differs from the one that was shared.',
   )
 })
 
 test('an older engine is named as the cause', async () => {
   expect(await describeLinkReplayMismatch(older, 7, 8)).toMatch(
-    /by 1842\.6 ms .*, since the link was made with an older engine/,
+    /by 1842\.6 ms, .*\. The link was made with an older engine/,
   )
   expect(await describeLinkReplayMismatch(older, null, null)).toMatch(
-    /may replay differently here: .* older engine/,
+    /may replay differently here\. .* older engine/,
   )
   expect(await describeLinkReplayMismatch(scenario, null, 8)).toBe(null)
 })
@@ -38,7 +38,7 @@ test('a scenario from engine 4 gets a warning only if one of its events combines
     expect(await describeFileReplayMismatch(unaffected)).toBe(null)
   }
   const slow = { ...plain, settings: { ...plain.settings, diskLatency: millis(10) } }
-  expect(await describeLinkReplayMismatch(slow, 7, 7)).toMatch(/may replay differently here: the link/)
-  expect(await describeFileReplayMismatch(slow)).toMatch(/may replay differently here: the file/)
+  expect(await describeLinkReplayMismatch(slow, 7, 7)).toMatch(/may replay differently here\. The link/)
+  expect(await describeFileReplayMismatch(slow)).toMatch(/may replay differently here\. The file/)
   expect(await describeFileReplayMismatch({ ...slow, engine: 5 })).toBe(null)
 })

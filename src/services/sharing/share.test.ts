@@ -66,7 +66,9 @@ test('warns of a replay mismatch once the linked position is reached', async () 
   await port.respondToAll()
   await vi.waitFor(async () => {
     await port.respondToAll()
-    expect(run.state.getState().replayMismatchWarning).toMatch(/by 120000 ms its history is not the one/)
+    expect(run.state.getState().replayMismatchWarning).toMatch(
+      /by 120000 ms, its history differs from the one/,
+    )
   })
   expect(run.player.now).toBe(120_000_000)
 })

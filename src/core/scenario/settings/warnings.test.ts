@@ -22,32 +22,32 @@ test.each([
   [
     { electionTimeoutMax: 169_000 },
     ['electionTimeoutMin', 'electionTimeoutMax', 'latencyMax'],
-    'from 150 ms to 169 ms',
+    'between 150 ms and 169 ms',
   ],
-  [{ heartbeatInterval: 150_000 }, ['heartbeatInterval', 'electionTimeoutMin'], 'come every 150 ms'],
+  [{ heartbeatInterval: 150_000 }, ['heartbeatInterval', 'electionTimeoutMin'], 'sent every 150 ms'],
   [{ heartbeatInterval: 140_000 }, ['heartbeatInterval', 'latencyMax', 'electionTimeoutMin'], '150 ms apart'],
   [{ latencyMax: 75_000 }, ['latencyMax', 'electionTimeoutMin'], 'can take 150 ms'],
   [{ latencyMax: 25_500 }, ['latencyMax', 'electionTimeoutMin'], 'can take 51 ms'],
-  [{ rpcTimeout: 39_999 }, ['rpcTimeout', 'latencyMax'], 'an answer can take 40 ms'],
+  [{ rpcTimeout: 39_999 }, ['rpcTimeout', 'latencyMax'], 'a reply can take 40 ms'],
   [{ clientTimeout: 79_000 }, ['clientTimeout', 'latencyMax'], 'after 79 ms'],
   [{ clientPatience: 249_000 }, ['clientPatience', 'clientTimeout'], 'after 249 ms'],
-  [{ sessions: false, clientTimeout: 79_000 }, ['clientTimeout', 'latencyMax'], 'carried out twice'],
-  [{ catchUp: false }, ['catchUp'], 'with an empty log'],
+  [{ sessions: false, clientTimeout: 79_000 }, ['clientTimeout', 'latencyMax'], 'applied twice'],
+  [{ catchUp: false }, ['catchUp'], 'log is still empty'],
   [{ snapshotAt: 1 }, ['snapshotAt'], 'after each entry'],
   [{ snapshotAt: 4 }, ['snapshotAt'], 'every 4 entries'],
   [
     { sessions: true, mostSessions: 1, clientRate: 5 },
     ['clientRate', 'mostSessions'],
-    'one session between them',
+    'compete for a single session',
   ],
   [{ noOp: false, reads: 'readIndex' }, ['noOp', 'reads'], 'the first command of its term'],
   [{ noOp: false, reads: 'lease' }, ['noOp', 'reads'], 'the first command of its term'],
-  [{ batchDelay: 250_000 }, ['clientTimeout', 'batchDelay'], 'collected for 250 ms'],
-  [{ parallelWrite: true }, ['diskLatency', 'parallelWrite'], 'parallel writing changes nothing'],
+  [{ batchDelay: 250_000 }, ['clientTimeout', 'batchDelay'], 'batched for 250 ms'],
+  [{ parallelWrite: true }, ['diskLatency', 'parallelWrite'], 'writing in parallel has no effect'],
   [{ diskLatency: 55_000 }, ['electionTimeoutMin', 'diskLatency'], 'can take 150 ms'],
   [{ diskLatency: 50_000 }, ['heartbeatInterval', 'diskLatency'], 'A write takes 50 ms'],
-  [{ diskLatency: 41_000 }, ['rpcTimeout', 'latencyMax', 'diskLatency'], 'an answer can take 81 ms'],
-  [{ loss: 300_000 }, ['loss'], '30 % of all messages are lost'],
+  [{ diskLatency: 41_000 }, ['rpcTimeout', 'latencyMax', 'diskLatency'], 'a reply can take 81 ms'],
+  [{ loss: 300_000 }, ['loss'], '30% of all messages are lost'],
   [{ loss: 1_000_000 }, ['loss'], 'Every message is lost'],
 ] as const)('warns about %j', (changed, keys, words) => {
   const found = warningsFor(changed).find((warning) => warning.sentence.includes(words))
@@ -74,7 +74,7 @@ test.each([
 
 describe('unsafe settings', () => {
   it.each([
-    [{ reads: 'local' }, ['reads'], 'out of date'],
+    [{ reads: 'local' }, ['reads'], 'stale values'],
     [{ membership: 'jump' }, ['membership'], 'a leader in the same term'],
     [{ changeAfterOwnEntry: false }, ['changeAfterOwnEntry'], 'committed entries can be lost'],
   ] as const)('%j is marked unsafe', (changed, keys, words) => {

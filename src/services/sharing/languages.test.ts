@@ -1,0 +1,92 @@
+import { afterAll, expect, test, vi } from 'vitest'
+import { messages } from '../../content/locales/zh-CN.po'
+import type { Catalog } from '../../core/i18n/translate.ts'
+
+/** Evaluates the modules under test afresh, as a page in the catalog's language does. */
+async function loadPage(catalog: Catalog) {
+  vi.resetModules()
+  const { activateCatalog } = await import('../../core/i18n/translate.ts')
+  activateCatalog(catalog)
+  return {
+    ...(await import('../../analysis/experiments/experiment-file.ts')),
+    ...(await import('../../content/challenges/challenges.ts')),
+    ...(await import('../../content/experiments/built-in.ts')),
+    ...(await import('../../content/library/library.ts')),
+    ...(await import('../../core/scenario/file.ts')),
+    ...(await import('../../core/scenario/link.ts')),
+    ...(await import('../../core/scenario/site-presets.ts')),
+    ...(await import('../../core/scenario/stored-text.ts')),
+    ...(await import('../persistence/names.ts')),
+    ...(await import('../routing/navigation.ts')),
+    ...(await import('./library-links.ts')),
+  }
+}
+
+const english = await loadPage({ locale: 'en', messages: {} })
+const chinese = await loadPage({ locale: 'zh-CN', messages })
+const HAN = /\p{Script=Han}/u
+
+afterAll(() => {
+  vi.resetModules()
+  vi.unstubAllGlobals()
+})
+
+test('built-in content is stored identically in every language', () => {
+  const listStored = (page: typeof english) => [
+    page.SCENARIO_LIBRARY.map(({ scenario }) => scenario),
+    page.COURSE_CHALLENGES.map(({ scenario }) => scenario),
+    page.BUILT_IN_EXPERIMENTS.map((experiment) => page.serializeExperiment(experiment)),
+    Object.values(page.SITE_PRESETS).map(({ layout }) => layout),
+  ]
+  expect(listStored(chinese)).toEqual(listStored(english))
+})
+
+test('a library scenario that was shared in one language is recognized in the other', async () => {
+  for (const { id, scenario } of english.SCENARIO_LIBRARY.filter(
+    ({ scenario }) => scenario.stops.length > 0,
+  )) {
+    const decoded = await chinese.decodeScenarioLink(await english.encodeScenarioLink(scenario, null))
+    expect(decoded.ok && (await chinese.findBuiltInScenarioUrlFragment(decoded.scenario))).toContain(id)
+  }
+})
+
+test('stored names and tours are shown in the reader’s language', () => {
+  const { SCENARIO_LIBRARY, COURSE_CHALLENGES, BUILT_IN_EXPERIMENTS, SITE_PRESETS } = english
+  const scenarios = [...SCENARIO_LIBRARY, ...COURSE_CHALLENGES, ...BUILT_IN_EXPERIMENTS].map(
+    ({ scenario }) => scenario,
+  )
+  const names = [
+    ...scenarios.map(({ name }) => name),
+    ...BUILT_IN_EXPERIMENTS.map(({ title }) => title),
+    ...Object.values(SITE_PRESETS).flatMap(({ layout }) => layout.sites.map(({ name }) => name)),
+  ]
+  for (const name of names) expect(chinese.translateStoredName(name)).toMatch(HAN)
+  for (const { text } of scenarios.flatMap(({ stops }) => stops)) {
+    expect(english.translateStepText(text)).toBe(text)
+    expect(chinese.translateStepText(text)).toMatch(HAN)
+    expect(chinese.translateStepText(text)).not.toMatch(/Watch|Count/)
+  }
+})
+
+test('text that a user wrote is shown as it is', () => {
+  for (const text of ['My {own} <b>tour', 'Look here. **Now S1 wins.**', 'constructor', '我的导览'])
+    expect([chinese.translateStoredName(text), chinese.translateStepText(text)]).toEqual([text, text])
+})
+
+test('Chinese names and tours of the maximum length survive links and files', async () => {
+  const { scenario: original } = english.SCENARIO_LIBRARY[1] ?? expect.unreachable()
+  const stops = original.stops.map((step) => ({ ...step, text: '“领导者”𠮷。'.repeat(75) }))
+  const scenario = { ...original, name: '选举（一）'.repeat(16), stops }
+  const link = await chinese.encodeScenarioLink(scenario, null)
+  expect(await english.decodeScenarioLink(link)).toMatchObject({ ok: true, scenario })
+  expect(english.parseScenarioFile(chinese.serializeScenario(scenario))).toEqual({ ok: true, scenario })
+  expect(english.toScenarioFileName('日志修复（图 7）')).toBe('日志修复-图-7.whitewater.json')
+})
+
+test.each([
+  ['https://here/?lang=zh-CN#/learn', 'https://here/#/teach'],
+  ['https://here/app.html?theme=dark&lang=en', 'https://here/app.html?theme=dark#/teach'],
+])('a link made at %s does not set the recipient’s language', (href, shared) => {
+  vi.stubGlobal('location', { href })
+  expect(chinese.toAbsoluteUrl('#/teach')).toBe(shared)
+})
