@@ -10,7 +10,6 @@ import {
   type Topology,
   toLatencyRange,
 } from '../../simulation/topology.ts'
-import { translateStoredName } from '../stored-text.ts'
 import type { SettingKey } from './definition.ts'
 import { findUnsafeSettingKeys } from './unsafe-variants.ts'
 
@@ -46,7 +45,7 @@ export function findSettingsWarnings(
 }
 
 function describeSiteLatency(first: string, second: string, time: number): string {
-  const [site, other, latency] = [translateStoredName(first), translateStoredName(second), ms(time)]
+  const [site, other, latency] = [t(first), t(second), ms(time)]
   return first === second
     ? t('The latency within {site} is {latency}.', { site, latency })
     : t('The latency between {site} and {other} is {latency}.', { site, other, latency })
