@@ -78,7 +78,7 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
   await expect(runEndAlert(page)).toBeVisible()
   const alertText = await runEndAlert(page).innerText()
   expect(alertText).toMatch(
-    /At [\d.]+ ms, S\d breaks a rule: it commits an entry of an earlier term by counting/,
+    /At [\d.]+ ms, S\d breaks a rule: it commits an entry from an earlier term by counting/,
   )
 
   const other = await newIsolatedPage()

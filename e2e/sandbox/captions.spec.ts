@@ -22,13 +22,13 @@ test('a caption describes the displayed state, not the state at the time of its 
   await expect(serverButton(page, 1, 'leader')).toBeVisible()
   await page.getByRole('button', { name: 'Open in simulator' }).click()
   const now = page.getByRole('region', { name: 'Now' })
-  await expect(now).toContainText('C1 knows that put x 5 is done.')
+  await expect(now).toContainText('C1 learns that put x 5 succeeded.')
   await now.getByRole('button', { name: 'Why?', exact: true }).click()
   const causes = dialogByTitle(page, 'Why this happened').getByRole('listitem')
   await causes.nth(1).click()
   await expect(now).toContainText('Entry 1 is committed.')
   await causes.nth(2).click()
-  await expect(now).toContainText('A majority has stored it now.')
+  await expect(now).toContainText('A majority has now stored it.')
 })
 
 test('Why? traces an election to a slow disk, and moves the playhead only to visit a cause', async ({
@@ -49,14 +49,14 @@ test('Why? traces an election to a slow disk, and moves the playhead only to vis
   await expect(list.getByRole('listitem')).toHaveText([
     /S2 became a candidate in term 2/,
     /Heartbeats from S1 to S2 were held back until S1 could finish writing to its disk/,
-    /S1 now has a disk that takes 1000.0 ms to write.*Intervention/,
+    /S1 now takes 1000.0 ms to write to disk.*Intervention/,
   ])
   expect(await readTimeMs(page)).toBe(426)
   await expectNoAxeViolations(page, 'the list of causes')
 
-  await list.getByRole('button', { name: /now has a disk/ }).click()
+  await list.getByRole('button', { name: /now takes 1000.0 ms/ }).click()
   await expect.poll(() => readTimeMs(page)).toBe(200)
-  await expect(list.locator('[aria-current=step]')).toContainText('now has a disk')
+  await expect(list.locator('[aria-current=step]')).toContainText('now takes 1000.0 ms')
   await expect(list.getByRole('listitem')).toHaveCount(3)
   await list.getByRole('button', { name: 'Back to 426.0 ms' }).click()
   await expect.poll(() => readTimeMs(page)).toBe(426)

@@ -180,7 +180,7 @@ test('a minority leader’s log is repaired after a partition heals', async ({ p
     await clickPlay(page)
     await expect(
       eventList(page)
-        .getByText(/^erased entr(y|ies) 2.*its entry 2 is from term 1/)
+        .getByText(/^deleted entr(y|ies) 2.*Its entry 2 was from term 1/)
         .first(),
     ).toBeVisible()
     await expect(serverButton(page, old, 'follower.*committed to [1-9]')).toBeVisible()

@@ -6,7 +6,7 @@ import { TraceWriter } from '../analysis/trace/writing/trace-writer.ts'
 import { OUTAGES } from '../content/lessons/course/outages/outages.ts'
 import { SCENARIO_LIBRARY } from '../content/library/library.ts'
 import { describeFact } from '../content/narration/facts/describe-fact.ts'
-import { formatEventSentenceAsText } from '../content/narration/sentence.ts'
+import { formatSentenceParts, splitLeadingName } from '../content/narration/sentence.ts'
 import type { Micros } from '../core/base/ids.ts'
 import { parseScenarioFile } from '../core/scenario/file.ts'
 import {
@@ -168,12 +168,11 @@ function flattenTrigger(trigger: SimulationEventTrigger): object {
 function formatText({ at, facts }: RecordedEvent, all: boolean): string[] {
   const shown = facts.map(describeFact).filter(({ importance }) => all || importance !== 'quiet')
   const time = (at / 1000).toFixed(3).padStart(10)
-  return shown.map((sentence) => `${time}  ${sentence.subject.padEnd(2)}  ${formatWithoutSubject(sentence)}`)
-}
-
-function formatWithoutSubject(sentence: ReturnType<typeof describeFact>): string {
-  const text = formatEventSentenceAsText({ ...sentence, subject: '', rule: null })
-  return sentence.rule === null ? text : `${text}  ${sentence.rule}`
+  return shown.map((sentence) => {
+    const { name, rest } = splitLeadingName(sentence)
+    const citation = sentence.rule === null ? '' : `  ${sentence.rule}`
+    return `${time}  ${name.padEnd(2)}  ${formatSentenceParts(rest)}${citation}`
+  })
 }
 
 runCliCommand(USAGE, main)

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { serverId } from '../../core/base/ids.ts'
 import type { MessageKind } from '../../core/raft/model/messages.ts'
 import { describeMessageKind, formatMessageTitle } from './messages.ts'
 
@@ -8,7 +9,7 @@ it.each<[MessageKind, string, string]>([
   ['AppendEntries', 'AppendEntries', 'AppendEntries'],
   ['AppendEntriesReply', 'AppendEntries reply', 'AppendEntries reply'],
   ['ClientRequest', 'command', 'Client request'],
-  ['ClientReply', 'answer', 'Client reply'],
+  ['ClientReply', 'reply', 'Client reply'],
 ])('names %s in a sentence and in a title', (kind, text, title) => {
-  expect([describeMessageKind(kind), formatMessageTitle(kind)]).toEqual([text, title])
+  expect([describeMessageKind(kind, serverId(1)), formatMessageTitle(kind)]).toEqual([`S1’s ${text}`, title])
 })

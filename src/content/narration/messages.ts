@@ -1,46 +1,94 @@
 import { unreachable } from '../../core/base/assert.ts'
-import { formatNodeName } from '../../core/base/ids.ts'
+import { formatNodeName, type NodeId } from '../../core/base/ids.ts'
+import { msg, t } from '../../core/i18n/translate.ts'
 import { formatClientCommand } from '../../core/raft/model/format-command.ts'
 import type { ClientReply, Message, MessageKind } from '../../core/raft/model/messages.ts'
 import { formatEntryRange } from './sentence.ts'
 
-const NOUNS: Readonly<Record<MessageKind, string>> = {
-  RequestVote: 'vote request',
-  RequestVoteReply: 'vote reply',
-  AppendEntries: 'AppendEntries',
-  AppendEntriesReply: 'AppendEntries reply',
-  PreVote: 'PreVote request',
-  PreVoteReply: 'PreVote reply',
-  InstallSnapshot: 'snapshot',
-  InstallSnapshotReply: 'snapshot reply',
-  TimeoutNow: 'TimeoutNow',
-  ReadIndex: 'ReadIndex request',
-  ReadIndexReply: 'ReadIndex reply',
-  ClientRequest: 'command',
-  ClientReply: 'answer',
+const NOUN_PHRASES: Readonly<Record<MessageKind, string>> = {
+  RequestVote: msg('{sender}’s vote request'),
+  RequestVoteReply: msg('{sender}’s vote reply'),
+  AppendEntries: msg('{sender}’s AppendEntries'),
+  AppendEntriesReply: msg('{sender}’s AppendEntries reply'),
+  PreVote: msg('{sender}’s PreVote request'),
+  PreVoteReply: msg('{sender}’s PreVote reply'),
+  InstallSnapshot: msg('{sender}’s snapshot'),
+  InstallSnapshotReply: msg('{sender}’s snapshot reply'),
+  TimeoutNow: msg('{sender}’s TimeoutNow'),
+  ReadIndex: msg('{sender}’s ReadIndex request'),
+  ReadIndexReply: msg('{sender}’s ReadIndex reply'),
+  ClientRequest: msg('{sender}’s command'),
+  ClientReply: msg('{sender}’s reply'),
 }
 
-/** Returns the noun for a message kind as used within a sentence, such as `vote request`. */
-export const describeMessageKind = (kind: MessageKind): string => NOUNS[kind]
+/** Names a message by its kind and sender, for use within a sentence: `S1’s vote request`. */
+export const describeMessageKind = (kind: MessageKind, sender: NodeId): string =>
+  t(NOUN_PHRASES[kind], { sender: formatNodeName(sender) })
 
 const TITLES: Readonly<Record<MessageKind, string>> = {
   RequestVote: 'RequestVote',
-  RequestVoteReply: 'RequestVote reply',
+  RequestVoteReply: t('RequestVote reply'),
   AppendEntries: 'AppendEntries',
-  AppendEntriesReply: 'AppendEntries reply',
+  AppendEntriesReply: t('AppendEntries reply'),
   PreVote: 'PreVote',
-  PreVoteReply: 'PreVote reply',
+  PreVoteReply: t('PreVote reply'),
   InstallSnapshot: 'InstallSnapshot',
-  InstallSnapshotReply: 'InstallSnapshot reply',
+  InstallSnapshotReply: t('InstallSnapshot reply'),
   TimeoutNow: 'TimeoutNow',
   ReadIndex: 'ReadIndex',
-  ReadIndexReply: 'ReadIndex reply',
-  ClientRequest: 'Client request',
-  ClientReply: 'Client reply',
+  ReadIndexReply: t('ReadIndex reply'),
+  ClientRequest: t('Client request'),
+  ClientReply: t('Client reply'),
 }
 
 /** Returns the heading for a message kind, using the paper's RPC name, such as `RequestVote reply`. */
 export const formatMessageTitle = (kind: MessageKind): string => TITLES[kind]
+
+/** Returns a message's most important contents, to be shown after its title: `Granted for term 3`. */
+export function describeMessageContents(message: Message): string {
+  switch (message.kind) {
+    case 'RequestVote':
+    case 'PreVote':
+    case 'TimeoutNow':
+      return t('Term {term}', { term: message.term })
+    case 'RequestVoteReply':
+    case 'PreVoteReply':
+      return message.voteGranted
+        ? t('Granted for term {term}', { term: message.requestTerm })
+        : t('Refused for term {term}', { term: message.requestTerm })
+    case 'InstallSnapshot':
+      return t('Up to entry {index}', { index: message.lastIncludedIndex })
+    case 'InstallSnapshotReply':
+      return t('{count, plural, one {# byte} other {# bytes}} received', { count: message.received })
+    case 'ReadIndex':
+      return formatClientCommand({ kind: 'Get', key: message.key })
+    case 'ReadIndexReply':
+      return message.readIndex === null ? t('Refused') : t('Index {index}', { index: message.readIndex })
+    case 'AppendEntries': {
+      const first = message.entries[0]
+      const last = message.entries.at(-1)
+      if (first === undefined || last === undefined) return t('Heartbeat')
+      return t('With {entries}', { entries: formatEntryRange(first.index, last.index) })
+    }
+    case 'AppendEntriesReply':
+      return message.success
+        ? t('Accepted up to index {index}', { index: message.lastVouchedIndex })
+        : t('Rejected entries after index {index}', { index: message.prevLogIndex })
+    case 'ClientRequest':
+      return formatClientCommand(message.command)
+    case 'ClientReply':
+      return describeClientReply(message)
+    default:
+      return unreachable(message)
+  }
+}
+
+function describeClientReply({ from, result, leader }: ClientReply): string {
+  if (result !== null) return t('Result')
+  if (leader === from) return t('Try again later')
+  if (leader !== null) return t('Redirect to {leader}', { leader: formatNodeName(leader) })
+  return t('No known leader')
+}
 
 /** A short description of a message, such as `Vote` (label) followed by ` for term 3` (detail). */
 export interface MessageLabelAndDetail {

@@ -1,7 +1,8 @@
 import { formatNodeName, type LogIndex, type Micros, type NodeId } from '../../core/base/ids.ts'
-import { formatList } from '../../core/i18n/join.ts'
+import { formatList, joinSentences } from '../../core/i18n/join.ts'
 import { type MessageValues, t, tParts } from '../../core/i18n/translate.ts'
 import type { FactImportance } from '../../core/simulation/notable-events.ts'
+import { formatCitation } from './paper-sections.ts'
 
 /** A span of text within a sentence. `strong` spans state what happened and are rendered in bold. */
 export interface SentencePart {
@@ -22,13 +23,13 @@ export const tSentence = (message: string, values: MessageValues = {}): Sentence
 /** The narration of something that happens in a run: a beginner-friendly summary and a technical sentence. */
 export interface EventSentence {
   /**
-   * A beginner-friendly description of the event in one or two sentences, such as `S3 leads now.` Empty if
-   * the technical sentence is simple enough.
+   * A beginner-friendly description of the event in one or two sentences, such as `S3 is now the leader.`
+   * Empty if the technical sentence is simple enough.
    */
   readonly summary: readonly string[]
-  /** The subject of the technical sentence, such as `S3` or `C1`. Empty for network and cluster-wide events. */
+  /** Who the event is about, such as `S3` or `C1`. Empty for network and cluster-wide events. */
   readonly subject: string
-  /** The rest of the sentence after its subject, split into bold and plain parts. */
+  /** The whole technical description, including the subject, split into bold and plain parts. */
   readonly parts: readonly SentencePart[]
   /** The paper section to cite, such as `§5.2`; `null` if none applies. */
   readonly rule: string | null
@@ -36,17 +37,31 @@ export interface EventSentence {
   readonly importance: FactImportance
 }
 
+/** Returns the text of a sentence without its emphasis. */
+export const formatSentenceParts = (parts: readonly SentencePart[]): string =>
+  parts.map(({ text }) => text).join('')
+
+/** Formats an event's description and paper citation as one line without markup: `S1 stepped down. … §5.1` */
+export const formatEventSentenceAsText = ({ parts, rule }: Pick<EventSentence, 'parts' | 'rule'>): string =>
+  joinSentences(formatSentenceParts(parts), rule === null ? '' : formatCitation(rule))
+
 /**
- * Formats an event's description and paper citation as one line without markup: `S1 stepped down: …. §5.1`
+ * Separates the name with which a description begins from the rest, for views that set names apart. If the
+ * description begins differently, as a translation may, `name` is empty and `rest` is all of it.
  */
-export function formatEventSentenceAsText({
-  subject,
-  parts,
-  rule,
-}: Pick<EventSentence, 'subject' | 'parts' | 'rule'>): string {
-  const text = parts.map((part) => part.text).join('')
-  const ended = /[.!?]$/.test(text) ? text : `${text}.`
-  return [subject, ended, rule].filter(Boolean).join(' ')
+export function splitLeadingName({ subject, parts }: Pick<EventSentence, 'subject' | 'parts'>): {
+  readonly name: string
+  readonly rest: readonly SentencePart[]
+} {
+  const [first, ...others] = parts
+  if (subject === '' || !first?.text.startsWith(`${subject} `)) return { name: '', rest: parts }
+  return { name: subject, rest: [{ ...first, text: first.text.slice(subject.length + 1) }, ...others] }
+}
+
+/** Returns a description in which the name that it begins with is also bold. */
+export function emphasizeLeadingName(sentence: EventSentence): readonly SentencePart[] {
+  const { name, rest } = splitLeadingName(sentence)
+  return name === '' ? rest : [{ text: `${name} `, strong: true }, ...rest]
 }
 
 /** A sentence part, or a string as shorthand for a part without emphasis. */

@@ -1,5 +1,6 @@
 import { unreachable } from '../../core/base/assert.ts'
 import type { Micros } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { BreakableRule } from '../../core/raft/model/settings.ts'
 import { UNSAFE_RAFT_VARIANTS } from '../../core/scenario/settings/unsafe-variants.ts'
 import type { NetworkLinkSettings, Settings } from '../../core/simulation/settings.ts'
@@ -12,41 +13,41 @@ type SwitchName = { [K in Name]: Settings[K] extends boolean ? K : never }[Name]
 
 /** The display name of each setting, except the switches that break a Raft rule. */
 const SETTING_NAMES: Readonly<Record<Exclude<Name, BreakableRule>, string>> = {
-  electionTimeoutMin: 'shortest election timeout',
-  electionTimeoutMax: 'longest election timeout',
-  heartbeatInterval: 'heartbeat interval',
-  rpcTimeout: 'RPC timeout',
-  maxEntries: 'entries per AppendEntries',
-  backUp: 'nextIndex moves back',
-  latencyMin: 'shortest latency',
-  latencyMax: 'longest latency',
-  loss: 'loss',
-  duplicate: 'duplication',
-  reorder: 'reordering',
-  clientRate: 'commands per second',
-  clientTimeout: 'client timeout',
-  clientBackoff: 'client backoff',
-  clientPatience: 'client patience',
-  noOp: 'no-op',
+  electionTimeoutMin: t('minimum election timeout'),
+  electionTimeoutMax: t('maximum election timeout'),
+  heartbeatInterval: t('heartbeat interval'),
+  rpcTimeout: t('RPC timeout'),
+  maxEntries: t('entries per AppendEntries'),
+  backUp: t('nextIndex backtracking'),
+  latencyMin: t('minimum latency'),
+  latencyMax: t('maximum latency'),
+  loss: t('loss'),
+  duplicate: t('duplication'),
+  reorder: t('reordering'),
+  clientRate: t('commands per second'),
+  clientTimeout: t('client timeout'),
+  clientBackoff: t('client backoff'),
+  clientPatience: t('client patience'),
+  noOp: t('no-op'),
   preVote: 'PreVote',
   checkQuorum: 'CheckQuorum',
-  snapshotAt: 'snapshots',
-  snapshotChunk: 'snapshot bytes per message',
-  membership: 'membership changes',
-  changeAfterOwnEntry: 'commit before changing members',
-  catchUp: 'new servers catch up first',
-  sessions: 'sessions',
-  mostSessions: 'most sessions',
-  reads: 'reads',
-  followerReads: 'follower reads',
-  batchDelay: 'batching',
-  pipeline: 'pipelining',
-  parallelWrite: 'parallel writes',
-  diskLatency: 'disk latency',
-  heartbeatsBypassDisk: 'heartbeats bypass the disk',
-  replyBeforeFsync: 'reply before fsync',
-  flushDelay: 'flush delay',
-  retainedEntries: 'retained entries',
+  snapshotAt: t('snapshots'),
+  snapshotChunk: t('snapshot bytes per message'),
+  membership: t('membership changes'),
+  changeAfterOwnEntry: t('commit before changing members'),
+  catchUp: t('new servers catch up first'),
+  sessions: t('sessions'),
+  mostSessions: t('session limit'),
+  reads: t('reads'),
+  followerReads: t('follower reads'),
+  batchDelay: t('batching'),
+  pipeline: t('pipelining'),
+  parallelWrite: t('parallel writes'),
+  diskLatency: t('disk latency'),
+  heartbeatsBypassDisk: t('heartbeats bypass the disk'),
+  replyBeforeFsync: t('reply before fsync'),
+  flushDelay: t('flush delay'),
+  retainedEntries: t('retained entries'),
 }
 
 const isNamed = (name: Name): name is keyof typeof SETTING_NAMES => Object.hasOwn(SETTING_NAMES, name)
@@ -57,25 +58,30 @@ const isNamed = (name: Name): name is keyof typeof SETTING_NAMES => Object.hasOw
  */
 export function describeSettingsChange(settings: Partial<Settings>): string {
   const names = (Object.keys(settings) as Name[]).filter((name) => settings[name] !== undefined)
-  if (names.length === 0) return 'nothing'
-  return names.map((name) => describeSetting(name, settings)).join(', ')
+  if (names.length === 0) return t('nothing')
+  return names
+    .map((name) => describeSetting(name, settings))
+    .reduce((list, item) => t('{list}, {item}', { list, item }))
 }
 
 function describeSetting(name: Name, settings: Partial<Settings>): string {
-  if (isNamed(name)) return `${SETTING_NAMES[name]} ${formatValue(name, settings)}`
+  if (isNamed(name))
+    return t('{setting} {value}', { setting: SETTING_NAMES[name], value: formatValue(name, settings) })
   const variant = UNSAFE_RAFT_VARIANTS.find(({ key }) => key === name)
-  const requirement = REQUIREMENT_BY_UNSAFE_VARIANT[variant?.id ?? ''] ?? name
-  return settings[name] ? `the rule “${requirement}” is broken` : `the rule “${requirement}” is enforced`
+  const rule = REQUIREMENT_BY_UNSAFE_VARIANT[variant?.id ?? ''] ?? name
+  return settings[name]
+    ? t('the rule “{rule}” is broken', { rule })
+    : t('the rule “{rule}” is enforced', { rule })
 }
 
 /** Describes a network link's own settings or, for `null`, says that it uses the cluster's settings again. */
 export function describeLinkSettings(settings: NetworkLinkSettings | null): string {
-  return settings === null ? 'it has the cluster’s settings again' : describeSettingsChange(settings)
+  return settings === null ? t('back to the cluster’s settings') : describeSettingsChange(settings)
 }
 
 function formatValue(name: Name, settings: Partial<Settings>): string {
   const value = settings[name]
-  if (typeof value === 'boolean') return value ? 'on' : 'off'
+  if (typeof value === 'boolean') return value ? t('on') : t('off')
   const kind = name as Exclude<Name, SwitchName>
   switch (kind) {
     case 'electionTimeoutMin':
@@ -100,37 +106,45 @@ function formatValue(name: Name, settings: Partial<Settings>): string {
     case 'retainedEntries':
       return `${value}`
     case 'snapshotAt':
-      return settings.snapshotAt === 0 ? 'off' : `after ${settings.snapshotAt} entries`
+      return settings.snapshotAt === 0
+        ? t('off')
+        : t('after {count, plural, one {# entry} other {# entries}}', { count: value as number })
     case 'snapshotChunk':
-      return settings.snapshotChunk === 0 ? 'all' : `${settings.snapshotChunk}`
+      return settings.snapshotChunk === 0 ? t('unlimited') : `${settings.snapshotChunk}`
     case 'mostSessions':
       return `${settings.mostSessions}`
     case 'pipeline':
-      return settings.pipeline === 0 ? 'off' : `${settings.pipeline} in flight`
+      return settings.pipeline === 0 ? t('off') : t('{count} in flight', { count: value as number })
     case 'membership':
       return MEMBERSHIP_MODE_TEXT[settings.membership as Settings['membership']]
     case 'reads':
       return READ_MODE_TEXT[settings.reads as Settings['reads']]
     case 'followerReads':
-      return settings.followerReads === 'readIndex' ? READ_MODE_TEXT.readIndex : `${value}`
+      return FOLLOWER_READ_MODE_TEXT[settings.followerReads as Settings['followerReads']]
     case 'backUp':
-      return settings.backUp === 'one' ? 'one entry at a time' : 'a term at a time'
+      return settings.backUp === 'one' ? t('one entry at a time') : t('one term at a time')
     default:
       return unreachable(kind)
   }
 }
 
 const MEMBERSHIP_MODE_TEXT: Readonly<Record<Settings['membership'], string>> = {
-  single: 'one at a time',
-  joint: 'by joint consensus',
-  jump: 'at once',
+  single: t('one at a time'),
+  joint: t('by joint consensus'),
+  jump: t('all at once'),
 }
 
 const READ_MODE_TEXT: Readonly<Record<Settings['reads'], string>> = {
-  log: 'through the log',
-  readIndex: 'by ReadIndex',
-  lease: 'by lease',
-  local: 'without a check',
+  log: t('through the log'),
+  readIndex: t('by ReadIndex'),
+  lease: t('by lease'),
+  local: t('without a check'),
+}
+
+const FOLLOWER_READ_MODE_TEXT: Readonly<Record<Settings['followerReads'], string>> = {
+  off: t('off'),
+  readIndex: READ_MODE_TEXT.readIndex,
+  stale: t('stale'),
 }
 
 /** Describes a disk's speed, as in `takes 20.0 ms to write`. Pass `null` for the cluster-wide default. */

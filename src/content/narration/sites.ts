@@ -1,13 +1,18 @@
 import { formatNodeName } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { ClientPlace } from '../../core/simulation/topology.ts'
 
 /** Describes a client's place as a prepositional phrase, such as `in West` or `next to S4`. */
 export const describeClientPlace = (place: ClientPlace): string =>
-  place.kind === 'site' ? `in ${place.site}` : `next to ${formatNodeName(place.server)}`
+  place.kind === 'site'
+    ? t('in {site}', { site: place.site })
+    : t('next to {server}', { server: formatNodeName(place.server) })
 
 /** Names a pair of sites: `between East and West`, or `within East` if they are the same. */
 export const describeSitePair = (site: string, other: string): string =>
-  site === other ? `within ${site}` : `between ${site} and ${other}`
+  site === other
+    ? t('within {site}', { site })
+    : t('between {site} and {otherSite}', { site, otherSite: other })
 
 /** Formats a site latency in µs as milliseconds without rounding, such as `0.5 ms`. */
 export const formatSiteLatency = (latency: number): string => `${latency / 1000} ms`

@@ -3,8 +3,9 @@ import {
   describeForcedConfigurationRisks,
   describeLostWrite,
 } from '../../content/narration/forced-configuration.ts'
-import { formatEntryRange, pluralForm } from '../../content/narration/sentence.ts'
+import { formatEntryRange } from '../../content/narration/sentence.ts'
 import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { ForcedConfigurationPreview } from '../../core/simulation/forced-configuration.ts'
 import type { Frame, ServerViewModel } from '../../engine/protocol/protocol.ts'
 import { addIntervention } from '../../services/actions/edit.ts'
@@ -13,6 +14,7 @@ import { closeDialog } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
+import { tRich } from '../../ui/components/rich-message.ts'
 import { listUiCommandStates } from '../../ui/extensions/command-table.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import './force-configuration.css'
@@ -31,9 +33,9 @@ export function ForceConfigurationDialog() {
   if (frame === null) return null
   const obstacle =
     frame.end !== null
-      ? 'The run has ended. Go back to an earlier moment first.'
+      ? t('The run has ended. Go back to an earlier moment first.')
       : survivors.length === 0
-        ? 'Choose at least one running server.'
+        ? t('Choose at least one running server.')
         : null
   const confirm = () => {
     addIntervention(run, { kind: 'ForceConfiguration', survivors })
@@ -41,20 +43,22 @@ export function ForceConfigurationDialog() {
   }
   return (
     <DialogFrame
-      title="Force a new configuration"
-      description="This is an operator’s last resort after losing a majority for good. It bypasses Raft’s safety guarantees."
+      title={t('Force a new configuration')}
+      description={t(
+        'This is an operator’s last resort after losing a majority for good. It bypasses Raft’s safety guarantees.',
+      )}
       shape="small"
       footer={
         <div className="force-actions">
-          <Button onClick={closeDialog}>Cancel</Button>
+          <Button onClick={closeDialog}>{t('Cancel')}</Button>
           <Button variant="primary" disabled={obstacle !== null || preview === null} onClick={confirm}>
-            Force configuration
+            {t('Force configuration')}
           </Button>
         </div>
       }
     >
       <fieldset className="force-survivors">
-        <legend>Survivors, which become the only members</legend>
+        <legend>{t('Survivors, which become the only members')}</legend>
         {servers.map((server) => (
           <label key={server.id}>
             <input
@@ -83,8 +87,10 @@ export function ForceConfigurationDialog() {
 }
 
 function describeServer({ state, lastIndex }: ServerViewModel): string {
-  if (state !== 'up') return state
-  return lastIndex === 0 ? 'empty log' : `${lastIndex} ${pluralForm(lastIndex, 'entry', 'entries')}`
+  if (state !== 'up') return state === 'down' ? t('down') : t('paused')
+  return lastIndex === 0
+    ? t('empty log')
+    : t('{count, plural, one {# entry} other {# entries}}', { count: lastIndex })
 }
 
 /** Asks the worker what the survivors would lose. Returns `null` until the answer matches the arguments. */
@@ -110,23 +116,27 @@ interface OutcomeProps {
 }
 
 function Outcome({ frame, survivors, preview: { source, lost } }: OutcomeProps) {
-  const name = formatNodeName(source)
+  const server = formatNodeName(source)
   return (
     <>
       {lost === null ? (
         <p>
-          <b>No committed entry will be lost.</b> The cluster will continue from {name}’s log, which has all
-          of them.
+          {tRich(
+            '<b>No committed entry will be lost.</b> The cluster will continue from {server}’s log, which has all of them.',
+            { server },
+          )}
         </p>
       ) : (
         <div className="force-loss">
           <p>
-            <b>Committed {formatEntryRange(lost.first, lost.last)} will be lost.</b> The cluster will continue
-            from {name}’s log, the most up-to-date among the survivors.
+            {tRich(
+              '<b>Committed {entries} will be lost.</b> The cluster will continue from {server}’s log, the most up-to-date among the survivors.',
+              { entries: formatEntryRange(lost.first, lost.last), server },
+            )}
           </p>
           {lost.writes.length > 0 && (
             <>
-              <p>For each key, this is the latest lost write that was acknowledged to a client:</p>
+              <p>{t('For each key, this is the latest lost write that was acknowledged to a client:')}</p>
               <ul>
                 {lost.writes.map((write) => (
                   <li key={write.key}>{describeLostWrite(write)}</li>
@@ -156,9 +166,9 @@ export function ForceConfigurationButton() {
   return (
     <CommandButton
       command="dialog.forceConfiguration"
-      title="Make the surviving servers the whole cluster (unsafe)"
+      title={t('Make the surviving servers the whole cluster (unsafe)')}
     >
-      Force recovery…
+      {t('Force recovery…')}
     </CommandButton>
   )
 }

@@ -1,3 +1,4 @@
+import { t } from '../../core/i18n/translate.ts'
 import { createDialogCommand } from '../../services/commands/command.ts'
 import type { FeatureModule } from '../../ui/extensions/registry.ts'
 import { ForceConfigurationButton, ForceConfigurationDialog } from './ForceConfigurationDialog.tsx'
@@ -6,11 +7,11 @@ import { ForceConfigurationButton, ForceConfigurationDialog } from './ForceConfi
 export const forcedConfigurationFeatureModule: FeatureModule = {
   commands: [
     {
-      ...createDialogCommand('forceConfiguration', 'Force a new configuration'),
+      ...createDialogCommand('forceConfiguration', t('Force a new configuration')),
       keywords: [
-        'forced reconfiguration',
-        'quorum loss',
-        'unsafe recovery',
+        t('forced reconfiguration'),
+        t('quorum loss'),
+        t('unsafe recovery'),
         'force-new-cluster',
         'peers.json',
       ],

@@ -204,7 +204,7 @@ function TurningPointSummary() {
       {isExact &&
         describeNotableFacts(after.facts).map((sentence, i) => (
           <p key={i} className="safety-explanation">
-            {sentence.subject} <NarrationSentenceText sentence={sentence} />
+            <NarrationSentenceText parts={sentence.parts} />
           </p>
         ))}
     </div>

@@ -1,9 +1,14 @@
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { type GlossaryEntry, splitAtGlossaryTerms } from '../../content/narration/glossary.ts'
-import { formatPaperSectionTitle, paperSectionUrl } from '../../content/narration/paper-sections.ts'
-import type { EventSentence } from '../../content/narration/sentence.ts'
+import {
+  formatCitation,
+  formatPaperSectionTitle,
+  paperSectionUrl,
+} from '../../content/narration/paper-sections.ts'
+import type { SentencePart } from '../../content/narration/sentence.ts'
 import { ATTACHED_SUFFIX } from '../../content/narration/terms.ts'
+import { t } from '../../core/i18n/translate.ts'
 import './glossary.css'
 
 const SUFFIX_PATTERN = new RegExp(`^${ATTACHED_SUFFIX}`, 'u')
@@ -84,7 +89,7 @@ function GlossaryButton({ entry, children }: { entry: GlossaryEntry; children: s
 }
 
 interface PaperSectionLinkProps {
-  /** The citation as displayed, for example `§5.4.2`. */
+  /** The citation, for example `§5.4.2`. */
   readonly rule: string
   readonly className?: string
   /** The link's tab index. Pass -1 inside a list that manages keyboard focus by row. */
@@ -93,6 +98,7 @@ interface PaperSectionLinkProps {
 
 /** A link that opens a section of the Raft paper or thesis in a new tab. */
 export function PaperSectionLink({ rule, className = '', tabIndex }: PaperSectionLinkProps) {
+  const citation = formatCitation(rule)
   const title = formatPaperSectionTitle(rule)
   return (
     <a
@@ -101,16 +107,16 @@ export function PaperSectionLink({ rule, className = '', tabIndex }: PaperSectio
       target="_blank"
       rel="noreferrer"
       title={title}
-      aria-label={`${rule} (${title}; opens in a new tab)`}
+      aria-label={t('{citation} ({title}; opens in a new tab)', { citation, title })}
       tabIndex={tabIndex}
     >
-      {rule}
+      {citation}
     </a>
   )
 }
 
 /** Renders a narration sentence with its emphasized parts in bold. */
-export function NarrationSentenceText({ sentence }: { sentence: EventSentence }) {
+export function NarrationSentenceText({ parts }: { parts: readonly SentencePart[] }) {
   // Parts are never reordered, so the index is a stable key.
-  return sentence.parts.map((part, i) => (part.strong === true ? <b key={i}>{part.text}</b> : part.text))
+  return parts.map((part, i) => (part.strong === true ? <b key={i}>{part.text}</b> : part.text))
 }

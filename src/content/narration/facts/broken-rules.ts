@@ -1,93 +1,109 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
-import type {
-  InvariantViolation,
-  InvariantViolationFact,
-  RuleBrokenFact,
-} from '../../../core/raft/model/facts.ts'
+import { msg, t } from '../../../core/i18n/translate.ts'
+import type { InvariantViolationFact, RuleBrokenFact } from '../../../core/raft/model/facts.ts'
 import type { BreakableRule } from '../../../core/raft/model/settings.ts'
-import { boldText, formatPossessiveNodeName, type SentencePartInput } from '../sentence.ts'
-import { createFactDescription, type FactFormatters } from './fact-description.ts'
+import { tSentence } from '../sentence.ts'
+import type { FactDescription, FactFormatters, FactOfKind } from './fact-description.ts'
 
 /** Formatters for deliberately broken rules and the invariant violations they lead to (Raft Figure 3). */
 export const BROKEN_RULE_FORMATTERS: FactFormatters<(RuleBrokenFact | InvariantViolationFact)['kind']> = {
-  RuleBroken: ({ broken }) => createFactDescription('breaks a rule: it ', boldText(BROKEN_RULE_TEXT[broken])),
-  Impossible: ({ what }) =>
-    createFactDescription(
-      ...describeImpossibility(what),
-      ` Raft rules this out: ${describeInvariant(what)}.`,
-    ),
+  RuleBroken: ({ broken }, server) => ({ statement: tSentence(BROKEN_RULE_MESSAGES[broken], { server }) }),
+  Impossible: describeImpossibility,
 }
 
-/** A phrase for each Raft rule that can be deliberately broken, completing "S1 breaks a rule: it …". */
-const BROKEN_RULE_TEXT: Readonly<Record<BreakableRule, string>> = {
-  voteWithoutComparing: 'votes for a server with an older log',
-  voteTwice: 'votes a second time in this term',
-  forgetVote: 'has forgotten its vote',
-  forgetTerm: 'has forgotten its term',
-  commitOldTerms: 'commits an entry of an earlier term by counting',
-  truncateAlways: 'erases entries without a conflict',
-  skipConsistencyCheck: 'appends entries without checking the one before them',
-  countMinority: 'counts a minority as a majority',
-  applyUncommitted: 'applies entries that are not committed',
-  readBeforeOwnEntry: 'starts a read before it has committed an entry of its own term',
-  ignoreSnapshotBoundary: 'does not compare the last entry in its snapshot',
-  acceptStaleSnapshot: 'installs a snapshot older than its committed state',
-  keepOldVotes: 'keeps the votes of an earlier term',
-  ignoreTermsInReplies: 'ignores a later term in a reply',
+const BROKEN_RULE_MESSAGES: Readonly<Record<BreakableRule, string>> = {
+  voteWithoutComparing: msg(
+    '{server} breaks a rule: it <b>votes for a server with a less up-to-date log</b>.',
+  ),
+  voteTwice: msg('{server} breaks a rule: it <b>votes a second time in this term</b>.'),
+  forgetVote: msg('{server} breaks a rule: it <b>has forgotten its vote</b>.'),
+  forgetTerm: msg('{server} breaks a rule: it <b>has forgotten its term</b>.'),
+  commitOldTerms: msg(
+    '{server} breaks a rule: it <b>commits an entry from an earlier term by counting replicas</b>.',
+  ),
+  truncateAlways: msg('{server} breaks a rule: it <b>deletes entries that do not conflict</b>.'),
+  skipConsistencyCheck: msg(
+    '{server} breaks a rule: it <b>appends entries without checking the one before them</b>.',
+  ),
+  countMinority: msg('{server} breaks a rule: it <b>counts a minority as a majority</b>.'),
+  applyUncommitted: msg('{server} breaks a rule: it <b>applies entries that are not committed</b>.'),
+  readBeforeOwnEntry: msg(
+    '{server} breaks a rule: it <b>starts a read before it has committed an entry from its own term</b>.',
+  ),
+  ignoreSnapshotBoundary: msg(
+    '{server} breaks a rule: it <b>does not compare the last entry in its snapshot</b>.',
+  ),
+  acceptStaleSnapshot: msg(
+    '{server} breaks a rule: it <b>installs a snapshot older than its committed state</b>.',
+  ),
+  keepOldVotes: msg('{server} breaks a rule: it <b>keeps votes from an earlier term</b>.'),
+  ignoreTermsInReplies: msg('{server} breaks a rule: it <b>ignores a higher term in a reply</b>.'),
 }
 
-function describeImpossibility(violation: InvariantViolation): readonly SentencePartInput[] {
-  switch (violation.kind) {
+function describeImpossibility({ what }: FactOfKind<'Impossible'>, server: string): FactDescription {
+  switch (what.kind) {
     case 'TwoLeaders':
-      return [
-        boldText(`heard from another leader of term ${violation.term}`),
-        `: ${formatNodeName(violation.other)} leads it too.`,
-      ]
+      return {
+        statement: tSentence('{server} <b>heard from another leader of term {term}</b>, {other}.', {
+          server,
+          term: what.term,
+          other: formatNodeName(what.other),
+        }),
+        explanation: [
+          t(
+            'Raft rules this out: a server has one vote per term, so a term has at most one leader (Election Safety).',
+          ),
+        ],
+      }
     case 'LeaderOverwrites':
-      return [
-        boldText(`would overwrite its own entry ${violation.index}`),
-        `, though it leads term ${violation.term}.`,
-      ]
-    case 'CommitMovesBack':
-      return [
-        boldText('would take back a commit'),
-        `: its commitIndex would go from ${violation.from} to ${violation.to}.`,
-      ]
-    case 'VouchesForMore':
-      return [
-        boldText(
-          `heard that ${formatNodeName(violation.follower)} has its entries up to ${violation.vouched}`,
+      return {
+        statement: tSentence(
+          '{server} <b>would overwrite its own entry {index}</b>, although it is the leader of term {term}.',
+          { server, index: what.index, term: what.term },
         ),
-        `, but its own log ends at entry ${violation.lastIndex}.`,
-      ]
-    case 'ErasesCommitted':
-      return [
-        boldText(`would erase its committed entry ${violation.index}`),
-        `, because ${formatPossessiveNodeName(violation.leader)} entry there differs; it has committed up to ${violation.commitIndex}.`,
-      ]
-    case 'Contradiction':
-      return [boldText('could not go on'), `, because this was not true: ${violation.assumed}.`]
-    default:
-      return unreachable(violation)
-  }
-}
-
-function describeInvariant(violation: InvariantViolation): string {
-  switch (violation.kind) {
-    case 'TwoLeaders':
-      return 'a server has one vote in a term, so a term has at most one leader (Election Safety)'
-    case 'LeaderOverwrites':
-      return 'a leader only adds to its log (Leader Append-Only)'
+        explanation: [t('Raft rules this out: a leader only appends to its log (Leader Append-Only).')],
+      }
     case 'CommitMovesBack':
-      return 'committed entries stay committed, so commitIndex only grows'
+      return {
+        statement: tSentence('{server} <b>would undo a commit</b>.', { server }),
+        explanation: [
+          t('Its commitIndex would go from {from} to {to}.', { from: what.from, to: what.to }),
+          t('Raft rules this out: committed entries stay committed, so commitIndex only increases.'),
+        ],
+      }
     case 'VouchesForMore':
-      return 'a leader never removes an entry from its log (Leader Append-Only)'
+      return {
+        statement: tSentence(
+          '{server} <b>heard that {follower} has its entries up to {index}</b>, but its own log ends at entry {lastIndex}.',
+          { server, follower: formatNodeName(what.follower), index: what.vouched, lastIndex: what.lastIndex },
+        ),
+        explanation: [
+          t('Raft rules this out: a leader never removes an entry from its log (Leader Append-Only).'),
+        ],
+      }
     case 'ErasesCommitted':
-      return 'a committed entry is in the log of every later leader (Leader Completeness)'
+      return {
+        statement: tSentence(
+          '{server} <b>would delete its committed entry {index}</b>, which conflicts with {leader}’s.',
+          { server, index: what.index, leader: formatNodeName(what.leader) },
+        ),
+        explanation: [
+          t('Its commitIndex is {index}.', { index: what.commitIndex }),
+          t(
+            'Raft rules this out: a committed entry is in the log of every later leader (Leader Completeness).',
+          ),
+        ],
+      }
     case 'Contradiction':
-      return 'it is always true where every rule is kept'
+      return {
+        statement: tSentence(
+          '{server} <b>could not continue</b>, because an assertion failed: “{assertion}”.',
+          { server, assertion: what.assumed },
+        ),
+        explanation: [t('Raft rules this out: the assertion holds as long as every rule is followed.')],
+      }
     default:
-      return unreachable(violation)
+      return unreachable(what)
   }
 }

@@ -1,309 +1,402 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { CommandHandlingFact, ReadOnlyQueryFact } from '../../../core/raft/model/client-facts.ts'
-import {
-  describeMembershipRefusal,
-  formatClientCommand,
-  formatCommandResult,
-} from '../../../core/raft/model/format-command.ts'
+import { formatClientCommand, formatCommandResult } from '../../../core/raft/model/format-command.ts'
 import type { ClientSideFact } from '../../../core/simulation/facts.ts'
-import {
-  boldText,
-  capitalize,
-  describeDuration,
-  formatNodeList,
-  formatPossessiveNodeName,
-  pluralize,
-} from '../sentence.ts'
-import {
-  createFactDescription,
-  createFactDescriptionWithSummary,
-  type FactDescription,
-  type FactFormatters,
-  type FactOfKind,
-} from './fact-description.ts'
+import { describeDuration, formatNodeList, tSentence } from '../sentence.ts'
+import { type FactFormatters, type FactOfKind, type Reason, simpleReason } from './fact-description.ts'
+import { CHANGE_REFUSAL_REASONS } from './membership.ts'
 
 const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
-  CommandAppended: ({ server, client, index, term, command }) =>
-    createFactDescriptionWithSummary(
-      [
-        `${formatNodeName(server)} adds ${formatClientCommand(command)} to its log.`,
-        'It is not committed yet.',
-      ],
-      boldText(`appended ${formatClientCommand(command)}`),
-      ` as entry ${index} of term ${term}, for ${formatNodeName(client)}`,
-    ),
-  CommandRedirected: ({ server, client, leader }) =>
-    leader === null
-      ? createFactDescriptionWithSummary(
-          [
-            `${formatNodeName(server)} sends ${formatNodeName(client)} away.`,
-            'It does not lead, and knows of no leader.',
-          ],
-          boldText(`turned ${formatNodeName(client)} away`),
-          ': it does not lead, and knows of no leader',
-        )
-      : createFactDescriptionWithSummary(
-          [
-            `${formatNodeName(server)} sends ${formatNodeName(client)} to ${formatNodeName(leader)}.`,
-            'Only the leader takes commands.',
-          ],
-          boldText(`redirected ${formatNodeName(client)} to ${formatNodeName(leader)}`),
-          ': only the leader takes commands',
-        ),
-  CommandAnswered: ({ client, index, command, result, skipped }) =>
-    createFactDescription(
-      boldText(`answered ${formatPossessiveNodeName(client)} ${formatClientCommand(command)}`),
-      `: ${formatCommandResult(command, result)}`,
-      skipped === null ? `; entry ${index} is applied` : '',
-    ),
-  CommandHeldOff: ({ client, to }) =>
-    createFactDescription(
-      boldText(`asked ${formatNodeName(client)} to retry`),
-      `: leadership is moving to ${formatNodeName(to)}`,
-    ),
-  CommandSkipped: ({ server, client, index, serial, why }) => {
-    const [summary, technical] =
+  CommandAppended: ({ client, index, term, command }, server) => {
+    const values = {
+      server,
+      client: formatNodeName(client),
+      command: formatClientCommand(command),
+      index,
+      term,
+    }
+    return {
+      summary: [t('{server} appends {command} to its log.', values), t('It is not committed yet.')],
+      statement: tSentence(
+        '{server} <b>appended {command}</b> from {client} as entry {index} in term {term}.',
+        values,
+      ),
+    }
+  },
+  CommandRedirected: ({ client, leader }, server) => {
+    const names = { server, client: formatNodeName(client) }
+    if (leader === null) {
+      const reason = t('It is not the leader and does not know of one.')
+      return {
+        summary: [t('{server} turns {client} away.', names), reason],
+        statement: tSentence('{server} <b>turned {client} away</b>.', names),
+        explanation: [reason],
+      }
+    }
+    const values = { ...names, leader: formatNodeName(leader) }
+    const reason = t('Only the leader accepts commands.')
+    return {
+      summary: [t('{server} redirects {client} to {leader}.', values), reason],
+      statement: tSentence('{server} <b>redirected {client} to {leader}</b>.', values),
+      explanation: [reason],
+    }
+  },
+  CommandAnswered: ({ client, index, command, result, skipped }, server) => ({
+    statement: tSentence('{server} <b>replied to {client}’s {command}</b>: {result}.', {
+      server,
+      client: formatNodeName(client),
+      command: formatClientCommand(command),
+      result: formatCommandResult(command, result),
+    }),
+    explanation: skipped === null ? [t('Entry {index} has been applied.', { index })] : [],
+  }),
+  CommandHeldOff: ({ client, to }, server) => ({
+    statement: tSentence('{server} <b>asked {client} to retry</b>.', {
+      server,
+      client: formatNodeName(client),
+    }),
+    explanation: [t('Leadership is being transferred to {target}.', { target: formatNodeName(to) })],
+  }),
+  CommandSkipped: ({ client, index, serial, why }, server) => {
+    const values = { server, client: formatNodeName(client), index, serial }
+    const [summary, reason] =
       why === 'Repeated'
         ? [
-            'It has carried out that command before.',
-            `${formatPossessiveNodeName(client)} request ${serial} was applied before`,
+            t('It has already applied that command.'),
+            t('{client}’s request {serial} has already been applied.', values),
           ]
         : [
-            `${formatPossessiveNodeName(client)} session is over.`,
-            `the session of ${formatPossessiveNodeName(client)} request ${serial} is over`,
+            t('{client}’s session has expired.', values),
+            t('The session for {client}’s request {serial} has expired.', values),
           ]
-    return createFactDescriptionWithSummary(
-      [`${formatNodeName(server)} skips entry ${index}.`, summary],
-      boldText(`did not apply entry ${index}`),
-      `: ${technical}`,
-    )
+    return {
+      summary: [t('{server} skips entry {index}.', values), summary],
+      statement: tSentence('{server} <b>did not apply entry {index}</b>.', values),
+      explanation: [reason],
+    }
   },
-  SessionOpened: ({ client, session }) =>
-    createFactDescription(
-      boldText(`opened a session for ${formatNodeName(client)}`),
-      ` with entry ${session}`,
-    ),
-  SessionEnded: ({ server, client, session }) =>
-    createFactDescriptionWithSummary(
-      [
-        `${formatNodeName(server)} ends ${formatPossessiveNodeName(client)} session.`,
-        'It was unused for the longest time.',
-      ],
-      boldText(`ended ${formatPossessiveNodeName(client)} session ${session}`),
-      ': it was unused for the longest time',
-    ),
+  SessionOpened: ({ client, session }, server) => ({
+    statement: tSentence('{server} <b>opened a session for {client}</b> with entry {index}.', {
+      server,
+      client: formatNodeName(client),
+      index: session,
+    }),
+  }),
+  SessionEnded: ({ client, session }, server) => {
+    const values = { server, client: formatNodeName(client), session }
+    const reason = t('It was the least recently used session.')
+    return {
+      summary: [t('{server} ends {client}’s session.', values), reason],
+      statement: tSentence('{server} <b>ended {client}’s session {session}</b>.', values),
+      explanation: [reason],
+    }
+  },
 }
 
 const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
-  ClientSent: ({ command, server, attempt }) =>
-    createFactDescription(
-      boldText(`sent ${formatClientCommand(command)}`),
-      ` to ${formatNodeName(server)}`,
-      attempt > 1 ? ` (attempt ${attempt})` : '',
-    ),
-  ClientSentOn: ({ command, server, leader }) =>
-    createFactDescription(
-      boldText(`sent ${formatClientCommand(command)} to ${formatNodeName(leader)}`),
-      `: ${formatNodeName(server)} said that ${formatNodeName(leader)} leads`,
-    ),
-  ClientIgnoredRedirect: ({ command, leader, next }) =>
-    createFactDescription(
-      boldText(`sent ${formatClientCommand(command)} to ${formatNodeName(next)}`),
-      `: it was redirected to ${formatNodeName(leader)}, which it had already tried twice`,
-    ),
-  ClientToldNoLeader: (fact) => describeRetry(fact, `${formatNodeName(fact.server)} knows of no leader`),
-  ClientToldToWait: (fact) => describeRetry(fact, `${formatNodeName(fact.server)} cannot take it now`),
-  ClientNeedsSession: ({ command }) =>
-    createFactDescription(
-      boldText(`cannot send ${formatClientCommand(command)} yet`),
-      ': it needs a session first',
-    ),
-  ClientLostSession: ({ client, command }) =>
-    createFactDescriptionWithSummary(
-      [
-        `${formatNodeName(client)} gives up ${formatClientCommand(command)}.`,
-        'It cannot know whether it took effect.',
+  ClientSent: ({ command, server, attempt }, client) => {
+    const values = { client, command: formatClientCommand(command), server: formatNodeName(server), attempt }
+    return {
+      statement:
+        attempt > 1
+          ? tSentence('{client} <b>sent {command}</b> to {server} (attempt {attempt}).', values)
+          : tSentence('{client} <b>sent {command}</b> to {server}.', values),
+    }
+  },
+  ClientSentOn: ({ command, server, leader }, client) => ({
+    statement: tSentence('{client} <b>sent {command}</b> to {server}.', {
+      client,
+      command: formatClientCommand(command),
+      server: formatNodeName(leader),
+    }),
+    explanation: [
+      t('{server} said that {leader} is the leader.', {
+        server: formatNodeName(server),
+        leader: formatNodeName(leader),
+      }),
+    ],
+  }),
+  ClientIgnoredRedirect: ({ command, leader, next }, client) => ({
+    statement: tSentence('{client} <b>sent {command}</b> to {server}.', {
+      client,
+      command: formatClientCommand(command),
+      server: formatNodeName(next),
+    }),
+    explanation: [
+      t('It was redirected to {server}, which it had already tried twice.', {
+        server: formatNodeName(leader),
+      }),
+    ],
+  }),
+  ClientToldNoLeader: ({ command, server }, client) => ({
+    statement: tSentence('{client} <b>will retry {command} later</b>.', {
+      client,
+      command: formatClientCommand(command),
+    }),
+    explanation: [t('{server} does not know who the leader is.', { server: formatNodeName(server) })],
+  }),
+  ClientToldToWait: ({ command, server }, client) => ({
+    statement: tSentence('{client} <b>will retry {command} later</b>.', {
+      client,
+      command: formatClientCommand(command),
+    }),
+    explanation: [t('{server} cannot accept it right now.', { server: formatNodeName(server) })],
+  }),
+  ClientNeedsSession: ({ command }, client) => ({
+    statement: tSentence('{client} <b>cannot send {command} yet</b>.', {
+      client,
+      command: formatClientCommand(command),
+    }),
+    explanation: [t('It needs a session first.')],
+  }),
+  ClientLostSession: ({ command }, client) => {
+    const values = { client, command: formatClientCommand(command) }
+    return {
+      summary: [t('{client} gives up on {command}.', values), t('It does not know the outcome.')],
+      statement: tSentence('{client} <b>gave up on {command}</b>.', values),
+      explanation: [t('Its session has expired, so it cannot tell whether the command took effect.')],
+    }
+  },
+  ClientTimedOut: ({ server, command, waited }, client) => {
+    const names = { client, server: formatNodeName(server) }
+    return {
+      summary: [t('{client} stops waiting for {server}.', names), t('It sends its command again.')],
+      statement: tSentence('{client} <b>stopped waiting for {server}</b>.', names),
+      explanation: [
+        t('It got no reply to {command} within {duration}.', {
+          command: formatClientCommand(command),
+          duration: describeDuration(waited),
+        }),
       ],
-      boldText(`gave up ${formatClientCommand(command)}`),
-      ': its session is over, so it cannot know whether it took effect',
-    ),
-  ClientTimedOut: ({ client, server, command, waited }) =>
-    createFactDescriptionWithSummary(
-      [
-        `${formatNodeName(client)} stops waiting for ${formatNodeName(server)}.`,
-        'It sends its command again.',
+    }
+  },
+  ClientGaveUp: ({ command, waited }, client) => {
+    const values = { client, command: formatClientCommand(command), duration: describeDuration(waited) }
+    return {
+      summary: [t('{client} gives up on {command}.', values), t('It does not know the outcome.')],
+      statement: tSentence('{client} <b>gave up on {command}</b>.', values),
+      explanation: [
+        t('It has no result after {duration} and cannot tell whether the command will take effect.', values),
       ],
-      boldText(`stopped waiting for ${formatNodeName(server)}`),
-      `: no answer to ${formatClientCommand(command)} within ${describeDuration(waited)}`,
-    ),
-  ClientGaveUp: ({ client, command, waited }) =>
-    createFactDescriptionWithSummary(
-      [
-        `${formatNodeName(client)} gives up ${formatClientCommand(command)}.`,
-        'It does not know the outcome.',
-      ],
-      boldText(`gave up ${formatClientCommand(command)}`),
-      `: no result after ${describeDuration(waited)}; it cannot know whether the command takes effect`,
-    ),
-  ClientAnswered: describeAnswer,
-  ClientReplyIgnored: ({ server }) =>
-    createFactDescription(`ignored a late answer from ${formatNodeName(server)}`),
+    }
+  },
+  ClientAnswered: (fact, client) => ({
+    summary: summarizeReply(fact, client),
+    statement: tSentence('{client} <b>got {server}’s reply to {command}</b> after {duration}: {result}.', {
+      client,
+      server: formatNodeName(fact.server),
+      command: formatClientCommand(fact.command),
+      duration: describeDuration(fact.took),
+      result: formatCommandResult(fact.command, fact.result),
+    }),
+    explanation: fact.stale
+      ? [t('This is stale: a later write was acknowledged before the request was sent.')]
+      : [],
+  }),
+  ClientReplyIgnored: ({ server }, client) => ({
+    statement: tSentence('{client} ignored a late reply from {server}.', {
+      client,
+      server: formatNodeName(server),
+    }),
+  }),
 }
 
 /** Formatters for client requests, replies, retries and sessions (Raft §8). */
 export const CLIENT_FACT_FORMATTERS = { ...SERVER_SIDE, ...CLIENT_SIDE }
 
-const describeRetry = (
-  { command }: FactOfKind<'ClientToldNoLeader' | 'ClientToldToWait'>,
-  reason: string,
-): FactDescription =>
-  createFactDescription(boldText(`will retry ${formatClientCommand(command)} later`), `: ${reason}`)
-
-function describeAnswer(fact: FactOfKind<'ClientAnswered'>): FactDescription {
-  const { server, command, result, took, stale } = fact
-  const answer = formatCommandResult(command, result)
-  return createFactDescriptionWithSummary(
-    summarizeAnswer(fact),
-    boldText(`got ${formatPossessiveNodeName(server)} answer to ${formatClientCommand(command)}`),
-    `: ${answer}, after ${describeDuration(took)}`,
-    stale ? '. Stale: a later write had been confirmed before it asked' : '',
-  )
-}
-
-function summarizeAnswer({
-  client,
-  command,
-  result,
-  took,
-  stale,
-}: FactOfKind<'ClientAnswered'>): readonly string[] {
-  const clientName = formatNodeName(client)
-  const after = stale ? 'That value is out of date.' : `It took ${describeDuration(took)}.`
+function summarizeReply(
+  { command, result, took, stale }: FactOfKind<'ClientAnswered'>,
+  client: string,
+): readonly string[] {
+  const detail = stale
+    ? t('That value is stale.')
+    : t('It took {duration}.', { duration: describeDuration(took) })
   switch (result.kind) {
     case 'Done':
-      return [`${clientName} knows that ${formatClientCommand(command)} is done.`, after]
-    case 'ChangeRefused':
       return [
-        `${clientName} has its answer: not done.`,
-        `${capitalize(describeMembershipRefusal(result.why))}.`,
+        t('{client} learns that {command} succeeded.', { client, command: formatClientCommand(command) }),
+        detail,
       ]
+    case 'ChangeRefused':
+      return [t('{client}’s change was refused.', { client }), CHANGE_REFUSAL_REASONS[result.why]]
     default:
-      return [`${clientName} has its answer: ${formatCommandResult(command, result)}.`, after]
+      return [
+        t('{client} gets its reply: {result}.', { client, result: formatCommandResult(command, result) }),
+        detail,
+      ]
   }
 }
 
 /** Text formatters for client reads that bypass the log: ReadIndex, lease and local reads (Thesis §6.4). */
 export const CLIENT_READ_FACT_FORMATTERS: FactFormatters<ReadOnlyQueryFact['kind']> = {
-  ReadStarted: (fact) =>
-    createFactDescription(
-      boldText(
-        fact.follower === undefined
-          ? `keeps ${formatPossessiveNodeName(fact.client)} get ${fact.key} waiting`
-          : `holds ${formatPossessiveNodeName(fact.follower)} ReadIndex request`,
-      ),
-      `: ${describeReadQuorum(fact)} must confirm that it still leads (readIndex ${fact.index})`,
-    ),
-  ReadHeld: ({ server, client, key, term }) =>
-    createFactDescriptionWithSummary(
-      [
-        `${formatNodeName(server)} cannot answer ${formatNodeName(client)} yet.`,
-        'It does not know what is committed.',
-      ],
-      boldText(`keeps ${formatPossessiveNodeName(client)} get ${key} waiting`),
-      `: no entry of its own term ${term} is committed yet`,
-    ),
-  LeaseOver: ({ client, key }) =>
-    createFactDescription(
-      boldText('has no lease now'),
-      `: for ${formatPossessiveNodeName(client)} get ${key}, the others must first confirm that it leads`,
-    ),
-  ReadAnswered: ({ server, client, key, value, index, way }) => {
-    const found = value === null ? `there is no ${key}` : `${key} is ${value}`
-    const [summary, technical] = explainRead(way)
-    return createFactDescriptionWithSummary(
-      [`${formatNodeName(server)} answers ${formatNodeName(client)}: ${found}.`, summary],
-      boldText(`answered ${formatNodeName(client)}: ${found}`),
-      `, as of entry ${index}; ${technical}`,
-    )
+  ReadStarted: (fact, server) => ({
+    statement:
+      fact.follower === undefined
+        ? describeWaitingRead(fact, server)
+        : tSentence('{server} <b>is holding {follower}’s ReadIndex request</b>.', {
+            server,
+            follower: formatNodeName(fact.follower),
+          }),
+    explanation: [describeReadQuorum(fact)],
+  }),
+  ReadHeld: (fact, server) => ({
+    summary: [
+      t('{server} cannot reply to {client} yet.', { server, client: formatNodeName(fact.client) }),
+      t('It does not know what is committed.'),
+    ],
+    statement: describeWaitingRead(fact, server),
+    explanation: [t('It has not yet committed an entry from its own term ({term}).', { term: fact.term })],
+  }),
+  LeaseOver: ({ client, key }, server) => ({
+    statement: tSentence('{server} <b>has no valid lease</b>.', { server }),
+    explanation: [
+      t('It must confirm its leadership before serving {client}’s get {key}.', {
+        client: formatNodeName(client),
+        key,
+      }),
+    ],
+  }),
+  ReadAnswered: ({ client, key, value, index, way }, server) => {
+    const result = formatCommandResult({ kind: 'Get', key }, { kind: 'Found', value })
+    const values = { server, client: formatNodeName(client), result, index }
+    const [summary, reason] = explainRead(way)
+    return {
+      summary: [t('{server} replies to {client}: {result}.', values), summary],
+      statement: tSentence('{server} <b>replied to {client}: {result}</b>, as of entry {index}.', values),
+      explanation: [reason],
+    }
   },
-  ReadsDropped: ({ count }) =>
-    createFactDescription(boldText(`turned ${pluralize(count, 'read')} away`), ': it no longer leads'),
-  ReadIndexRequested: ({ server, client, key, leader }) =>
-    createFactDescriptionWithSummary(
-      [
-        `${formatNodeName(server)} asks ${formatNodeName(leader)} for a readIndex.`,
-        'The read waits for the reply.',
+  ReadsDropped: ({ count }, server) => ({
+    statement: tSentence('{server} <b>rejected {count, plural, one {# read} other {# reads}}</b>.', {
+      server,
+      count,
+    }),
+    explanation: [t('It is no longer the leader.')],
+  }),
+  ReadIndexRequested: ({ client, key, leader }, server) => {
+    const values = { server, leader: formatNodeName(leader), client: formatNodeName(client), key }
+    return {
+      summary: [t('{server} asks {leader} for a readIndex.', values), t('The read waits for the reply.')],
+      statement: tSentence(
+        '{server} <b>asked {leader} for a readIndex</b> to serve {client}’s get {key}.',
+        values,
+      ),
+    }
+  },
+  ReadIndexGranted: ({ follower, index, byLease }, server) => ({
+    statement: tSentence('{server} <b>sent readIndex {index} to {follower}</b>.', {
+      server,
+      index,
+      follower: formatNodeName(follower),
+    }),
+    explanation: [byLease ? t('Its lease is still valid.') : t('It has finished its leadership check.')],
+  }),
+  ReadIndexRefused: ({ follower, why }, server) => ({
+    statement: tSentence('{server} <b>refused {follower}’s ReadIndex request</b>.', {
+      server,
+      follower: formatNodeName(follower),
+    }),
+    explanation: [
+      why === 'NotLeader' ? t('It is not the leader.') : t('The request is from an earlier term.'),
+    ],
+  }),
+  ReadIndexReplyIgnored: ({ leader }, server) => ({
+    statement: tSentence('{server} ignored a late ReadIndex reply from {leader}.', {
+      server,
+      leader: formatNodeName(leader),
+    }),
+  }),
+  FollowerReadWaiting: (fact, server) => {
+    const { client, index, lastApplied } = fact
+    return {
+      summary: [
+        t('{server} cannot reply to {client} yet.', { server, client: formatNodeName(client) }),
+        t('It must first apply entry {index}.', { index }),
       ],
-      boldText(`asked ${formatNodeName(leader)} for a readIndex`),
-      ` to serve ${formatPossessiveNodeName(client)} get ${key}`,
-    ),
-  ReadIndexGranted: ({ follower, index, byLease }) =>
-    createFactDescription(
-      boldText(`sent readIndex ${index} to ${formatNodeName(follower)}`),
-      byLease ? ': its lease is still valid' : ': it has finished its leadership check',
-    ),
-  ReadIndexRefused: ({ follower, why }) =>
-    createFactDescription(
-      boldText(`refused ${formatPossessiveNodeName(follower)} ReadIndex request`),
-      why === 'NotLeader' ? ': it is not the leader' : ': the request is from an earlier term',
-    ),
-  ReadIndexReplyIgnored: ({ leader }) =>
-    createFactDescription(`ignored a late ReadIndex reply from ${formatNodeName(leader)}`),
-  FollowerReadWaiting: ({ server, client, key, index, lastApplied }) =>
-    createFactDescriptionWithSummary(
-      [
-        `${formatNodeName(server)} cannot answer ${formatNodeName(client)} yet.`,
-        `It must first apply entry ${index}.`,
+      statement: describeWaitingRead(fact, server),
+      explanation: [
+        t('The readIndex is {index}, but lastApplied is only {lastApplied}.', { index, lastApplied }),
       ],
-      boldText(`keeps ${formatPossessiveNodeName(client)} get ${key} waiting`),
-      `: the readIndex is ${index}, but lastApplied is only ${lastApplied}`,
-    ),
-  FollowerReadFailed: ({ client, key, leader }) =>
-    createFactDescription(
-      boldText(`told ${formatNodeName(client)} to retry get ${key}`),
-      `: it got no readIndex from ${formatNodeName(leader)}`,
-    ),
+    }
+  },
+  FollowerReadFailed: ({ client, key, leader }, server) => ({
+    statement: tSentence('{server} <b>told {client} to retry get {key}</b>.', {
+      server,
+      client: formatNodeName(client),
+      key,
+    }),
+    explanation: [t('It got no readIndex from {leader}.', { leader: formatNodeName(leader) })],
+  }),
 }
 
-function describeReadQuorum({ askedOf }: FactOfKind<'ReadStarted'>): string {
+const describeWaitingRead = (
+  { client, key }: FactOfKind<'ReadStarted' | 'ReadHeld' | 'FollowerReadWaiting'>,
+  server: string,
+) =>
+  tSentence('{server} <b>is holding {client}’s get {key}</b>.', {
+    server,
+    client: formatNodeName(client),
+    key,
+  })
+
+function describeReadQuorum({ askedOf, index }: FactOfKind<'ReadStarted'>): string {
   switch (askedOf) {
     case undefined:
-      return 'a majority'
+      return t('A majority must confirm that it is still the leader (readIndex {index}).', { index })
     case 'Majorities':
-      return 'majorities of the old and the new members'
+      return t(
+        'Majorities of both the old and new members must confirm that it is still the leader (readIndex {index}).',
+        { index },
+      )
     case 'Minority':
-      return 'a minority, which it counts as enough,'
+      return t(
+        'A minority, which it treats as enough, must confirm that it is still the leader (readIndex {index}).',
+        { index },
+      )
     default:
       return unreachable(askedOf)
   }
 }
 
-/** Explains why the server answered the read, as a pair of summary text and technical text. */
-function explainRead(method: FactOfKind<'ReadAnswered'>['way']): readonly [string, string] {
+/** Explains why the server answered the read. */
+function explainRead(method: FactOfKind<'ReadAnswered'>['way']): Reason {
   switch (method.kind) {
     case 'readIndex': {
-      const { heard, unchecked } = method
-      if (heard.length === 0)
-        return ['It needs no confirmation.', 'no other server has to confirm that it leads']
-      return unchecked === true
+      if (method.heard.length === 0)
+        return [t('It needs no confirmation.'), t('No other server has to confirm its leadership.')]
+      const servers = formatNodeList(method.heard)
+      return method.unchecked === true
         ? [
-            'It did not check the replies.',
-            `it did not check the term in the reply from ${formatNodeList(heard)}`,
+            t('It did not check the replies.'),
+            t('It did not check the term in the reply from {servers}.', { servers }),
           ]
-        : ['Others confirmed that it still leads.', `${formatNodeList(heard)} confirmed that it still leads`]
+        : [
+            t('Others confirmed its leadership.'),
+            t('{servers} confirmed that it is still the leader.', { servers }),
+          ]
     }
     case 'lease':
-      return ['Its lease lets it answer alone.', `its lease lasts ${describeDuration(method.left)} more`]
+      return [
+        t('Its lease lets it reply on its own.'),
+        t('Its lease is valid for another {duration}.', { duration: describeDuration(method.left) }),
+      ]
     case 'follower':
       return [
-        'It has applied the leader’s readIndex.',
-        `it has applied the log through readIndex ${method.readIndex}, which it got from ${formatNodeName(method.leader)}`,
+        t('It has caught up to the readIndex.'),
+        t('It has applied the log through readIndex {index}, which it got from {leader}.', {
+          index: method.readIndex,
+          leader: formatNodeName(method.leader),
+        }),
       ]
     case 'stale':
-      return ['It did not ask the leader.', 'stale follower reads are on, so it did not ask the leader']
+      return [
+        t('It did not ask the leader.'),
+        t('Stale follower reads are on, so it did not ask the leader.'),
+      ]
     case 'local':
-      return ['It did not check whether it still leads.', 'it did not check whether it still leads']
+      return simpleReason(t('It did not confirm its leadership.'))
     default:
       return unreachable(method)
   }

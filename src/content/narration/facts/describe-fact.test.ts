@@ -1,7 +1,13 @@
 import { expect, it } from 'vitest'
 import { BREAKABLE_RULES } from '../../../core/raft/model/settings.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
-import { type EventSentence, formatEventSentenceAsText } from '../sentence.ts'
+import { importInChinese } from '../../locales/testing/chinese.ts'
+import {
+  type EventSentence,
+  formatEventSentenceAsText,
+  formatSentenceParts,
+  splitLeadingName,
+} from '../sentence.ts'
 import { describeFact } from './describe-fact.ts'
 import { FACT_SAMPLES } from './testing/fact-samples.ts'
 
@@ -44,4 +50,17 @@ it('each broken rule has a distinct description', () => {
     formatEventSentenceAsText(describeFact({ kind: 'RuleBroken', ...fields } as unknown as Fact)),
   )
   expect(new Set(texts).size).toBe(texts.length)
+})
+
+it('every fact is described in Chinese, beginning with its subject', async () => {
+  const chinese = await importInChinese(() => import('./describe-fact.ts'))
+  for (const [kind, samples] of Object.entries({ ...FACT_SAMPLES, RuleBroken }))
+    for (const fields of samples) {
+      const sentence = chinese.describeFact({ kind, ...fields } as unknown as Fact)
+      expect(splitLeadingName(sentence).name).toBe(sentence.subject)
+      for (const text of [...sentence.summary, formatSentenceParts(sentence.parts)]) {
+        expect(text).toMatch(/\p{Script=Han}.*。$/u)
+        expect(text).not.toMatch(/。 |\p{Script=Han} \p{Script=Han}|\p{Script=Han}\w|\w\p{Script=Han}/u)
+      }
+    }
 })

@@ -1,9 +1,11 @@
 import { unreachable } from '../../../core/base/assert.ts'
-import { formatNodeName, type NodeId } from '../../../core/base/ids.ts'
+import { formatNodeName } from '../../../core/base/ids.ts'
+import { joinSentences } from '../../../core/i18n/join.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { Fact, FactKind } from '../../../core/simulation/facts.ts'
 import type { ExecutedEvent } from '../../../core/simulation/notable-events.ts'
 import { factImportance } from '../../../core/simulation/notable-events.ts'
-import { boldText, type EventSentence } from '../sentence.ts'
+import { type EventSentence, formatSentenceParts, type SentencePart, tSentence } from '../sentence.ts'
 import { BROKEN_RULE_FORMATTERS } from './broken-rules.ts'
 import { CLIENT_FACT_FORMATTERS, CLIENT_READ_FACT_FORMATTERS } from './clients.ts'
 import {
@@ -11,7 +13,7 @@ import {
   LEADERSHIP_TRANSFER_FORMATTERS,
   PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS,
 } from './elections.ts'
-import { createFactDescription, type FactDescription, type FactFormatters } from './fact-description.ts'
+import type { FactDescription, FactFormatters } from './fact-description.ts'
 import { MEMBERSHIP_FACT_FORMATTERS } from './membership.ts'
 import {
   COMMIT_FACT_FORMATTERS,
@@ -22,7 +24,7 @@ import { SITE_FACT_FORMATTERS } from './sites.ts'
 import { SNAPSHOT_FACT_FORMATTERS } from './snapshots.ts'
 import { FAULT_AND_SETTINGS_FORMATTERS, MESSAGE_FACT_FORMATTERS } from './world.ts'
 
-/** Maps every kind of fact to the function that describes it in English. */
+/** Maps every kind of fact to the function that describes it. */
 const FORMATTERS: FactFormatters<FactKind> = {
   ...ELECTION_FACT_FORMATTERS,
   ...PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS,
@@ -40,56 +42,74 @@ const FORMATTERS: FactFormatters<FactKind> = {
   ...BROKEN_RULE_FORMATTERS,
 }
 
-/** Describes a fact in English, with a summary, a technical explanation and the section of the paper. */
+/** Describes a fact with a summary, a technical explanation and the section of the paper. */
 export function describeFact(fact: Fact): EventSentence {
-  const format = FORMATTERS[fact.kind] as (fact: Fact) => FactDescription
-  const { summary, parts, rule } = format(fact)
-  const subject = subjectOf(fact)
+  const description = formatFact(fact)
   return {
-    summary,
-    subject: subject === null ? '' : formatNodeName(subject),
-    parts,
-    rule: 'rule' in fact ? fact.rule : (rule ?? null),
+    summary: description.summary ?? [],
+    subject: nameSubject(fact),
+    parts: appendExplanation(description),
+    rule: 'rule' in fact ? fact.rule : (description.rule ?? null),
     importance: factImportance(fact),
   }
 }
 
-/** Returns the server or client that a fact is about; `null` for the network or the whole cluster. */
-function subjectOf(fact: Fact): NodeId | null {
-  // Both client and server facts can have `client` and `server` fields, but only a server's cite a rule.
-  if ('client' in fact && !('rule' in fact)) return fact.client
-  return 'server' in fact ? fact.server : null
+/** Says what happened in one sentence, without the reason: `S1 stepped down.` */
+export const describeFactBriefly = (fact: Fact): string => formatSentenceParts(formatFact(fact).statement)
+
+function formatFact(fact: Fact): FactDescription {
+  const format = FORMATTERS[fact.kind] as (fact: Fact, subject: string) => FactDescription
+  return format(fact, nameSubject(fact))
 }
 
-/** Returns a sentence for a simulation event that recorded nothing, such as `S1 finished writing to disk`. */
+/** Names the server or client that a fact is about. Empty for the network or the whole cluster. */
+function nameSubject(fact: Fact): string {
+  // Both client and server facts can have `client` and `server` fields, but only a server's cite a rule.
+  if ('client' in fact && !('rule' in fact)) return formatNodeName(fact.client)
+  return 'server' in fact ? formatNodeName(fact.server) : ''
+}
+
+function appendExplanation({ statement, explanation = [] }: FactDescription): readonly SentencePart[] {
+  const start = formatSentenceParts(statement)
+  // The rest includes the space between sentences, if the language has one.
+  const rest = joinSentences(start, ...explanation).slice(start.length)
+  return rest === '' ? statement : [...statement, { text: rest }]
+}
+
+/** Returns a sentence for a simulation event that recorded nothing, such as `S1 finished writing to disk.` */
 export function describeEventWithoutFacts(trigger: ExecutedEvent['what']): EventSentence {
-  const quietSentence = (subject: string, body: FactDescription): EventSentence => ({
-    ...body,
+  const quietSentence = (subject: string, description: FactDescription): EventSentence => ({
+    summary: [],
     subject,
+    parts: appendExplanation(description),
     rule: null,
     importance: 'quiet',
   })
   switch (trigger.kind) {
-    case 'Client':
+    case 'Client': {
       // This is the only client event that produces no fact.
-      return quietSentence(
-        formatNodeName(trigger.client),
-        createFactDescription(boldText('sent no new command'), ': too many are still unanswered'),
-      )
-    case 'Disk':
-      return quietSentence(
-        formatNodeName(trigger.server),
-        createFactDescription(boldText('finished writing'), ' to disk'),
-      )
-    case 'Timer':
-      return quietSentence(
-        formatNodeName(trigger.server),
-        createFactDescription(boldText('had nothing to do'), ' when a timer ran out'),
-      )
+      const client = formatNodeName(trigger.client)
+      return quietSentence(client, {
+        statement: tSentence('{client} <b>sent no new command</b>.', { client }),
+        explanation: [t('Too many are still waiting for a reply.')],
+      })
+    }
+    case 'Disk': {
+      const server = formatNodeName(trigger.server)
+      return quietSentence(server, {
+        statement: tSentence('{server} <b>finished writing</b> to disk.', { server }),
+      })
+    }
+    case 'Timer': {
+      const server = formatNodeName(trigger.server)
+      return quietSentence(server, {
+        statement: tSentence('{server} <b>had nothing to do</b> when a timer expired.', { server }),
+      })
+    }
     case 'Arrival':
     case 'Loss':
     case 'Act':
-      return quietSentence('', createFactDescription(boldText('Nothing changed')))
+      return quietSentence('', { statement: tSentence('<b>Nothing changed</b>.') })
     default:
       return unreachable(trigger)
   }

@@ -1,5 +1,6 @@
 import { unreachable } from '../../../core/base/assert.ts'
-import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
+import { formatNodeName, type Micros } from '../../../core/base/ids.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type {
   ElectionFact,
   LeaderEligibilityFact,
@@ -10,250 +11,327 @@ import type {
 import type { LeadershipTransferFact } from '../../../core/raft/model/membership-facts.ts'
 import type { BreakableRule } from '../../../core/raft/model/settings.ts'
 import { describeMessageKind } from '../messages.ts'
+import { describeDuration, formatNodeList, tSentence } from '../sentence.ts'
 import {
-  boldText,
-  capitalize,
-  describeDuration,
-  formatElapsedTimeSuffix,
-  formatNodeList,
-  formatPossessiveNodeName,
-  spellOutNumber,
-} from '../sentence.ts'
-import {
-  createFactDescription,
-  createFactDescriptionWithSummary,
   describeReplyWaitingForDisk,
+  explainStaleTerm,
   type FactDescription,
   type FactFormatters,
   type FactOfKind,
+  type Reason,
+  simpleReason,
 } from './fact-description.ts'
+
+/** The citation that marks a fact as being about a pre-vote instead of a vote. */
+const PRE_VOTE_RULE = 'Thesis §9.6'
 
 /** Formatters for term changes, votes and elections (Raft §5.1, §5.2, §5.4.1). */
 export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
-  BecameCandidate: (fact) => {
-    const { server, term, again } = fact
+  BecameCandidate: (fact, server) => {
+    const { term, again, heldFor } = fact
     const [summary, reason] = explainCandidacy(fact)
-    return createFactDescriptionWithSummary(
-      [`${formatNodeName(server)} starts ${again ? 'another' : 'an'} election.`, summary],
-      boldText(again ? 'became a candidate again' : 'became a candidate'),
-      ` in term ${term}: ${reason}`,
-      fact.heldFor === undefined ? '' : '; its vote requests are waiting for its disk',
-    )
+    return {
+      summary: [
+        again
+          ? t('{server} starts another election.', { server })
+          : t('{server} starts an election.', { server }),
+        summary,
+      ],
+      statement: again
+        ? tSentence('{server} <b>became a candidate again</b> in term {term}.', { server, term })
+        : tSentence('{server} <b>became a candidate</b> in term {term}.', { server, term }),
+      explanation: [
+        reason,
+        heldFor === undefined ? '' : t('Its vote requests are waiting for a disk write.'),
+      ],
+    }
   },
-  LeaderHasNoElectionTimer: ({ server, term }) =>
-    createFactDescriptionWithSummary(
-      [`${formatNodeName(server)} cannot time out.`, 'It is the leader.'],
-      boldText('has no election timer'),
-      `: it leads term ${term}`,
-    ),
-  VoteRetried: ({ to, rule, heldFor }) =>
-    heldFor !== undefined
-      ? createFactDescription(
-          `queued another vote request for ${formatNodeName(to)}: it is waiting for the disk`,
-        )
-      : createFactDescription(
-          `asked ${formatNodeName(to)} again for its ${rule === 'Thesis §9.6' ? 'pre-vote' : 'vote'}: no answer yet`,
-        ),
+  LeaderHasNoElectionTimer: ({ term }, server) => ({
+    summary: [t('{server} cannot time out.', { server }), t('It is the leader.')],
+    statement: tSentence('{server} <b>has no election timer</b>.', { server }),
+    explanation: [t('It is the leader of term {term}.', { term })],
+  }),
+  VoteRetried: ({ to, rule, heldFor }, server) => {
+    const values = { server, voter: formatNodeName(to) }
+    if (heldFor !== undefined)
+      return {
+        statement: tSentence('{server} queued another vote request for {voter}.', values),
+        explanation: [t('The message is waiting for a disk write.')],
+      }
+    return {
+      statement:
+        rule === PRE_VOTE_RULE
+          ? tSentence('{server} asked {voter} again for its pre-vote.', values)
+          : tSentence('{server} asked {voter} again for its vote.', values),
+      explanation: [t('No reply has arrived yet.')],
+    }
+  },
   VoteGranted: describeVoteGrant,
-  VoteRefused: (fact) => {
-    const [summary, reason] = explainVoteRefusal(fact.why, fact)
-    return createFactDescriptionWithSummary(
-      [`${formatNodeName(fact.server)} does not vote for ${formatNodeName(fact.candidate)}.`, summary],
-      boldText(`refused ${formatPossessiveNodeName(fact.candidate)} vote request`),
-      `: ${reason}`,
-      describeReplyWaitingForDisk(fact),
-    )
+  VoteRefused: (fact, server) => {
+    const values = { server, candidate: formatNodeName(fact.candidate) }
+    const [summary, reason] = explainVoteRefusal(fact)
+    return {
+      summary: [t('{server} does not vote for {candidate}.', values), summary],
+      statement: tSentence('{server} <b>refused {candidate}’s vote request</b>.', values),
+      explanation: [reason, describeReplyWaitingForDisk(fact)],
+    }
   },
-  VoteCounted: (fact) =>
-    createFactDescription(`got ${formatPossessiveNodeName(fact.voter)} vote: ${formatVoteTally(fact)}`),
-  OwnVoteWritten: (fact) =>
-    createFactDescription(`counted its own vote, now that it is on disk: ${formatVoteTally(fact)}`),
-  VoteDenied: ({ voter, term }) =>
-    createFactDescription(`did not get ${formatPossessiveNodeName(voter)} vote in term ${term}`),
-  VoteReplyIgnored: ({ voter, granted, why, rule }) => {
-    // A reply to a PreVote request is not a vote (Thesis §9.6).
-    const answer = rule === 'Thesis §9.6' ? 'answer' : granted ? 'vote' : 'refusal'
-    return createFactDescription(
-      `ignored ${formatPossessiveNodeName(voter)} ${answer}: ${IGNORED_VOTE_REASONS[why]}`,
-    )
+  VoteCounted: (fact, server) => ({
+    statement: tSentence('{server} got {voter}’s vote.', { server, voter: formatNodeName(fact.voter) }),
+    explanation: [describeVoteTally(fact)],
+  }),
+  OwnVoteWritten: (fact, server) => ({
+    statement: tSentence('{server} counted its own vote, which is now on disk.', { server }),
+    explanation: [describeVoteTally(fact)],
+  }),
+  VoteDenied: ({ voter, term }, server) => ({
+    statement: tSentence('{server} did not get {voter}’s vote in term {term}.', {
+      server,
+      voter: formatNodeName(voter),
+      term,
+    }),
+  }),
+  VoteReplyIgnored: ({ voter, granted, why, rule }, server) => {
+    const values = { server, voter: formatNodeName(voter) }
+    const explanation = [IGNORED_VOTE_REASONS[why]]
+    if (rule === PRE_VOTE_RULE)
+      return { statement: tSentence('{server} ignored {voter}’s PreVote reply.', values), explanation }
+    return {
+      statement: granted
+        ? tSentence('{server} ignored {voter}’s vote.', values)
+        : tSentence('{server} ignored {voter}’s refusal.', values),
+      explanation,
+    }
   },
   BecameLeader: describeNewLeader,
   TermAdopted: describeTermChange,
-  YieldedToLeader: ({ server, rule, leader, term }) => {
+  YieldedToLeader: ({ rule, leader, term }, server) => {
+    const values = { server, leader: formatNodeName(leader), term }
     // A pre-candidate never started an election, so it has none to give up.
-    if (rule === 'Thesis §9.6')
-      return createFactDescriptionWithSummary(
-        [`${formatNodeName(server)} no longer wants to lead.`, `${formatNodeName(leader)} leads already.`],
-        boldText('abandoned its pre-vote'),
-        `: ${formatNodeName(leader)} leads term ${term}`,
-      )
-    return createFactDescriptionWithSummary(
-      [`${formatNodeName(server)} gives up its election.`, `${formatNodeName(leader)} has won term ${term}.`],
-      boldText('became a follower again'),
-      `: ${formatNodeName(leader)} was elected leader of term ${term}`,
-    )
+    if (rule === PRE_VOTE_RULE)
+      return {
+        summary: [t('{server} abandons its pre-vote.', values), t('{leader} is already the leader.', values)],
+        statement: tSentence('{server} <b>abandoned its pre-vote</b>.', values),
+        explanation: [t('{leader} is the leader of term {term}.', values)],
+      }
+    return {
+      summary: [t('{server} abandons its election.', values), t('{leader} has won term {term}.', values)],
+      statement: tSentence('{server} <b>became a follower again</b>.', values),
+      explanation: [t('{leader} was elected leader of term {term}.', values)],
+    }
   },
 }
 
-function describeNewLeader({ server, term, voters, servers }: FactOfKind<'BecameLeader'>): FactDescription {
-  const leads = `${formatNodeName(server)} leads now.`
-  const elected = boldText(`was elected leader of term ${term}`)
+function describeNewLeader(fact: FactOfKind<'BecameLeader'>, server: string): FactDescription {
+  const { term, voters, servers } = fact
+  const headline = t('{server} is now the leader.', { server })
   // An imported trace may not record the votes.
-  if (voters.length === 0) return createFactDescriptionWithSummary([leads], elected)
-  const others = voters.filter((voter) => voter !== server)
-  const count = capitalize(spellOutNumber(voters.length))
-  return createFactDescriptionWithSummary(
-    [
-      leads,
-      servers === 1
-        ? 'It is the only member.'
-        : `${count} of ${spellOutNumber(servers)} servers voted for it.`,
+  if (voters.length === 0)
+    return {
+      summary: [headline],
+      statement: tSentence('{server} <b>was elected leader of term {term}</b>.', { server, term }),
+    }
+  const others = voters.filter((voter) => voter !== fact.server)
+  const values = { server, term, voters: formatNodeList(others), votes: voters.length, total: servers }
+  return {
+    summary: [
+      headline,
+      servers === 1 ? t('It is the only member.') : t('It got {votes} of {total} votes.', values),
     ],
-    elected,
-    ` with ${others.length === 0 ? 'its own vote' : `votes from ${formatNodeList(others)}`}`,
-    ` (${voters.length} of ${servers})`,
-  )
+    statement:
+      others.length === 0
+        ? tSentence(
+            '{server} <b>was elected leader of term {term}</b> with its own vote ({votes} of {total}).',
+            values,
+          )
+        : tSentence(
+            '{server} <b>was elected leader of term {term}</b> with votes from {voters} ({votes} of {total}).',
+            values,
+          ),
+  }
 }
-
-/** An explanation in two wordings: the first for beginners, the second technical. */
-type Reason = readonly [string, string]
 
 function explainCandidacy({ why, term, again, waited }: FactOfKind<'BecameCandidate'>): Reason {
   switch (why) {
     case 'TimedOut':
       return again
-        ? [
-            'It did not win the last one.',
-            `it had no majority in term ${term - 1}${formatElapsedTimeSuffix(waited)}`,
-          ]
-        : ['It hears from no leader.', `its election timer ran out${formatElapsedTimeSuffix(waited)}`]
+        ? [t('It did not win the last one.'), explainLostElection(term - 1, waited)]
+        : [t('It has not heard from a leader in time.'), explainElectionTimeout(waited)]
     case 'Forced':
-      return ['It was made to time out.', 'it was made to time out']
+      return simpleReason(t('It was forced to time out.'))
     case 'PreVotes':
-      return ['It won the pre-vote.', 'a majority granted its pre-vote']
+      return [t('It won the pre-vote.'), t('A majority granted its pre-vote.')]
     case 'FewPreVotes':
-      return ['It counts a minority as enough.', 'a minority would vote for it, and it counts that as enough']
+      return [
+        t('It treats a minority as enough.'),
+        t('Only a minority would vote for it, but it treats that as enough.'),
+      ]
     case 'Transfer':
-      return ['The leader asked it to take over.', 'the leader is handing over to it']
+      return [t('The leader asked it to take over.'), t('The leader is transferring leadership to it.')]
     default:
       return unreachable(why)
   }
 }
 
-function describeVoteGrant(fact: FactOfKind<'VoteGranted'>): FactDescription {
-  const { server, candidate, term, again, mayHaveVoted, broke = [] } = fact
-  if (again)
-    return createFactDescription(
-      `repeated its vote for ${formatNodeName(candidate)} in term ${term}`,
-      describeReplyWaitingForDisk(fact),
-    )
-  const unused = mayHaveVoted ? 'it had no record of a vote' : 'it had not voted yet'
-  const isFirst = !broke.includes('voteTwice')
-  const reasons = [...(isFirst ? [unused] : []), ...explainLogCheck(candidate, broke)]
-  return createFactDescriptionWithSummary(
-    [
-      `${formatNodeName(server)} votes for ${formatNodeName(candidate)}.`,
-      ...(isFirst ? ['Each server has one vote in a term.'] : []),
-    ],
-    boldText(`voted for ${formatNodeName(candidate)} in term ${term}`),
-    reasons.length === 0 ? '' : `: ${reasons.join(', and ')}`,
-    describeReplyWaitingForDisk(fact),
-  )
+const explainElectionTimeout = (waited: Micros | null): string =>
+  waited === null
+    ? t('Its election timer expired.')
+    : t('Its election timer expired after {duration}.', { duration: describeDuration(waited) })
+
+const explainLostElection = (term: number, waited: Micros | null): string =>
+  waited === null
+    ? t('It had no majority in term {term}.', { term })
+    : t('It had no majority in term {term} after {duration}.', { term, duration: describeDuration(waited) })
+
+function describeVoteGrant(fact: FactOfKind<'VoteGranted'>, server: string): FactDescription {
+  const values = { server, candidate: formatNodeName(fact.candidate), term: fact.term }
+  if (fact.again)
+    return {
+      statement: tSentence('{server} repeated its vote for {candidate} in term {term}.', values),
+      explanation: [describeReplyWaitingForDisk(fact)],
+    }
+  const headline = t('{server} votes for {candidate}.', values)
+  return {
+    summary: fact.broke?.includes('voteTwice')
+      ? [headline]
+      : [headline, t('Each server has one vote per term.')],
+    statement: tSentence('{server} <b>voted for {candidate} in term {term}</b>.', values),
+    explanation: [explainVoteGrant(fact), describeReplyWaitingForDisk(fact)],
+  }
 }
 
-/**
- * Returns a phrase saying that the candidate's log is up to date (§5.4.1), or an empty string if the voter
- * skipped that check.
- */
-const explainLogCheck = (candidate: ServerId, broke: readonly BreakableRule[] = []): readonly string[] =>
-  broke.some((rule) => rule !== 'voteTwice')
-    ? []
-    : [`${formatPossessiveNodeName(candidate)} log is at least as up to date`]
+/** Names the conditions for a vote (§5.2, §5.4.1), except those that the voter broke. */
+function explainVoteGrant({ candidate, mayHaveVoted, broke }: FactOfKind<'VoteGranted'>): string {
+  const values = { candidate: formatNodeName(candidate) }
+  if (broke?.includes('voteTwice'))
+    return passedLogCheck(broke) ? t('{candidate}’s log is at least as up-to-date.', values) : ''
+  if (!passedLogCheck(broke))
+    return mayHaveVoted ? t('It had no record of a vote.') : t('It had not voted yet.')
+  return mayHaveVoted
+    ? t('It had no record of a vote, and {candidate}’s log is at least as up-to-date.', values)
+    : t('It had not voted yet, and {candidate}’s log is at least as up-to-date.', values)
+}
 
-function explainVoteRefusal(
-  refusal: VoteRefusalReason,
-  { server, candidate, term }: Pick<FactOfKind<'VoteRefused'>, 'server' | 'candidate' | 'term'>,
-): Reason {
-  switch (refusal.kind) {
+/** Whether a voter that broke the given rules still found the candidate's log up-to-date (§5.4.1). */
+const passedLogCheck = (broke: readonly BreakableRule[] = []): boolean =>
+  broke.every((rule) => rule === 'voteTwice')
+
+function explainVoteRefusal({
+  why,
+  server,
+  candidate,
+  term,
+}: FactOfKind<'VoteRefused' | 'PreVoteRefused'>): Reason {
+  switch (why.kind) {
     case 'StaleTerm':
-      return [`Term ${term} is over.`, `term ${term} is stale; the current term is ${refusal.mine}`]
-    case 'HearsLeader': {
-      if (refusal.leader === server) return ['It is the leader itself.', 'it is the leader itself']
+      return [t('Term {term} is over.', { term }), explainStaleTerm(term, why.mine)]
+    case 'HearsLeader':
+      if (why.leader === server) return simpleReason(t('It is the leader itself.'))
       // With leases, a server that has just restarted must assume that it heard from a leader (Thesis
       // §6.4.1).
-      const heard =
-        refusal.leader === null
-          ? 'may have just heard from a leader'
-          : `has just heard from leader ${formatNodeName(refusal.leader)}`
-      return [`It ${heard}.`, `it ${heard}`]
-    }
+      return simpleReason(
+        why.leader === null
+          ? t('It may have just heard from a leader.')
+          : t('It has just heard from leader {leader}.', { leader: formatNodeName(why.leader) }),
+      )
     case 'AlreadyVoted': {
-      const whom = refusal.votedFor === server ? 'itself' : formatNodeName(refusal.votedFor)
-      return [`It has already voted for ${whom}.`, `it has already voted for ${whom} in term ${term}`]
+      if (why.votedFor === server)
+        return [
+          t('It has already voted for itself.'),
+          t('It has already voted for itself in term {term}.', { term }),
+        ]
+      const values = { candidate: formatNodeName(why.votedFor), term }
+      return [
+        t('It has already voted for {candidate}.', values),
+        t('It has already voted for {candidate} in term {term}.', values),
+      ]
     }
     case 'LogBehind':
       return [
-        `It has entries that ${formatNodeName(candidate)} lacks.`,
-        explainLogBehind(refusal, server, candidate),
+        t('It has entries that {candidate} lacks.', { candidate: formatNodeName(candidate) }),
+        explainLogBehind(why, formatNodeName(server), formatNodeName(candidate)),
       ]
     default:
-      return unreachable(refusal)
+      return unreachable(why)
   }
 }
 
 /**
- * Explains why the candidate's log is less up to date than the voter's: by last term, or else by length
+ * Explains why the candidate's log is less up-to-date than the voter's: by last term, or else by length
  * (§5.4.1).
  */
 function explainLogBehind(
   { mine, theirs }: VoteRefusalReason & { kind: 'LogBehind' },
-  server: ServerId,
-  candidate: ServerId,
+  server: string,
+  candidate: string,
 ): string {
-  if (theirs.index === 0) return `${formatPossessiveNodeName(candidate)} log is empty`
-  return mine.term === theirs.term
-    ? `both logs end in term ${mine.term}, but ${formatPossessiveNodeName(server)} is longer (${mine.index} entries, not ${theirs.index})`
-    : `${formatPossessiveNodeName(server)} log ends in term ${mine.term}, ${formatPossessiveNodeName(candidate)} only in term ${theirs.term}`
+  if (theirs.index === 0) return t('{candidate}’s log is empty.', { candidate })
+  if (mine.term === theirs.term)
+    return t(
+      'Both logs end in term {term}, but {server}’s is longer ({length} entries vs. {candidateLength}).',
+      {
+        server,
+        term: mine.term,
+        length: mine.index,
+        candidateLength: theirs.index,
+      },
+    )
+  return t('{server}’s log ends in term {term}, but {candidate}’s ends in term {candidateTerm}.', {
+    server,
+    term: mine.term,
+    candidate,
+    candidateTerm: theirs.term,
+  })
 }
 
-/** Formats a vote count. Under joint consensus, the old and new voters are counted separately (§6). */
-function formatVoteTally({ votes, needed, joint }: VoteTally): string {
-  if (joint === null) return `${votes} of the ${needed} it needs`
-  return `${votes} of the ${needed} it needs from the old members, ${joint.votes} of ${joint.needed} from the new`
+/** Describes a vote count. Under joint consensus, the old and new voters are counted separately (§6). */
+function describeVoteTally({ votes, needed, joint }: VoteTally): string {
+  if (joint === null) return t('It has {votes} of the {needed} it needs.', { votes, needed })
+  return t(
+    'It has {votes} of the {needed} it needs from the old members, and {newVotes} of {newNeeded} from the new.',
+    {
+      votes,
+      needed,
+      newVotes: joint.votes,
+      newNeeded: joint.needed,
+    },
+  )
 }
 
 const IGNORED_VOTE_REASONS: Readonly<Record<FactOfKind<'VoteReplyIgnored'>['why'], string>> = {
-  OldElection: 'it is from an earlier term',
-  NotCandidate: 'the election is over',
-  CountedBefore: 'it is a repetition',
+  OldElection: t('The reply is from an earlier term.'),
+  NotCandidate: t('The election is over.'),
+  CountedBefore: t('The reply is a duplicate.'),
 }
 
-function describeTermChange({
-  server,
-  was,
-  term,
-  role,
-  from,
-  message,
-}: FactOfKind<'TermAdopted'>): FactDescription {
-  const reason = `: ${formatPossessiveNodeName(from)} ${describeMessageKind(message)} has a higher term (${term}, not ${was})`
-  const newer = `A newer term has begun: term ${term}.`
+function describeTermChange(
+  { was, term, role, from, message }: FactOfKind<'TermAdopted'>,
+  server: string,
+): FactDescription {
+  const explanation = [
+    t('{message} has a higher term ({term} > {oldTerm}).', {
+      message: describeMessageKind(message, from),
+      term,
+      oldTerm: was,
+    }),
+  ]
+  const reason = t('It has seen a higher term, {term}.', { term })
   switch (role) {
     case 'leader':
-      return createFactDescriptionWithSummary(
-        [`${formatNodeName(server)} no longer leads.`, newer],
-        boldText('stepped down'),
-        reason,
-      )
+      return {
+        summary: [t('{server} steps down.', { server }), reason],
+        statement: tSentence('{server} <b>stepped down</b>.', { server }),
+        explanation,
+      }
     case 'candidate':
-      return createFactDescriptionWithSummary(
-        [`${formatNodeName(server)} gives up its election.`, newer],
-        boldText('gave up its election'),
-        reason,
-      )
+      return {
+        summary: [t('{server} abandons its election.', { server }), reason],
+        statement: tSentence('{server} <b>abandoned its election</b>.', { server }),
+        explanation,
+      }
     case 'pre-candidate':
     case 'follower':
-      return createFactDescription(boldText(`moved to term ${term}`), reason)
+      return { statement: tSentence('{server} <b>moved to term {term}</b>.', { server, term }), explanation }
     default:
       return unreachable(role)
   }
@@ -266,66 +344,89 @@ function describeTermChange({
 export const PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS: FactFormatters<
   (PreVoteFact | LeaderEligibilityFact)['kind']
 > = {
-  PreVoteStarted: (fact) =>
-    createFactDescriptionWithSummary(
-      [`${formatNodeName(fact.server)} asks whether it could win.`, 'Its term stays the same.'],
-      boldText(`started ${fact.again ? 'another' : 'a'} pre-vote for term ${fact.term}`),
-      `: ${explainPreVote(fact)}`,
-    ),
-  PreVoteGranted: ({ candidate, term, broke }) => {
-    const reason = ['it hears no leader', ...explainLogCheck(candidate, broke)].join(', and ')
-    return createFactDescription(
-      boldText(`would vote for ${formatNodeName(candidate)} in term ${term}`),
-      `: ${reason}`,
-    )
+  PreVoteStarted: (fact, server) => ({
+    summary: [t('{server} asks whether it could win.', { server }), t('Its term stays the same.')],
+    statement: fact.again
+      ? tSentence('{server} <b>started another pre-vote for term {term}</b>.', { server, term: fact.term })
+      : tSentence('{server} <b>started a pre-vote for term {term}</b>.', { server, term: fact.term }),
+    explanation: [explainPreVote(fact)],
+  }),
+  PreVoteGranted: ({ candidate, term, broke }, server) => {
+    const values = { server, candidate: formatNodeName(candidate), term }
+    return {
+      statement: tSentence('{server} <b>would vote for {candidate} in term {term}</b>.', values),
+      explanation: [
+        passedLogCheck(broke)
+          ? t(
+              'It has not heard from a leader recently, and {candidate}’s log is at least as up-to-date.',
+              values,
+            )
+          : t('It has not heard from a leader recently.'),
+      ],
+    }
   },
-  PreVoteRefused: (fact) => {
-    const [summary, reason] = explainVoteRefusal(fact.why, fact)
-    const candidate = formatNodeName(fact.candidate)
-    return createFactDescriptionWithSummary(
-      [`${formatNodeName(fact.server)} would not vote for ${candidate}.`, summary],
-      boldText(`refused ${formatPossessiveNodeName(fact.candidate)} pre-vote`),
-      `: ${reason}`,
-    )
+  PreVoteRefused: (fact, server) => {
+    const values = { server, candidate: formatNodeName(fact.candidate) }
+    const [summary, reason] = explainVoteRefusal(fact)
+    return {
+      summary: [t('{server} would not vote for {candidate}.', values), summary],
+      statement: tSentence('{server} <b>refused {candidate}’s pre-vote</b>.', values),
+      explanation: [reason],
+    }
   },
-  PreVoteCounted: (fact) =>
-    createFactDescription(`got ${formatPossessiveNodeName(fact.voter)} pre-vote: ${formatVoteTally(fact)}`),
-  PreVoteDenied: ({ voter, term }) =>
-    createFactDescription(`did not get ${formatPossessiveNodeName(voter)} pre-vote for term ${term}`),
-  SteppedDown: ({ server, why }) => {
-    const [summary, technical] = explainStepDown(why)
-    return createFactDescriptionWithSummary(
-      [`${formatNodeName(server)} no longer leads.`, summary],
-      boldText('stepped down'),
-      `: ${technical}`,
-    )
+  PreVoteCounted: (fact, server) => ({
+    statement: tSentence('{server} got {voter}’s pre-vote.', { server, voter: formatNodeName(fact.voter) }),
+    explanation: [describeVoteTally(fact)],
+  }),
+  PreVoteDenied: ({ voter, term }, server) => ({
+    statement: tSentence('{server} did not get {voter}’s pre-vote for term {term}.', {
+      server,
+      voter: formatNodeName(voter),
+      term,
+    }),
+  }),
+  SteppedDown: ({ why }, server) => {
+    const [summary, reason] = explainStepDown(why)
+    return {
+      summary: [t('{server} steps down.', { server }), summary],
+      statement: tSentence('{server} <b>stepped down</b>.', { server }),
+      explanation: [reason],
+    }
   },
-  NotStanding: ({ why }) =>
-    createFactDescription(boldText('does not start an election'), `: ${NO_ELECTION_REASONS[why]}`),
+  NotStanding: ({ why }, server) => ({
+    statement: tSentence('{server} <b>did not start an election</b>.', { server }),
+    explanation: [NO_ELECTION_REASONS[why]],
+  }),
 }
 
 const NO_ELECTION_REASONS: Readonly<Record<FactOfKind<'NotStanding'>['why'], string>> = {
-  NoConfiguration: 'it does not belong to a cluster yet',
-  NotAMember: 'it is not a member of its latest configuration',
-  Learner: 'it is a learner',
-  Lends: 'its leader’s lease may depend on it not voting',
+  NoConfiguration: t('It does not belong to a cluster yet.'),
+  NotAMember: t('It is not a member of its latest configuration.'),
+  Learner: t('It is a learner.'),
+  Lends: t('The leader’s lease may depend on it not voting.'),
 }
 
 function explainPreVote({ again, waited, forced }: FactOfKind<'PreVoteStarted'>): string {
-  if (forced) return 'it was made to time out'
-  return again
-    ? `it did not get a majority of pre-votes${waited === null ? '' : ` within ${describeDuration(waited)}`}`
-    : `its election timer ran out${formatElapsedTimeSuffix(waited)}`
+  if (forced) return t('It was forced to time out.')
+  if (!again) return explainElectionTimeout(waited)
+  return waited === null
+    ? t('It did not get a majority of pre-votes.')
+    : t('It did not get a majority of pre-votes within {duration}.', { duration: describeDuration(waited) })
 }
 
-function explainStepDown(reason: FactOfKind<'SteppedDown'>['why']): readonly [string, string] {
+function explainStepDown(reason: FactOfKind<'SteppedDown'>['why']): Reason {
   switch (reason.kind) {
-    case 'NoQuorum': {
-      const heard = reason.heard.length === 0 ? 'no server' : `only ${formatNodeList(reason.heard)}`
-      return ['It heard from too few servers.', `it heard from ${heard} within an election timeout`]
-    }
+    case 'NoQuorum':
+      return [
+        t('It heard from too few servers.'),
+        reason.heard.length === 0
+          ? t('It did not hear from any server within an election timeout.')
+          : t('It heard from only {servers} within an election timeout.', {
+              servers: formatNodeList(reason.heard),
+            }),
+      ]
     case 'Removed':
-      return ['It is no longer a member.', 'the configuration without it is committed']
+      return [t('It is no longer a member.'), t('The configuration that excludes it is committed.')]
     default:
       return unreachable(reason)
   }
@@ -333,68 +434,82 @@ function explainStepDown(reason: FactOfKind<'SteppedDown'>['why']): readonly [st
 
 /** Formatters for leadership transfer (Thesis §3.10). */
 export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<LeadershipTransferFact['kind']> = {
-  TransferStarted: ({ server, to, behind }) =>
-    createFactDescriptionWithSummary(
-      [`${formatNodeName(server)} hands leadership over to ${formatNodeName(to)}.`, 'Commands have to wait.'],
-      boldText(`started to hand leadership over to ${formatNodeName(to)}`),
-      ', and takes no commands until then',
-      behind ? `; ${formatNodeName(to)} must acknowledge the rest of the log first` : '',
-    ),
-  TransferRefused: (fact) =>
-    createFactDescriptionWithSummary(
-      [
-        `${formatNodeName(fact.server)} does not hand leadership over.`,
-        `${capitalize(explainTransferRefusal(fact))}.`,
-      ],
-      boldText(
-        `did not hand leadership over to ${fact.to === fact.server ? 'itself' : formatNodeName(fact.to)}`,
+  TransferStarted: ({ to, behind }, server) => {
+    const values = { server, target: formatNodeName(to) }
+    return {
+      summary: [t('{server} is transferring leadership to {target}.', values), t('Commands have to wait.')],
+      statement: tSentence(
+        '{server} <b>started transferring leadership to {target}</b> and stopped accepting commands.',
+        values,
       ),
-      `: ${explainTransferRefusal(fact)}`,
-    ),
-  TimeoutNowSent: ({ server, to }) =>
-    createFactDescriptionWithSummary(
-      [
-        `${formatNodeName(server)} tells ${formatNodeName(to)} to start an election.`,
-        `${formatNodeName(to)} acknowledged the whole log.`,
+      explanation: behind ? [t('{target} must acknowledge the rest of the log first.', values)] : [],
+    }
+  },
+  TransferRefused: (fact, server) => {
+    const reason = explainTransferRefusal(fact)
+    return {
+      summary: [t('{server} does not transfer leadership.', { server }), reason],
+      statement:
+        fact.to === fact.server
+          ? tSentence('{server} <b>did not transfer leadership to itself</b>.', { server })
+          : tSentence('{server} <b>did not transfer leadership to {target}</b>.', {
+              server,
+              target: formatNodeName(fact.to),
+            }),
+      explanation: [reason],
+    }
+  },
+  TimeoutNowSent: ({ to }, server) => {
+    const values = { server, target: formatNodeName(to) }
+    const reason = t('{target} has acknowledged the whole log.', values)
+    return {
+      summary: [t('{server} tells {target} to start an election.', values), reason],
+      statement: tSentence('{server} <b>told {target} to start an election</b>.', values),
+      explanation: [reason],
+    }
+  },
+  TimeoutNowTaken: ({ leader }, server) => ({
+    summary: [t('{server} does not wait for a timeout.', { server }), t('The leader asked it to take over.')],
+    statement: tSentence('{server} <b>did not wait for its election timer</b>.', { server }),
+    explanation: [t('Leader {leader} told it to start an election.', { leader: formatNodeName(leader) })],
+  }),
+  TimeoutNowIgnored: ({ leader, why }, server) => ({
+    statement: tSentence('{server} ignored {leader}’s TimeoutNow.', {
+      server,
+      leader: formatNodeName(leader),
+    }),
+    explanation: [IGNORED_TIMEOUT_NOW_REASONS[why]],
+  }),
+  TransferAbandoned: ({ to }, server) => {
+    const values = { server, target: formatNodeName(to) }
+    return {
+      summary: [
+        t('{server} remains the leader.', values),
+        t('It did not see {target} take over in time.', values),
       ],
-      boldText(`told ${formatNodeName(to)} to start an election`),
-      `: ${formatNodeName(to)} has acknowledged the whole log`,
-    ),
-  TimeoutNowTaken: ({ server, leader }) =>
-    createFactDescriptionWithSummary(
-      [`${formatNodeName(server)} does not wait for a timeout.`, 'The leader asked it to take over.'],
-      boldText('did not wait for its election timer'),
-      `: leader ${formatNodeName(leader)} told it to start an election`,
-    ),
-  TimeoutNowIgnored: ({ leader, why }) =>
-    createFactDescription(
-      `ignored ${formatPossessiveNodeName(leader)} TimeoutNow: ${IGNORED_TIMEOUT_NOW_REASONS[why]}`,
-    ),
-  TransferAbandoned: ({ server, to }) =>
-    createFactDescriptionWithSummary(
-      [`${formatNodeName(server)} stays leader.`, `It did not see ${formatNodeName(to)} take over in time.`],
-      boldText('abandoned the transfer'),
-      `, and takes commands again: it did not see ${formatNodeName(to)} take over within an election timeout`,
-    ),
+      statement: tSentence('{server} <b>abandoned the transfer</b> and resumed accepting commands.', values),
+      explanation: [t('It did not see {target} take over within an election timeout.', values)],
+    }
+  },
 }
 
 function explainTransferRefusal({ why, to }: FactOfKind<'TransferRefused'>): string {
   switch (why) {
     case 'NotLeader':
-      return 'it does not lead'
+      return t('It is not the leader.')
     case 'NotAVoter':
-      return `${formatNodeName(to)} has no vote`
+      return t('{server} is not a voter.', { server: formatNodeName(to) })
     case 'Itself':
-      return 'it leads already'
+      return t('It is already the leader.')
     case 'UnderWay':
-      return 'it is already handing over'
+      return t('A transfer is already in progress.')
     default:
       return unreachable(why)
   }
 }
 
 const IGNORED_TIMEOUT_NOW_REASONS: Readonly<Record<FactOfKind<'TimeoutNowIgnored'>['why'], string>> = {
-  StaleTerm: 'that term is over',
-  Leader: 'it is the leader itself',
-  NotAMember: 'it is not a member',
+  StaleTerm: t('The request is from an earlier term.'),
+  Leader: t('It is the leader itself.'),
+  NotAMember: t('It is not a member.'),
 }

@@ -64,5 +64,5 @@ test('the Mermaid export keeps only the end of a long history', () => {
     .trim()
     .split('\n')
   expect(lines).toHaveLength(302)
-  expect(lines[1]).toBe('  %% 100 earlier lines are left out')
+  expect(lines[1]).toBe('  %% 100 earlier lines omitted')
 })

@@ -1,7 +1,13 @@
 import { formatNodeName } from '../../../core/base/ids.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { FactRecord, MessageRecord } from '../../../core/simulation/records.ts'
 import { formatMessageTitle } from '../messages.ts'
-import { describeDuration, formatEventSentenceAsText } from '../sentence.ts'
+import {
+  describeDuration,
+  formatEventSentenceAsText,
+  formatSentenceParts,
+  splitLeadingName,
+} from '../sentence.ts'
 import { describeFact } from './describe-fact.ts'
 
 /** Formats a run's history with one line per fact: `182.3 ms S3 was elected leader of term 1 … §5.2`. */
@@ -40,10 +46,11 @@ export function formatHistoryAsMermaid(
     .filter(({ routine }) => !routine)
     .map((message) => ({ event: message.event, text: formatArrow(message) }))
   const notes = facts.flatMap(({ event, fact }) => {
-    const { subject, parts, importance } = describeFact(fact)
+    const sentence = describeFact(fact)
+    const { subject, parts, importance } = sentence
     // Keep notes short by using only the emphasized text, without the explanation.
     const strong = parts.filter((part) => part.strong === true)
-    const text = (strong.length > 0 ? strong : parts).map((part) => part.text).join(' ')
+    const text = formatSentenceParts(strong.length > 0 ? strong : splitLeadingName(sentence).rest)
     return importance === 'notable' && subject !== ''
       ? [{ event, text: `Note over ${subject}: ${escapeMermaid(text)}` }]
       : []
@@ -51,7 +58,12 @@ export function formatHistoryAsMermaid(
   // The sort is stable, so an event's notes precede the messages that it sends.
   const lines = [...notes, ...arrows].sort((a, b) => a.event - b.event)
   const omitted = lines.length - MAX_DIAGRAM_LINES
-  const omissionNote = omitted > 0 ? [`%% ${omitted} earlier lines are left out`] : []
+  const omissionNote =
+    omitted > 0
+      ? [
+          `%% ${t('{count, plural, one {# earlier line} other {# earlier lines}} omitted', { count: omitted })}`,
+        ]
+      : []
   return ['sequenceDiagram', ...omissionNote, ...lines.slice(-MAX_DIAGRAM_LINES).map(({ text }) => text)]
     .join('\n  ')
     .concat('\n')
@@ -59,8 +71,15 @@ export function formatHistoryAsMermaid(
 
 function formatArrow({ from, to, kind, tone, lost }: MessageRecord): string {
   const line = kind.endsWith('Reply') ? '--' : '-'
-  const answer = tone === 'accepted' || tone === 'refused' ? `, ${tone}` : ''
-  return `${formatNodeName(from)}${line}${lost ? 'x' : '>>'}${formatNodeName(to)}: ${formatMessageTitle(kind)}${answer}${lost ? ', lost' : ''}`
+  const title = formatMessageTitle(kind)
+  const answered =
+    tone === 'accepted'
+      ? t('{message}, accepted', { message: title })
+      : tone === 'refused'
+        ? t('{message}, rejected', { message: title })
+        : title
+  const label = lost ? t('{message}, lost', { message: answered }) : answered
+  return `${formatNodeName(from)}${line}${lost ? 'x' : '>>'}${formatNodeName(to)}: ${label}`
 }
 
 /** Escapes `#` and `;`, which are special characters in Mermaid. */

@@ -1,117 +1,160 @@
 import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import { type Configuration, isLearner, listLearners } from '../../../core/raft/model/configuration.ts'
-import { describeMembershipRefusal } from '../../../core/raft/model/format-command.ts'
 import type { MembershipFact } from '../../../core/raft/model/membership-facts.ts'
-import { boldText, capitalize, describeDuration, formatNodeList, pluralForm, pluralize } from '../sentence.ts'
-import type { FactOfKind } from './fact-description.ts'
+import { describeDuration, formatNodeList, type SentencePart, tSentence } from '../sentence.ts'
 import {
-  createFactDescription,
-  createFactDescriptionWithSummary,
   type FactDescription,
   type FactFormatters,
+  type FactOfKind,
+  type Reason,
+  simpleReason,
 } from './fact-description.ts'
 
 /** Formatters for cluster membership changes (Raft §6, Thesis ch. 4). */
 export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> = {
   ConfigurationAppended: describeNewConfiguration,
   ConfigurationAdopted: describeNewConfiguration,
-  ConfigurationRolledBack: ({ server, index, configuration }) =>
-    createFactDescriptionWithSummary(
-      [
-        `${formatNodeName(server)} again ${summarizeMembers(configuration)}.`,
-        'The change is gone from its log.',
-      ],
-      boldText(`again ${describeMembers(configuration, server)}`),
-      `: entry ${index} is no longer in its log`,
-    ),
-  ChangeHeld: ({ server, why }) => {
-    const [summary, technical] = POSTPONED_CHANGE_REASONS[why]
-    return createFactDescriptionWithSummary(
-      [`${formatNodeName(server)} postpones the change.`, summary],
-      boldText('postponed the membership change'),
-      `: ${technical}`,
-    )
+  ConfigurationRolledBack: ({ server: id, index, configuration }, server) => ({
+    summary: [summarizeMembers(configuration, server), t('The change was rolled back.')],
+    statement: describeMembers(configuration, id),
+    explanation: [t('It rolled back the change, because entry {index} is no longer in its log.', { index })],
+  }),
+  ChangeHeld: ({ why }, server) => {
+    const [summary, reason] = POSTPONED_CHANGE_REASONS[why]
+    return {
+      summary: [t('{server} postpones the change.', { server }), summary],
+      statement: tSentence('{server} <b>postponed the membership change</b>.', { server }),
+      explanation: [reason],
+    }
   },
-  ChangeRefused: ({ server, why }) =>
-    createFactDescriptionWithSummary(
-      [`${formatNodeName(server)} refuses the change.`, `${capitalize(describeMembershipRefusal(why))}.`],
-      boldText('refused the membership change'),
-      `: ${describeMembershipRefusal(why)}`,
-    ),
-  ChangeNeedless: () =>
-    createFactDescription(boldText('made no change'), ': the cluster already has these members'),
-  CatchUpStarted: ({ server, learners, upTo }) =>
-    createFactDescriptionWithSummary(
-      [
-        `${formatNodeName(server)} lets ${formatNodeList(learners)} catch up first.`,
-        `Until then, ${pluralForm(learners.length, 'it has', 'they have')} no vote.`,
+  ChangeRefused: ({ why }, server) => ({
+    summary: [t('{server} refuses the change.', { server }), CHANGE_REFUSAL_REASONS[why]],
+    statement: tSentence('{server} <b>refused the membership change</b>.', { server }),
+    explanation: [CHANGE_REFUSAL_REASONS[why]],
+  }),
+  ChangeNeedless: (_, server) => ({
+    statement: tSentence('{server} <b>made no change</b>.', { server }),
+    explanation: [t('The cluster already has these members.')],
+  }),
+  CatchUpStarted: ({ learners, upTo }, server) => {
+    const values = { server, learners: formatNodeList(learners), index: upTo }
+    return {
+      summary: [
+        t('{server} lets {learners} catch up first.', values),
+        learners.length === 1 ? t('Until then, it has no vote.') : t('Until then, they have no vote.'),
       ],
-      boldText(`helps ${formatNodeList(learners)} catch up`),
-      `: ${formatNodeList(learners)} must have the log up to entry ${upTo} first`,
-    ),
-  CatchUpRoundDone: ({ learners, round, took, fast }) =>
-    createFactDescription(
-      boldText(`helped ${formatNodeList(learners)} catch up`),
-      `: round ${round} took ${describeDuration(took)}, ${fast ? 'fast enough to join' : 'too slow to join'}`,
-    ),
-  CatchUpGivenUp: ({ server, learners, rounds }) =>
-    createFactDescriptionWithSummary(
-      [
-        `${formatNodeName(server)} gives up adding ${formatNodeList(learners)}.`,
-        'Catching up took too long.',
+      statement: tSentence('{server} <b>is helping {learners} catch up</b>.', values),
+      explanation: [t('{learners} must first have the log up to entry {index}.', values)],
+    }
+  },
+  CatchUpRoundDone: ({ learners, round, took, fast }, server) => {
+    const values = { server, learners: formatNodeList(learners), round, duration: describeDuration(took) }
+    return {
+      statement: tSentence('{server} <b>helped {learners} catch up</b>.', values),
+      explanation: [
+        fast
+          ? t('Round {round} took {duration}, which is fast enough to join.', values)
+          : t('Round {round} took {duration}, which is too slow to join.', values),
       ],
-      boldText(`gave up adding ${formatNodeList(learners)}`),
-      `: catching up was not confirmed in time, after ${pluralize(rounds, 'round')}`,
-    ),
+    }
+  },
+  CatchUpGivenUp: ({ learners, rounds }, server) => {
+    const values = { server, learners: formatNodeList(learners) }
+    return {
+      summary: [t('{server} gives up on adding {learners}.', values), t('Catching up took too long.')],
+      statement: tSentence('{server} <b>gave up on adding {learners}</b>.', values),
+      explanation: [
+        t('Catch-up was still not confirmed after {count, plural, one {# round} other {# rounds}}.', {
+          count: rounds,
+        }),
+      ],
+    }
+  },
 }
 
-function describeNewConfiguration({
-  server,
-  index,
-  was,
-  configuration,
-}: FactOfKind<'ConfigurationAppended' | 'ConfigurationAdopted'>): FactDescription {
-  const added = listLearners(configuration).find((id) => !isLearner(was, id))
-  return createFactDescriptionWithSummary(
-    added === undefined
-      ? [
-          `${formatNodeName(server)} now ${summarizeMembers(configuration)}.`,
-          configuration.next === null ? 'The change counts at once.' : 'Old and new members both decide.',
-        ]
-      : [
-          `${formatNodeName(server)} now counts ${added === server ? 'itself' : formatNodeName(added)} as a learner.`,
-          'A learner gets the log but no vote.',
-        ],
-    boldText(`now ${describeMembers(configuration, server)}`),
-    `: entry ${index} is in its log`,
-  )
-}
-
-/**
- * Describes a cluster configuration in a short phrase, such as `counts three members`. A joint configuration
- * (§6) gives `needs two majorities`.
- */
-function summarizeMembers({ voters, next, learners }: Configuration): string {
-  if (next !== null) return 'needs two majorities'
-  if (learners !== undefined) return `counts ${pluralize(voters.length, 'voter')}`
-  return voters.length === 0 ? 'belongs to no cluster' : `counts ${pluralize(voters.length, 'member')}`
-}
-
-function describeMembers({ voters, next, learners }: Configuration, server: ServerId): string {
-  if (next !== null)
-    return `needs a majority of ${formatNodeList(voters)}, and another of ${formatNodeList(next)}`
-  if (learners !== undefined)
-    return `counts ${formatNodeList(voters)} as ${pluralForm(voters.length, 'the only voter', 'voters')}, and ${formatNodeList(learners)} as ${pluralForm(learners.length, 'a learner', 'learners')}`
-  const [first, second] = voters
-  if (first === undefined) return 'knows of no members'
-  if (second === undefined)
-    return `counts ${first === server ? 'itself' : formatNodeName(first)} as the only member`
-  return `counts ${formatNodeList(voters)} as members`
-}
-
-/** The beginner-friendly and the technical wording of each reason for postponing a membership change. */
-const POSTPONED_CHANGE_REASONS: Readonly<Record<FactOfKind<'ChangeHeld'>['why'], readonly [string, string]>> =
-  {
-    AnotherChange: ['It has not seen the previous one commit.', 'it has not seen the previous one commit'],
-    NoOwnEntry: ['It must commit an entry first.', 'it has not committed an entry of its own term yet'],
+function describeNewConfiguration(
+  fact: FactOfKind<'ConfigurationAppended' | 'ConfigurationAdopted'>,
+  server: string,
+): FactDescription {
+  return {
+    summary: summarizeNewConfiguration(fact, server),
+    statement: describeMembers(fact.configuration, fact.server),
+    explanation: [t('Entry {index} is in its log.', { index: fact.index })],
   }
+}
+
+function summarizeNewConfiguration(
+  { server: id, was, configuration }: FactOfKind<'ConfigurationAppended' | 'ConfigurationAdopted'>,
+  server: string,
+): readonly string[] {
+  const added = listLearners(configuration).find((learner) => !isLearner(was, learner))
+  if (added === undefined)
+    return [
+      summarizeMembers(configuration, server),
+      configuration.next === null
+        ? t('The change takes effect immediately.')
+        : t('Both old and new members must agree.'),
+    ]
+  return [
+    added === id
+      ? t('{server} now counts itself as a learner.', { server })
+      : t('{server} now counts {learner} as a learner.', { server, learner: formatNodeName(added) }),
+    t('A learner gets the log but no vote.'),
+  ]
+}
+
+/** Gives the size of a server's configuration, or says that it is a joint configuration (§6). */
+function summarizeMembers({ voters, next, learners }: Configuration, server: string): string {
+  const values = { server, count: voters.length }
+  if (next !== null) return t('{server} now needs two majorities.', values)
+  if (learners !== undefined)
+    return t('{server} now counts {count, plural, one {# voter} other {# voters}}.', values)
+  if (voters.length === 0) return t('{server} now belongs to no cluster.', values)
+  return t('{server} now counts {count, plural, one {# member} other {# members}}.', values)
+}
+
+function describeMembers({ voters, next, learners }: Configuration, id: ServerId): readonly SentencePart[] {
+  const values = { server: formatNodeName(id), voters: formatNodeList(voters) }
+  if (next !== null)
+    return tSentence('{server} <b>now needs a majority of {voters}, and another of {newVoters}</b>.', {
+      ...values,
+      newVoters: formatNodeList(next),
+    })
+  if (learners !== undefined)
+    return tSentence(
+      '{server} <b>now counts {voters} as {voterCount, plural, one {the only voter} other {voters}}, and {learners} as {learnerCount, plural, one {a learner} other {learners}}</b>.',
+      {
+        ...values,
+        voterCount: voters.length,
+        learners: formatNodeList(learners),
+        learnerCount: learners.length,
+      },
+    )
+  if (voters.length === 0) return tSentence('{server} <b>now has no configuration</b>.', values)
+  if (voters.length > 1) return tSentence('{server} <b>now counts {voters} as members</b>.', values)
+  return voters.includes(id)
+    ? tSentence('{server} <b>now counts itself as the only member</b>.', values)
+    : tSentence('{server} <b>now counts {voters} as the only member</b>.', values)
+}
+
+const POSTPONED_CHANGE_REASONS: Readonly<Record<FactOfKind<'ChangeHeld'>['why'], Reason>> = {
+  AnotherChange: simpleReason(t('It has not seen the previous one commit.')),
+  NoOwnEntry: [
+    t('It must commit an entry first.'),
+    t('It has not yet committed an entry from its own term.'),
+  ],
+}
+
+/** A sentence for each reason why a leader refuses a membership change. */
+export const CHANGE_REFUSAL_REASONS: Readonly<
+  Record<FactOfKind<'ChangeRefused'>['why'] | 'NotCaughtUp', string>
+> = {
+  NotOneAtATime: t('Only one server may join or leave at a time.'),
+  NobodyLeft: t('No member would be left.'),
+  AlreadyVoter: t('The server is already a voter.'),
+  NotALearner: t('The server is not a learner.'),
+  LearnerUnresponsive: t('The learner has not replied recently.'),
+  LearnerBehind: t('The learner’s log is too far behind.'),
+  NotCaughtUp: t('The new servers did not catch up.'),
+}

@@ -1,23 +1,15 @@
 import { unreachable } from '../../../core/base/assert.ts'
-import { formatNodeName, type LogIndex, logIndex, type ServerId } from '../../../core/base/ids.ts'
+import { formatNodeName, logIndex } from '../../../core/base/ids.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type {
   CommitFact,
   ReplicationFact,
   ReplicationOptimizationFact,
 } from '../../../core/raft/model/replication-facts.ts'
-import type { Fact } from '../../../core/simulation/facts.ts'
+import { formatEntryRange, formatNodeList, type SentencePart, tSentence } from '../sentence.ts'
 import {
-  boldText,
-  capitalize,
-  formatEntryRange,
-  formatNodeList,
-  formatPossessiveNodeName,
-  pluralForm,
-} from '../sentence.ts'
-import {
-  createFactDescription,
-  createFactDescriptionWithSummary,
   describeReplyWaitingForDisk,
+  explainStaleTerm,
   type FactDescription,
   type FactFormatters,
   type FactOfKind,
@@ -25,251 +17,380 @@ import {
 
 /** Formatters for heartbeats, AppendEntries, the consistency check and nextIndex backtracking (Raft §5.3). */
 export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']> = {
-  NoOpAppended: ({ server, index }) =>
-    createFactDescriptionWithSummary(
-      [`${formatNodeName(server)} adds an empty entry.`, 'It helps to commit older ones.'],
-      boldText(`appended a no-op as entry ${index}`),
-      ': once it is committed, so is everything before it',
-    ),
-  EntryAdded: ({ server, index, term, text }) =>
-    createFactDescriptionWithSummary(
-      [`${formatNodeName(server)} adds ${text || 'an entry'} to its log.`, 'It is not committed yet.'],
-      boldText(`appended ${text === '' ? `entry ${index}` : `${text} as entry ${index}`}`),
-      ` of term ${term}`,
-    ),
+  NoOpAppended: ({ index }, server) => ({
+    summary: [t('{server} appends a no-op entry.', { server }), t('It helps commit older entries.')],
+    statement: tSentence('{server} <b>appended a no-op as entry {index}</b>.', { server, index }),
+    explanation: [t('Once it is committed, so is everything before it.')],
+  }),
+  EntryAdded: ({ index, term, text }, server) => {
+    const values = { server, command: text, index, term }
+    if (text === '')
+      return {
+        summary: [t('{server} appends an entry to its log.', values), t('It is not committed yet.')],
+        statement: tSentence('{server} <b>appended entry {index}</b> in term {term}.', values),
+      }
+    return {
+      summary: [t('{server} appends {command} to its log.', values), t('It is not committed yet.')],
+      statement: tSentence('{server} <b>appended {command} as entry {index}</b> in term {term}.', values),
+    }
+  },
   HeartbeatsSent: describeHeartbeats,
   EntriesSent: describeEntriesSent,
-  AppendRefused: describeAppendRefusal,
-  HeartbeatAccepted: ({ leader, upTo }) =>
-    createFactDescription(
-      `got ${formatPossessiveNodeName(leader)} heartbeat: their logs agree up to entry ${upTo}`,
-    ),
-  EntriesErased: ({ server, leader, first, last, mine, theirs }) => {
-    const erased = formatEntryRange(first, last)
-    const summary = `${formatNodeName(server)} erases ${erased}.`
-    if (theirs === null)
-      return createFactDescriptionWithSummary(
-        [summary, `${formatPossessiveNodeName(leader)} message ends before them.`],
-        boldText(`erased ${erased}`),
-        `: ${formatPossessiveNodeName(leader)} message ends before them`,
-      )
-    const reason = `: its entry ${first} is from term ${mine}, leader ${formatPossessiveNodeName(leader)} is from term ${theirs}`
-    return createFactDescriptionWithSummary(
-      [summary, 'The leader’s log differs there.'],
-      boldText(`erased ${erased}`),
-      reason,
-    )
+  AppendRefused: describeAppendRejection,
+  HeartbeatAccepted: ({ leader, upTo }, server) => ({
+    statement: tSentence('{server} got {leader}’s heartbeat.', { server, leader: formatNodeName(leader) }),
+    explanation: [t('Their logs match up to entry {index}.', { index: upTo })],
+  }),
+  EntriesErased: ({ leader, first, last, mine, theirs }, server) => {
+    const values = {
+      server,
+      leader: formatNodeName(leader),
+      entries: formatEntryRange(first, last),
+      index: first,
+    }
+    const headline = t('{server} deletes {entries}.', values)
+    const statement = tSentence('{server} <b>deleted {entries}</b>.', values)
+    if (theirs === null) {
+      const reason = t('{leader}’s message ends before entry {index}.', values)
+      return { summary: [headline, reason], statement, explanation: [reason] }
+    }
+    return {
+      summary: [headline, t('The leader’s log differs there.')],
+      statement,
+      explanation: [
+        t('Its entry {index} was from term {term}, but leader {leader}’s is from term {leaderTerm}.', {
+          ...values,
+          term: mine,
+          leaderTerm: theirs,
+        }),
+      ],
+    }
   },
-  EntriesAppended: ({ first, last, leader }) =>
-    createFactDescription(
-      boldText(`appended ${formatEntryRange(first, last)}`),
-      ` from leader ${formatNodeName(leader)}`,
-    ),
-  EntriesKnown: ({ leader, first, last, erasedRest }) =>
-    createFactDescription(
-      `already had ${formatPossessiveNodeName(leader)} ${formatEntryRange(first, last)}`,
-      erasedRest ? '' : ', so nothing changed',
-    ),
-  MatchAdvanced: ({ follower, from, to, lostBy }) =>
-    createFactDescription(
-      lostBy === undefined
-        ? `knows that ${formatNodeName(follower)} has all entries up to ${to}: matchIndex `
-        : `got ${formatPossessiveNodeName(follower)} acknowledgement of entry ${to}, which ${formatNodeName(follower)} has since lost: matchIndex `,
-      boldText(`${from} → ${to}`),
-    ),
-  NextBackedUp: (fact) =>
-    createFactDescriptionWithSummary(
-      [`${formatNodeName(fact.server)} tries further back.`, 'It looks for where both logs agree.'],
-      `moved ${formatPossessiveNodeName(fact.follower)} nextIndex back `,
-      boldText(`${fact.from} → ${fact.to}`),
-      `, ${explainNextIndex(fact)}`,
-    ),
-  AppendReplyIgnored: ({ server, follower, success, why, staleMatchIndex }) => {
+  EntriesAppended: ({ first, last, leader }, server) => ({
+    statement: tSentence('{server} <b>appended {entries}</b> from leader {leader}.', {
+      server,
+      entries: formatEntryRange(first, last),
+      leader: formatNodeName(leader),
+    }),
+  }),
+  EntriesKnown: ({ leader, first, last, erasedRest }, server) => {
+    const values = { server, leader: formatNodeName(leader), entries: formatEntryRange(first, last) }
+    return {
+      statement: erasedRest
+        ? tSentence('{server} already had {leader}’s {entries}.', values)
+        : tSentence('{server} already had {leader}’s {entries}, so nothing changed.', values),
+    }
+  },
+  MatchAdvanced: ({ follower, from, to, lostBy }, server) => {
+    const values = { server, follower: formatNodeName(follower), from, to }
+    return {
+      statement:
+        lostBy === undefined
+          ? tSentence(
+              '{server} knows that {follower} has all entries up to {to}: matchIndex <b>{from} → {to}</b>.',
+              values,
+            )
+          : tSentence(
+              '{server} got {follower}’s acknowledgment of entry {to}, which {follower} has since lost: matchIndex <b>{from} → {to}</b>.',
+              values,
+            ),
+    }
+  },
+  NextBackedUp: (fact, server) => ({
+    summary: [t('{server} backs up.', { server }), t('It is looking for the point where the logs match.')],
+    statement: describeNextIndexChange(fact, server),
+  }),
+  AppendReplyIgnored: ({ follower, success, why, staleMatchIndex }, server) => {
+    const values = { server, follower: formatNodeName(follower) }
     if (staleMatchIndex !== undefined)
-      return createFactDescription(
-        `ignored ${formatPossessiveNodeName(follower)} refusal: matchIndex ${staleMatchIndex} still counts entries that ${formatNodeName(follower)} has lost; a new election resets it`,
-      )
-    return why === 'NothingNew'
-      ? createFactDescription(`heard from ${formatNodeName(follower)}: nothing new`)
-      : createFactDescription(
-          `ignored ${formatPossessiveNodeName(follower)} ${success ? 'acknowledgement' : 'refusal'}: ${explainIgnoredReply(why, server)}`,
-        )
+      return {
+        statement: tSentence('{server} ignored {follower}’s rejection.', values),
+        explanation: [
+          t('Its matchIndex of {index} still counts entries that {follower} has lost.', {
+            ...values,
+            index: staleMatchIndex,
+          }),
+          t('A new election would reset matchIndex.'),
+        ],
+      }
+    if (why === 'NothingNew')
+      return { statement: tSentence('{server} heard from {follower}: nothing new.', values) }
+    return {
+      statement: success
+        ? tSentence('{server} ignored {follower}’s acknowledgment.', values)
+        : tSentence('{server} ignored {follower}’s rejection.', values),
+      explanation: [IGNORED_REPLY_REASONS[why]],
+    }
   },
 }
 
-function describeHeartbeats({ to, behind, heldFor }: FactOfKind<'HeartbeatsSent'>): FactDescription {
-  if (heldFor === undefined)
-    return createFactDescription(
-      `sent heartbeats to ${formatNodeList(to)}`,
-      behind.length === 0 ? '' : `, with entries that ${formatNodeList(behind)} may lack`,
-    )
+function describeHeartbeats(
+  { to, behind, heldFor }: FactOfKind<'HeartbeatsSent'>,
+  server: string,
+): FactDescription {
+  if (heldFor === undefined) {
+    const values = { server, followers: formatNodeList(to), laggingFollowers: formatNodeList(behind) }
+    return {
+      statement:
+        behind.length === 0
+          ? tSentence('{server} sent heartbeats to {followers}.', values)
+          : tSentence(
+              '{server} sent heartbeats to {followers}, with entries that {laggingFollowers} may lack.',
+              values,
+            ),
+    }
+  }
   const sent = to.filter((id) => !heldFor.includes(id))
-  return createFactDescription(
-    `queued heartbeats for ${formatNodeList(heldFor)}: they carry entries, so they are waiting for its disk`,
-    sent.length === 0 ? '' : `; it sent heartbeats to ${formatNodeList(sent)}`,
-  )
+  return {
+    statement: tSentence('{server} queued heartbeats for {followers}.', {
+      server,
+      followers: formatNodeList(heldFor),
+    }),
+    explanation: [
+      t('They carry entries, so they are waiting for a disk write.'),
+      sent.length === 0 ? '' : t('It sent heartbeats to {followers}.', { followers: formatNodeList(sent) }),
+    ],
+  }
 }
 
-function describeEntriesSent({ to, first, last, why, heldFor }: FactOfKind<'EntriesSent'>): FactDescription {
+function describeEntriesSent(
+  { to, first, last, why, heldFor }: FactOfKind<'EntriesSent'>,
+  server: string,
+): FactDescription {
+  const values = { server, follower: formatNodeName(to), entries: formatEntryRange(first, last) }
   if (heldFor !== undefined)
-    return createFactDescription(
-      boldText('queued'),
-      ` ${formatEntryRange(first, last)} for ${formatNodeName(to)}: the message is waiting for its disk`,
-    )
-  const rangeAndRecipient = ` ${formatEntryRange(first, last)} to ${formatNodeName(to)}`
+    return {
+      statement: tSentence('{server} <b>queued</b> {entries} for {follower}.', values),
+      explanation: [t('The message is waiting for a disk write.')],
+    }
   switch (why) {
     case 'NewCommand':
-      return createFactDescription(boldText('sent'), ` new${rangeAndRecipient}`)
+      return { statement: tSentence('{server} <b>sent</b> new {entries} to {follower}.', values) }
     case 'StillBehind':
-      return createFactDescription(boldText('sent'), `${rangeAndRecipient}, whose matchIndex is still behind`)
+      return {
+        statement: tSentence(
+          '{server} <b>sent</b> {entries} to {follower}, whose matchIndex is still behind.',
+          values,
+        ),
+      }
     case 'AfterRefusal':
-      return createFactDescription(boldText('sent'), `${rangeAndRecipient}, trying further back`)
+      return {
+        statement: tSentence('{server} <b>sent</b> {entries} to {follower} after backing up.', values),
+      }
     case 'AfterSnapshot':
-      return createFactDescription(boldText('sent'), `${rangeAndRecipient}, after the snapshot`)
+      return {
+        statement: tSentence('{server} <b>sent</b> {entries} to {follower} after the snapshot.', values),
+      }
     case 'Unanswered':
-      return createFactDescription(boldText('sent'), `${rangeAndRecipient} again: no answer yet`)
+      return {
+        statement: tSentence('{server} <b>sent</b> {entries} to {follower} again.', values),
+        explanation: [t('No reply has arrived yet.')],
+      }
     default:
       return unreachable(why)
   }
 }
 
-function describeAppendRefusal(fact: FactOfKind<'AppendRefused'>): FactDescription {
-  const { server, leader, why, staleMatchIndex } = fact
-  const [mine, theirs] = [formatNodeName(server), formatNodeName(leader)]
+function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: string): FactDescription {
+  const { why, staleMatchIndex } = fact
+  const names = { server, leader: formatNodeName(fact.leader) }
+  const waiting = describeReplyWaitingForDisk(fact)
   if (staleMatchIndex !== undefined && why.kind !== 'StaleTerm')
-    return createFactDescriptionWithSummary(
-      [`${theirs} still counts entries that ${mine} lost.`, 'A new election would end that.'],
-      boldText(`refused ${formatPossessiveNodeName(leader)} AppendEntries`),
-      `: ${formatPossessiveNodeName(leader)} matchIndex for it is still ${staleMatchIndex}, so ${theirs} does not resend the lost entries; a new election resets matchIndex`,
-      describeReplyWaitingForDisk(fact),
-    )
+    return {
+      summary: [
+        t('{leader} still counts entries that {server} lost.', names),
+        t('A new election would fix that.'),
+      ],
+      statement: tSentence('{server} <b>rejected {leader}’s AppendEntries</b>.', names),
+      explanation: [
+        t('{leader}’s matchIndex for it is still {index}, so {leader} does not resend the lost entries.', {
+          ...names,
+          index: staleMatchIndex,
+        }),
+        t('A new election would reset matchIndex.'),
+        waiting,
+      ],
+    }
   switch (why.kind) {
     case 'StaleTerm':
-      return createFactDescriptionWithSummary(
-        [
-          `${mine} refuses ${formatPossessiveNodeName(leader)} message.`,
-          `${formatPossessiveNodeName(leader)} term is over.`,
-        ],
-        boldText(`refused ${formatPossessiveNodeName(leader)} AppendEntries`),
-        `: term ${why.theirs} is stale; the current term is ${why.mine}`,
-        describeReplyWaitingForDisk(fact),
-      )
+      return {
+        summary: [t('{server} rejects {leader}’s message.', names), t('{leader}’s term is over.', names)],
+        statement: tSentence('{server} <b>rejected {leader}’s AppendEntries</b>.', names),
+        explanation: [explainStaleTerm(why.theirs, why.mine), waiting],
+      }
     case 'LogTooShort':
-      return createFactDescriptionWithSummary(
-        [`${mine} lacks earlier entries.`, 'It needs those before it can accept more.'],
-        boldText('refused'),
-        ` entries after ${why.prevLogIndex}: its log ends at entry ${why.lastLogIndex}`,
-        describeReplyWaitingForDisk(fact),
-      )
+      return {
+        summary: [t('{server} is missing earlier entries.', names), t('It needs them to accept new ones.')],
+        statement: tSentence('{server} <b>rejected</b> entries after index {index}.', {
+          server,
+          index: why.prevLogIndex,
+        }),
+        explanation: [t('Its log ends at index {index}.', { index: why.lastLogIndex }), waiting],
+      }
     case 'TermDiffers':
-      return createFactDescriptionWithSummary(
-        [
-          `${formatPossessiveNodeName(server)} log differs from ${formatPossessiveNodeName(leader)}.`,
-          `${theirs} has to look further back.`,
+      return {
+        summary: [
+          t('{server}’s log differs from {leader}’s.', names),
+          t('{leader} has to look further back.', names),
         ],
-        boldText('refused'),
-        ` entries after ${why.index}: its own entry ${why.index} is from term ${why.mine}, not ${why.theirs}`,
-        describeReplyWaitingForDisk(fact),
-      )
+        statement: tSentence('{server} <b>rejected</b> entries after index {index}.', {
+          server,
+          index: why.index,
+        }),
+        explanation: [
+          t('Its own entry {index} is from term {term}, not {leaderTerm}.', {
+            index: why.index,
+            term: why.mine,
+            leaderTerm: why.theirs,
+          }),
+          waiting,
+        ],
+      }
     default:
       return unreachable(why)
   }
 }
 
-function explainNextIndex({
-  why,
-  follower,
-  conflictTerm,
-  staleMatchIndex,
-}: FactOfKind<'NextBackedUp'>): string {
-  if (staleMatchIndex !== undefined) return 'but no further, because matchIndex still counts lost entries'
+function describeNextIndexChange(fact: FactOfKind<'NextBackedUp'>, server: string): readonly SentencePart[] {
+  const { from, to, why, conflictTerm } = fact
+  const values = { server, follower: formatNodeName(fact.follower), from, to, term: `${conflictTerm}` }
+  if (fact.staleMatchIndex !== undefined)
+    return tSentence(
+      '{server} moved {follower}’s nextIndex back <b>{from} → {to}</b>, but no further, because matchIndex still counts lost entries.',
+      values,
+    )
   switch (why) {
     case 'PastTerm':
-      return `past all of ${formatPossessiveNodeName(follower)} entries of term ${conflictTerm}`
+      return tSentence(
+        '{server} moved {follower}’s nextIndex back <b>{from} → {to}</b>, past all of {follower}’s entries from term {term}.',
+        values,
+      )
     case 'ToOwnTerm':
-      return `just after its own last entry of term ${conflictTerm}`
+      return tSentence(
+        '{server} moved {follower}’s nextIndex back <b>{from} → {to}</b>, just after its own last entry from term {term}.',
+        values,
+      )
     case 'LogEnds':
-      return `to where ${formatPossessiveNodeName(follower)} log ends`
+      return tSentence(
+        '{server} moved {follower}’s nextIndex back <b>{from} → {to}</b>, to where {follower}’s log ends.',
+        values,
+      )
     case 'OneByOne':
-      return 'one entry at a time'
+      return tSentence(
+        '{server} moved {follower}’s nextIndex back <b>{from} → {to}</b>, one entry at a time.',
+        values,
+      )
     default:
       return unreachable(why)
   }
 }
 
-function explainIgnoredReply(
-  reason: Exclude<FactOfKind<'AppendReplyIgnored'>['why'], 'NothingNew'>,
-  server: ServerId,
-): string {
-  switch (reason) {
-    case 'OldTerm':
-      return 'it answers a request of an earlier term'
-    case 'LaterTerm':
-      return 'it is from a later term'
-    case 'NotLeader':
-      return `${formatNodeName(server)} no longer leads`
-    case 'KnownToMatch':
-      return 'according to matchIndex, the logs agree there'
-    case 'AlreadyBackedUp':
-      return 'it is not about the current nextIndex'
-    case 'SnapshotUnderWay':
-      return 'a snapshot transfer has already begun'
-    default:
-      return unreachable(reason)
-  }
+const IGNORED_REPLY_REASONS: Readonly<
+  Record<Exclude<FactOfKind<'AppendReplyIgnored'>['why'], 'NothingNew'>, string>
+> = {
+  OldTerm: t('The request was sent in an earlier term.'),
+  LaterTerm: t('The reply is from a later term.'),
+  NotLeader: t('It is no longer the leader.'),
+  KnownToMatch: t('According to matchIndex, the logs match there.'),
+  AlreadyBackedUp: t('The reply does not refer to the current nextIndex.'),
+  SnapshotUnderWay: t('A snapshot transfer has already begun.'),
 }
 
 /** Formatters for committing and applying entries (Raft §5.3, §5.4.2). */
 export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
   Committed: describeCommit,
-  CommitHeld: (fact) => {
-    const { server, index, entryTerm, term, storedBy, lostBy, alreadyCommitted } = fact
+  CommitHeld: (fact, server) => {
+    const { index, entryTerm, term, storedBy, lostBy, alreadyCommitted } = fact
     if (alreadyCommitted)
-      return createFactDescriptionWithSummary(
-        [`Entry ${index} is committed.`, `${formatNodeName(server)} does not know that yet.`],
-        boldText(`could not tell that entry ${index} is committed`),
-        `: it is from term ${entryTerm}, and a leader counts replicas only for entries from its own term (${term})`,
-      )
-    return createFactDescriptionWithSummary(
-      [
+      return {
+        summary: [
+          t('Entry {index} is committed.', { index }),
+          t('{server} does not know that yet.', { server }),
+        ],
+        statement: tSentence('{server} <b>could not tell that entry {index} is committed</b>.', {
+          server,
+          index,
+        }),
+        explanation: [
+          t(
+            'The entry is from term {entryTerm}, and a leader counts replicas only for entries from its own term ({term}).',
+            { entryTerm, term },
+          ),
+        ],
+      }
+    return {
+      summary: [
         storedBy === 'Minority' || lostBy !== undefined
-          ? `Entry ${index} is not committed yet.`
-          : `A majority has entry ${index}.`,
-        'It is of an old term, so it must wait.',
+          ? t('Entry {index} is not committed yet.', { index })
+          : t('A majority has entry {index}.', { index }),
+        t('It is from an old term, so it must wait.'),
       ],
-      boldText(`cannot commit entry ${index} yet`),
-      `: ${describeReplicas(fact)}, but it is from term ${entryTerm}, not from the current term ${term}`,
-    )
+      statement: tSentence('{server} <b>cannot commit entry {index} yet</b>.', { server, index }),
+      explanation: [
+        describeReplicas(fact),
+        t('But it is from term {entryTerm}, not the current term {term}.', { entryTerm, term }),
+      ],
+    }
   },
-  CommitLearned: ({ first, last, leader }) =>
-    createFactDescription(
-      `learned from ${formatNodeName(leader)} that `,
-      boldText(areCommitted(first, last)),
-    ),
-  Applied: ({ first, last }) =>
-    createFactDescription(`applied ${formatEntryRange(first, last)} to its store`),
+  CommitLearned: ({ first, last, leader }, server) => {
+    const values = { server, leader: formatNodeName(leader), first, last }
+    return {
+      statement:
+        first === last
+          ? tSentence('{server} learned from {leader} that <b>entry {last} is committed</b>.', values)
+          : tSentence(
+              '{server} learned from {leader} that <b>entries {first}–{last} are committed</b>.',
+              values,
+            ),
+    }
+  },
+  Applied: ({ first, last }, server) => ({
+    statement: tSentence('{server} applied {entries} to its state machine.', {
+      server,
+      entries: formatEntryRange(first, last),
+    }),
+  }),
 }
 
-function describeCommit(fact: FactOfKind<'Committed'>): FactDescription {
-  const { first, last, storedOn, earlier } = fact
-  const committed = formatEntryRange(first, last)
-  if (fact.lostBy !== undefined)
-    return createFactDescriptionWithSummary(
-      [`${formatNodeName(fact.server)} commits ${committed}.`, 'It counted a copy that was lost.'],
-      boldText(`committed ${committed}`),
-      `: ${formatNodeList(storedOn)} stored entry ${last}, but ${formatNodeList(fact.lostBy)} lost it afterward`,
-    )
-  const have = `${pluralForm(storedOn.length, 'has', 'have')} ${first === last ? 'it' : `entry ${last}`}`
+function describeCommit(fact: FactOfKind<'Committed'>, server: string): FactDescription {
+  const { first, last, storedOn, earlier, lostBy } = fact
+  const entries = formatEntryRange(first, last)
+  const statement = tSentence('{server} <b>committed {entries}</b>.', { server, entries })
+  const replicas = { servers: formatNodeList(storedOn), count: storedOn.length, index: last }
+  if (lostBy !== undefined)
+    return {
+      summary: [t('{server} commits {entries}.', { server, entries }), t('It counted a copy that was lost.')],
+      statement,
+      explanation: [
+        t('{servers} stored entry {index}, but {faultyServers} lost it afterward.', {
+          ...replicas,
+          faultyServers: formatNodeList(lostBy),
+        }),
+      ],
+    }
   const isCurrentTerm = first + earlier <= last
-  const own = isCurrentTerm ? `, ${first === last ? 'and it' : 'which'} is of the current term` : ''
-  const older = formatEntryRange(first, logIndex(first + earlier - 1))
-  const along =
-    earlier === 0 || !isCurrentTerm ? '' : `; older ${older} ${pluralForm(earlier, 'comes', 'come')} with it`
-  return createFactDescriptionWithSummary(
-    [`${capitalize(areCommitted(first, last))}.`, describeCommitSafety(fact, isCurrentTerm)],
-    boldText(`committed ${committed}`),
-    `: ${formatNodeList(storedOn)} ${have}${own}${along}`,
-  )
+  return {
+    summary: [
+      first === last
+        ? t('Entry {index} is committed.', { index: last })
+        : t('Entries {first}–{last} are committed.', { first, last }),
+      describeCommitSafety(fact, isCurrentTerm),
+    ],
+    statement,
+    explanation: [
+      isCurrentTerm
+        ? t(
+            '{servers} {count, plural, one {has} other {have}} entry {index}, which is from the current term.',
+            replicas,
+          )
+        : t('{servers} {count, plural, one {has} other {have}} entry {index}.', replicas),
+      isCurrentTerm && earlier > 0
+        ? t('This also commits the older {entries}.', {
+            entries: formatEntryRange(first, logIndex(first + earlier - 1)),
+          })
+        : '',
+    ],
+  }
 }
 
 /**
@@ -280,23 +401,21 @@ function describeCommitSafety(
   { first, last, onMinority }: FactOfKind<'Committed'>,
   isCurrentTerm: boolean,
 ): string {
-  const them = first === last ? 'it' : 'them'
-  if (onMinority) return `But no majority has ${them}.`
-  return isCurrentTerm ? `Raft promises never to lose ${them}.` : 'But counting is unsafe for an old term.'
+  if (onMinority)
+    return first === last ? t('But only a minority has it.') : t('But only a minority has them.')
+  if (!isCurrentTerm) return t('But counting is unsafe for an old term.')
+  return first === last ? t('Raft promises never to lose it.') : t('Raft promises never to lose them.')
 }
 
-const areCommitted = (first: LogIndex, last: LogIndex): string =>
-  `${formatEntryRange(first, last)} ${pluralForm(last - first + 1, 'is', 'are')} committed`
-
 function describeReplicas({ storedBy, lostBy }: FactOfKind<'CommitHeld'>): string {
-  if (lostBy !== undefined) return 'enough servers acknowledged it'
+  if (lostBy !== undefined) return t('Enough servers acknowledged it.')
   switch (storedBy) {
     case undefined:
-      return 'a majority has it'
+      return t('A majority has it.')
     case 'Majorities':
-      return 'majorities of the old and the new members have it'
+      return t('Majorities of both the old and new members have it.')
     case 'Minority':
-      return 'a minority has it, which it counts as enough'
+      return t('A minority has it, which the leader treats as enough.')
     default:
       return unreachable(storedBy)
   }
@@ -304,27 +423,42 @@ function describeReplicas({ storedBy, lostBy }: FactOfKind<'CommitHeld'>): strin
 
 /** Formatters for batching, pipelining and disk writes (Thesis §10.2). */
 export const PERFORMANCE_FACT_FORMATTERS: FactFormatters<ReplicationOptimizationFact['kind']> = {
-  BatchStarted: () => createFactDescription(boldText('waits for more commands'), ', to send them together'),
-  BatchSent: ({ first, last }) =>
-    createFactDescription(boldText('finished collecting a batch'), `: ${formatEntryRange(first, last)}`),
-  PipelineFull: ({ to, inFlight }) =>
-    createFactDescription(
-      `paused sending to ${formatNodeName(to)}: ${inFlight} ${pluralForm(inFlight, 'message is', 'messages are')} unanswered`,
-    ),
-  ModeChanged: ({ follower, mode, why }) =>
-    createFactDescription(
-      mode === 'probe'
-        ? boldText(`no longer sends ahead to ${formatNodeName(follower)}`)
-        : boldText(`sends ahead to ${formatNodeName(follower)}`),
-      `: ${MODE_CHANGE_REASONS[why]}`,
-    ),
-  WriteDone: ({ upTo }) =>
-    createFactDescription(boldText('finished writing'), `: its log is on disk up to entry ${upTo}`),
+  BatchStarted: (_, server) => ({
+    statement: tSentence('{server} <b>is waiting for more commands</b> to send in one batch.', { server }),
+  }),
+  BatchSent: ({ first, last }, server) => ({
+    statement: tSentence('{server} <b>finished collecting a batch</b>: {entries}.', {
+      server,
+      entries: formatEntryRange(first, last),
+    }),
+  }),
+  PipelineFull: ({ to, inFlight }, server) => ({
+    statement: tSentence('{server} paused sending to {follower}.', { server, follower: formatNodeName(to) }),
+    explanation: [
+      t('It is waiting for replies to {count, plural, one {# message} other {# messages}}.', {
+        count: inFlight,
+      }),
+    ],
+  }),
+  ModeChanged: ({ follower, mode, why }, server) => {
+    const values = { server, follower: formatNodeName(follower) }
+    return {
+      statement:
+        mode === 'probe'
+          ? tSentence('{server} <b>stopped pipelining to {follower}</b>.', values)
+          : tSentence('{server} <b>started pipelining to {follower}</b>.', values),
+      explanation: [MODE_CHANGE_REASONS[why]],
+    }
+  },
+  WriteDone: ({ upTo }, server) => ({
+    statement: tSentence('{server} <b>finished writing</b> to disk.', { server }),
+    explanation: [t('Its log is on disk up to entry {index}.', { index: upTo })],
+  }),
 }
 
-const MODE_CHANGE_REASONS: Readonly<Record<Extract<Fact, { kind: 'ModeChanged' }>['why'], string>> = {
-  Matched: 'their logs agree, so it need not wait for answers',
-  Refused: 'its last message was refused',
-  Unanswered: 'its last message was not answered',
-  TurnedOff: 'pipelining is off',
+const MODE_CHANGE_REASONS: Readonly<Record<FactOfKind<'ModeChanged'>['why'], string>> = {
+  Matched: t('Their logs match, so it need not wait for replies.'),
+  Refused: t('Its last message was rejected.'),
+  Unanswered: t('Its last message got no reply.'),
+  TurnedOff: t('Pipelining is off.'),
 }

@@ -1,66 +1,89 @@
 import { formatNodeName } from '../../../core/base/ids.ts'
 import { formatList } from '../../../core/i18n/join.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { SiteFact } from '../../../core/simulation/facts.ts'
-import { boldText, formatNodeList, pluralForm, pluralize } from '../sentence.ts'
-import { describeClientPlace, describeSitePair, formatSiteLatency } from '../sites.ts'
-import { type FactFormatters, createFactDescriptionWithSummary as withSummary } from './fact-description.ts'
+import { formatNodeList, tSentence } from '../sentence.ts'
+import { formatSiteLatency } from '../sites.ts'
+import type { FactFormatters } from './fact-description.ts'
 
 /** Formatters for changes to sites, failures of a whole site, and the places of clients. */
 export const SITE_FACT_FORMATTERS: FactFormatters<SiteFact['kind']> = {
   SitesChanged: ({ sites }) => {
     if (sites.length === 0)
-      return withSummary(['The cluster no longer has sites.'], boldText('Sites removed'))
-    const contents = sites.map(
-      ({ name, servers }) => `${name} has ${formatNodeList(servers) || 'no servers'}`,
-    )
-    return withSummary(
-      [`The network has ${pluralize(sites.length, 'site')}: ${formatList(sites.map(({ name }) => name))}.`],
-      boldText('Sites set up'),
-      `: ${contents.join('; ')}`,
-    )
+      return {
+        summary: [t('The cluster no longer has sites.')],
+        statement: tSentence('<b>Sites removed</b>.'),
+      }
+    const values = { count: sites.length, sites: formatList(sites.map(({ name }) => name)) }
+    return {
+      summary: [t('The network has {count, plural, one {# site} other {# sites}}: {sites}.', values)],
+      statement: tSentence('<b>Sites set up</b>.'),
+      explanation: sites.map(({ name: site, servers }) =>
+        servers.length === 0
+          ? t('{site} has no servers.', { site })
+          : t('{site} has {servers}.', { site, servers: formatNodeList(servers) }),
+      ),
+    }
   },
-  ServerPlaced: ({ server, site }) =>
-    withSummary([`${formatNodeName(server)} is now in ${site}.`], boldText(`was placed in ${site}`)),
-  SiteLatencyChanged: ({ site, other, latency }) =>
-    withSummary(
-      [`The latency ${describeSitePair(site, other)} is now ${formatSiteLatency(latency)}.`],
-      boldText(`Latency ${describeSitePair(site, other)} changed`),
-      `: about ${formatSiteLatency(latency)} each way`,
-    ),
-  SiteCrashed: ({ site, servers }) =>
-    withSummary(
-      [
-        `${site} is down.`,
-        `${formatNodeList(servers)} ${pluralForm(servers.length, 'has', 'have')} crashed.`,
-      ],
-      boldText(`${site} went down`),
-      `: ${formatNodeList(servers)} crashed`,
-    ),
-  SiteRestarted: ({ site, servers }) =>
-    withSummary(
-      [
-        `${site} is back up.`,
-        `${formatNodeList(servers)} ${pluralForm(servers.length, 'has', 'have')} restarted.`,
-      ],
-      boldText(`${site} came back up`),
-      `: ${formatNodeList(servers)} restarted`,
-    ),
-  SiteDisconnected: ({ site }) =>
-    withSummary(
-      [`${site} is disconnected.`, 'Messages to and from other sites are lost.'],
-      boldText(`${site} was disconnected`),
-      ' from the other sites',
-    ),
-  SiteReconnected: ({ site }) =>
-    withSummary([`${site} is no longer disconnected.`], boldText(`${site} was reconnected`)),
-  ClientPlaced: ({ client, place }) =>
-    place === null
-      ? withSummary(
-          [`${formatNodeName(client)} is now outside the cluster’s network.`, 'Partitions do not affect it.'],
-          boldText('was moved outside the cluster’s network'),
-        )
-      : withSummary(
-          [`${formatNodeName(client)} is now ${describeClientPlace(place)}.`],
-          boldText(`was placed ${describeClientPlace(place)}`),
-        ),
+  ServerPlaced: ({ site }, server) => ({
+    summary: [t('{server} is now in {site}.', { server, site })],
+    statement: tSentence('{server} <b>was placed in {site}</b>.', { server, site }),
+  }),
+  SiteLatencyChanged: ({ site, other, latency }) => {
+    const values = { site, otherSite: other, latency: formatSiteLatency(latency) }
+    if (site === other)
+      return {
+        summary: [t('The latency within {site} is now {latency}.', values)],
+        statement: tSentence('<b>Latency within {site} changed</b>: about {latency} each way.', values),
+      }
+    return {
+      summary: [t('The latency between {site} and {otherSite} is now {latency}.', values)],
+      statement: tSentence(
+        '<b>Latency between {site} and {otherSite} changed</b>: about {latency} each way.',
+        values,
+      ),
+    }
+  },
+  SiteCrashed: ({ site, servers }) => {
+    const values = { site, servers: formatNodeList(servers) }
+    return {
+      summary: [t('{site} is down.', values), t('{servers} crashed.', values)],
+      statement: tSentence('<b>{site} went down</b>: {servers} crashed.', values),
+    }
+  },
+  SiteRestarted: ({ site, servers }) => {
+    const values = { site, servers: formatNodeList(servers) }
+    return {
+      summary: [t('{site} is back up.', values), t('{servers} restarted.', values)],
+      statement: tSentence('<b>{site} came back up</b>: {servers} restarted.', values),
+    }
+  },
+  SiteDisconnected: ({ site }) => ({
+    summary: [t('{site} is disconnected.', { site }), t('Messages to and from other sites are lost.')],
+    statement: tSentence('<b>{site} was disconnected</b> from the other sites.', { site }),
+  }),
+  SiteReconnected: ({ site }) => ({
+    summary: [t('{site} is no longer disconnected.', { site })],
+    statement: tSentence('<b>{site} was reconnected</b>.', { site }),
+  }),
+  ClientPlaced: ({ place }, client) => {
+    if (place === null)
+      return {
+        summary: [
+          t('{client} is now outside the cluster’s network.', { client }),
+          t('Partitions do not affect it.'),
+        ],
+        statement: tSentence('{client} <b>was moved outside the cluster’s network</b>.', { client }),
+      }
+    if (place.kind === 'site')
+      return {
+        summary: [t('{client} is now in {site}.', { client, site: place.site })],
+        statement: tSentence('{client} <b>was placed in {site}</b>.', { client, site: place.site }),
+      }
+    const values = { client, server: formatNodeName(place.server) }
+    return {
+      summary: [t('{client} is now next to {server}.', values)],
+      statement: tSentence('{client} <b>was placed next to {server}</b>.', values),
+    }
+  },
 }

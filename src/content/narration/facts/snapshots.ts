@@ -1,115 +1,160 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName, logIndex } from '../../../core/base/ids.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { SnapshotFact } from '../../../core/raft/model/replication-facts.ts'
-import { boldText, formatEntryRange, formatPossessiveNodeName } from '../sentence.ts'
-import type { FactOfKind } from './fact-description.ts'
+import { formatEntryRange, tSentence } from '../sentence.ts'
 import {
-  createFactDescription,
-  createFactDescriptionWithSummary,
   describeReplyWaitingForDisk,
+  explainStaleTerm,
   type FactDescription,
   type FactFormatters,
+  type FactOfKind,
 } from './fact-description.ts'
 
 /** Formatters for taking, sending and installing snapshots (Raft §7). */
 export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
-  SnapshotTaken: ({ server, first, last, bytes, retained }) => {
-    const kept = retained === undefined ? null : formatEntryRange(logIndex(last - retained + 1), last)
-    return createFactDescriptionWithSummary(
-      [
-        `${formatNodeName(server)} saves its data as a snapshot.`,
-        kept === null ? 'Its log gets shorter.' : `It retains ${kept} in its log.`,
-      ],
-      boldText(`took a snapshot up to entry ${last}`),
-      kept === null
-        ? `: its ${bytes} bytes replace ${formatEntryRange(first, last)}`
-        : ` and retained ${kept} for followers that are behind`,
-    )
+  SnapshotTaken: ({ first, last, bytes, retained }, server) => {
+    const headline = t('{server} saves its state as a snapshot.', { server })
+    const statement = tSentence('{server} <b>took a snapshot up to entry {index}</b>.', {
+      server,
+      index: last,
+    })
+    if (retained === undefined)
+      return {
+        summary: [headline, t('Its log gets shorter.')],
+        statement,
+        explanation: [
+          t('The snapshot’s {bytes} bytes replace {entries}.', {
+            bytes,
+            entries: formatEntryRange(first, last),
+          }),
+        ],
+      }
+    const entries = formatEntryRange(logIndex(last - retained + 1), last)
+    return {
+      summary: [headline, t('It retains {entries} in its log.', { entries })],
+      statement,
+      explanation: [t('It retained {entries} for followers that are behind.', { entries })],
+    }
   },
   SnapshotSent: describeSnapshotSent,
-  ChunkReceived: ({ leader, received, total }) =>
-    createFactDescription(
-      `has ${received} of the ${total} bytes of ${formatPossessiveNodeName(leader)} snapshot`,
-    ),
-  SnapshotRefused: (fact) =>
-    createFactDescription(
-      boldText(`refused ${formatPossessiveNodeName(fact.leader)} snapshot`),
-      `: ${explainSnapshotRefusal(fact.why)}`,
-      describeReplyWaitingForDisk(fact),
-    ),
-  SnapshotIgnored: ({ server, leader, lastIncludedIndex, commitIndex }) =>
-    createFactDescriptionWithSummary(
-      [`${formatNodeName(server)} ignores an old snapshot.`, 'It already has everything in it.'],
-      boldText(`ignored ${formatPossessiveNodeName(leader)} snapshot up to entry ${lastIncludedIndex}`),
-      `: it has already committed everything up to entry ${commitIndex}`,
-    ),
-  SnapshotInstalled: ({ server, leader, lastIncludedIndex, kept, dropped }) =>
-    createFactDescriptionWithSummary(
-      [
-        `${formatNodeName(server)} loads ${formatPossessiveNodeName(leader)} snapshot.`,
-        `It now has the data up to entry ${lastIncludedIndex}.`,
+  ChunkReceived: ({ leader, received, total }, server) => ({
+    statement: tSentence('{server} has {received} of the {total} bytes of {leader}’s snapshot.', {
+      server,
+      received,
+      total,
+      leader: formatNodeName(leader),
+    }),
+  }),
+  SnapshotRefused: (fact, server) => ({
+    statement: tSentence('{server} <b>rejected {leader}’s snapshot</b>.', {
+      server,
+      leader: formatNodeName(fact.leader),
+    }),
+    explanation: [explainSnapshotRejection(fact.why), describeReplyWaitingForDisk(fact)],
+  }),
+  SnapshotIgnored: ({ leader, lastIncludedIndex, commitIndex }, server) => ({
+    summary: [t('{server} ignores an old snapshot.', { server }), t('It already has everything in it.')],
+    statement: tSentence('{server} <b>ignored {leader}’s snapshot up to entry {index}</b>.', {
+      server,
+      leader: formatNodeName(leader),
+      index: lastIncludedIndex,
+    }),
+    explanation: [t('It has already committed everything up to entry {index}.', { index: commitIndex })],
+  }),
+  SnapshotInstalled: ({ leader, lastIncludedIndex, kept, dropped }, server) => {
+    const values = { server, leader: formatNodeName(leader), index: lastIncludedIndex }
+    return {
+      summary: [
+        t('{server} installs {leader}’s snapshot.', values),
+        t('It now has the state up to entry {index}.', values),
       ],
-      boldText(`installed ${formatPossessiveNodeName(leader)} snapshot up to entry ${lastIncludedIndex}`),
-      dropped > 0 ? ', in place of its own log' : kept > 0 ? ', and kept the entries after it' : '',
-    ),
-  SnapshotAcknowledged: ({ follower, lastIncludedIndex }) =>
-    createFactDescription(
-      `knows that ${formatNodeName(follower)} has the snapshot up to entry ${lastIncludedIndex}`,
-    ),
-  SnapshotReplyIgnored: ({ follower, laterTerm }) =>
-    createFactDescription(
-      `ignored ${formatPossessiveNodeName(follower)} reply to a snapshot: it is ${laterTerm ? 'from a later term' : 'out of date'}`,
-    ),
+      statement: tSentence('{server} <b>installed {leader}’s snapshot up to entry {index}</b>.', values),
+      explanation: [
+        dropped > 0 ? t('It discarded its own log.') : kept > 0 ? t('It kept the entries that follow.') : '',
+      ],
+    }
+  },
+  SnapshotAcknowledged: ({ follower, lastIncludedIndex }, server) => ({
+    statement: tSentence('{server} knows that {follower} has the snapshot up to entry {index}.', {
+      server,
+      follower: formatNodeName(follower),
+      index: lastIncludedIndex,
+    }),
+  }),
+  SnapshotReplyIgnored: ({ follower, laterTerm }, server) => ({
+    statement: tSentence('{server} ignored {follower}’s snapshot reply.', {
+      server,
+      follower: formatNodeName(follower),
+    }),
+    explanation: [laterTerm ? t('The reply is from a later term.') : t('The reply is out of date.')],
+  }),
 }
 
-function describeSnapshotSent({
-  server,
-  to,
-  lastIncludedIndex,
-  offset,
-  bytes,
-  total,
-  why,
-}: FactOfKind<'SnapshotSent'>): FactDescription {
-  const part = bytes === total ? '' : ` (bytes ${offset + 1} to ${offset + bytes} of ${total})`
-  const sent = boldText(`sent ${formatNodeName(to)} its snapshot up to entry ${lastIncludedIndex}`)
+function describeSnapshotSent(fact: FactOfKind<'SnapshotSent'>, server: string): FactDescription {
+  const { lastIncludedIndex: index, offset, bytes, total, why } = fact
+  const values = {
+    server,
+    follower: formatNodeName(fact.to),
+    index,
+    first: offset + 1,
+    last: offset + bytes,
+    total,
+  }
+  const statement =
+    bytes === total
+      ? tSentence('{server} <b>sent {follower} its snapshot up to entry {index}</b>.', values)
+      : tSentence(
+          '{server} <b>sent {follower} its snapshot up to entry {index}</b> (bytes {first}–{last} of {total}).',
+          values,
+        )
   switch (why) {
-    case 'TooFarBehind': {
-      const lacks = `no longer has the entry at ${formatPossessiveNodeName(to)} nextIndex`
-      return createFactDescriptionWithSummary(
-        [
-          `${formatNodeName(server)} sends ${formatNodeName(to)} its snapshot.`,
-          'Its log no longer goes back far enough.',
+    case 'TooFarBehind':
+      return {
+        summary: [
+          t('{server} sends {follower} its snapshot.', values),
+          t('Its log no longer goes back far enough.'),
         ],
-        sent,
-        `${part}: it ${lacks}`,
-      )
-    }
+        statement,
+        explanation: [t('It no longer has the entry at {follower}’s nextIndex.', values)],
+      }
     case 'CompactedAgain':
-      return createFactDescriptionWithSummary(
-        [
-          `${formatNodeName(server)} sends ${formatNodeName(to)} another snapshot.`,
-          'This can become a snapshot loop.',
+      return {
+        summary: [
+          t('{server} sends {follower} another snapshot.', values),
+          t('This can become a snapshot loop.'),
         ],
-        sent,
-        `${part}: it compacted its log during the last transfer, and retaining more entries can end this snapshot loop`,
-      )
+        statement,
+        explanation: [
+          t(
+            'It compacted its log during the last transfer. Retaining more entries can end this snapshot loop.',
+          ),
+        ],
+      }
     case 'NextChunk':
-      return createFactDescription(boldText(`sent ${formatNodeName(to)} the next part of its snapshot`), part)
+      return {
+        statement: tSentence(
+          '{server} <b>sent {follower} the next chunk of its snapshot</b> (bytes {first}–{last} of {total}).',
+          values,
+        ),
+      }
     case 'Unanswered':
-      return createFactDescription(sent, `${part} again: no answer yet`)
+      return { statement, explanation: [t('This is a retry, because no reply has arrived yet.')] }
     default:
       return unreachable(why)
   }
 }
 
-function explainSnapshotRefusal(refusal: FactOfKind<'SnapshotRefused'>['why']): string {
-  switch (refusal.kind) {
+function explainSnapshotRejection(reason: FactOfKind<'SnapshotRefused'>['why']): string {
+  switch (reason.kind) {
     case 'StaleTerm':
-      return `term ${refusal.theirs} is stale; the current term is ${refusal.mine}`
+      return explainStaleTerm(reason.theirs, reason.mine)
     case 'ChunkMissing':
-      return `it has only ${refusal.received} bytes, and this part begins at byte ${refusal.offset + 1}`
+      return t('It has only {received} bytes, and this chunk begins at byte {first}.', {
+        received: reason.received,
+        first: reason.offset + 1,
+      })
     default:
-      return unreachable(refusal)
+      return unreachable(reason)
   }
 }

@@ -1,276 +1,314 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName, isServer } from '../../../core/base/ids.ts'
+import { formatList } from '../../../core/i18n/join.ts'
+import { msg, t } from '../../../core/i18n/translate.ts'
 import type {
   ClientSideFact,
   EnvironmentChangeFact,
-  Fact,
   InterventionNoEffectReason,
   MessageFact,
   SimulatorFact,
   SiteFact,
 } from '../../../core/simulation/facts.ts'
-import { describeMissingEntries } from '../forced-configuration.ts'
+import { describeLostWrite } from '../forced-configuration.ts'
 import { describeMessageKind } from '../messages.ts'
 import {
-  boldText,
-  capitalize,
   describeDuration,
   formatEntryRange,
   formatNodeList,
   formatPartitionGroups,
-  formatPossessiveNodeName,
-  pluralForm,
-  pluralize,
-  spellOutNumber,
+  type SentencePart,
+  tSentence,
 } from '../sentence.ts'
-import {
-  describeDiskLatency,
-  describeLinkSettings,
-  describeSettingsChange,
-  formatClockRate,
-} from '../settings.ts'
-import {
-  createFactDescription,
-  createFactDescriptionWithSummary,
-  type FactDescription,
-  type FactFormatters,
-  type FactOfKind,
-} from './fact-description.ts'
+import { describeLinkSettings, describeSettingsChange, formatClockRate } from '../settings.ts'
+import type { FactDescription, FactFormatters, FactOfKind } from './fact-description.ts'
 
 type ServersAndLinks = Exclude<SimulatorFact, MessageFact | ClientSideFact | SiteFact>
 
 const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChangeFact>['kind']> = {
   ServerCrashed: describeCrash,
-  MessagesReleased: ({ count }) =>
-    createFactDescription(
-      boldText(`sent ${pluralize(count, 'message')}`),
-      ' that had been waiting for its disk',
+  MessagesReleased: ({ count }, server) => ({
+    statement: tSentence(
+      '{server} <b>sent {count, plural, one {# message} other {# messages}}</b> that had been waiting for a disk write.',
+      { server, count },
     ),
-  ServerRestarted: ({ server, lastIndex }) =>
-    createFactDescriptionWithSummary(
-      [
-        `${formatNodeName(server)} is back, as a follower.`,
-        lastIndex === 0 ? 'Its log is empty.' : 'It still has its log.',
-      ],
-      boldText('restarted'),
-      ` as a follower, with ${describeLogLength(lastIndex)} from disk`,
-    ),
-  ServerPaused: ({ server }) =>
-    createFactDescriptionWithSummary(
-      [`${formatNodeName(server)} is paused.`, 'Messages to it wait until it runs again.'],
-      boldText('paused'),
-      ': messages to it wait until it resumes',
-    ),
-  ServerResumed: ({ server, waiting }) => {
-    const were = pluralForm(waiting, 'was', 'were')
-    const waited = `${pluralize(waiting, 'message')} ${were} waiting for it`
-    return createFactDescriptionWithSummary(
-      [`${formatNodeName(server)} is running again.`, `${capitalize(waited)}.`],
-      boldText('resumed'),
-      `: ${waited}`,
-    )
+  }),
+  ServerRestarted: ({ lastIndex }, server) => ({
+    summary: [
+      t('{server} is back as a follower.', { server }),
+      lastIndex === 0 ? t('Its log is empty.') : t('It still has its log.'),
+    ],
+    statement: tSentence('{server} <b>restarted</b> as a follower, with {log} from disk.', {
+      server,
+      log: describeLog(lastIndex),
+    }),
+  }),
+  ServerPaused: (_, server) => {
+    const effect = t('Messages to it wait until it resumes.')
+    return {
+      summary: [t('{server} is paused.', { server }), effect],
+      statement: tSentence('{server} <b>paused</b>.', { server }),
+      explanation: [effect],
+    }
   },
-  Partitioned: ({ groups }) => {
-    const sides = groups.filter((group) => group.length > 0).length
-    return createFactDescriptionWithSummary(
-      sides > 1
-        ? ['The network is split.', 'Servers can only reach their own side.']
-        : ['All servers can reach each other.'],
-      boldText('Partition'),
-      `: ${formatPartitionGroups(groups)}`,
-    )
+  ServerResumed: ({ waiting }, server) => {
+    const backlog =
+      waiting === 0
+        ? t('It had no messages waiting.')
+        : t('It had {count, plural, one {# message} other {# messages}} waiting.', {
+            count: waiting,
+          })
+    return {
+      summary: [t('{server} is running again.', { server }), backlog],
+      statement: tSentence('{server} <b>resumed</b>.', { server }),
+      explanation: [backlog],
+    }
   },
-  Isolated: ({ server }) =>
-    createFactDescriptionWithSummary(
-      [`${formatNodeName(server)} is cut off.`, 'It cannot reach the other servers.'],
-      boldText('was cut off'),
-      ' from all other servers',
-    ),
-  LinkCut: ({ from, to }) =>
-    createFactDescriptionWithSummary(
-      [`Messages from ${formatNodeName(from)} no longer reach ${formatNodeName(to)}.`],
-      boldText('Link cut'),
-      ` from ${formatNodeName(from)} to ${formatNodeName(to)}`,
-    ),
-  LinkMended: ({ from, to }) =>
-    createFactDescriptionWithSummary(
-      [`Messages from ${formatNodeName(from)} can reach ${formatNodeName(to)} again.`],
-      boldText('Link repaired'),
-      ` from ${formatNodeName(from)} to ${formatNodeName(to)}`,
-    ),
-  Healed: () =>
-    createFactDescriptionWithSummary(
-      ['All servers can reach each other again.'],
-      boldText('Network healed'),
-      ': no link is cut',
-    ),
-  NothingToDo: ({ why }) => createFactDescription(boldText('Nothing to do'), `: ${explainNoEffect(why)}`),
-  TooManyMessages: ({ most }) =>
-    createFactDescriptionWithSummary(
-      ['The run stops here.', 'Too many messages are in flight.'],
-      boldText(`More than ${most.toLocaleString('en')} messages are in flight`),
-      '. Slower timers, shorter latencies or less duplication keep them few',
-    ),
-  TooLong: ({ what, most }) =>
-    createFactDescriptionWithSummary(
-      ['The run stops here.', 'It has become too long to remember.'],
-      boldText(`${most.toLocaleString('en')} ${what}`),
-      ' are the most that a run can have',
-    ),
+  Partitioned: ({ groups }) => ({
+    summary:
+      groups.filter((group) => group.length > 0).length > 1
+        ? [t('The network is split.'), t('Servers can only reach their own side.')]
+        : [t('All servers can reach each other.')],
+    statement: tSentence('<b>Partition</b>: {groups}.', { groups: formatPartitionGroups(groups) }),
+  }),
+  Isolated: (_, server) => ({
+    summary: [t('{server} is cut off.', { server }), t('It cannot reach the other servers.')],
+    statement: tSentence('{server} <b>was cut off</b> from all other servers.', { server }),
+  }),
+  LinkCut: (fact) => ({
+    summary: [t('Messages from {sender} no longer reach {recipient}.', nameLinkEnds(fact))],
+    statement: tSentence('<b>Link cut</b> from {sender} to {recipient}.', nameLinkEnds(fact)),
+  }),
+  LinkMended: (fact) => ({
+    summary: [t('Messages from {sender} can reach {recipient} again.', nameLinkEnds(fact))],
+    statement: tSentence('<b>Link repaired</b> from {sender} to {recipient}.', nameLinkEnds(fact)),
+  }),
+  Healed: () => ({
+    summary: [t('All servers can reach each other again.')],
+    statement: tSentence('<b>Network healed</b>: no links are cut.'),
+  }),
+  NothingToDo: ({ why }) => ({ statement: describeNoEffect(why) }),
+  TooManyMessages: ({ most }) => ({
+    summary: [t('The run stops here.'), t('Too many messages are in flight.')],
+    statement: tSentence('<b>More than {limit, number} messages are in flight</b>.', { limit: most }),
+    explanation: [t('Try slower timers, lower latency or less duplication.')],
+  }),
+  TooLong: ({ what, most }) => ({
+    summary: [t('The run stops here.'), t('It has reached the simulator’s size limit.')],
+    statement: tSentence(RUN_LIMIT_MESSAGES[what], { limit: most }),
+  }),
+}
+
+const RUN_LIMIT_MESSAGES: Readonly<Record<FactOfKind<'TooLong'>['what'], string>> = {
+  events: msg('A run can have at most <b>{limit, number} events</b>.'),
+  entries: msg('A run can have at most <b>{limit, number} entries</b>.'),
+  commands: msg('A run can have at most <b>{limit, number} commands</b>.'),
+  terms: msg('A run can have at most <b>{limit, number} terms</b>.'),
 }
 
 const SETTINGS_FORMATTERS: FactFormatters<EnvironmentChangeFact['kind']> = {
-  StorageLost: ({ server, what }) =>
-    createFactDescriptionWithSummary(
-      [
-        `${formatPossessiveNodeName(server)} disk lost ${what === 'vote' ? 'its vote' : 'everything'}.`,
-        'Raft assumes this never happens.',
-      ],
-      boldText(`lost ${what === 'vote' ? 'its vote' : 'everything on its disk'}`),
-      ': Raft assumes that this never happens',
-    ),
-  LogTailLost: ({ server, first, last }) =>
-    createFactDescriptionWithSummary(
-      [
-        `${formatPossessiveNodeName(server)} disk lost ${formatEntryRange(first, last)}.`,
-        'Raft assumes this never happens.',
-      ],
-      boldText(`lost ${formatEntryRange(first, last)} from its disk`),
-      ', but kept its term and vote: Raft assumes that a disk loses nothing',
-    ),
-  DiskStalled: ({ server, duration }) =>
-    createFactDescriptionWithSummary(
-      [`${formatPossessiveNodeName(server)} disk has stalled.`, 'No write can finish until it recovers.'],
-      boldText('has a stalled disk'),
-      `: no write can finish for ${describeDuration(duration)}`,
-    ),
-  DiskRecovered: ({ server }) =>
-    createFactDescriptionWithSummary(
-      [`${formatPossessiveNodeName(server)} disk has recovered.`],
-      boldText('has a working disk again'),
-      ': the stall is over',
-    ),
-  CacheFlushed: ({ upTo }) =>
-    createFactDescription(
-      boldText('flushed its page cache'),
-      `: its disk now holds ${describeLogLength(upTo)}`,
-    ),
-  ServerAdded: ({ server }) =>
-    createFactDescriptionWithSummary(
-      [`${formatNodeName(server)} is new.`, 'Its log is empty, and it is not a member yet.'],
-      boldText('started'),
-      ': its log is empty, and it is not a member yet',
-    ),
-  ConfigurationForced: ({ voters, lost }) =>
-    createFactDescriptionWithSummary(
-      [
-        'A new configuration was forced.',
-        lost === null
-          ? 'It kept every committed entry.'
-          : `It lost committed ${formatEntryRange(lost.first, lost.last)}.`,
-      ],
-      boldText(`was forced into a configuration of only ${formatNodeList(voters)}`),
-      ', bypassing the old quorum: ',
-      lost === null
-        ? 'its log had every entry committed until then, but this is unsafe if the removed servers return'
-        : `its log lacks ${describeMissingEntries(lost)}`,
-    ),
-  DiskChanged: ({ latency }) =>
-    createFactDescription(boldText(`now has a disk that ${describeDiskLatency(latency)}`)),
-  ClockChanged: ({ rate }) =>
-    createFactDescription(boldText(`now has a clock at ${formatClockRate(rate)} speed`)),
-  SettingsChanged: ({ settings }) =>
-    createFactDescription(boldText('Settings changed'), `: ${describeSettingsChange(settings)}`),
-  LinkChanged: ({ from, to, settings }) =>
-    createFactDescription(
-      boldText(`Link from ${formatNodeName(from)} to ${formatNodeName(to)} changed`),
-      `: ${describeLinkSettings(settings)}`,
-    ),
+  StorageLost: ({ what }, server) => {
+    const assumption = t('Raft assumes this never happens.')
+    if (what === 'vote')
+      return {
+        summary: [t('{server}’s disk lost its vote.', { server }), assumption],
+        statement: tSentence('{server} <b>lost its vote</b>.', { server }),
+        explanation: [assumption],
+      }
+    return {
+      summary: [t('{server}’s disk lost everything.', { server }), assumption],
+      statement: tSentence('{server} <b>lost everything on its disk</b>.', { server }),
+      explanation: [assumption],
+    }
+  },
+  LogTailLost: ({ first, last }, server) => {
+    const values = { server, entries: formatEntryRange(first, last) }
+    return {
+      summary: [t('{server}’s disk lost {entries}.', values), t('Raft assumes this never happens.')],
+      statement: tSentence(
+        '{server} <b>lost {entries} from its disk</b> but kept its term and vote.',
+        values,
+      ),
+      explanation: [t('Raft assumes that disks never lose data.')],
+    }
+  },
+  DiskStalled: ({ duration }, server) => ({
+    summary: [t('{server}’s disk has stalled.', { server }), t('No write can finish until it recovers.')],
+    statement: tSentence('{server} <b>has a stalled disk</b>.', { server }),
+    explanation: [t('No write can finish for {duration}.', { duration: describeDuration(duration) })],
+  }),
+  DiskRecovered: (_, server) => ({
+    summary: [t('{server}’s disk has recovered.', { server })],
+    statement: tSentence('{server} <b>has a working disk again</b>.', { server }),
+    explanation: [t('The stall is over.')],
+  }),
+  CacheFlushed: ({ upTo }, server) => ({
+    statement: tSentence('{server} <b>flushed its page cache</b>.', { server }),
+    explanation: [t('Its disk now holds {log}.', { log: describeLog(upTo) })],
+  }),
+  ServerAdded: (_, server) => {
+    const state = t('Its log is empty, and it is not a member yet.')
+    return {
+      summary: [t('{server} is new.', { server }), state],
+      statement: tSentence('{server} <b>started</b>.', { server }),
+      explanation: [state],
+    }
+  },
+  ConfigurationForced: describeForcedConfiguration,
+  DiskChanged: ({ latency }, server) => {
+    if (latency === null)
+      return { statement: tSentence('{server} <b>now uses the cluster’s disk latency</b>.', { server }) }
+    if (latency === 0)
+      return { statement: tSentence('{server} <b>now writes to disk instantly</b>.', { server }) }
+    return {
+      statement: tSentence('{server} <b>now takes {duration} to write to disk</b>.', {
+        server,
+        duration: describeDuration(latency),
+      }),
+    }
+  },
+  ClockChanged: ({ rate }, server) => ({
+    statement: tSentence('{server} <b>now has a clock that runs at {rate} speed</b>.', {
+      server,
+      rate: formatClockRate(rate),
+    }),
+  }),
+  SettingsChanged: ({ settings }) => ({
+    statement: tSentence('<b>Settings changed</b>: {settings}.', {
+      settings: describeSettingsChange(settings),
+    }),
+  }),
+  LinkChanged: (fact) => ({
+    statement: tSentence('<b>Link from {sender} to {recipient} changed</b>: {settings}.', {
+      ...nameLinkEnds(fact),
+      settings: describeLinkSettings(fact.settings),
+    }),
+  }),
 }
 
 /** Formatters for events outside the protocol: crashes, partitions, settings changes and simulator limits. */
 export const FAULT_AND_SETTINGS_FORMATTERS = { ...FAULT_FORMATTERS, ...SETTINGS_FORMATTERS }
 
-function describeCrash({
-  server,
-  lastIndex,
-  unwritten,
-  diskIncomplete,
-  unsynced,
-}: FactOfKind<'ServerCrashed'>): FactDescription {
-  const kept = `: currentTerm, votedFor and ${describeLogLength(lastIndex)} stay on disk`
-  const summary = `${formatNodeName(server)} has crashed.`
+const nameLinkEnds = ({ from, to }: Pick<MessageFact, 'from' | 'to'>) => ({
+  sender: formatNodeName(from),
+  recipient: formatNodeName(to),
+})
+
+function describeCrash(
+  { lastIndex, unwritten, diskIncomplete, unsynced }: FactOfKind<'ServerCrashed'>,
+  server: string,
+): FactDescription {
+  const headline = t('{server} has crashed.', { server })
+  const statement = tSentence('{server} <b>crashed</b>.', { server })
   if (unsynced) {
-    const what = unwritten
-      ? `${spellOutNumber(unwritten)} ${pluralForm(unwritten, 'entry', 'entries')}`
-      : 'changes to its log'
+    const loss = unwritten
+      ? t('It lost {count, plural, one {# entry} other {# entries}} that it had not synced to disk.', {
+          count: unwritten,
+        })
+      : t('It lost log changes that it had not synced to disk.')
     return {
-      ...createFactDescriptionWithSummary(
-        [summary, `It lost ${what} that it had not synced to disk.`],
-        boldText('crashed'),
-        `: because of “Reply before fsync”, it lost ${what} that it had not synced to disk`,
-      ),
+      summary: [headline, loss],
+      statement,
+      explanation: [loss, t('The cause is “Reply before fsync”.')],
       rule: 'Fig. 2',
     }
   }
-  if (unwritten === null || (unwritten === 0 && diskIncomplete))
-    return createFactDescriptionWithSummary([summary], boldText('crashed'))
+  if (unwritten === null || (unwritten === 0 && diskIncomplete)) return { summary: [headline], statement }
   if (unwritten === 0)
-    return createFactDescriptionWithSummary(
-      [summary, 'Its log, term and vote stay on disk.'],
-      boldText('crashed'),
-      kept,
-    )
-  const lost = `${unwritten === 1 ? 'one entry' : `${spellOutNumber(unwritten)} entries`} ${pluralForm(unwritten, 'was', 'were')} not on disk yet`
+    return {
+      summary: [headline, t('Its log, term and vote stay on disk.')],
+      statement,
+      explanation: [t('Its currentTerm, votedFor and {log} stay on disk.', { log: describeLog(lastIndex) })],
+    }
+  const loss = t(
+    'It lost {count, plural, one {# entry that was} other {# entries that were}} not on disk yet.',
+    { count: unwritten },
+  )
+  return { summary: [headline, loss], statement, explanation: [loss], rule: 'Thesis §10.2.1' }
+}
+
+/** Returns a noun phrase such as `a log of 3 entries`. */
+const describeLog = (count: number): string =>
+  count === 0 ? t('an empty log') : t('a log of {count, plural, one {# entry} other {# entries}}', { count })
+
+function describeForcedConfiguration(
+  { voters, lost }: FactOfKind<'ConfigurationForced'>,
+  server: string,
+): FactDescription {
+  const headline = t('A new configuration was forced.')
+  const statement = tSentence(
+    '{server} <b>was forced into a configuration of only {voters}</b>, bypassing the old quorum.',
+    { server, voters: formatNodeList(voters) },
+  )
+  if (lost === null)
+    return {
+      summary: [headline, t('It kept every committed entry.')],
+      statement,
+      explanation: [
+        t('Its log had every entry committed until then, but this is unsafe if the removed servers return.'),
+      ],
+    }
+  const entries = formatEntryRange(lost.first, lost.last)
+  const writes = { writes: formatList(lost.writes.map(describeLostWrite)) }
   return {
-    ...createFactDescriptionWithSummary(
-      [summary, `${capitalize(lost)} and ${pluralForm(unwritten, 'is', 'are')} lost.`],
-      boldText('crashed'),
-      `: ${lost}`,
-    ),
-    rule: 'Thesis §10.2.1',
+    summary: [headline, t('It lost committed {entries}.', { entries })],
+    statement,
+    explanation: [
+      t('Its log lacks committed {entries}.', { entries }),
+      lost.writes.length === 0 ? '' : t('The cluster had already acknowledged {writes}.', writes),
+    ],
   }
 }
 
-const describeLogLength = (lastIndex: number): string =>
-  lastIndex === 0 ? 'an empty log' : `a log of ${lastIndex} ${pluralForm(lastIndex, 'entry', 'entries')}`
-
-function explainNoEffect(reason: InterventionNoEffectReason): string {
+function describeNoEffect(reason: InterventionNoEffectReason): readonly SentencePart[] {
+  const server = 'server' in reason ? formatNodeName(reason.server) : ''
+  const site = 'site' in reason ? reason.site : ''
   switch (reason.kind) {
     case 'ServerDown':
-      return `${formatNodeName(reason.server)} is down`
+      return tSentence('<b>No effect</b>: {server} is down.', { server })
     case 'ServerUp':
-      return `${formatNodeName(reason.server)} is up`
+      return tSentence('<b>No effect</b>: {server} is up.', { server })
     case 'ServerNotPaused':
-      return `${formatNodeName(reason.server)} is not paused`
+      return tSentence('<b>No effect</b>: {server} is not paused.', { server })
     case 'ServerPaused':
-      return `${formatNodeName(reason.server)} is paused`
+      return tSentence('<b>No effect</b>: {server} is paused.', { server })
     case 'DiskNotStalled':
-      return `${formatPossessiveNodeName(reason.server)} disk is not stalled`
+      return tSentence('<b>No effect</b>: {server}’s disk is not stalled.', { server })
     case 'NoEntriesOnDisk':
-      return `${formatPossessiveNodeName(reason.server)} disk has no entries to lose`
+      return tSentence('<b>No effect</b>: {server}’s disk has no entries to lose.', { server })
     case 'NotLeader':
-      return `${formatNodeName(reason.server)} is not the leader`
+      return tSentence('<b>No effect</b>: {server} is not the leader.', { server })
     case 'NothingUnanswered':
-      return `${formatNodeName(reason.peer)} has answered all requests from ${formatNodeName(reason.server)}`
+      return tSentence('<b>No effect</b>: {peer} has replied to every request from {server}.', {
+        peer: formatNodeName(reason.peer),
+        server,
+      })
     case 'NoSuchServer':
-      return `there is no ${formatNodeName(reason.server)}`
+      return tSentence('<b>No effect</b>: there is no {server}.', { server })
     case 'NoSuchSite':
-      return `there is no site named ${reason.site}`
+      return tSentence('<b>No effect</b>: there is no site named {site}.', { site })
     case 'SiteDown':
-      return `no server in ${reason.site} is up`
+      return tSentence('<b>No effect</b>: no server in {site} is up.', { site })
     case 'SiteUp':
-      return `no server in ${reason.site} is down`
+      return tSentence('<b>No effect</b>: no server in {site} is down.', { site })
     case 'SiteDisconnected':
-      return `${reason.site} is already disconnected`
+      return tSentence('<b>No effect</b>: {site} is already disconnected.', { site })
     case 'SiteConnected':
-      return `${reason.site} is not disconnected`
+      return tSentence('<b>No effect</b>: {site} is not disconnected.', { site })
     case 'NoSuchMessage':
-      return `that message from ${formatNodeName(reason.from)} to ${formatNodeName(reason.to)} is not in flight`
+      return tSentence(
+        '<b>No effect</b>: that message from {sender} to {recipient} is not in flight.',
+        nameLinkEnds(reason),
+      )
     case 'NoSuchCommand':
-      return `${formatNodeName(reason.client)} is not waiting for such a command`
+      return tSentence('<b>No effect</b>: {client} is not waiting for that command.', {
+        client: formatNodeName(reason.client),
+      })
     case 'EnoughCopies':
-      return `that message from ${formatNodeName(reason.from)} to ${formatNodeName(reason.to)} already has ${reason.most} copies`
+      return tSentence(
+        '<b>No effect</b>: that message from {sender} to {recipient} already has {count} copies.',
+        { ...nameLinkEnds(reason), count: reason.most },
+      )
     default:
       return unreachable(reason)
   }
@@ -279,47 +317,65 @@ function explainNoEffect(reason: InterventionNoEffectReason): string {
 /** Formatters for what the network does to a message: loss, delay, duplication and early delivery. */
 export const MESSAGE_FACT_FORMATTERS: FactFormatters<MessageFact['kind']> = {
   MessageLost: describeMessageLoss,
-  MessageHeld: (fact) =>
-    createFactDescription(boldText('Waiting'), `: ${identifyMessage(fact)}, which is paused`),
-  MessageDelayed: (fact) =>
-    createFactDescriptionWithSummary(
-      [`${identifyMessage(fact)} was delayed.`],
-      boldText('Delayed'),
-      `: ${identifyMessage(fact)}, by ${describeDuration(fact.by)}`,
-    ),
-  MessageDuplicated: (fact) => createFactDescription(boldText('Duplicated'), `: ${identifyMessage(fact)}`),
-  MessageHurried: (fact) =>
-    createFactDescription(boldText('Delivered at once'), `: ${identifyMessage(fact)}`),
+  MessageHeld: (fact) => ({
+    statement: tSentence('<b>Waiting</b>: {message} to {recipient}, which is paused.', identifyMessage(fact)),
+  }),
+  MessageDelayed: (fact) => {
+    const values = { ...identifyMessage(fact), duration: describeDuration(fact.by) }
+    return {
+      summary: [t('{message} to {recipient} was delayed.', values)],
+      statement: tSentence('<b>Delayed</b>: {message} to {recipient}, by {duration}.', values),
+    }
+  },
+  MessageDuplicated: (fact) => ({
+    statement: tSentence('<b>Duplicated</b>: {message} to {recipient}.', identifyMessage(fact)),
+  }),
+  MessageHurried: (fact) => ({
+    statement: tSentence('<b>Delivered immediately</b>: {message} to {recipient}.', identifyMessage(fact)),
+  }),
 }
 
-/** Returns a noun phrase such as `S1’s vote request to S4`. */
-const identifyMessage = ({ from, to, message }: MessageFact): string =>
-  `${formatPossessiveNodeName(from)} ${describeMessageKind(message)} to ${formatNodeName(to)}`
+const identifyMessage = ({ from, to, message }: MessageFact) => ({
+  message: describeMessageKind(message, from),
+  recipient: formatNodeName(to),
+})
 
-function describeMessageLoss(fact: Extract<Fact, { kind: 'MessageLost' }>): FactDescription {
-  const message = identifyMessage(fact)
-  const to = formatNodeName(fact.to)
+function describeMessageLoss(fact: FactOfKind<'MessageLost'>): FactDescription {
+  const values = identifyMessage(fact)
   switch (fact.why) {
     case 'Loss':
-      return createFactDescription(boldText('Lost'), `: ${message}, on the way`)
+      return { statement: tSentence('<b>Lost</b>: {message} to {recipient}, in transit.', values) }
     case 'Cut':
       if (isServer(fact.from) && isServer(fact.to))
-        return createFactDescription(boldText('Lost'), `: ${message}, because the link is cut`)
-      return createFactDescriptionWithSummary(
-        [`${message} was lost.`, `The network was cut between ${formatNodeName(fact.from)} and ${to}.`],
-        boldText('Lost'),
-        `: ${message}, because the network is cut between them`,
-      )
+        return {
+          statement: tSentence('<b>Lost</b>: {message} to {recipient}, because the link is cut.', values),
+        }
+      return {
+        summary: [
+          t('{message} to {recipient} was lost.', values),
+          t('The network was cut between {sender} and {recipient}.', nameLinkEnds(fact)),
+        ],
+        statement: tSentence(
+          '<b>Lost</b>: {message} to {recipient}, because the network is cut between them.',
+          values,
+        ),
+      }
     case 'ServerDown':
-      return createFactDescription(boldText('Lost'), `: ${message}, because ${to} is down`)
+      return {
+        statement: tSentence('<b>Lost</b>: {message} to {recipient}, because {recipient} is down.', values),
+      }
     case 'ServerCrashed':
-      return createFactDescription(boldText('Lost'), `: ${message}, because ${to} crashed before reading it`)
+      return {
+        statement: tSentence(
+          '<b>Lost</b>: {message} to {recipient}, because {recipient} crashed before reading it.',
+          values,
+        ),
+      }
     case 'Dropped':
-      return createFactDescriptionWithSummary(
-        [`${message} was dropped.`],
-        boldText('Dropped'),
-        `: ${message}`,
-      )
+      return {
+        summary: [t('{message} to {recipient} was dropped.', values)],
+        statement: tSentence('<b>Dropped</b>: {message} to {recipient}.', values),
+      }
     default:
       return unreachable(fact.why)
   }

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { findRunningVoterShortage } from '../../../analysis/queries/cluster.ts'
 import { formatNoQuorumWarning } from '../../../content/narration/quorum.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
 import { FeatureSlot } from '../../extensions/registry.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
@@ -35,17 +36,21 @@ function CaptionText() {
       return (
         <div className="live-caption-text">
           <p>
-            <b>Play or step through your trace.</b>
+            <b>{t('Play or step through your trace.')}</b>
           </p>
         </div>
       )
     return (
       <div className="live-caption-text">
         <p>
-          <b>{servers === 5 ? 'Five' : 'The'} servers keep the same list, even when some crash.</b>
+          <b>
+            {servers === 5
+              ? t('Five servers keep the same log, even when some crash.')
+              : t('The servers keep the same log, even when some crash.')}
+          </b>
         </p>
         <p className="live-caption-technical">
-          They wait for a leader. The first whose time runs out asks for votes.
+          {t('They are waiting for a leader. The first to time out will ask for votes.')}
         </p>
       </div>
     )
@@ -60,7 +65,7 @@ function CaptionText() {
         <span>{event}</span>
         {rule !== null && (
           <span>
-            {' · '}
+            {' '}
             <PaperSectionLink rule={rule} />
           </span>
         )}

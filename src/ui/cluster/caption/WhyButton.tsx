@@ -2,6 +2,7 @@ import { Popover } from '@base-ui/react/popover'
 import { X } from 'lucide-react'
 import { useLayoutEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
+import { t } from '../../../core/i18n/translate.ts'
 import { getCauseListStore, toggleCauseList } from '../../../services/actions/causes.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
@@ -37,8 +38,8 @@ export function WhyButton({ onlyWhileOpen = false }: { onlyWhileOpen?: boolean }
         if (reason !== 'outside-press' && reason !== 'focus-out') toggleCauseList(run, captioned)
       }}
     >
-      <Popover.Trigger ref={trigger} className="button why-button" title="List the causes of this event">
-        Why?
+      <Popover.Trigger ref={trigger} className="button why-button" title={t('List the causes of this event')}>
+        {t('Why?')}
       </Popover.Trigger>
       <Popover.Portal>
         <Popover.Positioner
@@ -52,11 +53,11 @@ export function WhyButton({ onlyWhileOpen = false }: { onlyWhileOpen?: boolean }
         >
           <Popover.Popup className="why-popup why-list" style={{ fontSize }}>
             <div className="why-header">
-              <Popover.Title>Why this happened</Popover.Title>
+              <Popover.Title>{t('Why this happened')}</Popover.Title>
               <ReturnButton />
               <Popover.Close
                 render={
-                  <Button variant="quiet" label="Close">
+                  <Button variant="quiet" label={t('Close')}>
                     <X />
                   </Button>
                 }
@@ -88,11 +89,11 @@ export function CauseListPanel() {
   return (
     <div className="why-list">
       <div className="why-header">
-        <h2>Why this happened</h2>
+        <h2>{t('Why this happened')}</h2>
         <ReturnButton />
       </div>
       {list?.event == null ? (
-        <p>Nothing has happened yet.</p>
+        <p>{t('Nothing has happened yet.')}</p>
       ) : (
         <Causes key={list.event} event={list.event} />
       )}
@@ -118,7 +119,7 @@ function ReturnButton() {
   if (list === null) return null
   return (
     <Button variant="quiet" onClick={() => void run.player.seek(list.position)}>
-      Back to {formatMillisWithoutUnit(list.position.at)} ms
+      {t('Back to {time} ms', { time: formatMillisWithoutUnit(list.position.at) })}
     </Button>
   )
 }
@@ -130,7 +131,7 @@ function Causes({ event }: { event: number }) {
   const chain = useCausalChain(event, 'event')
   const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
   const [showAll, setShowAll] = useState(false)
-  if (chain === null) return <p>Looking for the causes…</p>
+  if (chain === null) return <p>{t('Looking for the causes…')}</p>
   const hidden = showAll ? 0 : chain.length - 2 * CAUSES_AT_EACH_END
   const current = Math.max(...chain.map((link) => link.event).filter((other) => other < events))
   const items = chain.map((link, i) => (
@@ -142,16 +143,16 @@ function Causes({ event }: { event: number }) {
       hidden,
       <li key="hidden">
         <button type="button" className="why-more" onClick={() => setShowAll(true)}>
-          Show {hidden} more causes
+          {t('Show {count} more causes', { count: hidden })}
         </button>
       </li>,
     )
   return (
     <>
-      <ol className="causal-chain" aria-label="The event and its causes, latest first">
+      <ol className="causal-chain" aria-label={t('The event and its causes, latest first')}>
         {items}
       </ol>
-      {chain.at(-1)?.origin === undefined && <p>Earlier causes, if any, are not listed.</p>}
+      {chain.at(-1)?.origin === undefined && <p>{t('Earlier causes, if any, are not listed.')}</p>}
     </>
   )
 }

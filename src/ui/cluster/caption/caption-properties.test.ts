@@ -81,14 +81,14 @@ const hostsInSite = ({ world, fact, host }: OracleContext) =>
   )
 
 const CAPTION_ORACLES: readonly Oracle[] = [
-  [/leads now|It is the leader|stays leader/, (m) => isCurrentLeader(m, m.self)],
-  [/S(\d) leads already/, (m, a) => isCurrentLeader(m, m.host(a))],
-  [/no longer leads|It does not lead/, (m) => m.self.server.role !== 'leader'],
-  [/knows of no leader/, (m) => m.self.server.leaderId === null],
+  [/is now the leader|It is the leader|remains the leader/, (m) => isCurrentLeader(m, m.self)],
+  [/S(\d) is already the leader/, (m, a) => isCurrentLeader(m, m.host(a))],
+  [/steps down|It is not the leader/, (m) => m.self.server.role !== 'leader'],
+  [/does not know of one/, (m) => m.self.server.leaderId === null],
   [/starts an(?:other)? election/, (m) => isRunning(m.self) && m.self.server.role === 'candidate'],
   [/asks whether it could win/, (m) => isRunning(m.self) && m.self.server.role === 'pre-candidate'],
   [
-    /gives up its election|is back, as a follower/,
+    /abandons its election|is back as a follower/,
     (m) => isRunning(m.self) && m.self.server.role === 'follower',
   ],
   [/votes for S(\d)/, (m, a) => m.self.server.votedFor === a],
@@ -115,8 +115,8 @@ const CAPTION_ORACLES: readonly Oracle[] = [
   ],
   [/It is no longer a member/, (m) => !currentConfiguration(m.self.server).voters.includes(m.self.id)],
   [/needs two majorities/, (m) => currentConfiguration(m.self.server).next !== null],
-  [/counts three members/, (m) => currentConfiguration(m.self.server).voters.length === 3],
-  [/counts three voters/, (m) => currentConfiguration(m.self.server).voters.length === 3],
+  [/counts 3 members/, (m) => currentConfiguration(m.self.server).voters.length === 3],
+  [/counts 3 voters/, (m) => currentConfiguration(m.self.server).voters.length === 3],
   [
     /counts S(\d) as a learner/,
     (m, a) => currentConfiguration(m.self.server).learners?.includes(m.host(a).id) === true,
@@ -135,8 +135,8 @@ const CAPTION_ORACLES: readonly Oracle[] = [
       ),
   ],
   [/It is not committed yet/, (m) => !isCommitted(m)],
-  [/It is committed now/, isCommitted],
-  [/A majority has stored it/, (m) => majority(m, m.self, ({ disk }) => hasEntry(m, disk.log))],
+  [/It is now committed/, isCommitted],
+  [/A majority has now stored it/, (m) => majority(m, m.self, ({ disk }) => hasEntry(m, disk.log))],
   [/It is waiting for the disk/, (m) => !hasEntry(m, m.self.disk.log)],
   [
     /a leader was elected after/,
@@ -171,11 +171,11 @@ const CAPTION_ORACLES: readonly Oracle[] = [
   ],
   [/S(\d) still counts entries that S(\d) lost/, (m, a, b) => countsLost(m, m.host(a), b)],
   [
-    /lacks earlier entries/,
+    /is missing earlier entries/,
     (m) => m.world.hosts.some(({ server }) => server.log.length > m.self.server.log.length),
   ],
   [/log differs from S(\d)/, (m, a) => !agree(m, m.self, m.host(a), m.self.server.log.length)],
-  [/now has the data up to entry (\d+)/, (m, index) => m.self.server.lastApplied >= index],
+  [/now has the state up to entry (\d+)/, (m, index) => m.self.server.lastApplied >= index],
   [/Commands have to wait/, (m) => m.self.server.transfer !== null],
 ]
 
@@ -186,17 +186,20 @@ const isHeld = ({ self }: OracleContext, to: number) =>
 const EVENT_ORACLES: readonly Oracle[] = [
   [/sent (?:new )?(?:entr\S+ \S+|heartbeats) to S(\d)/, (m, to) => m.sentTo.includes(to)],
   [/(?:asked|sent|told) S(\d) /, (m, to) => m.sentTo.includes(to)],
-  [/^S\d (?:voted for|repeated its vote for|refused) S(\d)(?!.*waiting)/, (m, to) => m.sentTo.includes(to)],
+  [
+    /^S\d (?:voted for|repeated its vote for|refused|rejected) S(\d)(?!.*waiting)/,
+    (m, to) => m.sentTo.includes(to),
+  ],
   [/queued .*?for S(\d)/, isHeld],
   [
-    /the reply is waiting|requests are waiting/,
+    /The reply is waiting|requests are waiting/,
     (m) => m.sentTo.length === 0 && m.self.writing.heldMessages.length > 0,
   ],
   [/knows that S(\d) has all entries up to (\d+)/, (m, a, index) => agree(m, m.self, m.host(a), index)],
   [/ignored S(\d).* still counts/, (m, a) => countsLost(m, m.self, a)],
   [/through readIndex (\d+)/, (m, index) => m.self.server.lastApplied >= index && m.committed.size >= index],
   [/sent readIndex (\d+)/, (m, index) => m.committed.size >= index],
-  [/the readIndex is (\d+), but/, (m, index) => m.self.server.lastApplied < index],
+  [/The readIndex is (\d+), but/, (m, index) => m.self.server.lastApplied < index],
   [/cannot commit entry (\d+)/, (m, index) => !m.committed.has(index)],
   [/[Ee]ntr\w+ (?:\d+–)?(\d+) (?:is|are) committed/, (m, index) => m.committed.has(index)],
   [/disk now holds a log of (\d+)/, (m, length) => m.self.disk.log.length === length],

@@ -51,7 +51,7 @@ function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
 
 test('a command can be lost only until a majority has stored it', () => {
   expect(play(115, 5).caption).toContain('It can still be lost.')
-  expect(play(125, 5).caption).toContain('A majority has stored it now.')
+  expect(play(125, 5).caption).toContain('A majority has now stored it.')
 })
 
 test('a command that half of the servers have stored cannot be lost', () => {
@@ -60,12 +60,20 @@ test('a command that half of the servers have stored cannot be lost', () => {
 
 test('a caption that no longer holds is marked as past', () => {
   const { record, caption } = play(50, 3)
-  expect(caption).toContain('S1 leads now.')
+  expect(caption).toContain('S1 is now the leader.')
   expect(
     buildEventCaptionText(record, play(105, 3, scriptItemAt(101, { kind: 'Crash', server: 1 })).frame),
   ).toMatchObject({
     headline: expect.stringMatching(/^Earlier: S1 was elected/),
     event: expect.stringMatching(/^At 21.0 ms: /),
+  })
+})
+
+test('the headline of a past event leaves its reason to the technical line', () => {
+  const { record } = play(5, 3)
+  expect(buildEventCaptionText(record, play(50, 3).frame)).toMatchObject({
+    headline: 'Earlier: S1 became a candidate in term 1.',
+    event: 'At 1.0 ms: S1 became a candidate in term 1. It was forced to time out.',
   })
 })
 
@@ -82,7 +90,7 @@ test('messages are reported as sent only once the disk has released them', () =>
   const sinceAppend = events.slice(events.indexOf('S1 appended'))
   expect(sinceAppend).toContain('S1 queued entry 1 for S2')
   expect(sinceAppend).not.toContain('S1 sent')
-  expect(play(190, 3, slowDisk).events).toContain('S1 sent four messages that had been waiting for its disk')
+  expect(play(190, 3, slowDisk).events).toContain('S1 sent 4 messages that had been waiting for a disk write')
 })
 
 describe('a follower whose disk is wiped', () => {
@@ -96,8 +104,10 @@ describe('a follower whose disk is wiped', () => {
 
   test('stays empty because of matchIndex, until the election that the caption names', () => {
     const { caption, events, frame } = play(2000, 3, wipe)
-    expect(caption).toBe('S1 still counts entries that S3 lost. A new election would end that.')
-    expect(events).toContain('ignored S3’s refusal: matchIndex 1 still counts entries that S3 has lost')
+    expect(caption).toBe('S1 still counts entries that S3 lost. A new election would fix that.')
+    expect(events).toContain(
+      'ignored S3’s rejection. Its matchIndex of 1 still counts entries that S3 has lost',
+    )
     expect(frame.servers[2]?.lastIndex).toBe(0)
     expect(
       play(2200, 3, wipe, scriptItemAt(2000, { kind: 'TimeOut', server: 2 })).frame.servers[2]?.lastIndex,

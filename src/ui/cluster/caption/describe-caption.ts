@@ -7,9 +7,10 @@ import {
   runningLeaders,
 } from '../../../analysis/queries/cluster.ts'
 import { findMostImportantFact } from '../../../content/narration/fact-highlights.ts'
-import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
-import { describeDuration } from '../../../content/narration/sentence.ts'
+import { describeFact, describeFactBriefly } from '../../../content/narration/facts/describe-fact.ts'
+import { describeDuration, formatSentenceParts } from '../../../content/narration/sentence.ts'
 import { formatNodeName, type LogIndex, type ServerId, type Term } from '../../../core/base/ids.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import {
   hasQuorum,
   isSameConfiguration,
@@ -41,16 +42,20 @@ export interface CaptionText {
  * Text that may no longer be true is prefixed with "Earlier:".
  */
 export function buildEventCaptionText({ fact, at, event: number }: FactRecord, frame: Frame): CaptionText {
-  const { summary: sentences, subject, parts, rule } = describeFact(fact)
-  const text = `${subject} ${parts.map((part) => part.text).join('')}`.trim()
-  const event = `At ${describeDuration(at)}: ${text}`
+  const { summary, parts, rule } = describeFact(fact)
+  const event = t('At {time}: {event}', { time: describeDuration(at), event: formatSentenceParts(parts) })
   const isLatest = number === frame.events - 1
-  const [headline, detail = ''] = sentences
+  const [headline, detail = ''] = summary
   if (headline !== undefined && (stillHolds(fact, frame) ?? isLatest))
     return { headline, detail: currentDetail(fact, frame) ?? detail, event, rule }
-  // If the sentence has a subject, the text after the colon is a reason, which the event line already gives.
-  const summary = subject === '' ? text : text.split(': ')[0]
-  return { headline: isLatest ? `${summary}.` : `Earlier: ${summary}.`, detail: '', event, rule }
+  // The technical line already gives the reason.
+  const statement = describeFactBriefly(fact)
+  return {
+    headline: isLatest ? statement : t('Earlier: {event}', { event: statement }),
+    detail: '',
+    event,
+    rule,
+  }
 }
 
 const findServer = ({ servers }: Frame, id: ServerId): ServerViewModel | undefined =>
@@ -261,16 +266,16 @@ function currentDetail(fact: Fact, frame: Frame): string | null {
       return describeReplication(fact, frame)
     case 'CommitHeld':
       return fact.alreadyCommitted && getCommitStateAtIndex(frame, fact.index).knownBy.length === 0
-        ? 'No running server knows that.'
+        ? t('No running server knows that.')
         : null
     case 'Committed':
       if (fact.lostBy !== undefined) return null
       if (frame.safety.wasConfigurationForced)
-        return 'Raft’s guarantee does not cover a forced configuration.'
+        return t('Raft’s guarantee does not cover a forced configuration.')
       if (frame.settings.replyBeforeFsync || frame.servers.some(({ cache }) => cache !== null))
-        return 'Raft’s guarantee assumes that servers sync before they reply.'
+        return t('Raft’s guarantee assumes that servers sync before they reply.')
       return frame.safety.serversWithDataLoss.length > 0
-        ? 'Raft’s guarantee assumes that no disk fails.'
+        ? t('Raft’s guarantee assumes that no disk fails.')
         : null
     default:
       return null
@@ -284,22 +289,22 @@ function describeReplication(entry: { server: ServerId; index: LogIndex; term: T
     frame,
     entry.server,
   ) as ServerViewModel
-  if (commitIndex >= index) return 'It is committed now.'
+  if (commitIndex >= index) return t('It is now committed.')
   // A later leader may have replicated, committed or replaced the entry.
   if (
     frame.servers.some(({ lastTerm }) => lastTerm > term) ||
     runningLeaders(frame.servers).some(({ currentTerm }) => currentTerm > term)
   )
-    return `But a leader was elected after ${formatNodeName(id)}.`
+    return t('But a leader was elected after {server}.', { server: formatNodeName(id) })
   if (writing !== null && writing.durableIndex < index && !frame.settings.parallelWrite)
     return stalledUntil === null
-      ? 'It is waiting for the disk.'
-      : 'It is waiting for the disk, which has stalled.'
+      ? t('It is waiting for the disk.')
+      : t('It is waiting for the disk, which has stalled.')
   // By Log Matching (§5.3), a log that ends in this term at or after the index contains the entry.
   const holders = frame.servers.filter(({ lastTerm, lastIndex }) => lastTerm === term && lastIndex >= index)
   const stores = (voter: ServerId) =>
     holders.some((holder) => holder.id === voter && getLastIndexOnDisk(holder) >= index)
-  if (hasQuorum(members, stores)) return 'A majority has stored it now.'
+  if (hasQuorum(members, stores)) return t('A majority has now stored it.')
   // Losing it takes a leader without it (§5.4.1), which half of an even cluster cannot elect.
   const others = frame.servers.filter((server) => !holders.includes(server))
   const canBeLost = others.some(
@@ -309,7 +314,7 @@ function describeReplication(entry: { server: ServerId; index: LogIndex; term: T
         others.some((server) => server.id === voter && compareLogRecency(rival, server) >= 0),
       ),
   )
-  return canBeLost ? 'It can still be lost.' : 'It is not committed yet.'
+  return canBeLost ? t('It can still be lost.') : t('It is not committed yet.')
 }
 
 /**

@@ -1,4 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
+import { emphasizeLeadingName } from '../../../content/narration/sentence.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { CausalChain } from '../../../engine/client/run/run.ts'
 import { seekToEvent } from '../../../services/actions/playback.ts'
 import { Button } from '../../components/Button.tsx'
@@ -27,10 +29,10 @@ export function CausalChainList({ event, events }: Props) {
   return (
     <>
       <h4 className="safety-chain-heading">
-        How it came about
+        {t('How it came about')}
         <ChainNavigation links={shown} events={events} />
       </h4>
-      <ol className="causal-chain" aria-label="How it came about">
+      <ol className="causal-chain" aria-label={t('How it came about')}>
         {shown.map((link) => (
           <CausalChainItem
             key={link.event}
@@ -41,7 +43,7 @@ export function CausalChainList({ event, events }: Props) {
       </ol>
       {all.length > steps.length && (
         <Button small onClick={() => setShowAll(!showAll)}>
-          {showAll ? 'Show only the main steps' : `Show all ${all.length} steps`}
+          {showAll ? t('Show only the main steps') : t('Show all {count} steps', { count: all.length })}
         </Button>
       )}
     </>
@@ -80,16 +82,16 @@ function ChainNavigation({ links, events }: { links: CausalChain; events: number
   return (
     <span className="safety-walk">
       <Button small onClick={seekHandler(earlier)} disabled={earlier === undefined}>
-        Earlier
+        {t('Earlier')}
       </Button>
       <Button small onClick={seekHandler(later)} disabled={later === undefined}>
-        Later
+        {t('Later')}
       </Button>
     </span>
   )
 }
 
-const ORIGIN_LABELS = { intervention: 'Intervention', setting: 'Setting', start: 'Start' } as const
+const ORIGIN_LABELS = { intervention: t('Intervention'), setting: t('Setting'), start: t('Initial state') }
 
 /** One event in a chain of causes. Clicking it seeks to just after that event. */
 export function CausalChainItem({
@@ -117,8 +119,7 @@ export function CausalChainItem({
         <time>{formatMillisWithoutUnit(at)} ms</time>{' '}
         {sentences.map((sentence, i) => (
           <span key={i}>
-            <b>{sentence.subject}</b> <NarrationSentenceText sentence={sentence} />
-            {'. '}
+            <NarrationSentenceText parts={emphasizeLeadingName(sentence)} />{' '}
           </span>
         ))}
         {origin !== undefined && <span className="causal-chain-origin">{ORIGIN_LABELS[origin]}</span>}

@@ -7,8 +7,9 @@ import {
   useRef,
   useState,
 } from 'react'
-import type { EventSentence } from '../../../content/narration/sentence.ts'
+import { type EventSentence, splitLeadingName } from '../../../content/narration/sentence.ts'
 import { describeUpcomingEvent } from '../../../content/narration/upcoming.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import { isSlowedByAtLeast } from '../../../engine/client/run/auto-speed.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { getThrottledRunStores } from '../../../engine/client/run/throttled-stores.ts'
@@ -17,6 +18,7 @@ import { openCauseList } from '../../../services/actions/causes.ts'
 import { seekToEvent } from '../../../services/actions/playback.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit, termColor } from '../../components/format.ts'
+import { tRich } from '../../components/rich-message.ts'
 import { NarrationSentenceText, PaperSectionLink } from '../../components/rich-text.tsx'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { Countdown } from '../panels/Countdown.tsx'
@@ -46,23 +48,23 @@ const READABLE_SLOWDOWN = 50
 export function EventListPanel() {
   const frame = useThrottledRunState((state) => state.frame)
   const [filter, setFilter] = useState<EventListFilter>('all')
-  if (frame === null) return <p className="panel events-loading">The cluster is being started…</p>
+  if (frame === null) return <p className="panel events-loading">{t('Starting the cluster…')}</p>
   return (
     <div className="events">
       <EventList frame={frame} filter={filter} />
       <fieldset className="events-filter">
-        <legend className="visually-hidden">What is listed</legend>
+        <legend className="visually-hidden">{t('Event filter')}</legend>
         <FilterButton
           filter="main"
-          label="Main"
-          title="Show only the main events"
+          label={t('Main')}
+          title={t('Show only the main events')}
           current={filter}
           onSelect={setFilter}
         />
         <FilterButton
           filter="all"
-          label="All"
-          title="The smaller steps too"
+          label={t('All')}
+          title={t('Show all events, including minor ones')}
           current={filter}
           onSelect={setFilter}
         />
@@ -185,14 +187,14 @@ function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: Scroll
           data-scrolled-away={isScrolledAway ? '' : undefined}
           onScroll={onScroll}
         >
-          <ol className="events-list" aria-label="What happened">
+          <ol className="events-list" aria-label={t('What happened')}>
             {hasEarlier && (
               <li className="events-more">
                 {hasGap ? (
-                  'Loading what came before…'
+                  t('Loading earlier events…')
                 ) : (
                   <button type="button" className="panel-link" onClick={showEarlier}>
-                    Show earlier
+                    {t('Show earlier')}
                   </button>
                 )}
               </li>
@@ -201,7 +203,7 @@ function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: Scroll
           </ol>
           <ol
             className="events-list"
-            aria-label="What follows"
+            aria-label={t('Later events')}
             hidden={pastEnd === rows.length && !atFrontier}
           >
             {rows
@@ -213,7 +215,7 @@ function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: Scroll
       </div>
       {isScrolledAway && (
         <Button small className="events-back" onClick={() => setScrolledAway(false)}>
-          Back to now
+          {t('Back to now')}
         </Button>
       )}
     </>
@@ -226,7 +228,7 @@ function UpcomingPreview({ frame }: { frame: Frame }) {
     (state) => state.playing && !isSlowedByAtLeast(state, READABLE_SLOWDOWN),
   )
   if (isTooFast)
-    return <li className="events-more events-hint">Pause or slow down to see what comes next.</li>
+    return <li className="events-more events-hint">{t('Pause or slow down to see what comes next.')}</li>
   // Keyed by position, because updating text is cheaper than remounting rows ten times a second.
   return frame.upcoming.slice(0, PREVIEW_ROW_COUNT).map((next, i) => {
     const upcomingEvent = getUpcomingEventInfo(next, script)
@@ -242,11 +244,11 @@ function EmptyState({ frame }: { frame: Frame }) {
     <div className="panel">
       <div className="panel-empty">
         <p>
-          <b>Nothing yet.</b>
-          Each server waits for a random time. The first one to time out starts an election.
+          <b>{t('No events yet.')}</b>
+          {t('Each server waits for a random time. The first one to time out starts an election.')}
         </p>
         <Button small onClick={() => seekToEvent(run, frame.events + 1)}>
-          Go to the first event
+          {t('Go to the first event')}
         </Button>
       </div>
     </div>
@@ -277,6 +279,7 @@ interface EventRowProps {
 const EventRow = memo(function EventRow(props: EventRowProps) {
   const run = useRun()
   const { event, at, cause, sentence, color, tense, latest, showCauseLink } = props
+  const { name, rest } = splitLeadingName(sentence)
   return (
     <li
       className="events-row"
@@ -290,7 +293,7 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
         <span className="visually-hidden"> ms</span>
       </time>
       <span className="events-actor" style={color === null ? undefined : { color }}>
-        {sentence.subject}
+        {name}
       </span>
       <button
         type="button"
@@ -299,16 +302,16 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
         onClick={() => seekToEvent(run, event + 1)}
         onKeyDown={moveRowFocus}
       >
-        <NarrationSentenceText sentence={sentence} />
+        <NarrationSentenceText parts={rest} />
       </button>
       {showCauseLink && cause >= 0 && (
         <button
           type="button"
           className="events-why"
-          title="List the causes of this event"
+          title={t('List the causes of this event')}
           onClick={() => openCauseList(run, event)}
         >
-          why?
+          {t('why?')}
         </button>
       )}
       {sentence.rule !== null && (
@@ -320,15 +323,18 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
 
 /** A scheduled event with a countdown. */
 const PreviewRow = memo(function PreviewRow({ at, sentence }: { at: number; sentence: EventSentence }) {
+  const { name, rest } = splitLeadingName(sentence)
   return (
     <li className="events-row" data-tense="ahead">
       <time>
-        <span className="events-delay">in </span>
-        <Countdown at={at} />
+        {tRich('<affix>in </affix>{countdown}', {
+          affix: (text) => <span className="events-delay">{text}</span>,
+          countdown: <Countdown at={at} />,
+        })}
       </time>
-      <span className="events-actor">{sentence.subject}</span>
+      <span className="events-actor">{name}</span>
       <span className="events-text">
-        <NarrationSentenceText sentence={sentence} />
+        <NarrationSentenceText parts={rest} />
       </span>
     </li>
   )

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import { formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
+import { joinSentences } from '../../../core/i18n/join.ts'
 import { isSlowedByAtLeast } from '../../../engine/client/run/auto-speed.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { useThrottledRunState } from '../../hooks/run-context.ts'
@@ -38,7 +39,6 @@ export function ScreenReaderAnnouncer() {
 function announcementFor({ lastEvent }: Frame, playing: boolean): string {
   const sentences = (lastEvent?.facts ?? []).map(describeFactCached)
   const notable = sentences.filter(({ importance }) => importance === 'notable')
-  return (notable.length > 0 || playing ? notable : sentences.slice(0, 1))
-    .map(formatEventSentenceAsText)
-    .join(' ')
+  const announced = notable.length > 0 || playing ? notable : sentences.slice(0, 1)
+  return joinSentences(...announced.map(formatEventSentenceAsText))
 }

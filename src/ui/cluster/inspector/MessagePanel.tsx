@@ -1,5 +1,5 @@
 import { memo, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
-import { formatMessageTitle, summarizeMessage } from '../../../content/narration/messages.ts'
+import { describeMessageContents, formatMessageTitle } from '../../../content/narration/messages.ts'
 import { formatNodeName, type NodeId } from '../../../core/base/ids.ts'
 import { t, tInContext } from '../../../core/i18n/translate.ts'
 import { formatEntryPayload } from '../../../core/raft/model/format-command.ts'
@@ -113,16 +113,14 @@ const InFlightDetails = memo(function InFlightDetails({
 
 function Title({ flight }: { flight: InFlightMessage }) {
   const { message, name } = flight
-  const { label, detail } = summarizeMessage(message)
-  const title = formatMessageTitle(message.kind)
   return (
     <header className="panel-title">
       <MessageIcon flight={flight} />
-      <b>{title}</b>
+      <b>{formatMessageTitle(message.kind)}</b>
       <span className="mono">
         {formatNodeName(message.from)} → {formatNodeName(message.to)}
       </span>
-      <span>{`${label === title ? '' : label}${detail}`.trim()}</span>
+      <span>{describeMessageContents(message)}</span>
       {name.copy > 0 && <span className="chip">{t('copy {copy}', { copy: name.copy })}</span>}
     </header>
   )

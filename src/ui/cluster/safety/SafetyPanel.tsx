@@ -221,7 +221,7 @@ function ViolationText({ frame }: { frame: Frame }) {
   const sentence = describeFact(end.fact)
   return (
     <p>
-      {sentence.subject} <NarrationSentenceText sentence={sentence} />
+      <NarrationSentenceText parts={sentence.parts} />
     </p>
   )
 }
