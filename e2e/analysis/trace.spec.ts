@@ -206,7 +206,7 @@ test('a problem’s causes use the trace’s server names, and its line is visib
   await page.goto('/#/trace')
   await openFiles(page, { 'from-zero.log': TWO_VOTES.replaceAll('"node":2', '"node":0') })
   await expect(lines(page).locator('mark')).toBeInViewport()
-  await expect(page.getByRole('list', { name: 'How it came about' })).toContainText('S0 voted for S3')
+  await expect(page.getByRole('list', { name: 'How it happened' })).toContainText('S0 voted for S3')
 })
 
 test('a trace with too many servers says why it is neither replayed nor read in full', async ({ page }) => {

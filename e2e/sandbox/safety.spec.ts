@@ -37,7 +37,7 @@ test('a stale read pauses playback and shows evidence, causes and an option to c
   await expect(row(page, 'Exactly once')).toContainText('holds')
   await expect(panel(page).getByRole('button', { name: /^C1’s put x 2: sent/ })).toBeVisible()
 
-  const chain = panel(page).getByRole('list', { name: 'How it came about' })
+  const chain = panel(page).getByRole('list', { name: 'How it happened' })
   await expect(chain.getByRole('listitem').last()).toContainText('C1')
   await chain.getByRole('listitem').first().getByRole('button').click()
   await expect.poll(() => readTimeMs(page)).toBeLessThan(at)
@@ -90,7 +90,7 @@ test('losing a committed entry ends the run and highlights the entry', async ({ 
   )
   await openTimeline(page)
   await expect(page.getByRole('button', { name: 'Leader Completeness violated: go there' })).toBeVisible()
-  const chain = panel(page).getByRole('list', { name: 'How it came about' })
+  const chain = panel(page).getByRole('list', { name: 'How it happened' })
   await panel(page)
     .getByRole('button', { name: /^Show all \d+ steps$/ })
     .click()

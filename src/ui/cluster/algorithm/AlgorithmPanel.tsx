@@ -9,11 +9,7 @@ import {
 import { RULE_IDS, RULE_TEXT } from '../../../content/algorithm/rule-text.ts'
 import { findMostImportantFact } from '../../../content/narration/fact-highlights.ts'
 import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
-import {
-  capitalize,
-  describeDuration,
-  formatEventSentenceAsText,
-} from '../../../content/narration/sentence.ts'
+import { describeDuration, formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
 import { t } from '../../../core/i18n/translate.ts'
 import type { RuleId } from '../../../core/raft/model/rules.ts'
 import type { ServerStep } from '../../../core/simulation/notable-events.ts'
@@ -106,7 +102,7 @@ function EventHeading({ event, step }: { event: ShownEvent; step: ServerStep | u
   const time = t('at {time}', { time: describeDuration(event.at) })
   const failure = event.facts.find(({ kind }) => kind === 'Impossible')
   const fact = failure ?? (step === undefined ? findMostImportantFact(event.facts) : undefined)
-  const sentence = fact && capitalize(formatEventSentenceAsText({ ...describeFact(fact), rule: null }))
+  const sentence = fact && formatEventSentenceAsText({ ...describeFact(fact), rule: null })
   return (
     <>
       <h2>{step === undefined ? t('No rule was evaluated') : formatStepTitle(step)}</h2>

@@ -29,10 +29,10 @@ export function CausalChainList({ event, events }: Props) {
   return (
     <>
       <h4 className="safety-chain-heading">
-        {t('How it came about')}
+        {t('How it happened')}
         <ChainNavigation links={shown} events={events} />
       </h4>
-      <ol className="causal-chain" aria-label={t('How it came about')}>
+      <ol className="causal-chain" aria-label={t('How it happened')}>
         {shown.map((link) => (
           <CausalChainItem
             key={link.event}
