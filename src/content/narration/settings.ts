@@ -13,14 +13,14 @@ type SwitchName = { [K in Name]: Settings[K] extends boolean ? K : never }[Name]
 
 /** The display name of each setting, except the switches that break a Raft rule. */
 const SETTING_NAMES: Readonly<Record<Exclude<Name, BreakableRule>, string>> = {
-  electionTimeoutMin: t('minimum election timeout'),
-  electionTimeoutMax: t('maximum election timeout'),
+  electionTimeoutMin: t('shortest election timeout'),
+  electionTimeoutMax: t('longest election timeout'),
   heartbeatInterval: t('heartbeat interval'),
   rpcTimeout: t('RPC timeout'),
-  maxEntries: t('entries per AppendEntries'),
+  maxEntries: t('entries per message'),
   backUp: t('nextIndex backtracking'),
-  latencyMin: t('minimum latency'),
-  latencyMax: t('maximum latency'),
+  latencyMin: t('shortest latency'),
+  latencyMax: t('longest latency'),
   loss: t('loss'),
   duplicate: t('duplication'),
   reorder: t('reordering'),
@@ -32,7 +32,7 @@ const SETTING_NAMES: Readonly<Record<Exclude<Name, BreakableRule>, string>> = {
   preVote: 'PreVote',
   checkQuorum: 'CheckQuorum',
   snapshotAt: t('snapshots'),
-  snapshotChunk: t('snapshot bytes per message'),
+  snapshotChunk: t('snapshot chunk size'),
   membership: t('membership changes'),
   changeAfterOwnEntry: t('commit before changing members'),
   catchUp: t('new servers catch up first'),
