@@ -1,5 +1,6 @@
 import { unreachable } from '../../base/assert.ts'
 import { formatNodeName } from '../../base/ids.ts'
+import { t } from '../../i18n/translate.ts'
 import type { ClientCommand, CommandResult, EntryPayload } from './commands.ts'
 import type { Configuration } from './configuration.ts'
 
@@ -45,15 +46,15 @@ export function formatClientCommand(command: ClientCommand): string {
     case 'CompareAndSet':
       return `cas ${command.key} ${command.expected} ${command.value}`
     case 'OpenSession':
-      return 'open session'
+      return t('open session')
     case 'AddLearner':
-      return `add ${formatNodeName(command.server)} as a learner`
+      return t('add {server} as a learner', { server: formatNodeName(command.server) })
     case 'PromoteLearner':
-      return `promote ${formatNodeName(command.server)}`
+      return t('promote {server}', { server: formatNodeName(command.server) })
     case 'ChangeMembers': {
       const changes = [
-        ...command.add.map((id) => `add ${formatNodeName(id)}`),
-        ...command.remove.map((id) => `remove ${formatNodeName(id)}`),
+        ...command.add.map((id) => t('add {server}', { server: formatNodeName(id) })),
+        ...command.remove.map((id) => t('remove {server}', { server: formatNodeName(id) })),
       ]
       return changes.join(', ')
     }
@@ -67,17 +68,21 @@ export function formatCommandResult(command: ClientCommand, result: CommandResul
   const key = 'key' in command ? command.key : ''
   switch (result.kind) {
     case 'Done':
-      return 'done'
+      return t('done')
     case 'Found':
-      return result.value === null ? `there is no ${key}` : `${key} is ${result.value}`
+      return result.value === null
+        ? t('there is no {key}', { key })
+        : t('{key} is {value}', { key, value: result.value })
     case 'Mismatch':
-      return result.value === null ? `not done, there is no ${key}` : `not done, ${key} is ${result.value}`
+      return result.value === null
+        ? t('not done, there is no {key}', { key })
+        : t('not done, {key} is {value}', { key, value: result.value })
     case 'SessionOpened':
-      return `its session is ${result.session}`
+      return t('its session is {session}', { session: result.session })
     case 'SessionExpired':
-      return 'not done, the session is over'
+      return t('not done, the session has expired')
     case 'ChangeRefused':
-      return `not done, ${describeMembershipRefusal(result.why)}`
+      return t('not done, {reason}', { reason: describeMembershipRefusal(result.why) })
     default:
       return unreachable(result)
   }
@@ -89,19 +94,19 @@ type MembershipRefusalReason = (CommandResult & { kind: 'ChangeRefused' })['why'
 export function describeMembershipRefusal(reason: MembershipRefusalReason): string {
   switch (reason) {
     case 'NotOneAtATime':
-      return 'only one server may join or leave at a time'
+      return t('only one server may join or leave at a time')
     case 'NobodyLeft':
-      return 'no member would be left'
+      return t('no member would be left')
     case 'AlreadyVoter':
-      return 'the server is already a voter'
+      return t('the server is already a voter')
     case 'NotALearner':
-      return 'the server is not a learner'
+      return t('the server is not a learner')
     case 'LearnerUnresponsive':
-      return 'the learner has not replied recently'
+      return t('the learner has not replied recently')
     case 'LearnerBehind':
-      return 'the learner’s log is too far behind'
+      return t('the learner’s log is too far behind')
     case 'NotCaughtUp':
-      return 'the new servers did not catch up'
+      return t('the new servers did not catch up')
     default:
       return unreachable(reason)
   }
