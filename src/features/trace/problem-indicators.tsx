@@ -2,7 +2,7 @@ import { Check, CircleHelp, TriangleAlert, X } from 'lucide-react'
 import { useRef } from 'react'
 import { SAFETY_PROPERTY_TEXT } from '../../content/narration/safety/safety.ts'
 import { formatTraceLines, getTraceOutcome } from '../../content/narration/trace/summary.ts'
-import { t } from '../../core/i18n/translate.ts'
+import { t, tInContext } from '../../core/i18n/translate.ts'
 import { seekToEvent } from '../../services/actions/playback.ts'
 import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
 import { WhyButton } from '../../ui/cluster/caption/WhyButton.tsx'
@@ -31,7 +31,11 @@ export function TraceProblemBar() {
     problems.find((candidate) => candidate.events > events) ??
     problems.find((candidate) => candidate.events !== events)
   return (
-    <section className="live-caption" aria-label={t('Now')} data-violation={problem?.severity}>
+    <section
+      className="live-caption"
+      aria-label={tInContext('heading', 'Now')}
+      data-violation={problem?.severity}
+    >
       {problem === null ? <EventCaption /> : <TraceProblemCaption problem={problem} />}
       {problem !== null && <WhyButton onlyWhileOpen />}
       {problem !== null && (
