@@ -1,4 +1,3 @@
-import { pluralForm } from '../../content/narration/sentence.ts'
 import { formatNodeName, serverId } from '../../core/base/ids.ts'
 import { activeCatalog, t } from '../../core/i18n/translate.ts'
 import type { PlaybackSlowdown } from '../../core/scenario/scenario.ts'
@@ -27,10 +26,6 @@ export const formatPlaybackSpeed = (slowdown: PlaybackSlowdown): string =>
 
 /** Formats a number with thousands separators, for example "412,000". */
 export const formatInteger = (n: number): string => n.toLocaleString(activeCatalog().locale)
-
-/** Formats a count with its noun, spelling out 0 and 1: "no servers", "one server", "3 servers". */
-export const formatCountWithNoun = (n: number, noun: string): string =>
-  `${['no', 'one'][n] ?? formatInteger(n)} ${pluralForm(n, noun)}`
 
 /** Joins self-contained phrases with commas, as in `S1, leader, term 2`. Skips those that are `false` or empty. */
 export function joinPhrases(...phrases: readonly (string | false)[]): string {
