@@ -83,7 +83,7 @@ test.describe('no axe violations in either theme', () => {
     await expectNoAxeViolations(page, 'a search', '[role=dialog]')
     await finder.getByRole('button', { name: 'Stop' }).click()
     await expectNoAxeViolations(page, 'a search that was stopped', '[role=dialog]')
-    await finder.getByRole('combobox').selectOption('The clearest effect of what is broken')
+    await finder.getByRole('combobox').selectOption('The clearest effect of the broken rules')
     await finder.getByRole('button', { name: 'Start' }).click()
     await expect(tourBar(page)).toBeVisible({ timeout: 60_000 })
     await clickLastTourStep(page)

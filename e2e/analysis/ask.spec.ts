@@ -23,11 +23,11 @@ test('an entry on a majority can still be lost, and the page shows how', async (
   await expect(panel).toContainText('One way: send a new command.')
   await panel.getByRole('button', { name: 'Can this entry still be lost?' }).click()
   await expect(panel).toContainText('Yes. S5 does not store it and could become leader if conditions change.')
-  await expect(panel).toContainText('2 futures tried')
+  await expect(panel).toContainText('2 futures simulated')
   await expectNoAxeViolations(page, 'the answers', '.panels')
 
-  await panel.getByRole('button', { name: 'Watch it' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('How entry 2 of term 2 can be lost')
+  await panel.getByRole('button', { name: 'Show example' }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('How entry 2 from term 2 can be lost')
   const future = page.getByRole('region', { name: 'What if', exact: true })
   await expect(future.getByRole('button', { name: /^S5, leader, term 5/ })).toBeVisible({ timeout: 40_000 })
 
@@ -37,7 +37,7 @@ test('an entry on a majority can still be lost, and the page shows how', async (
   await logGrid(page)
     .getByRole('gridcell', { name: /^S1, entry 1:/ })
     .click()
-  await expect(panel).toContainText('No. All five servers store it')
+  await expect(panel).toContainText('No. All 5 servers store it')
 })
 
 test('in presentation mode, the questions open beside the stage', async ({ page }) => {
@@ -48,9 +48,9 @@ test('in presentation mode, the questions open beside the stage', async ({ page 
   const questions = dialogByTitle(page, 'Ask about this moment')
   await questions.getByRole('button', { name: 'What must happen before it is committed?' }).click()
   await expect(questions).toContainText(
-    /One way: heal the network\..* Two of five servers have it on disk, and a quorum is three\./,
+    /One way: heal the network\..* 2 of 5 servers have it on disk, and a quorum is 3\./,
   )
-  await questions.getByRole('button', { name: 'Watch it' }).click()
+  await questions.getByRole('button', { name: 'Show example' }).click()
   await expect(page.getByRole('region', { name: 'What if', exact: true })).toBeVisible()
   await expect(questions).toBeHidden()
 })

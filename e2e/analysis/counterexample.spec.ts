@@ -78,7 +78,7 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
   await expect(runEndAlert(page)).toBeVisible()
   const alertText = await runEndAlert(page).innerText()
   expect(alertText).toMatch(
-    /At [\d.]+ ms, S\d breaks a rule: it commits an entry from an earlier term by counting/,
+    /At [\d.]+ ms: S\d breaks a rule: it commits an entry from an earlier term by counting/,
   )
 
   const other = await newIsolatedPage()
@@ -139,7 +139,7 @@ test('without sessions, the dialog warns about duplicate commands and can search
   await openApp(page)
   await page.keyboard.press('f')
   await expect(searchDialog(page)).toContainText('Client sessions are off')
-  await searchDialog(page).getByRole('combobox', { name: 'Look for' }).selectOption('Exactly once')
+  await searchDialog(page).getByRole('combobox', { name: 'Look for' }).selectOption('Exactly-Once Semantics')
   await expect(searchDialog(page)).not.toContainText('Client sessions are off')
   await start(page)
   await expect(tourBar(page)).toBeVisible(SEARCH_TIMEOUT)
@@ -209,7 +209,7 @@ test.describe('when the search worker fails to load', () => {
     await openApp(page)
     await page.keyboard.press('f')
     await start(page)
-    await expect(outcome(page)).toContainText('no worker is left')
+    await expect(outcome(page)).toContainText('all workers failed')
     await expect(searchDialog(page)).toContainText('A background worker could not be started')
     await page.keyboard.press('Escape')
     await expect(serverButton(page, 1)).toBeVisible()

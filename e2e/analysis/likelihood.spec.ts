@@ -19,23 +19,23 @@ async function start(page: Page): Promise<void> {
   await expect(curve(page)).toBeVisible()
 }
 const waitForEstimate = (page: Page) =>
-  expect(section(page).getByText('All futures have been tried.')).toBeAttached({ timeout: 60_000 })
+  expect(section(page).getByText('The estimate is complete.')).toBeAttached({ timeout: 60_000 })
 
 test('the estimate finds when a stale read became unavoidable and links to that time', async ({ page }) => {
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('stale-read'), 600))
   await expectPaused(page)
   await openPanelTab(page, 'Safety')
   await start(page)
-  await expect(section(page)).toContainText(/\d futures in [\d.]+ s, each followed to 2.000.0 ms/)
+  await expect(section(page)).toContainText(/\d futures in [\d.]+ s, each simulated up to 2.000.0 ms/)
   await waitForEstimate(page)
-  await expect(section(page)).toContainText('All of 300 futures from here end in a violation (at least 98 %')
+  await expect(section(page)).toContainText('All 300 futures from here end in a violation (at least 98 %')
   await expect(section(page)).toContainText(/It became unavoidable at 363.2 ms: 85.% of the futures before/)
   await button(page, 'at 363.2 ms').click()
   await expect.poll(() => readTimeMs(page)).toBeCloseTo(363.2, 0)
 
   await expect(curve(page)).toContainText('Futures that end in a violation')
   await expect(curve(page)).toContainText(/85.% → /)
-  const point = curve(page).getByRole('button', { name: /^363.2 ms: .* end in a violation\. Go there$/ })
+  const point = curve(page).getByRole('button', { name: /^363.2 ms: .* lead to a violation\. Go there$/ })
   await point.focus()
   await page.keyboard.press('End')
   await expect(curve(page).getByRole('button', { name: /^716.2 ms: it happened/ })).toBeFocused()
@@ -63,7 +63,7 @@ test('a correct cluster has no violations, and choosing another outcome restarts
   await start(page)
   await waitForEstimate(page)
   await expect(section(page)).toContainText('None of 300 futures from here end in a violation (at most 2')
-  await expect(section(page)).toContainText('At no moment does the share rise by much.')
+  await expect(section(page)).toContainText('The probability does not rise sharply at any point.')
   await section(page).getByRole('combobox').selectOption({ label: 'two leaders at once' })
   await expect(curve(page)).toContainText('Futures that have two leaders at once')
   await waitForEstimate(page)
@@ -84,11 +84,11 @@ test('the estimate can be stopped, and an edit discards its results', async ({ p
   await page.keyboard.press('x')
   await openPanelTab(page, 'Safety')
   await expect(section(page)).toContainText(
-    'The scenario has changed, so what was found before no longer holds.',
+    'The scenario has changed, so the earlier results no longer apply.',
   )
   await expect(curve(page)).toBeHidden()
   await button(page, 'Start').click()
   await expect(curve(page)).toBeVisible()
-  await button(page, 'Take the curve away').click()
+  await button(page, 'Clear chart').click()
   await expect(curve(page)).toBeHidden()
 })

@@ -15,12 +15,12 @@ import { expect, test } from '../support/test.ts'
 
 // The what-if view, which plays two runs side by side on one clock.
 
-const side = (page: Page, name: 'As it is' | 'What if') => page.getByRole('region', { name, exact: true })
-const servers = (page: Page, name: 'As it is' | 'What if') =>
+const side = (page: Page, name: 'Original' | 'What if') => page.getByRole('region', { name, exact: true })
+const servers = (page: Page, name: 'Original' | 'What if') =>
   side(page, name)
     .getByRole('region', { name: /^Cluster/ })
     .getByRole('button', { name: /^S\d,/ })
-const labels = (page: Page, name: 'As it is' | 'What if') =>
+const labels = (page: Page, name: 'Original' | 'What if') =>
   servers(page, name).evaluateAll((all) => all.map((one) => one.getAttribute('aria-label')))
 
 /** Opens a paused cluster that has a leader. */
@@ -37,7 +37,7 @@ test('a what-if crash can be added, moved, applied and undone without affecting 
   const id = await readLeaderId(page)
   await page.getByRole('button', { name: 'What if…' }).click()
   await expect(servers(page, 'What if')).toHaveCount(5)
-  const before = await labels(page, 'As it is')
+  const before = await labels(page, 'Original')
   expect(await labels(page, 'What if')).toEqual(before)
 
   await servers(page, 'What if')
@@ -46,15 +46,15 @@ test('a what-if crash can be added, moved, applied and undone without affecting 
   await page.keyboard.press('x')
   await expect(side(page, 'What if')).toContainText(`S${id} crashes at 500.0 ms`)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(`What if S${id} crashes?`)
-  expect(await labels(page, 'As it is')).toEqual(before)
+  expect(await labels(page, 'Original')).toEqual(before)
 
   await page.getByRole('button', { name: /^Next difference/ }).click()
   await page.keyboard.press('Space')
   await expect(side(page, 'What if')).toContainText(
-    /leads in term 2\. The cluster had no leader for \d+ ms/,
+    /becomes leader in term 2\. The cluster had no leader for \d+ ms/,
     { timeout: 20_000 },
   )
-  await expect(side(page, 'As it is')).toContainText(`S${id} goes on leading`)
+  await expect(side(page, 'Original')).toContainText(`S${id} remains leader`)
   await page.keyboard.press('Space')
 
   await page.getByRole('button', { name: 'Timeline' }).click()
@@ -94,7 +94,7 @@ test('both runs show their logs, and exactly the entries that differ are marked'
   })
   await page.keyboard.press('Space')
 
-  const readCells = (name: 'As it is' | 'What if') =>
+  const readCells = (name: 'Original' | 'What if') =>
     side(page, name)
       .locator('.logs-cell')
       .evaluateAll((cells) =>
@@ -105,7 +105,7 @@ test('both runs show their logs, and exactly the entries that differ are marked'
         })),
       )
   await expect(async () => {
-    const [original, variant] = [await readCells('As it is'), await readCells('What if')]
+    const [original, variant] = [await readCells('Original'), await readCells('What if')]
     // Each run renders a few more columns than are visible.
     const first = Math.max(
       ...[original, variant].map((cells) => Math.min(...cells.map(({ index }) => index))),
@@ -123,7 +123,7 @@ test('both runs show their logs, and exactly the entries that differ are marked'
   }).toPass({ timeout: 10_000 })
 
   const expectLogsInView = async () => {
-    for (const name of ['Logs, as it is', 'Logs, what if'])
+    for (const name of ['Logs, original', 'Logs, what if'])
       await expect(page.getByRole('region', { name })).toBeInViewport({ ratio: 1 })
   }
   for (const viewport of [
@@ -165,7 +165,7 @@ test('two library scenarios play side by side, and a link opens both', async ({
   await page.keyboard.press('Home')
   await page.getByRole('button', { name: /^First difference/ }).click()
   await page.getByRole('button', { name: 'Share', exact: true }).click()
-  await expect(page.getByRole('status')).toContainText(['Link to both copied'])
+  await expect(page.getByRole('status')).toContainText(['Comparison link copied'])
   const link = await page.evaluate(() => navigator.clipboard.readText())
   expect(link.length).toBeLessThan(1900)
 
@@ -173,8 +173,8 @@ test('two library scenarios play side by side, and a link opens both', async ({
   await visitor.goto(link.slice(link.indexOf('/#')))
   await expect(servers(visitor, 'What if')).toHaveCount(5, { timeout: 20_000 })
   await expect(visitor.getByRole('heading', { level: 1 })).toHaveText('What if PreVote is on?')
-  await expect(side(visitor, 'What if')).toContainText('PreVote on, from the start')
-  for (const name of ['As it is', 'What if'] as const)
+  await expect(side(visitor, 'What if')).toContainText('From the start: PreVote on')
+  for (const name of ['Original', 'What if'] as const)
     await expect.poll(() => labels(visitor, name)).toEqual(await labels(page, name))
 })
 
@@ -195,7 +195,7 @@ test('a reload preserves the comparison and its undo history', async ({ page }) 
   await expect.poll(() => labels(page, 'What if')).toEqual(before)
   await page.keyboard.press('Control+z')
   await expect(side(page, 'What if')).not.toContainText('crashes')
-  await page.getByRole('button', { name: 'Leave' }).click()
+  await page.getByRole('button', { name: 'Leave comparison' }).click()
   await expect(page.getByRole('slider', { name: 'Simulated time' })).toHaveAttribute('aria-valuenow', '500.0')
   // A closed comparison is not restored.
   await page.reload()
@@ -211,15 +211,15 @@ test('a lesson resumes at the same step after a comparison or a question', async
   await servers(page, 'What if').first().click()
   await page.keyboard.press('x')
   await expect(side(page, 'What if')).toContainText('S1 crashes at')
-  await page.getByRole('button', { name: 'Leave' }).click()
+  await page.getByRole('button', { name: 'Leave comparison' }).click()
   await expect(stepPanel.locator('.step-text')).toHaveText(text ?? '')
 
   await page.getByRole('button', { name: 'Ask about this moment' }).click()
   const questions = page.getByRole('dialog', { name: 'Ask about this moment' })
   await questions.getByRole('button', { name: 'Can the cluster still make progress?' }).click()
-  await questions.getByRole('button', { name: 'Watch it' }).click()
+  await questions.getByRole('button', { name: 'Show example' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('How a new command is committed')
-  await page.getByRole('button', { name: 'Leave' }).click()
+  await page.getByRole('button', { name: 'Leave comparison' }).click()
   await expect(stepPanel.locator('.step-text')).toHaveText(text ?? '')
 })
 
@@ -231,8 +231,8 @@ test('a lesson step shows a comparison and then explains the outcome', async ({ 
   await expect(side(page, 'What if').getByRole('button', { name: /^S4, leader, term/ })).toBeVisible({
     timeout: 30_000,
   })
-  await expect(side(page, 'As it is').getByRole('button', { name: /^S2, leader, term/ })).toBeVisible()
-  await page.getByRole('button', { name: 'Leave' }).click()
+  await expect(side(page, 'Original').getByRole('button', { name: /^S2, leader, term/ })).toBeVisible()
+  await page.getByRole('button', { name: 'Leave comparison' }).click()
   await expect(stepPanel).toContainText('Another server becomes')
   await expect(stepPanel.getByRole('button', { name: 'Next' })).toBeVisible()
 })

@@ -43,7 +43,7 @@ test('a power cut loses unsynced entries, and the page blames the setting', asyn
   await page.getByRole('button', { name: 'Restart all' }).click()
   await setSlowdown(page, 1)
   await clickPlay(page)
-  await expect(page.getByRole('alert').filter({ hasText: 'Play stops here' })).toContainText(
+  await expect(page.getByRole('alert').filter({ hasText: 'Playback stops here' })).toContainText(
     'because of “Reply before fsync”',
   )
 })

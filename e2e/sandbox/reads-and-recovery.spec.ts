@@ -37,7 +37,7 @@ test('a stale read at an isolated follower is flagged and blamed on the option',
   await openAt(page, 390, S3_MISSES_A_WRITE, { followerReads: 'stale' })
   await runCommand(page, 'S3: Read x from this server')
   await clickPlay(page)
-  const banner = page.getByRole('alert').filter({ hasText: 'Play stops here' })
+  const banner = page.getByRole('alert').filter({ hasText: 'Playback stops here' })
   await expect(banner).toContainText('S3 answered C1’s get x with “x is 1”')
   await expect(banner).toContainText('stale follower reads are on')
 })

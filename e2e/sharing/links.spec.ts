@@ -133,7 +133,7 @@ test('a link with a different state hash reports a replay mismatch and its time'
   await openApp(page, await scenarioLinkAt(minority, 900, {}, 12345))
   const warning = page.getByRole('status').getByText(/replays differently here: by 900 ms/)
   await expect(warning).toBeVisible()
-  await page.getByRole('button', { name: 'Understood' }).click()
+  await page.getByRole('button', { name: 'Got it' }).click()
   await expect(warning).toBeHidden()
   expect(await readTimeMs(page)).toBe(900)
 })

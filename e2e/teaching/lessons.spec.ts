@@ -74,8 +74,10 @@ test('an election question accepts answers on the stage and in the panel, and sh
     .getByRole('listitem')
     .filter({ hasText: /wins|loses/ })
   await expect(results).toHaveCount(4)
-  await expect(results.filter({ hasText: /^S5/ })).toContainText('wins with S3 and S4')
-  await expect(results.filter({ hasText: /^S4/ })).toContainText('loses: S2, S3 and S5 have newer logs')
+  await expect(results.filter({ hasText: /^S5/ })).toContainText('wins with votes from S3 and S4')
+  await expect(results.filter({ hasText: /^S4/ })).toContainText(
+    'loses: S2, S3 and S5 have more up-to-date logs',
+  )
 })
 
 for (const width of [1280, 390])

@@ -23,8 +23,10 @@ test('an outage cites its source, says what was simplified and compares the reme
   await expect(page.getByRole('heading', { name: 'What if PreVote is on?' })).toBeVisible()
   await page.getByRole('button', { name: 'Compare runs', exact: true }).click()
   const pane = (name: string) => page.getByRole('region', { name, exact: true })
-  await expect(pane('As it is')).toContainText('S3 steps down', { timeout: 20_000 })
-  await expect(pane('What if')).toContainText('S3 goes on leading')
+  await expect(pane('Original')).toContainText(/S3 (sees term \d+ from S\d and )?steps down/, {
+    timeout: 20_000,
+  })
+  await expect(pane('What if')).toContainText('S3 remains leader')
 })
 
 test('the library, the palette and the course search lead to an outage', async ({ page }) => {

@@ -87,6 +87,9 @@ test('a drawer that is open when the presentation starts moves into the pane', a
 test('a drawer covers neither run of a comparison', async ({ page }) => {
   await presentCluster(page, 5)
   await page.getByRole('button', { name: 'What if…' }).click()
-  await page.getByRole('toolbar', { name: 'Try' }).getByRole('button', { name: 'Settings' }).click()
+  await page
+    .getByRole('toolbar', { name: 'Intervention tools' })
+    .getByRole('button', { name: 'Settings' })
+    .click()
   await expectServersBeside(page, page.getByRole('dialog'), 10)
 })

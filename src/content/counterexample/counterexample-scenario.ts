@@ -3,6 +3,8 @@ import type {
   FoundViolation,
   SearchableViolationKind,
 } from '../../analysis/search/counterexample.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { encodeScenarioLink } from '../../core/scenario/link.ts'
 import { choosePlaybackSlowdown, ENGINE_VERSION, type Scenario } from '../../core/scenario/scenario.ts'
 import {
@@ -79,10 +81,9 @@ const NULL_CHECKER = {
   restore: () => {},
 }
 
-/** Formats a scenario name as `Title: summary`, or just `Summary` if `title` is empty. */
+/** Formats a scenario name as `Title: Summary`, or just `Summary` if `title` is empty. */
 export function formatCounterexampleName(title: string, summary: string): string {
-  const name = title === '' ? summary : `${title}: ${summary}`
-  return name.charAt(0).toUpperCase() + name.slice(1)
+  return title === '' ? summary : t('{rule}: {violation}', { rule: title, violation: summary })
 }
 
 /**
@@ -118,46 +119,44 @@ export function captionsToTourSteps(captions: readonly CaptionedEvent[]): TourSt
  * Returns an event's text for a tour step: its beginner-friendly summary or, without one, its technical
  * sentence.
  */
-function formatStepText({ summary: [headline, reason], subject, parts, rule }: EventSentence): string {
+function formatStepText({ summary: [headline, reason = ''], parts, rule }: EventSentence): string {
   const technical = parts.map(({ text, strong }) => (strong === true ? `**${text}**` : text)).join('')
-  const pieces = headline === undefined ? [subject, withPeriod(technical)] : [`**${headline}**`, reason]
-  return [...pieces, rule].filter(Boolean).join(' ')
+  // The citation stays in English, so that it becomes a link in every language.
+  return joinSentences(...(headline === undefined ? [technical] : [`**${headline}**`, reason]), rule ?? '')
 }
-
-const withPeriod = (text: string): string => (/[.!?]\**$/.test(text) ? text : `${text}.`)
 
 /** Joins `sentences`, dropping them from the end until the text fits in `MAX_TOUR_STEP_TEXT_LENGTH`. */
 function joinWithinLimit(sentences: readonly string[]): string {
-  const text = sentences.join(' ')
+  const text = joinSentences(...sentences)
   return text.length <= MAX_TOUR_STEP_TEXT_LENGTH ? text : joinWithinLimit(sentences.slice(0, -1))
 }
 
 const FINDING_SUMMARIES: Readonly<Record<SearchableViolationKind, string>> = {
-  ElectionSafety: 'two leaders in one term',
-  LeaderAppendOnly: 'a leader loses its own entry',
-  LogMatching: 'logs that do not match',
-  LeaderCompleteness: 'a committed entry is lost',
-  StateMachineSafety: 'different entries at one index',
-  TermsRise: 'a term goes back',
-  OneVote: 'two votes in one term',
-  CommitRises: 'a commit is taken back',
-  IndexOrder: 'applied before committed',
-  LogTermsRise: 'terms in a log go down',
-  StoreFollowsLog: 'data that is not in the log',
-  CommittedStays: 'a committed entry on too few disks',
-  ExactlyOnce: 'a command applied twice',
-  TwoLeaders: 'two leaders in one term',
-  LeaderOverwrites: 'a leader would change its log',
-  CommitMovesBack: 'a commit would be taken back',
-  VouchesForMore: 'a leader’s entries are gone',
-  ErasesCommitted: 'a committed entry would be erased',
-  Contradiction: 'a server cannot go on',
-  Linearizability: 'an impossible answer',
+  ElectionSafety: t('Two leaders in one term'),
+  LeaderAppendOnly: t('A leader loses its own entry'),
+  LogMatching: t('Logs do not match'),
+  LeaderCompleteness: t('A committed entry is lost'),
+  StateMachineSafety: t('Different entries at one index'),
+  TermsRise: t('A term decreases'),
+  OneVote: t('Two votes in one term'),
+  CommitRises: t('A commit is undone'),
+  IndexOrder: t('Applied before committed'),
+  LogTermsRise: t('Terms in a log decrease'),
+  StoreFollowsLog: t('State does not match the log'),
+  CommittedStays: t('A committed entry on too few disks'),
+  ExactlyOnce: t('A command applied twice'),
+  TwoLeaders: t('Two leaders in one term'),
+  LeaderOverwrites: t('A leader would change its log'),
+  CommitMovesBack: t('A commit would be undone'),
+  VouchesForMore: t('A leader’s entries are gone'),
+  ErasesCommitted: t('A committed entry would be erased'),
+  Contradiction: t('A server cannot continue'),
+  Linearizability: t('An impossible reply'),
 }
 
-/** Returns a short lowercase phrase for a violation, such as `two leaders in one term`. */
+/** Returns a short title for a violation, such as `Two leaders in one term`. */
 export function summarizeFoundViolation({ kind, violation }: FoundViolation): string {
   if (violation?.kind === 'IndexOrder' && violation.commitIndex > violation.lastLogIndex)
-    return 'a committed entry is lost'
+    return t('A committed entry is lost')
   return FINDING_SUMMARIES[kind]
 }

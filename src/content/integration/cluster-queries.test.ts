@@ -41,7 +41,7 @@ test('a deposed leader cannot win', () => {
   const electionForecasts = forecastElections(setup, state)
   expect(describeElectionWinners(electionForecasts)).toBe('S2 and S3 can win.')
   expect(electionForecasts.map(describeElectionForecast)[0]).toContain(
-    'cannot win: it reaches no majority and lacks a committed entry',
+    'cannot win: it cannot reach a majority and lacks a committed entry',
   )
 })
 
@@ -73,7 +73,7 @@ test('the members are not read from a removed server', () => {
   ]
   const { state } = open('rolling-replacement', 6000, ...outage.map((act) => scriptItemAtMs(5000, act)))
   expect(formatNoQuorumWarning(summarizeCluster(state))).toBe(
-    'No leader possible: none of three members is up, and two are needed.',
+    'No leader possible: 0 of 3 members are up, and 2 are needed.',
   )
 })
 
@@ -102,6 +102,6 @@ test('a wiped follower stays behind until the next election', () => {
 
 test('an entry that waits for the leader’s disk is neither stored nor sent', () => {
   expect(askCommit(open('slow-leader-disk', 426), 2)).toMatch(
-    /None of three servers has it on disk.*S1 are waiting for a disk write/,
+    /0 of 3 servers have it on disk.*S1 are waiting for a disk write/,
   )
 })

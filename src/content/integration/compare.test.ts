@@ -102,8 +102,8 @@ describe('comparing two runs at the same time', () => {
 
   test.for([
     [{ kind: 'StallDisk', server: 1, duration: 1_000_000 }, 'a stalled disk'],
-    [{ kind: 'SetSites', sites: [{ name: 'A', servers: [] }], latencies: [[500]] }, 'the sites of servers'],
-    [{ kind: 'PlaceClient', client: 11, place: { kind: 'server', server: 1 } }, 'the layout of the network'],
+    [{ kind: 'SetSites', sites: [{ name: 'A', servers: [] }], latencies: [[500]] }, 'the servers’ sites'],
+    [{ kind: 'PlaceClient', client: 11, place: { kind: 'server', server: 1 } }, 'the network layout'],
   ] as const)('notices %j before it has any effect', ([act, detail]) => {
     const variant = stateAt(withScript(scriptItemAt(500, act)), 500)
     expect(describeMinorRunDifference(diffClusterStates(stateAt(DEFAULT_SCENARIO, 500), variant))).toBe(

@@ -1,11 +1,13 @@
 import { formatNodeName, type NodeId } from '../../core/base/ids.ts'
 import { formatList } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { formatClientCommand } from '../../core/raft/model/format-command.ts'
-import type { Intervention, MessageId } from '../../core/simulation/script.ts'
+import type { Intervention } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
+import type { ClientPlace } from '../../core/simulation/topology.ts'
 import { describeDuration, formatNodeList, formatPartitionGroups } from './sentence.ts'
-import { describeDiskLatency, describeSettingsChange, formatClockRate } from './settings.ts'
-import { describeClientPlace, describeSitePair, formatSiteLatency } from './sites.ts'
+import { describeSettingsChange, formatClockRate } from './settings.ts'
+import { formatSiteLatency } from './sites.ts'
 
 const MAX_LABEL_LENGTH = 20
 
@@ -23,120 +25,178 @@ const textsFor = (intervention: Intervention): InterventionTexts =>
 
 type InterventionTexts = readonly [label: string, presentTense: string]
 
+/** Placeholder values for a message about one server. */
+const named = (server: NodeId) => ({ server: formatNodeName(server) })
+
 const FORMATTERS: {
   readonly [Kind in Intervention['kind']]: (
     intervention: Extract<Intervention, { kind: Kind }>,
   ) => InterventionTexts
 } = {
-  Crash: ({ server }) => [`${formatNodeName(server)} crashed`, `${formatNodeName(server)} crashes`],
-  Restart: ({ server }) => [`${formatNodeName(server)} restarted`, `${formatNodeName(server)} restarts`],
+  Crash: ({ server }) => [t('{server} crashed', named(server)), t('{server} crashes', named(server))],
+  Restart: ({ server }) => [t('{server} restarted', named(server)), t('{server} restarts', named(server))],
   RestartWithout: ({ server, loses }) =>
     loses === 'vote'
-      ? [`${formatNodeName(server)} lost its vote`, `${formatNodeName(server)} restarts without its vote`]
-      : [`${formatNodeName(server)} disk emptied`, `${formatNodeName(server)} restarts with an empty disk`],
+      ? [t('{server} lost its vote', named(server)), t('{server} restarts without its vote', named(server))]
+      : [t('{server} disk wiped', named(server)), t('{server} restarts with an empty disk', named(server))],
   RestartWithoutTail: ({ server, count }) => [
-    `${formatNodeName(server)} lost its log tail`,
-    `${formatNodeName(server)} restarts without its last ${count === 1 ? 'entry' : `${count} entries`}`,
+    t('{server} lost its log tail', named(server)),
+    t('{server} restarts without its last {count, plural, one {entry} other {# entries}}', {
+      ...named(server),
+      count,
+    }),
   ],
   StallDisk: ({ server, duration }) =>
     duration === 0
-      ? [`${formatNodeName(server)} disk recovered`, `${formatNodeName(server)}’s disk recovers`]
+      ? [t('{server} disk recovered', named(server)), t('{server}’s disk recovers', named(server))]
       : [
-          `${formatNodeName(server)} disk stalled`,
-          `${formatNodeName(server)}’s disk stalls for ${describeDuration(duration)}`,
+          t('{server} disk stalled', named(server)),
+          t('{server}’s disk stalls for {duration}', {
+            ...named(server),
+            duration: describeDuration(duration),
+          }),
         ],
-  Pause: ({ server }) => [`${formatNodeName(server)} paused`, `${formatNodeName(server)} is paused`],
-  Resume: ({ server }) => [`${formatNodeName(server)} resumed`, `${formatNodeName(server)} resumes`],
-  TimeOut: ({ server }) => [`${formatNodeName(server)} timed out`, `${formatNodeName(server)} times out`],
+  Pause: ({ server }) => [t('{server} paused', named(server)), t('{server} is paused', named(server))],
+  Resume: ({ server }) => [t('{server} resumed', named(server)), t('{server} resumes', named(server))],
+  TimeOut: ({ server }) => [t('{server} timed out', named(server)), t('{server} times out', named(server))],
   Heartbeat: ({ server }) => [
-    `${formatNodeName(server)} heartbeats`,
-    `${formatNodeName(server)} sends heartbeats`,
+    t('{server} heartbeats', named(server)),
+    t('{server} sends heartbeats', named(server)),
   ],
   Retry: ({ server, peer }) => [
-    `${arrow(server, peer)} sent again`,
-    `${formatNodeName(server)} sends again to ${formatNodeName(peer)}`,
+    t('{link} resent', onLink({ from: server, to: peer })),
+    t('{server} resends its request to {peer}', { ...named(server), peer: formatNodeName(peer) }),
   ],
   Transfer: ({ server, to }) => [
-    `handover ${arrow(server, to)}`,
-    `${formatNodeName(server)} hands leadership over to ${formatNodeName(to)}`,
+    t('Transfer {link}', onLink({ from: server, to })),
+    t('{server} transfers leadership to {target}', { ...named(server), target: formatNodeName(to) }),
   ],
-  SetClock: ({ server, rate }) => [
-    `${formatNodeName(server)} clock ${formatClockRate(rate)}`,
-    `${formatNodeName(server)}’s clock runs at ${formatClockRate(rate)}`,
-  ],
-  SetDisk: ({ server, latency }) => [
-    `${formatNodeName(server)} disk${latency === null ? '' : ` ${latency / 1000} ms`}`,
-    `${formatNodeName(server)}’s disk ${describeDiskLatency(latency)}`,
-  ],
-  ChangeMembers: (intervention) => [
+  SetClock: ({ server, rate }) => {
+    const values = { ...named(server), rate: formatClockRate(rate) }
+    return [t('{server} clock {rate}', values), t('{server}’s clock runs at {rate}', values)]
+  },
+  SetDisk: ({ server, latency }) =>
+    latency === null
+      ? [
+          t('{server} default disk', named(server)),
+          t('{server}’s disk returns to the default latency', named(server)),
+        ]
+      : [
+          t('{server} disk {milliseconds} ms', { ...named(server), milliseconds: latency / 1000 }),
+          t('{server}’s disk takes {duration} to write', {
+            ...named(server),
+            duration: describeDuration(latency),
+          }),
+        ],
+  ChangeMembers: (command) => [
     [
-      ...intervention.add.map((id) => `+${formatNodeName(id)}`),
-      ...intervention.remove.map((id) => `−${formatNodeName(id)}`),
+      ...command.add.map((id) => `+${formatNodeName(id)}`),
+      ...command.remove.map((id) => `−${formatNodeName(id)}`),
     ].join(' '),
-    `C1 asks to ${formatClientCommand(intervention)}`,
+    describeMembershipRequest(command),
   ],
   AddLearner: (command) => [
-    `+${formatNodeName(command.server)} as learner`,
-    `C1 asks to ${formatClientCommand(command)}`,
+    t('+{server} as learner', named(command.server)),
+    describeMembershipRequest(command),
   ],
-  PromoteLearner: (command) => [formatClientCommand(command), `C1 asks to ${formatClientCommand(command)}`],
+  PromoteLearner: (command) => [formatClientCommand(command), describeMembershipRequest(command)],
   ForceConfiguration: ({ survivors }) => [
-    `forced: ${survivors.map(formatNodeName).join(' ')}`,
-    `an operator forces a configuration of only ${formatNodeList(survivors)}`,
+    t('Forced: {servers}', { servers: survivors.map(formatNodeName).join(' ') }),
+    t('an operator forces a configuration of only {servers}', { servers: formatNodeList(survivors) }),
   ],
   Partition: ({ groups }) => [
-    'Partition',
+    t('Partition'),
     // Unlisted servers form an implicit extra group, whose members are not known until the partition happens.
-    `the network splits: ${formatPartitionGroups(groups)}${groups.length < 2 ? ' | all others' : ''}`,
+    groups.length < 2
+      ? t('the network splits: {groups} | all others', { groups: formatPartitionGroups(groups) })
+      : t('the network splits: {groups}', { groups: formatPartitionGroups(groups) }),
   ],
-  Isolate: ({ server }) => [`${formatNodeName(server)} isolated`, `${formatNodeName(server)} is isolated`],
-  Cut: ({ from, to }) => [`${arrow(from, to)} cut`, `the link ${arrow(from, to)} is cut`],
-  Mend: ({ from, to }) => [`${arrow(from, to)} repaired`, `the link ${arrow(from, to)} is repaired`],
-  Heal: () => ['Healed', 'the network heals'],
-  Command: ({ command }) => [formatClientCommand(command), `C1 sends ${formatClientCommand(command)}`],
+  Isolate: ({ server }) => [t('{server} isolated', named(server)), t('{server} is isolated', named(server))],
+  Cut: (link) => [t('{link} cut', onLink(link)), t('the link {link} is cut', onLink(link))],
+  Mend: (link) => [t('{link} repaired', onLink(link)), t('the link {link} is repaired', onLink(link))],
+  Heal: () => [t('Healed'), t('the network heals')],
+  Command: ({ command }) => [
+    formatClientCommand(command),
+    t('C1 sends {command}', { command: formatClientCommand(command) }),
+  ],
   ClientTimeOut: ({ client }) => [
-    `${formatNodeName(client)} timed out`,
-    `${formatNodeName(client)} stops waiting`,
+    t('{client} timed out', { client: formatNodeName(client) }),
+    t('{client} stops waiting', { client: formatNodeName(client) }),
   ],
-  Drop: ({ message }) => messageTexts(message, 'dropped'),
-  Delay: ({ message }) => messageTexts(message, 'delayed'),
-  Duplicate: ({ message }) => messageTexts(message, 'duplicated'),
-  Deliver: ({ message }) => messageTexts(message, 'delivered'),
-  Change: ({ settings }) => [settingsLabel(settings), `settings change: ${describeSettingsChange(settings)}`],
-  SetLink: ({ from, to, settings }) => [
-    `${arrow(from, to)} settings`,
-    `the link ${arrow(from, to)} gets ${settings === null ? 'the cluster’s settings' : 'its own settings'}`,
+  Drop: ({ message }) => [
+    t('{link} dropped', onLink(message)),
+    t('a message {link} is dropped', onLink(message)),
+  ],
+  Delay: ({ message }) => [
+    t('{link} delayed', onLink(message)),
+    t('a message {link} is delayed', onLink(message)),
+  ],
+  Duplicate: ({ message }) => [
+    t('{link} duplicated', onLink(message)),
+    t('a message {link} is duplicated', onLink(message)),
+  ],
+  Deliver: ({ message }) => [
+    t('{link} delivered', onLink(message)),
+    t('a message {link} is delivered', onLink(message)),
+  ],
+  Change: ({ settings }) => [
+    settingsLabel(settings),
+    t('the settings change: {settings}', { settings: describeSettingsChange(settings) }),
+  ],
+  SetLink: (change) => [
+    t('{link} settings', onLink(change)),
+    change.settings === null
+      ? t('the link {link} gets the cluster’s settings', onLink(change))
+      : t('the link {link} gets its own settings', onLink(change)),
   ],
   SetSites: ({ sites }) =>
     sites.length === 0
-      ? ['Sites removed', 'the sites are removed']
-      : ['Sites set up', `the servers are placed in ${formatList(sites.map(({ name }) => name))}`],
-  MoveServer: ({ server, site }) => [
-    `${formatNodeName(server)} to ${site}`,
-    `${formatNodeName(server)} moves to ${site}`,
-  ],
-  SetSiteLatency: ({ site, other, latency }) => [
-    `Latency ${formatSiteLatency(latency)}`,
-    `the latency ${describeSitePair(site, other)} changes to ${formatSiteLatency(latency)}`,
-  ],
-  CrashSite: ({ site }) => [`${site} crashed`, `every server in ${site} crashes`],
-  RestartSite: ({ site }) => [`${site} restarted`, `the crashed servers in ${site} restart`],
-  DisconnectSite: ({ site }) => [`${site} disconnected`, `${site} is disconnected`],
-  ReconnectSite: ({ site }) => [`${site} reconnected`, `${site} is reconnected`],
-  PlaceClient: ({ client, place }) =>
-    place === null
-      ? [`${formatNodeName(client)} outside`, `${formatNodeName(client)} moves outside the cluster’s network`]
+      ? [t('Sites removed'), t('the sites are removed')]
       : [
-          `${formatNodeName(client)} ${describeClientPlace(place)}`,
-          `${formatNodeName(client)} is placed ${describeClientPlace(place)}`,
+          t('Sites set up'),
+          t('the servers are placed in {sites}', { sites: formatList(sites.map(({ name }) => name)) }),
         ],
+  MoveServer: ({ server, site }) => [
+    t('{server} to {site}', { ...named(server), site }),
+    t('{server} moves to {site}', { ...named(server), site }),
+  ],
+  SetSiteLatency: ({ site, other, latency: micros }) => {
+    const latency = formatSiteLatency(micros)
+    return [
+      t('Latency {latency}', { latency }),
+      site === other
+        ? t('the latency within {site} changes to {latency}', { site, latency })
+        : t('the latency between {site} and {other} changes to {latency}', { site, other, latency }),
+    ]
+  },
+  CrashSite: ({ site }) => [t('{site} crashed', { site }), t('every server in {site} crashes', { site })],
+  RestartSite: ({ site }) => [
+    t('{site} restarted', { site }),
+    t('the crashed servers in {site} restart', { site }),
+  ],
+  DisconnectSite: ({ site }) => [t('{site} disconnected', { site }), t('{site} is disconnected', { site })],
+  ReconnectSite: ({ site }) => [t('{site} reconnected', { site }), t('{site} is reconnected', { site })],
+  PlaceClient: ({ client, place }) => placementTexts(formatNodeName(client), place),
 }
 
-const arrow = (from: NodeId, to: NodeId): string => `${formatNodeName(from)}→${formatNodeName(to)}`
+/** Placeholder values for a message about a directed link, such as `S1→S2`. */
+const onLink = ({ from, to }: { readonly from: number; readonly to: number }) => ({
+  link: `${formatNodeName(from as NodeId)}→${formatNodeName(to as NodeId)}`,
+})
 
-function messageTexts({ from, to }: MessageId, done: string): InterventionTexts {
-  const link = arrow(from as NodeId, to as NodeId)
-  return [`${link} ${done}`, `a message ${link} is ${done}`]
+const describeMembershipRequest = (command: Parameters<typeof formatClientCommand>[0]): string =>
+  t('C1 asks to {command}', { command: formatClientCommand(command) })
+
+function placementTexts(client: string, place: ClientPlace | null): InterventionTexts {
+  if (place === null)
+    return [t('{client} outside', { client }), t('{client} moves outside the cluster’s network', { client })]
+  if (place.kind === 'site')
+    return [
+      t('{client} in {site}', { client, site: place.site }),
+      t('{client} is placed in {site}', { client, site: place.site }),
+    ]
+  const values = { client, ...named(place.server) }
+  return [t('{client} next to {server}', values), t('{client} is placed next to {server}', values)]
 }
 
 /**
@@ -144,5 +204,5 @@ function messageTexts({ from, to }: MessageId, done: string): InterventionTexts 
  */
 function settingsLabel(settings: Partial<Settings>): string {
   const text = describeSettingsChange(settings)
-  return Object.keys(settings).length === 1 && text.length <= MAX_LABEL_LENGTH ? text : 'Settings'
+  return Object.keys(settings).length === 1 && text.length <= MAX_LABEL_LENGTH ? text : t('Settings')
 }

@@ -1,4 +1,5 @@
 import { revealInvisibleChars } from '../../core/base/visible.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { KeyValueCommand } from '../../core/raft/model/commands.ts'
 
 /** The key-value command parsed from the user's text, or an error message to show. */
@@ -19,24 +20,26 @@ const ASSIGNMENT = /^([^=←\s]+?)\s*(?:=|<-|←)\s*(\S+)$/u
 export function parseClientCommand(text: string): CommandParseResult {
   if (text.length > MAX_COMMAND_LENGTH)
     return failure(
-      `This command is too long. Keys and values have at most ${MAX_ARGUMENT_LENGTH} characters.`,
+      t('This command is too long. Keys and values can have at most {limit} characters.', {
+        limit: MAX_ARGUMENT_LENGTH,
+      }),
     )
   const [verb = '', ...args] = text.trim().split(/\s+/)
   switch (verb.toLowerCase()) {
     case '':
-      return failure('Type a command, for example put x 3.')
+      return failure(t('Type a command, for example put x 3.'))
     case 'put':
     case 'set':
-      return parseArguments(args, 2, 'put needs a key and a value: put x 3.', ([key, value]) => ({
+      return parseArguments(args, 2, t('put needs a key and a value: put x 3.'), ([key, value]) => ({
         kind: 'Put',
         key,
         value,
       }))
     case 'get':
-      return parseArguments(args, 1, 'get needs one key: get x.', ([key]) => ({ kind: 'Get', key }))
+      return parseArguments(args, 1, t('get needs one key: get x.'), ([key]) => ({ kind: 'Get', key }))
     case 'del':
     case 'delete':
-      return parseArguments(args, 1, 'delete needs one key: delete x.', ([key]) => ({
+      return parseArguments(args, 1, t('delete needs one key: delete x.'), ([key]) => ({
         kind: 'Delete',
         key,
       }))
@@ -44,7 +47,7 @@ export function parseClientCommand(text: string): CommandParseResult {
       return parseArguments(
         args,
         3,
-        'cas needs a key, the expected value and the new value: cas x 3 5.',
+        t('cas needs a key, the expected value and the new value: cas x 3 5.'),
         ([key, expected, value]) => ({ kind: 'CompareAndSet', key, expected, value }),
       )
     default:
@@ -54,7 +57,8 @@ export function parseClientCommand(text: string): CommandParseResult {
 
 function parseAssignment(text: string, verb: string): CommandParseResult {
   const [, key = '', value = ''] = ASSIGNMENT.exec(text) ?? []
-  if (key === '') return failure(`There is no command “${verb}”. Try put x 3, get x, delete x or cas x 3 5.`)
+  if (key === '')
+    return failure(t('There is no command “{verb}”. Try put x 3, get x, delete x or cas x 3 5.', { verb }))
   return parseArguments([key, value], 2, '', ([k, v]) => ({ kind: 'Put', key: k, value: v }))
 }
 
@@ -69,9 +73,9 @@ function parseArguments(
   if (args.length !== count) return failure(usage)
   for (const arg of args) {
     if ([...arg].length > MAX_ARGUMENT_LENGTH)
-      return failure(`“${arg}” has more than ${MAX_ARGUMENT_LENGTH} characters.`)
+      return failure(t('“{arg}” has more than {limit} characters.', { arg, limit: MAX_ARGUMENT_LENGTH }))
     if (revealInvisibleChars(arg) !== arg)
-      return failure(`“${revealInvisibleChars(arg)}” contains an invisible character.`)
+      return failure(t('“{arg}” contains an invisible character.', { arg: revealInvisibleChars(arg) }))
   }
   const [first = '', second = '', third = ''] = args
   return { ok: true, command: make([first, second, third]) }

@@ -18,11 +18,11 @@ function cluster(states: string, countMinority = false) {
 
 test.for([
   ['uuudd', null],
-  ['uuddd', 'No leader possible: two of five servers are up, and three are needed.'],
-  ['upddu', 'No leader possible: two of five servers are up, and three are needed.'],
-  ['luddd', 'No majority: two of five servers are up, and three are needed.'],
-  ['ud', 'No leader possible: one of two servers is up, and two are needed.'],
-  ['ppd', 'No leader possible: none of three servers is up, and two are needed.'],
+  ['uuddd', 'No leader possible: 2 of 5 servers are up, and 3 are needed.'],
+  ['upddu', 'No leader possible: 2 of 5 servers are up, and 3 are needed.'],
+  ['luddd', 'No majority: 2 of 5 servers are up, and 3 are needed.'],
+  ['ud', 'No leader possible: 1 of 2 servers is up, and 2 are needed.'],
+  ['ppd', 'No leader possible: 0 of 3 servers are up, and 2 are needed.'],
   ['d', 'No leader possible: every server is down.'],
 ] as const)('%s: %s', ([states, sentence]) => {
   expect(formatNoQuorumWarning(cluster(states))).toBe(sentence)

@@ -4,7 +4,7 @@ import {
   isClusterStuckWithoutLeader,
   type QuorumCount,
 } from '../../analysis/queries/cluster.ts'
-import { pluralForm, pluralize, spellOutNumber } from './sentence.ts'
+import { t } from '../../core/i18n/translate.ts'
 
 /**
  * Returns a warning that too few members are running, or `null` if there are enough. It starts with "No
@@ -14,26 +14,40 @@ export function formatNoQuorumWarning(cluster: ClusterSummary): string | null {
   const shortage = findRunningVoterShortage(cluster)
   if (shortage === null) return null
   if (cluster.servers.every(({ state }) => state === 'down'))
-    return 'No leader possible: every server is down.'
-  const count = describeRunningVoterShortage(shortage, cluster.servers.length)
-  return isClusterStuckWithoutLeader(cluster) ? `No leader possible: ${count}.` : `No majority: ${count}.`
+    return t('No leader possible: every server is down.')
+  const reason = describeRunningVoterShortage(shortage, cluster.servers.length)
+  return isClusterStuckWithoutLeader(cluster)
+    ? t('No leader possible: {reason}', { reason })
+    : t('No majority: {reason}', { reason })
 }
 
 /**
- * Returns a clause such as `two of five servers are up, and three are needed`. `servers` is the total number
+ * Returns a sentence such as `2 of 5 servers are up, and 3 are needed.` `servers` is the total number
  * of servers, including non-members.
  */
 export function describeRunningVoterShortage(running: QuorumCount, servers: number): string {
   const { count, needed } = running
-  return `${describeQuorumCount(running, servers)} ${count < 2 ? 'is' : 'are'} up, and ${spellOutNumber(needed)} ${pluralForm(needed, 'is', 'are')} needed`
+  return t(
+    '{members} {count, plural, one {is} other {are}} up, and {needed, plural, one {# is} other {# are}} needed.',
+    { members: describeQuorumCount(running, servers), count, needed },
+  )
 }
 
 /**
- * Returns a phrase such as `two of five servers` or `one of three new members`. `servers` is the total number
+ * Returns a phrase such as `2 of 5 servers` or `1 of 3 new members`. `servers` is the total number
  * of servers, including non-members.
  */
 export function describeQuorumCount({ set, count, size, hasLearners }: QuorumCount, servers: number): string {
-  const member = hasLearners ? 'voter' : 'member'
-  const noun = set !== 'only' ? `${set} ${member}` : size === servers ? 'server' : member
-  return `${count === 0 ? 'none' : spellOutNumber(count)} of ${pluralize(size, noun)}`
+  const values = { set, count, size }
+  if (hasLearners)
+    return t(
+      '{count} of {size} {set, select, old {old } new {new } other {}}{size, plural, one {voter} other {voters}}',
+      values,
+    )
+  return set === 'only' && size === servers
+    ? t('{count} of {size, plural, one {# server} other {# servers}}', values)
+    : t(
+        '{count} of {size} {set, select, old {old } new {new } other {}}{size, plural, one {member} other {members}}',
+        values,
+      )
 }

@@ -3,90 +3,149 @@
 import type { TimeoutCause, TimeoutCauseOrigin } from '../../analysis/causes/timeout-causes.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
-import { describeDuration, formatNodeList, spellOutNumber } from './sentence.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { type MessageValues, t } from '../../core/i18n/translate.ts'
+import { describeDuration, formatNodeList } from './sentence.ts'
 
 /** Describes one reason why `server` did not get a heartbeat, or enough votes or replies, in time. */
 export function describeTimeoutCause(timeoutCause: TimeoutCause, server: ServerId): string {
   if ('message' in timeoutCause) return describeMessageFate(timeoutCause)
   const waiting = formatNodeName(server)
   switch (timeoutCause.kind) {
-    case 'Crashed':
+    case 'Crashed': {
+      const values = { server: formatNodeName(timeoutCause.server), waiting }
       return timeoutCause.role === 'leader'
-        ? `The leader, ${formatNodeName(timeoutCause.server)}, crashed and sent no more heartbeats`
-        : `${formatNodeName(timeoutCause.server)}, which ${waiting} voted for, crashed without becoming leader`
-    case 'Paused':
+        ? t('The leader, {server}, crashed and sent no more heartbeats.', values)
+        : t('{server}, which {waiting} voted for, crashed without becoming leader.', values)
+    }
+    case 'Paused': {
+      const values = { server: formatNodeName(timeoutCause.server), waiting }
       return timeoutCause.role === 'leader'
-        ? `The leader, ${formatNodeName(timeoutCause.server)}, sent no heartbeats while it was paused`
-        : `${formatNodeName(timeoutCause.server)}, which ${waiting} voted for, was paused before it could become leader`
+        ? t('The leader, {server}, sent no heartbeats while it was paused.', values)
+        : t('{server}, which {waiting} voted for, was paused before it could become leader.', values)
+    }
     case 'SteppedDown':
-      return `${formatNodeName(timeoutCause.server)} sent no more heartbeats, because it was no longer leader`
+      return t('{server} sent no more heartbeats, because it was no longer leader.', {
+        server: formatNodeName(timeoutCause.server),
+      })
     case 'StaleLeader':
-      return `Once ${waiting} was in term ${timeoutCause.term}, heartbeats from ${formatNodeName(timeoutCause.leader)} no longer reset its timer`
+      return t('Once {waiting} was in term {term}, heartbeats from {leader} no longer reset its timer.', {
+        waiting,
+        term: timeoutCause.term,
+        leader: formatNodeName(timeoutCause.leader),
+      })
     case 'Removed':
-      return `${formatNodeName(timeoutCause.leader)} sends no heartbeats to ${waiting}, which is not in its configuration`
+      return t('{leader} sends no heartbeats to {waiting}, which is not in its configuration.', {
+        leader: formatNodeName(timeoutCause.leader),
+        waiting,
+      })
     case 'JustElected':
-      return `${formatNodeName(timeoutCause.leader)} had been elected, but its first heartbeat had not yet reached ${waiting}`
+      return t('{leader} had been elected, but its first heartbeat had not yet reached {waiting}.', {
+        leader: formatNodeName(timeoutCause.leader),
+        waiting,
+      })
     case 'RareHeartbeats':
-      return `${formatNodeName(timeoutCause.leader)} sends a heartbeat only every ${describeDuration(timeoutCause.interval)}`
+      return t('{leader} sends a heartbeat only every {interval}.', {
+        leader: formatNodeName(timeoutCause.leader),
+        interval: describeDuration(timeoutCause.interval),
+      })
     case 'FastClock':
-      return `The clock on ${waiting} runs fast, so its timer ran out early`
+      return t('The clock on {waiting} runs fast, so its timer ran out early.', { waiting })
     case 'SlowClock':
-      return `The clock on ${formatNodeName(timeoutCause.server)} runs slow, so it sends heartbeats less often`
+      return t('The clock on {server} runs slow, so it sends heartbeats less often.', {
+        server: formatNodeName(timeoutCause.server),
+      })
     case 'SplitVote':
-      return `The vote was split: ${formatNodeList(timeoutCause.voters)} had already voted and refused ${formatNodeName(timeoutCause.candidate)}`
+      return t('The vote was split: {voters} had already voted and refused {candidate}.', {
+        voters: formatNodeList(timeoutCause.voters),
+        candidate: formatNodeName(timeoutCause.candidate),
+      })
     case 'Refused':
-      return `${formatNodeList(timeoutCause.voters)} refused to vote for ${formatNodeName(timeoutCause.candidate)}`
+      return t('{voters} refused to vote for {candidate}.', {
+        voters: formatNodeList(timeoutCause.voters),
+        candidate: formatNodeName(timeoutCause.candidate),
+      })
     case 'NoLeader':
       return timeoutCause.term === 0
-        ? `There was no leader to send ${waiting} heartbeats`
-        : `There was no leader in term ${timeoutCause.term} or later to send ${waiting} heartbeats`
+        ? t('There was no leader to send {waiting} heartbeats.', { waiting })
+        : t('There was no leader in term {term} or later to send {waiting} heartbeats.', {
+            term: timeoutCause.term,
+            waiting,
+          })
     default:
       return unreachable(timeoutCause)
   }
 }
 
-function describeMessageFate(timeoutCause: Extract<TimeoutCause, { message: string }>): string {
-  const { kind, message, count } = timeoutCause
-  const [from, to] = [formatNodeName(timeoutCause.from), formatNodeName(timeoutCause.to)]
+type MessageFate = Extract<TimeoutCause, { message: string }>
+
+/** A noun phrase for the messages that did not arrive in time, to start a sentence with. */
+const MESSAGE_SUBJECTS: Readonly<Record<MessageFate['message'], (values: MessageValues) => string>> = {
+  heartbeat: (values) =>
+    t('{count, plural, one {A heartbeat} other {Heartbeats}} from {from} to {to}', values),
+  'vote request': (values) => t('A vote request from {from} to {to}', values),
+  request: (values) => t('A request from {from} to {to}', values),
+  reply: (values) => t('A reply from {from} to {to}', values),
+}
+
+const MESSAGE_FATES: Readonly<Record<MessageFate['kind'], (values: MessageValues) => string>> = {
+  Cut: (values) =>
+    t('{messages} {count, plural, one {was} other {were}} lost because the link was cut.', values),
+  Loss: (values) => t('{messages} {count, plural, one {was} other {were}} lost in the network.', values),
+  Dropped: (values) => t('{messages} {count, plural, one {was} other {were}} dropped.', values),
+  Delayed: (values) =>
+    t('{messages} {count, plural, one {was} other {were}} held up in the network.', values),
+  InFlight: (values) =>
+    t('{messages} {count, plural, one {was} other {were}} still in flight when time ran out.', values),
+  Disk: (values) =>
+    t(
+      '{messages} {count, plural, one {was} other {were}} held back until {from} could finish writing to its disk.',
+      values,
+    ),
+  RecipientDown: (values) =>
+    t('{messages} {count, plural, one {was} other {were}} lost because {to} was down.', values),
+  RecipientPaused: (values) =>
+    t('{messages} {count, plural, one {was} other {were}} left waiting because {to} was paused.', values),
+}
+
+function describeMessageFate({ kind, message, count, from, to }: MessageFate): string {
   // Heartbeats are counted by message, and requests and replies by the server that they concern.
-  const isPlural = message === 'heartbeat' && count > 1
-  const subject = isPlural
-    ? `Heartbeats from ${from} to ${to} were`
-    : `A ${message} from ${from} to ${to} was`
-  const sentence = {
-    Cut: `${subject} lost because the link was cut`,
-    Loss: `${subject} lost in the network`,
-    Dropped: `${subject} dropped`,
-    Delayed: `${subject} held up in the network`,
-    InFlight: `${subject} still in flight when time ran out`,
-    Disk: `${subject} held back until ${from} could finish writing to its disk`,
-    RecipientDown: `${subject} lost because ${to} was down`,
-    RecipientPaused: `${subject} left waiting because ${to} was paused`,
-  }[kind]
-  if (message === 'heartbeat' || count === 1) return sentence
-  return count === 2
-    ? `${sentence}. The same happened with one other server`
-    : `${sentence}. The same happened with ${spellOutNumber(count - 1)} other servers`
+  const isHeartbeat = message === 'heartbeat'
+  const values = { from: formatNodeName(from), to: formatNodeName(to), count: isHeartbeat ? count : 1 }
+  const sentence = MESSAGE_FATES[kind]({ ...values, messages: MESSAGE_SUBJECTS[message](values) })
+  if (isHeartbeat || count === 1) return sentence
+  return joinSentences(
+    sentence,
+    t('The same happened with {count, plural, one {# other server} other {# other servers}}.', {
+      count: count - 1,
+    }),
+  )
 }
 
 /** Describes the initial state or setting at which a chain of causes ends. */
 export function describeOrigin(origin: Exclude<TimeoutCauseOrigin, { kind: 'event' }>): string {
   switch (origin.kind) {
     case 'start':
-      return 'Every server starts as a follower, with its election timer running'
+      return t('Every server starts as a follower, with its election timer running.')
     case 'diskLatency':
-      return `A disk write takes ${describeDuration(origin.latency)}`
+      return t('A disk write takes {duration}.', { duration: describeDuration(origin.latency) })
     case 'loss':
-      return `The network loses ${origin.link.loss / 10_000}% of messages`
+      return t('The network loses {percent}% of messages.', { percent: origin.link.loss / 10_000 })
     case 'latency': {
       const { latencyMin, latencyMax, reorder } = origin.link
-      const range = `${describeDuration(latencyMin)} to ${describeDuration(Math.max(latencyMin, latencyMax))}`
+      const range = {
+        min: describeDuration(latencyMin),
+        max: describeDuration(Math.max(latencyMin, latencyMax)),
+      }
       return reorder > 0
-        ? `A message takes ${range}, or longer if it is reordered`
-        : `A message takes ${range}`
+        ? t('A message takes {min} to {max}, or longer if it is reordered.', range)
+        : t('A message takes {min} to {max}.', range)
     }
     case 'timing':
-      return `The heartbeat interval is ${describeDuration(origin.interval)}, and an election timeout can be as short as ${describeDuration(origin.shortestTimeout)}`
+      return t(
+        'The heartbeat interval is {interval}, and an election timeout can be as short as {timeout}.',
+        { interval: describeDuration(origin.interval), timeout: describeDuration(origin.shortestTimeout) },
+      )
     default:
       return unreachable(origin)
   }

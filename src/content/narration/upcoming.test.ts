@@ -4,7 +4,7 @@ import type { Message } from '../../core/raft/model/messages.ts'
 import type { ClientOperation } from '../../core/simulation/clients.ts'
 import type { InFlightMessage } from '../../core/simulation/network.ts'
 import { formatEventSentenceAsText } from './sentence.ts'
-import { describeUpcomingEvent, formatUpcomingEventLine, type UpcomingEventInfo } from './upcoming.ts'
+import { describeUpcomingEvent, type UpcomingEventInfo } from './upcoming.ts'
 
 const [s2, s3, s5] = [serverId(2), serverId(3), serverId(5)]
 
@@ -48,36 +48,39 @@ const wait = (state: ClientOperation['state']): UpcomingEventInfo => ({
 })
 
 const cases: readonly (readonly [UpcomingEventInfo, string])[] = [
-  [{ kind: 'Arrival', flight: flight(append(5, 6)) }, 'S5 will get S3’s AppendEntries with entries 5–6.'],
-  [{ kind: 'Loss', flight: flight(append(), 'Cut') }, 'S5 will not get S3’s heartbeat: the link is cut.'],
+  [{ kind: 'Arrival', flight: flight(append(5, 6)) }, 'S5 will receive S3’s AppendEntries with entries 5–6.'],
+  [
+    { kind: 'Loss', flight: flight(append(), 'Cut') },
+    'S5 will not receive S3’s heartbeat, because the link is cut.',
+  ],
   [
     { kind: 'Arrival', flight: flight({ kind: 'TimeoutNow', from: s3, to: s5, leader: s3, term: term(4) }) },
-    'S5 will get S3’s TimeoutNow in term 4.',
+    'S5 will receive S3’s TimeoutNow for term 4.',
   ],
-  [{ kind: 'Election', server: s2 }, 'S2 will time out, unless it hears from a leader.'],
+  [{ kind: 'Election', server: s2 }, 'S2 will time out unless it hears from a leader.'],
   [{ kind: 'Heartbeat', server: s3, to: [s2, s5] }, 'S3 will send heartbeats to S2 and S5.'],
   [
     { kind: 'Heartbeat', server: s3, to: [s2], mayWaitForDisk: true },
-    'S3 will prepare heartbeats for S2, which may wait for its disk.',
+    'S3 will prepare heartbeats for S2. They may have to wait for its disk.',
   ],
   [
     { kind: 'Retry', server: s3, peer: s5, mayWaitForDisk: true },
-    'S3 will prepare a retry for S5, which may wait for its disk.',
+    'S3 will prepare a retry for S5. It may have to wait for the disk.',
   ],
   [
     { kind: 'Batch', server: s3, mayWaitForDisk: true },
-    'S3 will prepare a batch of commands, which may wait for its disk.',
+    'S3 will prepare a batch of commands. It may have to wait for the disk.',
   ],
-  [{ kind: 'Retry', server: s3, peer: s5 }, 'S3 will send again to S5: no answer yet.'],
+  [{ kind: 'Retry', server: s3, peer: s5 }, 'S3 will resend its request to S5, which has not replied yet.'],
   [wait('waiting'), 'C1 will stop waiting for S2.'],
-  [wait('backing off'), 'C1 will try again: it was told to wait.'],
+  [wait('backing off'), 'C1 will try again after being told to wait.'],
   [wait('no session'), 'C1 will stop waiting for a session.'],
   [{ kind: 'Written', server: s2 }, 'S2 will finish writing to disk.'],
-  [{ kind: 'Snapshot', server: s2 }, 'S2 will take a snapshot: its log is long enough.'],
-  [{ kind: 'QuorumCheck', server: s3 }, 'S3 will check whether a majority still answers.'],
+  [{ kind: 'Snapshot', server: s2 }, 'S2 will take a snapshot, because its log is long enough.'],
+  [{ kind: 'QuorumCheck', server: s3 }, 'S3 will check whether a majority is still replying.'],
   [{ kind: 'Batch', server: s3 }, 'S3 will send the commands it has collected.'],
-  [{ kind: 'TransferEnd', server: s3, to: s5 }, 'S3 will abandon the transfer, unless S5 takes over.'],
-  [{ kind: 'CatchUpEnd', server: s3, learners: [s5] }, 'S3 will give up adding S5, unless S5 catches up.'],
+  [{ kind: 'TransferEnd', server: s3, to: s5 }, 'S3 will abandon the transfer unless S5 takes over.'],
+  [{ kind: 'CatchUpEnd', server: s3, learners: [s5] }, 'S3 will give up adding S5 unless S5 catches up.'],
   [{ kind: 'ClientCommand', client: clientId(12) }, 'C2 will send its next command.'],
   [{ kind: 'Act', act: { kind: 'Crash', server: s5 } }, 'Script: S5 crashes.'],
 ]
@@ -86,11 +89,8 @@ test.for(cases)('%#: $1', ([event, sentence]) => {
   expect(formatEventSentenceAsText(describeUpcomingEvent(event))).toBe(sentence)
 })
 
-test('the one-line form includes the subject', () => {
-  const line = (event: UpcomingEventInfo) =>
-    formatUpcomingEventLine(event)
-      .map(({ text }) => text)
-      .join('')
-  expect(line({ kind: 'Heartbeat', server: s3, to: [s2] })).toBe('S3 will send heartbeats to S2')
-  expect(line({ kind: 'Act', act: { kind: 'Crash', server: s5 } })).toBe('Script: S5 crashes')
+test('names the server that an event will happen to', () => {
+  expect(describeUpcomingEvent({ kind: 'Arrival', flight: flight(append()) }).subject).toBe('S5')
+  expect(describeUpcomingEvent({ kind: 'Heartbeat', server: s3, to: [s2] }).subject).toBe('S3')
+  expect(describeUpcomingEvent({ kind: 'Act', act: { kind: 'Crash', server: s5 } }).subject).toBe('')
 })

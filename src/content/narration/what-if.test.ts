@@ -41,37 +41,37 @@ const newer: Fact = {
 
 test.for<readonly [string, Partial<ComparedRunOutcome>]>([
   ['No difference yet.', { hasDiverged: false }],
-  ['S1 goes on leading.', {}],
-  ['S1 goes on leading. S2 is in term 4.', { term: { server: S2, inThisRun: 4, inOtherRun: 1 } }],
-  ['S1 goes on leading. S2 is still in term 1.', { term: { server: S2, inThisRun: 1, inOtherRun: 4 } }],
-  ['S1 goes on leading. S2 is in term 0.', { term: { server: S2, inThisRun: 0, inOtherRun: 4 } }],
-  ['S1 goes on leading. S2 still believes that it leads, too.', { deposed: { server: S2, knows: false } }],
-  ['S1 goes on leading. S2 knows that it no longer leads.', { deposed: { server: S2, knows: true } }],
-  ['S1 goes on leading. S2 is down.', { state: { server: S2, is: 'down' } }],
-  ['S1 goes on leading. There is no S2.', { state: { server: S2, is: 'missing' } }],
-  ['S1 goes on leading. S2 has only one entry.', { log: { server: S2, inThisRun: 1, inOtherRun: 3 } }],
-  ['S1 goes on leading. 22 entries are committed.', { committed: [22, 23] }],
-  ['S1 goes on leading. Three entries are committed.', { committed: [3, 2] }],
-  ['S1 goes on leading. Only one entry is committed.', { committed: [1, 2] }],
+  ['S1 remains leader.', {}],
+  ['S1 remains leader. S2 is in term 4.', { term: { server: S2, inThisRun: 4, inOtherRun: 1 } }],
+  ['S1 remains leader. S2 is still in term 1.', { term: { server: S2, inThisRun: 1, inOtherRun: 4 } }],
+  ['S1 remains leader. S2 is in term 0.', { term: { server: S2, inThisRun: 0, inOtherRun: 4 } }],
+  ['S1 remains leader. S2 still believes that it is leader too.', { deposed: { server: S2, knows: false } }],
+  ['S1 remains leader. S2 knows that it is no longer leader.', { deposed: { server: S2, knows: true } }],
+  ['S1 remains leader. S2 is down.', { state: { server: S2, is: 'down' } }],
+  ['S1 remains leader. There is no S2.', { state: { server: S2, is: 'missing' } }],
+  ['S1 remains leader. S2 has only 1 entry.', { log: { server: S2, inThisRun: 1, inOtherRun: 3 } }],
+  ['S1 remains leader. 22 entries are committed.', { committed: [22, 23] }],
+  ['S1 remains leader. 3 entries are committed.', { committed: [3, 2] }],
+  ['S1 remains leader. Only 1 entry is committed.', { committed: [1, 2] }],
   [
-    'S2 brings term 5, so S1 steps down. The cluster has had no leader for 190 ms.',
+    'S1 sees term 5 from S2 and steps down. The cluster has had no leader for 190 ms.',
     { last: null, leaderLossCause: newer, leaderlessMicros: 190_000 },
   ],
   [
-    'S1 crashes, and S2 leads in term 2. The cluster had no leader for 182 ms.',
+    'S1 crashes. S2 becomes leader in term 2. The cluster had no leader for 182 ms.',
     { last: { server: S2, term: 2 }, leaderLossCause: crashed, leaderlessMicros: 182_400 },
   ],
   [
-    'S2 leads in term 2, and S1 does not know it.',
+    'S2 is leader in term 2, but S1 does not know it.',
     { last: { server: S2, term: 2 }, isOldLeaderUnaware: true },
   ],
   ['S2 wins term 5, so S1 steps down.', { last: { server: S2, term: 5 }, leaderLossCause: newer }],
   [
-    'S1 leads again, in term 6. The cluster had no leader for 20 ms.',
+    'S1 is reelected in term 6. The cluster had no leader for 20 ms.',
     { last: { server: S1, term: 6 }, leaderlessMicros: 20_000 },
   ],
-  ['Only one entry is committed. No server leads now.', { first: null, last: null, committed: [1, 2] }],
-  ['Election Safety is violated. S1 goes on leading.', { violations: ['Election Safety'] }],
+  ['Only 1 entry is committed. There is no leader now.', { first: null, last: null, committed: [1, 2] }],
+  ['Election Safety is violated. S1 remains leader.', { violations: ['Election Safety'] }],
 ])('%s', ([text, outcome]) => {
   expect(
     describeComparedRunOutcome({ ...stable, ...outcome })
@@ -82,7 +82,7 @@ test.for<readonly [string, Partial<ComparedRunOutcome>]>([
 
 test('falls back to the most significant minor difference', () => {
   const same: ClusterStateDiff = { servers: [], entries: [], messages: [[], []], links: [], network: false }
-  expect(describeMinorRunDifference(same)).toBe('Now both sides are the same.')
+  expect(describeMinorRunDifference(same)).toBe('Both runs are now the same.')
   expect(describeMinorRunDifference({ ...same, servers: [{ server: S1, in: ['timer', 'vote'] }] })).toBe(
     'Only details differ, such as votes.',
   )
@@ -94,17 +94,19 @@ test('falls back to the most significant minor difference', () => {
 test('phrases a change as a question and as a description', () => {
   const added = [{ at: millis(300), skip: 0, act: { kind: 'Crash', server: S1 } as const }]
   expect(formatWhatIfQuestion({ ...none, added })).toBe('What if S1 crashes?')
-  expect(describeWhatIfChanges({ ...none, added })).toBe('S1 crashes at 300.0 ms')
+  expect(describeWhatIfChanges({ ...none, added })).toBe('At 300.0 ms, S1 crashes')
   expect(formatWhatIfQuestion({ ...none, settings: { preVote: true } })).toBe('What if PreVote is on?')
-  expect(describeWhatIfChanges({ ...none, settings: { preVote: true } })).toBe('PreVote on, from the start')
+  expect(describeWhatIfChanges({ ...none, settings: { preVote: true } })).toBe('From the start: PreVote on')
   const switched = [
     { at: millis(300), skip: 0, act: { kind: 'Change', settings: { preVote: true } } as const },
   ]
   expect(formatWhatIfQuestion({ ...none, added: switched })).toBe('What if PreVote is on?')
-  expect(describeWhatIfChanges({ ...none, added: switched })).toBe('PreVote on, from 300.0 ms')
-  expect(formatWhatIfQuestion({ ...none, added, settings: { sessions: true } })).toBe('What if: sessions on?')
-  expect(formatWhatIfQuestion({ ...none, settings: { reads: 'readIndex' } })).toBe(
-    'What if: reads by ReadIndex?',
+  expect(describeWhatIfChanges({ ...none, added: switched })).toBe('From 300.0 ms: PreVote on')
+  expect(formatWhatIfQuestion({ ...none, added, settings: { sessions: true } })).toBe(
+    'What if the settings change: sessions on?',
   )
-  expect(formatWhatIfQuestion(none)).toBe('What if …?')
+  expect(formatWhatIfQuestion({ ...none, settings: { reads: 'readIndex' } })).toBe(
+    'What if the settings change: reads by ReadIndex?',
+  )
+  expect(formatWhatIfQuestion(none)).toBe('What if…?')
 })

@@ -1,11 +1,13 @@
 import type { ClusterStateDiff, ServerDiffField } from '../../analysis/compare/state-diff.ts'
 import type { LeadershipSummary } from '../../analysis/compare/status-diff.ts'
 import { formatNodeName, type Micros, type ServerId } from '../../core/base/ids.ts'
+import { formatList, joinSentences } from '../../core/i18n/join.ts'
+import { t, tInContext } from '../../core/i18n/translate.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { describeIntervention } from './interventions.ts'
-import { capitalize, describeDuration, pluralForm, spellOutNumber } from './sentence.ts'
+import { describeDuration } from './sentence.ts'
 import { describeSettingsChange } from './settings.ts'
 
 /** What has happened in one run of a what-if comparison since it diverged from the other run. */
@@ -53,26 +55,31 @@ export interface ServerValueInComparedRuns {
 /** Summarizes one run of a what-if comparison as a headline and a second sentence, which may be empty. */
 export function describeComparedRunOutcome(outcome: ComparedRunOutcome): readonly [string, string] {
   const { hasDiverged, violations, first, last, leaderlessMicros, lag } = outcome
-  if (!hasDiverged) return ['No difference yet.', '']
+  if (!hasDiverged) return [t('No difference yet.'), '']
   const leadership = describeLeadership(outcome)
   const [violated] = violations
-  if (violated !== undefined) return [`${violated} is violated.`, leadership]
+  if (violated !== undefined) return [t('{property} is violated.', { property: violated }), leadership]
   const other = describeMainDifference(outcome)
   if (other === '' && lag !== null) {
-    if (lag.delay === null) return [leadership, 'So far, only the timing differs.']
+    if (lag.delay === null) return [leadership, t('So far, only the timing differs.')]
     const gap = describeDuration(Math.abs(lag.delay) as Micros)
     const same =
       lag.delay > 0
-        ? `The outcome so far is the same, ${gap} later.`
-        : `The outcome so far is the same, ${gap} earlier.`
+        ? t('The outcome so far is the same, {gap} later.', { gap })
+        : t('The outcome so far is the same, {gap} earlier.', { gap })
     return lag.affectsLeader || last === null ? [same, leadership] : [leadership, same]
   }
   // If there was no leader before or after, any other difference makes a better headline.
   if (first === null && last === null) return other === '' ? [leadership, ''] : [other, leadership]
   // Ignore leaderless periods under 1 ms.
   if (leaderlessMicros < 1000) return [leadership, other]
-  const time = `no leader for ${Math.round(leaderlessMicros / 1000)} ms.`
-  return [leadership, `The cluster ${last === null ? 'has had' : 'had'} ${time}`]
+  const duration = `${Math.round(leaderlessMicros / 1000)} ms`
+  return [
+    leadership,
+    last === null
+      ? t('The cluster has had no leader for {duration}.', { duration })
+      : t('The cluster had no leader for {duration}.', { duration }),
+  ]
 }
 
 /**
@@ -87,26 +94,38 @@ function describeMainDifference({
   log,
 }: ComparedRunOutcome): string {
   if (here !== there)
-    return `${capitalize(describeEntryCount(here, there))} ${pluralForm(here, 'is', 'are')} committed.`
-  if (deposed !== null)
-    return `${formatNodeName(deposed.server)} ${deposed.knows ? 'knows that it no longer leads' : 'still believes that it leads, too'}.`
-  // Omit "still" for term 0, which a server returns to when its disk is wiped.
-  if (term !== null)
-    return `${formatNodeName(term.server)} is ${term.inThisRun > 0 && term.inThisRun < term.inOtherRun ? 'still ' : ''}in term ${term.inThisRun}.`
-  if (state?.is === 'missing') return `There is no ${formatNodeName(state.server)}.`
-  if (state !== null) return `${formatNodeName(state.server)} is ${state.is}.`
-  return log === null
-    ? ''
-    : `${formatNodeName(log.server)} has ${describeEntryCount(log.inThisRun, log.inOtherRun)}.`
+    return isClearlyFewer(here, there)
+      ? t('Only {count, plural, one {# entry is} other {# entries are}} committed.', { count: here })
+      : t('{count, plural, =0 {No entries are} one {# entry is} other {# entries are}} committed.', {
+          count: here,
+        })
+  if (deposed !== null) {
+    const server = formatNodeName(deposed.server)
+    return deposed.knows
+      ? t('{server} knows that it is no longer leader.', { server })
+      : t('{server} still believes that it is leader too.', { server })
+  }
+  if (term !== null) {
+    const values = { server: formatNodeName(term.server), term: term.inThisRun }
+    // Omit "still" for term 0, which a server returns to when its disk is wiped.
+    return term.inThisRun > 0 && term.inThisRun < term.inOtherRun
+      ? t('{server} is still in term {term}.', values)
+      : t('{server} is in term {term}.', values)
+  }
+  if (state !== null)
+    return t(
+      '{state, select, up {{server} is up.} down {{server} is down.} paused {{server} is paused.} other {There is no {server}.}}',
+      { server: formatNodeName(state.server), state: state.is },
+    )
+  if (log === null) return ''
+  const values = { server: formatNodeName(log.server), count: log.inThisRun }
+  return isClearlyFewer(log.inThisRun, log.inOtherRun)
+    ? t('{server} has only {count, plural, one {# entry} other {# entries}}.', values)
+    : t('{server} has {count, plural, =0 {no entries} one {# entry} other {# entries}}.', values)
 }
 
-/**
- * Formats a count as `three entries`. Adds `only` if it is at least 10% below the count in the compared run.
- */
-function describeEntryCount(here: number, there: number): string {
-  const count = here === 1 ? 'one entry' : `${spellOutNumber(here)} entries`
-  return here > 0 && here <= 0.9 * there ? `only ${count}` : count
-}
+/** Whether a count deserves an "only": it is above zero, and at least 10% below the count in the compared run. */
+const isClearlyFewer = (here: number, there: number): boolean => here > 0 && here <= 0.9 * there
 
 /**
  * Returns a sentence on a small difference between two compared runs, for use when their summaries are
@@ -119,32 +138,34 @@ export function describeMinorRunDifference({
   links,
   network,
 }: ClusterStateDiff): string {
-  if (entries.length > 0) return 'The logs differ.'
+  if (entries.length > 0) return t('The logs differ.')
   const aspects = new Set<string>(servers.flatMap((server) => server.in))
   if (links.length > 0) aspects.add('links')
   if (network) aspects.add('network')
   if (messages.flat().length > 0) aspects.add('messages')
   const [, detail] = DETAILS.find(([aspect]) => aspects.has(aspect)) ?? []
-  return detail === undefined ? 'Now both sides are the same.' : `Only details differ, such as ${detail}.`
+  return detail === undefined
+    ? t('Both runs are now the same.')
+    : t('Only details differ, such as {detail}.', { detail })
 }
 
 /** A display phrase for each minor way in which two compared runs can differ, most significant first. */
 const DETAILS: readonly (readonly [ServerDiffField | 'links' | 'network' | 'messages', string])[] = [
-  ['links', 'cut links'],
-  ['stall', 'a stalled disk'],
-  ['site', 'the sites of servers'],
-  ['network', 'the layout of the network'],
-  ['members', 'the members'],
-  ['snapshot', 'snapshots'],
-  ['vote', 'votes'],
-  ['lastApplied', 'what is applied'],
-  ['commitIndex', 'what servers know to be committed'],
-  ['cache', 'which entries have reached a disk'],
-  ['disk', 'the speed of a disk'],
-  ['clock', 'the speed of a clock'],
-  ['timer', 'election timers'],
-  ['peers', 'what the leader knows'],
-  ['messages', 'messages'],
+  ['links', t('cut links')],
+  ['stall', t('a stalled disk')],
+  ['site', t('the servers’ sites')],
+  ['network', t('the network layout')],
+  ['members', t('cluster membership')],
+  ['snapshot', t('snapshots')],
+  ['vote', tInContext('difference', 'votes')],
+  ['lastApplied', t('which entries have been applied')],
+  ['commitIndex', t('what servers know to be committed')],
+  ['cache', t('which entries have been flushed')],
+  ['disk', t('disk latency')],
+  ['clock', t('clock rate')],
+  ['timer', t('election timers')],
+  ['peers', t('what the leader knows')],
+  ['messages', t('messages in flight')],
 ]
 
 function describeLeadership({
@@ -154,63 +175,69 @@ function describeLeadership({
   isOldLeaderUnaware,
 }: ComparedRunOutcome): string {
   if (last === null)
-    return first === null ? 'No server leads now.' : `${describeLeaderLoss(first.server, leaderLossCause)}.`
-  const name = formatNodeName(last.server)
-  if (first === null) return `${name} becomes leader in term ${last.term}.`
+    return first === null ? t('There is no leader now.') : describeLeaderLoss(first.server, leaderLossCause)
+  const values = { leader: formatNodeName(last.server), term: last.term }
+  const elected = t('{leader} becomes leader in term {term}.', values)
+  if (first === null) return elected
   if (first.server === last.server)
     return first.term === last.term
-      ? `${name} goes on leading.`
-      : `${name} leads again, in term ${last.term}.`
-  const deposed = formatNodeName(first.server)
-  if (isOldLeaderUnaware) return `${name} leads in term ${last.term}, and ${deposed} does not know it.`
+      ? t('{leader} remains leader.', values)
+      : t('{leader} is reelected in term {term}.', values)
+  const oldLeader = formatNodeName(first.server)
+  if (isOldLeaderUnaware)
+    return t('{leader} is leader in term {term}, but {oldLeader} does not know it.', { ...values, oldLeader })
   if (
     leaderLossCause?.kind === 'TermAdopted' &&
     leaderLossCause.from === last.server &&
     leaderLossCause.term === last.term
   )
-    return `${name} wins term ${last.term}, so ${deposed} steps down.`
-  return `${describeLeaderLoss(first.server, leaderLossCause)}, and ${name} leads in term ${last.term}.`
+    return t('{leader} wins term {term}, so {oldLeader} steps down.', { ...values, oldLeader })
+  return joinSentences(describeLeaderLoss(first.server, leaderLossCause), elected)
 }
 
-/** Explains why `server` stopped leading, as in `S2 brings term 5, so S1 steps down`. */
-function describeLeaderLoss(server: Parameters<typeof formatNodeName>[0], cause: Fact | null): string {
-  const name = formatNodeName(server)
+/** Explains why a server stopped leading, as in `S1 sees term 5 from S2 and steps down.` */
+function describeLeaderLoss(id: ServerId, cause: Fact | null): string {
+  const server = formatNodeName(id)
   switch (cause?.kind) {
     case 'TermAdopted':
-      return `${formatNodeName(cause.from)} brings term ${cause.term}, so ${name} steps down`
+      return t('{server} sees term {term} from {sender} and steps down.', {
+        server,
+        term: cause.term,
+        sender: formatNodeName(cause.from),
+      })
     case 'SteppedDown':
-      return `${name} steps down`
+      return t('{server} steps down.', { server })
     case 'ServerCrashed':
-      return `${name} crashes`
+      return t('{server} crashes.', { server })
     case 'ServerPaused':
-      return `${name} is paused`
+      return t('{server} is paused.', { server })
     default:
-      return `${name} no longer leads`
+      return t('{server} is no longer leader.', { server })
   }
 }
 
 const ASPECT_LABELS: Readonly<Record<ServerDiffField, string>> = {
-  presence: 'only one of the two has this server',
-  state: 'whether it is up',
-  role: 'role',
-  term: 'term',
-  vote: 'vote',
-  commitIndex: 'what it knows to be committed',
-  lastApplied: 'what it has applied',
-  timer: 'when its election timer runs out',
-  clock: 'how fast its clock runs',
-  disk: 'how fast its disk is',
-  stall: 'whether or how long its disk is stalled',
-  cache: 'which entries have reached its disk',
-  site: 'site',
-  members: 'the members it knows',
-  snapshot: 'snapshot',
-  peers: 'what it knows of the others',
+  presence: t('whether it exists'),
+  state: t('whether it is up'),
+  role: t('role'),
+  term: t('term'),
+  vote: tInContext('difference', 'vote'),
+  commitIndex: 'commitIndex',
+  lastApplied: 'lastApplied',
+  timer: t('election timer'),
+  clock: t('clock rate'),
+  disk: t('disk latency'),
+  stall: t('disk stall'),
+  cache: t('flushed entries'),
+  site: t('site'),
+  members: t('configuration'),
+  snapshot: t('snapshot'),
+  peers: t('what it knows about its peers'),
 }
 
-/** Lists the ways in which a server differs between two runs, as in `Differs: term, vote`. */
+/** Lists the ways in which a server differs between two runs, as in `Differences: term and vote`. */
 export const describeServerDifferences = (aspects: readonly ServerDiffField[]): string =>
-  `Differs: ${aspects.map((aspect) => ASPECT_LABELS[aspect]).join(', ')}`
+  t('Differences: {aspects}', { aspects: formatList(aspects.map((aspect) => ASPECT_LABELS[aspect])) })
 
 /** How a what-if scenario differs from the original: interventions added or left out, and initial settings. */
 export interface WhatIfChangeSet {
@@ -225,17 +252,22 @@ export interface WhatIfChangeSet {
  */
 export function formatWhatIfQuestion({ added, settings }: WhatIfChangeSet): string {
   const intervention = added[0]?.act
-  const isFromStart = Object.keys(settings).length > 0
-  if (!isFromStart && intervention === undefined) return 'What if …?'
-  if (!isFromStart && intervention !== undefined && intervention.kind !== 'Change')
-    return `What if ${describeIntervention(intervention)}?`
-  const text = describeSettingsChange(
-    !isFromStart && intervention?.kind === 'Change' ? intervention.settings : settings,
-  )
-  // "X is on" reads well only for a singular, one-word setting name such as PreVote.
-  return /^\S*[^s\s] (on|off)$/.test(text)
-    ? `What if ${text.replace(/ (on|off)$/, ' is $1')}?`
-    : `What if: ${text}?`
+  if (Object.keys(settings).length > 0) return formatSettingsQuestion(settings)
+  if (intervention === undefined) return t('What if…?')
+  return intervention.kind === 'Change'
+    ? formatSettingsQuestion(intervention.settings)
+    : t('What if {intervention}?', { intervention: describeIntervention(intervention) })
+}
+
+function formatSettingsQuestion(settings: Partial<Settings>): string {
+  const { preVote, checkQuorum } = settings
+  const isOn = preVote ?? checkQuorum
+  if (isOn === undefined || Object.keys(settings).length > 1)
+    return t('What if the settings change: {settings}?', { settings: describeSettingsChange(settings) })
+  const extension = preVote === undefined ? 'CheckQuorum' : 'PreVote'
+  return isOn
+    ? t('What if {extension} is on?', { extension })
+    : t('What if {extension} is off?', { extension })
 }
 
 /**
@@ -246,18 +278,27 @@ export const describeSettingsBeforeWhatIf = (original: Partial<Settings>): strin
   Object.keys(original).length === 0 ? '' : describeSettingsChange(original)
 
 /**
- * Lists how a what-if scenario differs from the original: `S1 crashes at 300.0 ms`, or `3 changes` if more
+ * Lists how a what-if scenario differs from the original: `At 300.0 ms, S1 crashes`, or `3 changes` if more
  * than two.
  */
 export function describeWhatIfChanges({ added, left, settings }: WhatIfChangeSet): string {
+  const describeItem = ({ at, act }: ScriptItem) => ({
+    time: describeDuration(at),
+    intervention: describeIntervention(act),
+  })
   const all = [
-    ...(Object.keys(settings).length === 0 ? [] : [`${describeSettingsChange(settings)}, from the start`]),
-    ...added.map(({ at, act }) =>
-      act.kind === 'Change'
-        ? `${describeSettingsChange(act.settings)}, from ${describeDuration(at)}`
-        : `${describeIntervention(act)} at ${describeDuration(at)}`,
+    ...(Object.keys(settings).length === 0
+      ? []
+      : [t('From the start: {settings}', { settings: describeSettingsChange(settings) })]),
+    ...added.map((item) =>
+      item.act.kind === 'Change'
+        ? t('From {time}: {settings}', {
+            time: describeDuration(item.at),
+            settings: describeSettingsChange(item.act.settings),
+          })
+        : t('At {time}, {intervention}', describeItem(item)),
     ),
-    ...left.map(({ at, act }) => `Without: ${describeIntervention(act)} at ${describeDuration(at)}`),
+    ...left.map((item) => t('Removed: at {time}, {intervention}', describeItem(item))),
   ]
-  return all.length > 2 ? `${all.length} changes` : all.map(capitalize).join(' · ')
+  return all.length > 2 ? t('{count} changes', { count: all.length }) : all.join(' · ')
 }

@@ -13,6 +13,8 @@ import {
   formatExampleRunTitle,
   formatSimulatedRunCount,
 } from '../../content/narration/futures/answers.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { formatEntryPayload } from '../../core/raft/model/format-command.ts'
 import type { LogEntry } from '../../core/raft/model/log.ts'
 import type { Frame, ServerViewModel } from '../../engine/protocol/protocol.ts'
@@ -44,10 +46,10 @@ export const ClusterQuestionsPanel = () => (
   <ClusterQuestions>
     <section aria-labelledby="asking-runs">
       <h3 id="asking-runs">
-        Ask about many runs <small>the same scenario with other seeds</small>
+        {t('Ask about many runs')} <small>{t('the same scenario with other seeds')}</small>
       </h3>
       <CommandButton command="experiment.new" small className="ask-panel-experiment">
-        <ChartLine aria-hidden="true" /> Run an experiment
+        <ChartLine aria-hidden="true" /> {t('Run an experiment')}
       </CommandButton>
     </section>
   </ClusterQuestions>
@@ -60,7 +62,7 @@ function ClusterQuestions({ children }: { children?: ReactNode }) {
   if (frame.end !== null)
     return (
       <div className="panel">
-        <p>The run ends here, so there is no future to try.</p>
+        <p>{t('The run ends here, so there is no future to simulate.')}</p>
       </div>
     )
   const entries = listDistinctEntries(frame)
@@ -69,26 +71,26 @@ function ClusterQuestions({ children }: { children?: ReactNode }) {
     <div className="panel ask-panel">
       <section aria-labelledby="asking-title">
         <h3 id="asking-title">
-          Ask about this moment <small>answered by trying what can happen next</small>
+          {t('Ask about this moment')} <small>{t('answered by simulating what can happen next')}</small>
         </h3>
         <QuestionRow topic="winners" entry={null}>
-          Who can win an election now?
+          {t('Who can win an election now?')}
         </QuestionRow>
         <QuestionRow topic="progress" entry={null}>
-          Can the cluster still make progress?
+          {t('Can the cluster still make progress?')}
         </QuestionRow>
       </section>
       {entry !== null && (
         <section aria-labelledby="asking-entry">
           <h3 id="asking-entry">
-            Ask about an entry <small>choose it here or in the logs</small>
+            {t('Ask about an entry')} <small>{t('select it here or in the logs')}</small>
           </h3>
           <EntrySelect entries={entries} entry={entry} />
           <QuestionRow topic="loss" entry={entry}>
-            Can this entry still be lost?
+            {t('Can this entry still be lost?')}
           </QuestionRow>
           <QuestionRow topic="commit" entry={entry}>
-            What must happen before it is committed?
+            {t('What must happen before it is committed?')}
           </QuestionRow>
         </section>
       )}
@@ -136,7 +138,7 @@ function EntrySelect({ entries, entry }: { entries: readonly LogEntry[]; entry: 
   return (
     <select
       className="panel-select ask-panel-entry"
-      aria-label="Entry"
+      aria-label={t('Entry')}
       value={entries.indexOf(entry)}
       onChange={({ target }) => {
         const selected = entries[Number(target.value)]
@@ -145,16 +147,18 @@ function EntrySelect({ entries, entry }: { entries: readonly LogEntry[]; entry: 
     >
       {entries.map((item, i) => (
         <option key={`${item.index} ${item.term}`} value={i}>
-          {`Entry ${item.index}, term ${item.term}${formatCommandSuffix(item)}`}
+          {formatEntryOption(item)}
         </option>
       ))}
     </select>
   )
 }
 
-const formatCommandSuffix = ({ command }: LogEntry): string => {
-  const text = command.kind === 'Configuration' ? 'members' : formatEntryPayload(command)
-  return text === '' ? '' : `: ${text}`
+function formatEntryOption({ index, term, command }: LogEntry): string {
+  const payload = command.kind === 'Configuration' ? t('configuration') : formatEntryPayload(command)
+  return payload === ''
+    ? t('Entry {index}, term {term}', { index, term })
+    : t('Entry {index}, term {term}: {payload}', { index, term, payload })
 }
 
 /** Returns the distinct entries of all logs, sorted by index and then term. */
@@ -180,7 +184,7 @@ const isSameEntry = (a: LogEntryRef, b: LogEntryRef | null): boolean =>
 export function ClusterQuestionsDialog() {
   const presenting = useUiState(isPresenting)
   return (
-    <DialogFrame title="Ask about this moment" shape={presenting ? 'side' : 'wide'}>
+    <DialogFrame title={t('Ask about this moment')} shape={presenting ? 'side' : 'wide'}>
       <ClusterQuestions />
     </DialogFrame>
   )
@@ -205,7 +209,7 @@ function QuestionAnswerView({ answer }: { answer: ClusterQuestionResult | null }
     case 'progress':
       return <TextAnswer description={explainWhetherClusterCanProgress(answer)} answer={answer} />
     default:
-      return <p className="ask-panel-answer">Trying futures…</p>
+      return <p className="ask-panel-answer">{t('Simulating futures…')}</p>
   }
 }
 
@@ -222,7 +226,8 @@ function TextAnswer({ description, answer }: TextAnswerProps) {
   return (
     <div className="ask-panel-answer" ref={revealQuestion}>
       <p>
-        <b>{description.answer}</b> {reasons.join(' ')} {rule !== null && <PaperSectionLink rule={rule} />}
+        <b>{description.answer}</b> {joinSentences(...reasons)}{' '}
+        {rule !== null && <PaperSectionLink rule={rule} />}
       </p>
       {answer.kind === 'progress' && answer.isRuledOut && <FeatureSlot name="quorumLossActions" />}
       {tried > 0 && (
@@ -233,7 +238,7 @@ function TextAnswer({ description, answer }: TextAnswerProps) {
               onClick={() => openWhatIfScriptComparison(run, example.future, formatExampleRunTitle(answer))}
             >
               <Play aria-hidden="true" />
-              Watch it
+              {t('Show example')}
             </Button>
           )}
           <span>{formatSimulatedRunCount(tried)}</span>
@@ -270,7 +275,7 @@ function WinnersAnswer({ electionForecasts }: { electionForecasts: readonly Elec
                   <Button
                     small
                     variant="quiet"
-                    label={`Watch ${name}`}
+                    label={t('Watch {name}’s election', { name })}
                     onClick={() => void openWhatIfElectionComparison(run, server)}
                   >
                     <Play aria-hidden="true" />

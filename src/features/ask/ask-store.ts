@@ -3,6 +3,7 @@ import type { ElectionForecast } from '../../analysis/ask/elections.ts'
 import type { ForkedSimulationScript } from '../../analysis/ask/forked-simulation.ts'
 import type { LogEntryRef } from '../../analysis/queries/world.ts'
 import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { memoizePerRun, type Run, viewStateToSeekPosition } from '../../engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '../../engine/client/run/safe-store.ts'
@@ -125,5 +126,9 @@ export function openWhatIfScriptComparison(
 export async function openWhatIfElectionComparison(run: Run, server: ServerId): Promise<void> {
   const answer = await queryFutures(run, { kind: 'election', server })
   if (answer?.kind === 'election')
-    openWhatIfScriptComparison(run, answer.future, `${formatNodeName(server)} starts an election`)
+    openWhatIfScriptComparison(
+      run,
+      answer.future,
+      t('{server} starts an election', { server: formatNodeName(server) }),
+    )
 }

@@ -1,3 +1,4 @@
+import { t } from '../../core/i18n/translate.ts'
 import { createDialogCommand } from '../../services/commands/command.ts'
 import type { FeatureModule } from '../../ui/extensions/registry.ts'
 import { isClusterQuestionsPanelVisible, selectLogEntryForQuestion } from './ask-store.ts'
@@ -11,9 +12,9 @@ import {
  * Registers the panel and dialog that answer questions about the cluster, such as who can win an election.
  */
 export const clusterQuestionsFeatureModule: FeatureModule = {
-  commands: [createDialogCommand('ask', 'Ask about this moment')],
+  commands: [createDialogCommand('ask', t('Ask about this moment'))],
   dialogs: { ask: ClusterQuestionsDialog },
-  panels: [{ id: 'ask', label: 'Ask', Body: ClusterQuestionsPanel }],
+  panels: [{ id: 'ask', label: t('Ask'), Body: ClusterQuestionsPanel }],
   slots: { tourToolbar: ClusterQuestionsButton },
   onLogEntryClick(run, entry) {
     if (!isClusterQuestionsPanelVisible()) return false

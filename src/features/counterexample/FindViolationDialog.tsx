@@ -5,12 +5,15 @@ import { NO_CLIENT_SESSIONS_VARIANT_ID } from '../../analysis/search/bugs.ts'
 import { SAFETY_PROPERTY_TEXT } from '../../content/narration/safety/safety.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import type { SafetyPropertyId } from '../../core/check/properties.ts'
+import { formatList, joinSentences } from '../../core/i18n/join.ts'
+import { t, tInContext } from '../../core/i18n/translate.ts'
 import { describeActiveUnsafeVariants } from '../../services/actions/settings.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { formatInteger } from '../../ui/components/format.ts'
 import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import {
+  describeSearchEffort,
   getRequestedBug,
   getViolationSearchStore,
   resetViolationSearch,
@@ -46,26 +49,34 @@ export function FindViolationDialog() {
   }
   return (
     <DialogFrame
-      title="Find a violation"
-      description="Tries random faults, timings and commands under the current rules, on clusters of several sizes, until a safety property is violated. It also varies settings that correct Raft tolerates, such as message loss. The counterexample is minimized and then opened."
+      title={t('Find a violation')}
+      description={t(
+        'Tries random faults, timings and commands under the current rules, on clusters of several sizes, until a safety property is violated. It also varies settings that correct Raft tolerates, such as message loss. The counterexample is minimized and then opened.',
+      )}
       shape="side"
       footer={<SearchButton kind={kind} onStart={() => startViolationSearch(run, target)} />}
     >
       <div className="find">
         {input !== null && broken !== currentlyBroken && (
           <p className="find-note">
-            Your cluster has changed since the search began. These results are for the earlier settings.
+            {t(
+              'Your cluster has changed since the search began. These results are for the earlier settings.',
+            )}
           </p>
         )}
-        <BrokenRuleList heading="Rules broken now" names={broken} />
+        <BrokenRuleList heading={t('Currently broken rules')} names={broken} />
         <TargetSelect value={target} anyBroken={broken !== ''} disabled={isBusy} onChange={changeTarget} />
         <SearchStatus anyBroken={broken !== ''} isBest={target === 'best'} />
         <SearchMetrics />
         {!sessions && !dependsOnSessions(target) && (
           <p className="find-note">
-            Client sessions are off: nothing keeps a command that is sent again from being applied again (§8).
-            The search does not count that as a violation, nor anything else that clients see
-            {broken === '' ? '' : ', unless the broken rule shows in it'}.
+            {broken === ''
+              ? t(
+                  'Client sessions are off, so a retried command can be applied twice (§8). The search does not count that, or any other anomaly that clients see, as a violation.',
+                )
+              : t(
+                  'Client sessions are off, so a retried command can be applied twice (§8). The search does not count that, or any other anomaly that clients see, as a violation unless it reveals the broken rule.',
+                )}
           </p>
         )}
       </div>
@@ -86,13 +97,15 @@ export function RuleCounterexampleDialog() {
   }, [run, target, bug])
   return (
     <DialogFrame
-      title="What breaks without this rule?"
-      description="Searching a separate cluster in which only this rule is broken. The counterexample is minimized and then opened. Your browser’s Back button returns to your scenario."
+      title={t('What breaks without this rule?')}
+      description={t(
+        'Searching a separate cluster in which only this rule is broken. The counterexample is minimized and then opened. Your browser’s Back button returns to your scenario.',
+      )}
       shape="side"
       footer={<SearchButton kind={kind} onStart={() => startViolationSearch(run, target, bug)} />}
     >
       <div className="find">
-        <BrokenRuleList heading="Broken for this search" names={bug?.title ?? ''} />
+        <BrokenRuleList heading={t('Broken for this search')} names={bug?.title ?? ''} />
         <SearchStatus anyBroken isBest />
         <SearchMetrics />
       </div>
@@ -105,12 +118,12 @@ function SearchButton({ kind, onStart }: { kind: ViolationSearchState['kind']; o
   const run = useRun()
   return kind === 'searching' || kind === 'shrinking' ? (
     <Button onClick={() => stopViolationSearch(run)}>
-      <Square aria-hidden="true" /> {kind === 'shrinking' ? 'Open now' : 'Stop'}
+      <Square aria-hidden="true" /> {kind === 'shrinking' ? t('Open now') : t('Stop')}
     </Button>
   ) : (
     <Button variant="primary" onClick={onStart}>
       {kind === 'idle' ? <Radar aria-hidden="true" /> : <Play aria-hidden="true" />}
-      {kind === 'idle' ? 'Start' : 'Keep searching'}
+      {kind === 'idle' ? t('Start') : t('Keep searching')}
     </Button>
   )
 }
@@ -131,7 +144,7 @@ function BrokenRuleList({ heading, names }: { heading: string; names: string }) 
     <section className="find-unsafe-rules" aria-label={heading}>
       <h3>{heading}</h3>
       {names === '' ? (
-        <p>None, so this cluster should be safe. Use “Break a rule” to change that.</p>
+        <p>{t('None, so this cluster should be safe. Use “Break a rule” to change that.')}</p>
       ) : (
         <ul>
           {first.map((name) => (
@@ -139,8 +152,10 @@ function BrokenRuleList({ heading, names }: { heading: string; names: string }) 
           ))}
           {rest.length > 0 && (
             <li title={rest.join('\n')}>
-              and {rest.length} more: {rest.slice(0, 2).join(', ')}
-              {rest.length > 2 && ' …'}
+              {t('and {count} more: {rules}', {
+                count: rest.length,
+                rules: formatList(rest.length > 2 ? [...rest.slice(0, 2), t('other rules')] : rest),
+              })}
             </li>
           )}
         </ul>
@@ -166,7 +181,7 @@ function TargetSelect({ value, anyBroken, disabled, onChange }: TargetSelectProp
     ))
   return (
     <div className="find-target">
-      <label htmlFor={id}>Look for</label>
+      <label htmlFor={id}>{t('Look for')}</label>
       <select
         id={id}
         className="field"
@@ -174,10 +189,12 @@ function TargetSelect({ value, anyBroken, disabled, onChange }: TargetSelectProp
         disabled={disabled}
         onChange={({ currentTarget }) => onChange(currentTarget.value as ViolationSearchTarget)}
       >
-        <option value="best">{anyBroken ? 'The clearest effect of what is broken' : 'Anything'}</option>
-        {anyBroken && <option value="any">Any violation, including the broken rule itself</option>}
-        <optgroup label="Safety properties">{options(FIGURE_3_PROPERTIES)}</optgroup>
-        <optgroup label="Invariants and client guarantees">{options(OTHER_PROPERTIES)}</optgroup>
+        <option value="best">
+          {anyBroken ? t('The clearest effect of the broken rules') : t('Any violation')}
+        </option>
+        {anyBroken && <option value="any">{t('Any violation, including the broken rule itself')}</option>}
+        <optgroup label={t('Safety properties')}>{options(FIGURE_3_PROPERTIES)}</optgroup>
+        <optgroup label={t('Invariants and client guarantees')}>{options(OTHER_PROPERTIES)}</optgroup>
       </select>
     </div>
   )
@@ -194,7 +211,7 @@ function SearchStatus({ anyBroken, isBest }: { anyBroken: boolean; isBest: boole
       {isBest && <TargetProperties {...state} />}
       {state.workerError !== null && (
         <p className="find-lost">
-          {state.workerError} {state.kind === 'searching' && 'The other workers are still searching.'}
+          {state.workerError} {state.kind === 'searching' && t('The other workers are still searching.')}
         </p>
       )}
     </>
@@ -207,7 +224,11 @@ function TargetProperties({ kind, targets }: ViolationSearchState) {
   const names = targets.map((target) =>
     target in SAFETY_PROPERTY_TEXT ? SAFETY_PROPERTY_TEXT[target as SafetyPropertyId].name : target,
   )
-  return <p className="find-description">Looking for a violation of {names.join(' or ')}.</p>
+  return (
+    <p className="find-description">
+      {t('Looking for a violation of {properties}.', { properties: formatList(names, 'disjunction') })}
+    </p>
+  )
 }
 
 function describeStatus({ kind, tried, found, workers }: ViolationSearchState, anyBroken: boolean): string {
@@ -215,22 +236,30 @@ function describeStatus({ kind, tried, found, workers }: ViolationSearchState, a
     case 'idle':
       return ''
     case 'searching':
-      return `Searching with ${workers === 1 ? 'one worker' : `${workers} workers`}. ${
+      return joinSentences(
+        t('Searching with {workers, plural, one {# worker} other {# workers}}.', { workers }),
         anyBroken
-          ? 'Nothing so far; some rules take a while.'
-          : 'No violation so far. A search cannot prove that there is none.'
-      }`
-    case 'shrinking': {
-      const scenarios = formatQuantity(tried.scenarios, 'scenario')
-      const sizes = found === null ? '' : `: ${found.from} → ${found.to} interventions`
-      return `Found after ${scenarios} in ${tried.seconds.toFixed(1)} s. Minimizing it${sizes}.`
-    }
+          ? t('Nothing so far; some rules take a while.')
+          : t('No violation so far. A search cannot prove that there is none.'),
+      )
+    case 'shrinking':
+      return joinSentences(
+        describeSearchEffort(tried),
+        found === null
+          ? t('Minimizing it.')
+          : t('Minimizing it: {from} → {to} interventions.', { from: found.from, to: found.to }),
+      )
     case 'stopped':
       return anyBroken
-        ? `Nothing found in ${formatStats(tried)}. That does not show that it is safe. Keep searching, or look for a different violation.`
-        : `No violation in ${formatStats(tried)}. This is not a proof: it covers only the scenarios that were tried.`
+        ? t(
+            'Nothing found in {tried}. That does not prove that the cluster is safe. Keep searching, or look for a different violation.',
+            { tried: formatStats(tried) },
+          )
+        : t('No violation in {tried}. This is not a proof: it covers only the scenarios that were tried.', {
+            tried: formatStats(tried),
+          })
     case 'failed':
-      return `The search had to stop after ${formatStats(tried)}: no worker is left.`
+      return t('The search stopped after {tried} because all workers failed.', { tried: formatStats(tried) })
     default:
       return unreachable(kind)
   }
@@ -244,10 +273,10 @@ function SearchMetrics() {
   const rate = seconds > 0 ? Math.round(scenarios / seconds) : 0
   return (
     <dl className="find-stats">
-      <Metric name="scenarios" value={formatInteger(scenarios)} />
-      <Metric name="events" value={formatInteger(events)} />
-      <Metric name="per second" value={formatInteger(rate)} />
-      <Metric name="seconds" value={seconds.toFixed(1)} />
+      <Metric name={tInContext('count', 'scenarios')} value={formatInteger(scenarios)} />
+      <Metric name={tInContext('count', 'events')} value={formatInteger(events)} />
+      <Metric name={tInContext('scenarios', 'per second')} value={formatInteger(rate)} />
+      <Metric name={tInContext('elapsed', 'seconds')} value={seconds.toFixed(1)} />
     </dl>
   )
 }
@@ -261,12 +290,12 @@ function Metric({ name, value }: { name: string; value: string }) {
   )
 }
 
-const formatQuantity = (n: number, noun: string): string =>
-  n === 1 ? `one ${noun}` : `${formatInteger(n)} ${noun}s`
-
 /** Formats search totals, for example "412,000 scenarios (39,200,000 events, 43.2 s)". */
 const formatStats = ({ scenarios, events, seconds }: ViolationSearchStats): string =>
-  `${formatQuantity(scenarios, 'scenario')} (${formatQuantity(events, 'event')}, ${seconds.toFixed(1)} s)`
+  t(
+    '{scenarios, plural, one {# scenario} other {# scenarios}} ({events, plural, one {# event} other {# events}}, {seconds} s)',
+    { scenarios, events, seconds: seconds.toFixed(1) },
+  )
 
 function useSearchState<T>(selector: (state: ViolationSearchState) => T): T {
   return useStore(getViolationSearchStore(useRun()), selector)

@@ -1,5 +1,6 @@
 import { Footprints, Radar } from 'lucide-react'
 import { useState } from 'react'
+import { t } from '../../core/i18n/translate.ts'
 import { currentRoute } from '../../services/routing/navigation.ts'
 import { startViolationTour } from '../../services/tour/tour.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -11,7 +12,7 @@ import { openRuleCounterexampleDialog } from './violation-search.ts'
 export function FindViolationButton() {
   return (
     <CommandButton command="dialog.findViolation" small>
-      <Radar aria-hidden="true" /> Find a violation
+      <Radar aria-hidden="true" /> {t('Find a violation')}
     </CommandButton>
   )
 }
@@ -27,7 +28,7 @@ export function RuleCounterexampleButton({ variant }: { variant: string }) {
       className="rule-counterexample"
       onClick={() => openRuleCounterexampleDialog(run, variant)}
     >
-      What breaks without this rule?
+      {t('What breaks without this rule?')}
     </button>
   )
 }
@@ -39,7 +40,7 @@ export function ExplainViolationButton({ event }: { event: number }) {
   const showExplanation = async () => setUnavailable(!(await startViolationTour(run, event)))
   return (
     <Button small disabled={isUnavailable} onClick={() => void showExplanation()}>
-      <Footprints aria-hidden="true" /> {isUnavailable ? 'No explanation available' : 'Walk through it'}
+      <Footprints aria-hidden="true" /> {isUnavailable ? t('No explanation available') : t('Walk through it')}
     </Button>
   )
 }

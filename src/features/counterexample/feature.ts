@@ -1,3 +1,4 @@
+import { t } from '../../core/i18n/translate.ts'
 import { createDialogCommand } from '../../services/commands/command.ts'
 import type { FeatureModule } from '../../ui/extensions/registry.ts'
 import { ExplainViolationButton, FindViolationButton, RuleCounterexampleButton } from './buttons.tsx'
@@ -5,7 +6,7 @@ import { FindViolationDialog, RuleCounterexampleDialog } from './FindViolationDi
 
 /** Registers the dialog and buttons that search for a safety violation and explain it. */
 export const counterexampleFeatureModule: FeatureModule = {
-  commands: [createDialogCommand('findViolation', 'Find a violation', { key: 'f', order: 20 })],
+  commands: [createDialogCommand('findViolation', t('Find a violation'), { key: 'f', order: 20 })],
   dialogs: { findViolation: FindViolationDialog, ruleCounterexample: RuleCounterexampleDialog },
   slots: {
     safetyActions: FindViolationButton,

@@ -136,7 +136,7 @@ describe('counterexample search', () => {
     const settings = { ...run.state.getState().scenario.settings, noOp: false }
     const other = { ...found, scenario: { ...found.scenario, servers: 3, settings } }
     worker(0).respond({ kind: 'shrunk', found: other, size: 2, link: null })
-    expect(firstStepText()).toContain('Differences from your cluster: no-op off, 3 servers.')
+    expect(firstStepText()).toContain('Differences from your cluster: no-op off and 3 servers.')
   })
 
   test('picks the counterexample with the lowest scenario index', () => {

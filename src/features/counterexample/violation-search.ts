@@ -6,10 +6,11 @@ import {
 } from '../../analysis/search/bugs.ts'
 import type { SearchableViolationKind } from '../../analysis/search/counterexample.ts'
 import type { CounterexampleScenario } from '../../content/counterexample/counterexample-scenario.ts'
-import { pluralize } from '../../content/narration/sentence.ts'
 import { describeSettingsChange } from '../../content/narration/settings.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import type { Micros } from '../../core/base/ids.ts'
+import { formatList, joinSentences } from '../../core/i18n/join.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { diffSettings } from '../../core/scenario/settings/definition.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
@@ -286,15 +287,15 @@ function captureSearchInput(run: Run, wanted: ViolationSearchTarget): SearchInpu
   }
 }
 
-/** Lists how a counterexample differs from the user's cluster, for example "no-op off, 3 servers". */
+/** Lists how a counterexample differs from the user's cluster, for example "no-op off and 3 servers". */
 function describeDifferences(
   { servers, ownSettings }: SearchInput,
   found: CounterexampleScenario['scenario'],
 ): string {
   const other = diffSettings(ownSettings, found.settings)
   const changed = Object.keys(other).length === 0 ? [] : [describeSettingsChange(other)]
-  const size = found.servers === 1 ? 'one server' : `${found.servers} servers`
-  return [...changed, ...(found.servers === servers ? [] : [size])].join(', ')
+  const size = t('{count, plural, one {# server} other {# servers}}', { count: found.servers })
+  return formatList([...changed, ...(found.servers === servers ? [] : [size])])
 }
 
 /** Stops the search and opens the best counterexample so far. If there is none, the statistics stay visible. */
@@ -331,16 +332,21 @@ function openCounterexample(
   )
 }
 
+/** Returns a sentence on how many scenarios and how much time it took to find a counterexample. */
+export const describeSearchEffort = ({ scenarios, seconds }: ViolationSearchStats): string =>
+  t('Found after {scenarios, plural, one {# scenario} other {# scenarios}} in {seconds} s.', {
+    scenarios,
+    seconds: seconds.toFixed(1),
+  })
+
 const formatIntroduction = (
-  { scenarios, seconds }: ViolationSearchStats,
+  stats: ViolationSearchStats,
   { from, to }: ShrinkProgress,
-  differs: string,
+  differences: string,
 ): string =>
-  [
-    `Found after ${pluralize(scenarios, 'scenario')} in ${seconds.toFixed(1)} s.`,
-    `Minimized from ${from} to ${to} interventions.`,
-    differs === '' ? '' : `Differences from your cluster: ${differs}.`,
-    'The next steps show how it happens.',
-  ]
-    .filter(Boolean)
-    .join(' ')
+  joinSentences(
+    describeSearchEffort(stats),
+    t('Minimized from {from} to {to, plural, one {# intervention} other {# interventions}}.', { from, to }),
+    differences === '' ? '' : t('Differences from your cluster: {differences}.', { differences }),
+    t('The next steps show how it happens.'),
+  )

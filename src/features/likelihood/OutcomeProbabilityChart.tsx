@@ -3,6 +3,7 @@ import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import type { ProbabilityCurvePoint } from '../../analysis/likelihood/curve.ts'
 import type { MonteCarloOutcomeKind } from '../../analysis/likelihood/outcome.ts'
 import { formatProbability, MONTE_CARLO_OUTCOME_TEXT } from '../../content/narration/futures/probability.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { requestRedraw } from '../../engine/client/run/frame-loop.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { seekToEvent } from '../../services/actions/playback.ts'
@@ -20,11 +21,11 @@ export function OutcomeProbabilityChart({ presenting }: { presenting: boolean })
   return (
     <section
       className={presenting ? 'likelihood-curve compact' : 'likelihood-curve'}
-      aria-label="How likely, over time"
+      aria-label={t('How likely, over time')}
     >
       <p className="likelihood-legend">
-        Futures that {MONTE_CARLO_OUTCOME_TEXT[outcome].predicate}
-        <span>, from each moment; shaded: 95 % confidence</span>
+        {MONTE_CARLO_OUTCOME_TEXT[outcome].legend}
+        <span> {t('(starting from each moment; shaded: 95 % confidence interval)')}</span>
       </p>
       <ol className="likelihood-scale" aria-hidden="true">
         {AXIS_TICKS.map((probability) => (
@@ -76,7 +77,7 @@ function Plot() {
         <path className="likelihood-line" />
       </svg>
       <i className="likelihood-now" />
-      <fieldset className="likelihood-points" aria-label="Moments that were tried">
+      <fieldset className="likelihood-points" aria-label={t('Sampled moments')}>
         {points.map((point, i) => (
           <button
             key={point.events}
@@ -86,8 +87,8 @@ function Plot() {
             data-probability={point.probability}
             data-turning-point={point.events === turningPoint?.after.events ? '' : undefined}
             tabIndex={i === tabStop ? 0 : -1}
-            aria-label={`${formatMillisWithoutUnit(point.at)} ms: ${describePoint(point, outcome)}. Go there`}
-            title={`${formatMillisWithoutUnit(point.at)} ms: ${describePoint(point, outcome)}`}
+            aria-label={t('{description}. Go there', { description: describePoint(point, outcome) })}
+            title={describePoint(point, outcome)}
             onKeyDown={move}
             onFocus={() => setFocused(i)}
             onClick={() => seekToEvent(run, point.events)}
@@ -104,13 +105,19 @@ function Plot() {
   )
 }
 
-const describePoint = (
-  { probability, trialCount, hasOccurred }: ProbabilityCurvePoint,
+function describePoint(
+  { at, probability, trialCount, hasOccurred }: ProbabilityCurvePoint,
   outcome: MonteCarloOutcomeKind,
-): string =>
-  hasOccurred
-    ? 'it happened'
-    : `${formatProbability(probability)} of ${trialCount} futures ${MONTE_CARLO_OUTCOME_TEXT[outcome].predicate}`
+): string {
+  const time = formatMillisWithoutUnit(at)
+  if (hasOccurred) return t('{time} ms: it happened', { time })
+  return t('{time} ms: {percentage} of {count} futures lead to {outcome}', {
+    time,
+    percentage: formatProbability(probability),
+    count: trialCount,
+    outcome: MONTE_CARLO_OUTCOME_TEXT[outcome].label,
+  })
+}
 
 function indexAfterKey(key: string, at: number, count: number): number | null {
   switch (key) {

@@ -1,4 +1,4 @@
-import { useEffect } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import type { MonteCarloOutcomeKind } from '../../analysis/likelihood/outcome.ts'
 import { describeFact } from '../../content/narration/facts/describe-fact.ts'
 import {
@@ -8,10 +8,13 @@ import {
   MONTE_CARLO_OUTCOME_TEXT,
 } from '../../content/narration/futures/probability.ts'
 import type { EventSentence } from '../../content/narration/sentence.ts'
+import { joinSentences } from '../../core/i18n/join.ts'
+import { t, tInContext } from '../../core/i18n/translate.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import { seekToEvent } from '../../services/actions/playback.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { formatInteger, formatMillisWithoutUnit } from '../../ui/components/format.ts'
+import { tRich } from '../../ui/components/rich-message.ts'
 import { NarrationSentenceText } from '../../ui/components/rich-text.tsx'
 import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import {
@@ -42,12 +45,12 @@ export function OutcomeProbabilityPanel() {
   const hasPoints = useProbabilityEstimate(({ points }) => points.length > 0)
   useSampleAtPlayhead()
   return (
-    <section className="likelihood" aria-label="How likely?">
+    <section className="likelihood" aria-label={t('How likely?')}>
       <h3>
-        How likely? <small>other futures of this scenario</small>
+        {t('How likely?')} <small>{t('other futures of this scenario')}</small>
       </h3>
       <p className="likelihood-query">
-        <label htmlFor="likely-outcome">How many of the futures come to</label>{' '}
+        <label htmlFor="likely-outcome">{t('Outcome to estimate')}</label>{' '}
         <select
           id="likely-outcome"
           className="panel-select small"
@@ -65,16 +68,16 @@ export function OutcomeProbabilityPanel() {
       <span className="panel-actions">
         {phase === 'running' ? (
           <Button small onClick={() => stopProbabilityEstimate(run)}>
-            Stop
+            {t('Stop')}
           </Button>
         ) : (
           <Button small variant="primary" onClick={() => startProbabilityEstimate(run)}>
-            {hasPoints ? 'Try anew' : 'Start'}
+            {hasPoints ? t('Run again') : t('Start')}
           </Button>
         )}
         {(hasPoints || phase === 'failed') && (
           <Button small onClick={() => clearProbabilityEstimate(run)}>
-            Take the curve away
+            {t('Clear chart')}
           </Button>
         )}
         <EstimationProgress />
@@ -82,23 +85,30 @@ export function OutcomeProbabilityPanel() {
       <p className="visually-hidden" role="status">
         {PHASE_ANNOUNCEMENTS[phase]}
       </p>
-      {phase === 'outdated' && <p>The scenario has changed, so what was found before no longer holds.</p>}
-      {phase === 'failed' && <p className="panel-error">Nobody is left to try futures. {failure}</p>}
+      {phase === 'outdated' && (
+        <p>{t('The scenario has changed, so the earlier results no longer apply.')}</p>
+      )}
+      {phase === 'failed' && (
+        <p className="panel-error">
+          {joinSentences(t('The estimate stopped because all workers failed.'), failure ?? '')}
+        </p>
+      )}
       {hasPoints && (
         <>
           <CurrentEstimate />
           <TurningPointSummary />
           <EstimateTable />
           <p className="safety-explanation">
-            The curve above the timeline shows the share of the futures from each moment, and round it,
-            shaded, where it can be with 95 % confidence. A click on a point goes to its moment.
+            {t(
+              'The curve above the timeline shows the share of futures from each moment that have this outcome. The shaded band is the 95 % confidence interval. Click a point to jump to that moment.',
+            )}
           </p>
         </>
       )}
       <p className="safety-explanation">
-        From moments along its history the scenario goes on a few hundred times, each time with another seed:
-        what has been drawn by then stays, such as timers that run and messages on their way; all later chance
-        is drawn anew. The scenario’s own interventions stay.
+        {t(
+          'From several moments in the run, the scenario is continued a few hundred times, each time with a different seed. Random choices made by then, such as running timers and messages in flight, are kept; all later ones are made afresh. The scenario’s own interventions still apply.',
+        )}
       </p>
     </section>
   )
@@ -106,11 +116,11 @@ export function OutcomeProbabilityPanel() {
 
 const PHASE_ANNOUNCEMENTS: Readonly<Record<ProbabilityEstimateState['phase'], string>> = {
   none: '',
-  running: 'Futures are being tried.',
-  stopped: 'Stopped.',
-  done: 'All futures have been tried.',
-  failed: 'No futures can be tried.',
-  outdated: 'The scenario has changed.',
+  running: t('Simulating futures.'),
+  stopped: t('Stopped.'),
+  done: t('The estimate is complete.'),
+  failed: t('The estimate failed.'),
+  outdated: t('The scenario has changed.'),
 }
 
 function EstimationProgress() {
@@ -118,12 +128,16 @@ function EstimationProgress() {
   const seconds = useProbabilityEstimate((state) => state.seconds)
   const phase = useProbabilityEstimate((state) => state.phase)
   const horizon = useProbabilityEstimate((state) => state.horizon)
-  if (phase === 'running' && trialCount === 0) return <span className="likelihood-stats">Getting ready…</span>
+  if (phase === 'running' && trialCount === 0)
+    return <span className="likelihood-stats">{t('Preparing…')}</span>
   if (trialCount === 0) return null
   return (
     <span className="likelihood-stats">
-      {formatInteger(trialCount)} futures in {seconds.toFixed(1)} s, each followed to{' '}
-      {formatMillisWithoutUnit(horizon)} ms
+      {t('{count} futures in {seconds} s, each simulated up to {time} ms', {
+        count: formatInteger(trialCount),
+        seconds: seconds.toFixed(1),
+        time: formatMillisWithoutUnit(horizon),
+      })}
     </span>
   )
 }
@@ -156,17 +170,18 @@ function CurrentEstimate() {
   if (point.hasOccurred)
     return (
       <p className="likelihood-here">
-        <b>It happened</b> in this run, at {formatMillisWithoutUnit(point.at)} ms.
+        {tRich('<b>It happened</b> in this run, at {time} ms.', { time: formatMillisWithoutUnit(point.at) })}
       </p>
     )
   const { low, high } = wilsonConfidenceInterval(point.hits, point.trialCount)
-  const [subject, predicate] = describeOutcomeProbability({ ...point, low, high }, outcome)
   const isAtPlayhead = point.events === events
+  const start = isAtPlayhead ? null : `${formatMillisWithoutUnit(point.at)} ms`
+  const parts = describeOutcomeProbability({ ...point, low, high }, outcome, start)
   const isBeyond = point === last && !isAtPlayhead && time > point.at
   return (
     <p className="likelihood-here">
-      <b>{subject}</b> from {isAtPlayhead ? 'here' : `${formatMillisWithoutUnit(point.at)} ms`} {predicate}.
-      {isBeyond && ' That is as far as the history was known: try anew to have it up to here.'}
+      <NarrationSentenceText parts={parts} />
+      {isBeyond && <> {t('The estimate ends there. Run it again to extend it to the current time.')}</>}
     </p>
   )
 }
@@ -184,22 +199,37 @@ function TurningPointSummary() {
   if (turningPoint === null)
     return isDone ? (
       <p>
-        {isCertain ? 'It was bound to come from the start.' : 'At no moment does the share rise by much.'}
+        {isCertain
+          ? t('It happened in every simulated future, from the very start.')
+          : t('The probability does not rise sharply at any point.')}
       </p>
     ) : null
   const { before, after, unavoidable } = turningPoint
   const isExact = after.events === before.events + 1
+  const values = {
+    isExact,
+    start: formatMillisWithoutUnit(before.at),
+    end: formatMillisWithoutUnit(after.at),
+    before: formatProbability(before.probability),
+    after: formatProbability(after.probability),
+    link: (text: ReactNode) => (
+      <button type="button" className="panel-link" onClick={() => seekToEvent(run, after.events)}>
+        {text}
+      </button>
+    ),
+  }
   return (
     <div className="likelihood-turning-point">
       <p>
-        {unavoidable ? 'It became unavoidable' : 'It became likelier by most'}{' '}
-        {isExact ? '' : `between ${formatMillisWithoutUnit(before.at)} ms and `}
-        <button type="button" className="panel-link" onClick={() => seekToEvent(run, after.events)}>
-          {isExact ? 'at ' : ''}
-          {formatMillisWithoutUnit(after.at)} ms
-        </button>
-        : <b>{formatProbability(before.probability)}</b> of the futures before,{' '}
-        <b>{formatProbability(after.probability)}</b> after.
+        {unavoidable
+          ? tRich(
+              'It became unavoidable {isExact, select, true {<link>at {end} ms</link>} other {between {start} ms and <link>{end} ms</link>}}: <b>{before}</b> of the futures before, <b>{after}</b> after.',
+              values,
+            )
+          : tRich(
+              'Its probability rose most {isExact, select, true {<link>at {end} ms</link>} other {between {start} ms and <link>{end} ms</link>}}: <b>{before}</b> of the futures before, <b>{after}</b> after.',
+              values,
+            )}
       </p>
       {isExact &&
         describeNotableFacts(after.facts).map((sentence, i) => (
@@ -224,14 +254,16 @@ function EstimateTable() {
   const points = useProbabilityEstimate((state) => state.points)
   return (
     <details className="likelihood-table">
-      <summary>{points.length} moments as a table</summary>
+      <summary>
+        {t('{count, plural, one {# moment} other {# moments}} as a table', { count: points.length })}
+      </summary>
       <table>
         <thead>
           <tr>
-            <th scope="col">From</th>
-            <th scope="col">Share</th>
-            <th scope="col">95 % confidence</th>
-            <th scope="col">Futures</th>
+            <th scope="col">{tInContext('time', 'From')}</th>
+            <th scope="col">{t('Probability')}</th>
+            <th scope="col">{t('95 % confidence')}</th>
+            <th scope="col">{t('Futures')}</th>
           </tr>
         </thead>
         <tbody>
@@ -245,7 +277,7 @@ function EstimateTable() {
               <td>{formatProbability(point.probability)}</td>
               <td>
                 {point.hasOccurred
-                  ? 'came about'
+                  ? t('happened')
                   : formatConfidenceInterval({
                       ...point,
                       ...wilsonConfidenceInterval(point.hits, point.trialCount),

@@ -2,6 +2,7 @@ import { Scissors, Settings, Terminal, Undo2, Unlink, Users } from 'lucide-react
 import { useCallback, useMemo, useRef } from 'react'
 import { useStore } from 'zustand'
 import type { ClusterStateDiff } from '../../analysis/compare/state-diff.ts'
+import { t, tInContext } from '../../core/i18n/translate.ts'
 import type { RunState } from '../../engine/client/run/state.ts'
 import { getScenarioForExport } from '../../engine/client/run/view-state.ts'
 import { isPresenting, useUiState } from '../../services/ui-state/ui-store.ts'
@@ -35,11 +36,27 @@ interface Props extends Pick<FeatureSlotProps['comparisonView'], 'onExplore'> {
   readonly logPosition: LogScrollPosition
 }
 
+/** The heading and accessible names of the original and what-if panes. */
+const PANE_LABELS = [
+  {
+    name: tInContext('run', 'Original'),
+    cluster: t('Cluster, original'),
+    logs: t('Logs, original'),
+    timeline: t('Timeline, original'),
+  },
+  {
+    name: tInContext('run', 'What if'),
+    cluster: t('Cluster, what if'),
+    logs: t('Logs, what if'),
+    timeline: t('Timeline, what if'),
+  },
+] as const
+
 /** Shows the cluster, logs, timeline and outcome of one of the two compared runs. */
 export function ComparisonPane({ side, shows, logPosition, onExplore }: Props) {
   const comparison = useRunComparison()
   const isVariant = side === 1
-  const name = isVariant ? 'What if' : 'As it is'
+  const labels = PANE_LABELS[side]
   const { text, originalText } = useWhatIfChangeSummary()
   const marks = useCallback(
     (layout: StageLayout) => <StageDifferenceMarkers layout={layout} side={side} />,
@@ -48,26 +65,26 @@ export function ComparisonPane({ side, shows, logPosition, onExplore }: Props) {
   const sideBySide = useMemo(
     () => ({
       name: isVariant ? 'other' : 'own',
-      label: `Cluster, ${name.toLowerCase()}`,
+      label: labels.cluster,
       isEditable: isVariant,
       marks,
     }),
-    [isVariant, marks, name],
+    [isVariant, marks, labels],
   )
   return (
-    <section className="what-if-side" aria-label={name}>
+    <section className="what-if-side" aria-label={labels.name}>
       <header className="what-if-header">
-        <h2>{name}</h2>
+        <h2>{labels.name}</h2>
         <span className="what-if-change">{isVariant ? text : originalText}</span>
         {isVariant && <InterventionToolbar />}
         {onExplore === null ? (
           <Button
             small
             className="what-if-keep"
-            aria-label={`Keep “${name}”`}
+            aria-label={t('Keep “{run}”', { run: labels.name })}
             onClick={() => (isVariant ? keepWhatIfScenario(comparison) : discardWhatIfScenario())}
           >
-            Keep this
+            {t('Keep this')}
           </Button>
         ) : (
           isVariant && (
@@ -76,7 +93,7 @@ export function ComparisonPane({ side, shows, logPosition, onExplore }: Props) {
               className="what-if-keep"
               onClick={() => onExplore(getScenarioForExport(comparison.variant))}
             >
-              Open in simulator
+              {t('Open in simulator')}
             </Button>
           )
         )}
@@ -86,14 +103,14 @@ export function ComparisonPane({ side, shows, logPosition, onExplore }: Props) {
       </div>
       <div className="what-if-history">
         {shows !== 'timeline' && (
-          <PanelErrorBoundary name="The log view">
-            <ComparedLogs label={`Logs, ${name.toLowerCase()}`} position={logPosition} />
+          <PanelErrorBoundary name={t('The log view')}>
+            <ComparedLogs label={labels.logs} position={logPosition} />
           </PanelErrorBoundary>
         )}
         {shows !== 'logs' && (
           <div className="what-if-time">
-            <PanelErrorBoundary name="The timeline">
-              <Timeline label={`Timeline, ${name.toLowerCase()}`}>
+            <PanelErrorBoundary name={t('The timeline')}>
+              <Timeline label={labels.timeline}>
                 <TimelineDifferenceMarkers />
                 {isVariant && <InterventionDragHandles />}
               </Timeline>
@@ -142,8 +159,8 @@ const longestLog = ({ frame }: RunState): number =>
  * The `[headline, detail]` captions of the original and what-if panes, shown until the user makes a change.
  */
 const PLACEHOLDERS = [
-  ['This side stays as it is.', ''],
-  ['Try something here.', 'Click a server, a message, or a tool above.'],
+  [t('This side stays unchanged.'), ''],
+  [t('Try something here.'), t('Click a server, a message, or a tool above.')],
 ] as const
 
 function OutcomeCaption({ side }: { side: 0 | 1 }) {
@@ -161,25 +178,25 @@ function OutcomeCaption({ side }: { side: 0 | 1 }) {
 function InterventionToolbar() {
   const canUndo = useRunState(({ undoable }) => undoable.length > 0)
   return (
-    <span className="what-if-tools" role="toolbar" aria-label="Try">
+    <span className="what-if-tools" role="toolbar" aria-label={t('Intervention tools')}>
       {canUndo && (
         <CommandButton command="page.undo" small variant="quiet" iconOnly>
           <Undo2 aria-hidden="true" />
         </CommandButton>
       )}
-      <CommandButton command="tool.partition" small variant="quiet" label="Partition">
+      <CommandButton command="tool.partition" small variant="quiet" label={t('Partition')}>
         <Scissors aria-hidden="true" />
       </CommandButton>
-      <CommandButton command="tool.command" small variant="quiet" label="Client command">
+      <CommandButton command="tool.command" small variant="quiet" label={t('Client command')}>
         <Terminal aria-hidden="true" />
       </CommandButton>
-      <CommandButton command="tool.members" small variant="quiet" label="Members">
+      <CommandButton command="tool.members" small variant="quiet" label={t('Members')}>
         <Users aria-hidden="true" />
       </CommandButton>
-      <CommandButton command="dialog.settings" small variant="quiet" label="Settings">
+      <CommandButton command="dialog.settings" small variant="quiet" label={t('Settings')}>
         <Settings aria-hidden="true" />
       </CommandButton>
-      <CommandButton command="dialog.rules" small variant="quiet" label="Break a rule…">
+      <CommandButton command="dialog.rules" small variant="quiet" label={t('Break a rule…')}>
         <Unlink aria-hidden="true" />
       </CommandButton>
     </span>

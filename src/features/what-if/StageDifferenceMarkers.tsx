@@ -1,5 +1,6 @@
 import type { ClusterStateDiff, ServerDiffField } from '../../analysis/compare/state-diff.ts'
 import { describeServerDifferences } from '../../content/narration/what-if.ts'
+import { t } from '../../core/i18n/translate.ts'
 import { isSameMessageId } from '../../ui/cluster/selectors/messages.ts'
 import { messageProgressFraction } from '../../ui/cluster/stage/canvas/message-glyphs.ts'
 import { getCutLinkMarkPosition } from '../../ui/cluster/stage/layout/cut-marks.ts'
@@ -70,7 +71,7 @@ function LinkMark({ from, to, layout }: { from: number; to: number; layout: Stag
         Math.max(0.7, layout.scale),
       )}
     >
-      <NotEqualSign title="This link is cut in one of the two only." />
+      <NotEqualSign title={t('This link is cut in only one of the two runs.')} />
     </g>
   )
 }

@@ -1,6 +1,7 @@
 import { ChartGantt, ChevronLeft, ChevronRight, Pause, Play, Undo2, X } from 'lucide-react'
 import { type PropsWithChildren, useState } from 'react'
 import { useStore } from 'zustand'
+import { t } from '../../core/i18n/translate.ts'
 import { togglePlayback } from '../../services/actions/playback.ts'
 import { createPresentationKeyBindings, type ViewCommandHandler } from '../../services/commands/command.ts'
 import { BUILT_IN_UI_COMMANDS, hasActiveStageToolOrSelection } from '../../services/commands/core-commands.ts'
@@ -73,11 +74,11 @@ function ComparisonLayout({ onExplore }: Pick<Props, 'onExplore'>) {
           <Button
             variant="quiet"
             className="what-if-timeline-toggle"
-            title="Show the timelines instead of the logs"
+            title={t('Show the timelines instead of the logs')}
             aria-pressed={prefersTimeline}
             onClick={() => setPrefersTimeline(!prefersTimeline)}
           >
-            <ChartGantt aria-hidden="true" /> <span>Timeline</span>
+            <ChartGantt aria-hidden="true" /> <span>{t('Timeline')}</span>
           </Button>
         )}
       </ComparisonFooter>
@@ -101,7 +102,7 @@ function ComparisonHeader() {
         <>
           <Button
             variant="quiet"
-            label="Leave"
+            label={t('Leave comparison')}
             hotkey={getShortcutHint('page.cancel')}
             onClick={() => cancelRunComparison(comparison)}
           >
@@ -109,10 +110,10 @@ function ComparisonHeader() {
           </Button>
           <h1 className="what-if-title">{title ?? question}</h1>
           <CommandButton command="presentation.toggle" className="what-if-present">
-            Present
+            {t('Present')}
           </CommandButton>
           <Button variant="primary" onClick={() => void copyComparisonLink(comparison)}>
-            Share
+            {t('Share')}
           </Button>
         </>
       }
@@ -131,9 +132,9 @@ function ComparisonFooter({ children }: PropsWithChildren) {
     () => hasRunEnded(original) && hasRunEnded(comparison.variant),
   )
   return (
-    <section className="what-if-footer transport" aria-label="Playback">
+    <section className="what-if-footer transport" aria-label={t('Playback')}>
       {presenting && (
-        <CommandButton command="presentation.back" variant="quiet" label="Back">
+        <CommandButton command="presentation.back" variant="quiet" label={t('Back')}>
           <Undo2 aria-hidden="true" />
         </CommandButton>
       )}
@@ -144,8 +145,12 @@ function ComparisonFooter({ children }: PropsWithChildren) {
         <CommandButton
           command="time.play"
           className="transport-play"
-          label={playing ? 'Pause' : 'Play'}
-          disabledReason={isOver && !playing ? 'Both runs end here: Raft rules out what happened.' : null}
+          label={playing ? t('Pause') : t('Play')}
+          disabledReason={
+            isOver && !playing
+              ? t('Both runs end here, because something happened that Raft rules out.')
+              : null
+          }
         >
           {playing ? <Pause fill="currentColor" strokeWidth={0} /> : <Play fill="currentColor" />}
         </CommandButton>
@@ -155,7 +160,7 @@ function ComparisonFooter({ children }: PropsWithChildren) {
         <SimulationClock run={comparison.original} />
       </div>
       <p className="what-if-note">
-        Both runs use the same clock and random seed. Log entries that differ are outlined.
+        {t('Both runs use the same clock and random seed. Log entries that differ are outlined.')}
       </p>
       {children}
       <DifferenceButtons />
@@ -175,14 +180,18 @@ function DifferenceButtons() {
     <span className="what-if-jumps">
       {first !== undefined && now > first && (
         <Button variant="quiet" onClick={() => seekToDifference(comparison, first)}>
-          First difference
+          {t('First difference')}
         </Button>
       )}
       <Button
-        disabledReason={goal === undefined ? 'No further difference is known. Play on.' : null}
+        disabledReason={
+          goal === undefined
+            ? t('No more differences have been found yet. Keep playing to look for more.')
+            : null
+        }
         onClick={() => goal !== undefined && seekToDifference(comparison, goal)}
       >
-        {goal === first ? 'First difference' : 'Next difference'}
+        {goal === first ? t('First difference') : t('Next difference')}
         {goal !== undefined && <small className="tabular">{formatMillisWithoutUnit(goal)} ms</small>}
         <ChevronRight aria-hidden="true" />
       </Button>

@@ -1,4 +1,5 @@
 import { Split } from 'lucide-react'
+import { t } from '../../core/i18n/translate.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { ServerViewModel } from '../../engine/protocol/protocol.ts'
@@ -26,7 +27,7 @@ export function tryWhatIf(run: Run, intervention?: Intervention): void {
 export function WhatIfButton() {
   const run = useRun()
   return (
-    <Button variant="quiet" label="What if…" onClick={() => tryWhatIf(run)}>
+    <Button variant="quiet" label={t('What if…')} onClick={() => tryWhatIf(run)}>
       <Split aria-hidden="true" />
     </Button>
   )
@@ -36,7 +37,7 @@ export function WhatIfButton() {
 export function WhatIfMessageLostButton({ message, compact }: FeatureSlotProps['messageActions']) {
   const run = useRun()
   if (useUiState(activeComparison) !== null) return null
-  const label = 'What if it is lost?'
+  const label = t('What if it is lost?')
   return (
     <Button
       small
@@ -57,5 +58,5 @@ export function listWhatIfActionsForServer(run: Run, server: ServerViewModel): r
     checked: null,
     onSelect: () => tryWhatIf(run, act),
   }))
-  return [{ kind: 'what if', label: 'What if it …', disabledReason: null, onSelect }]
+  return [{ kind: 'what if', label: t('What if it …'), disabledReason: null, onSelect }]
 }

@@ -1,3 +1,4 @@
+import { t } from '../../core/i18n/translate.ts'
 import { canEditRun } from '../../services/actions/edit.ts'
 import { activeComparison } from '../../services/ui-state/ui-store.ts'
 import type { FeatureModule } from '../../ui/extensions/registry.ts'
@@ -10,7 +11,7 @@ export const whatIfFeatureModule: FeatureModule = {
   commands: [
     {
       id: 'whatIf.start',
-      label: 'What if… (compare with a second run)',
+      label: t('What if… (compare with a second run)'),
       enabled: (run) => canEditRun(run) && activeComparison() === null,
       run: (run) => tryWhatIf(run),
     },

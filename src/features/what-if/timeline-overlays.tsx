@@ -5,6 +5,7 @@ import {
 } from '../../analysis/compare/status-diff.ts'
 import { describeIntervention } from '../../content/narration/interventions.ts'
 import type { Micros } from '../../core/base/ids.ts'
+import { t } from '../../core/i18n/translate.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { requestRedraw } from '../../engine/client/run/frame-loop.ts'
 import { isPresenting, useUiState } from '../../services/ui-state/ui-store.ts'
@@ -120,11 +121,11 @@ function Handle({ item }: { item: ScriptItem }) {
       data-at={item.at}
       role="slider"
       tabIndex={0}
-      aria-label={`When ${describeIntervention(item.act)}`}
+      aria-label={t('When {intervention}', { intervention: describeIntervention(item.act) })}
       aria-valuemin={0}
       aria-valuenow={item.at / 1000}
       aria-valuetext={`${formatMillisWithoutUnit(item.at)} ms`}
-      title="Drag it to another time"
+      title={t('Drag to change the time')}
       onKeyDown={onKey}
     />
   )

@@ -35,14 +35,14 @@ test('calls a committed entry safe, but not one for which the search merely foun
     /^No, it is committed\./,
   )
   expect(text(explainWhetherEntryCanBeLost(loss))).toMatch(
-    /^No such future was found\. .* That is no proof\.$/,
+    /^No such future was found\. .* That is not a proof\.$/,
   )
   expect(text(explainWhetherEntryCanBeLost({ ...loss, outcome: 'committed', rulesIntact: false }))).toMatch(
     /^No such future/,
   )
   const lossExample = { future, leader: serverId(5), term: term(5), needsPowerCut: false }
   expect(text(explainWhetherEntryCanBeLost({ ...loss, lossExample }))).toBe(
-    'Yes. S5 does not store it and could become leader if conditions change. The others then replace it. §5.4.2',
+    'Yes. S5 does not store it and could become leader if conditions change. The entry is then overwritten on the other servers. §5.4.2',
   )
 })
 
@@ -64,7 +64,7 @@ const commit: EntryCommitAnalysis = {
 
 test('states what must happen before explaining why', () => {
   expect(text(explainHowEntryCanCommit(commit))).toBe(
-    'It is waiting for one more server to store it. Two of five servers have it on disk, and a quorum is three. No help is needed: it is committed after 48.2 ms. §5.3',
+    'It is waiting for 1 more server to store it. 2 of 5 servers have it on disk, and a quorum is 3. No intervention is needed: it is committed after 48.2 ms. §5.3',
   )
   const healed = {
     steps: [{ kind: 'Heal' }, { kind: 'Elect', server: serverId(2) }],
@@ -73,7 +73,7 @@ test('states what must happen before explaining why', () => {
     timeToCommit: after,
   } as const
   expect(explainHowEntryCanCommit({ ...commit, recoveryPlan: healed }).answer).toBe(
-    'One way: heal the network and have S2 win an election.',
+    'One way: heal the network, then have S2 win an election.',
   )
   const old = {
     ...commit,
@@ -88,7 +88,7 @@ test('states what must happen before explaining why', () => {
       }),
     ),
   ).toBe(
-    'One way: send a new command. It is then committed after 48.2 ms. Three of five servers have it on disk: a majority. A leader counts only copies of entries of its own term. Older entries follow. §5.4.2',
+    'One way: send a new command. It is then committed after 48.2 ms. 3 of 5 servers have it on disk, which is a majority. A leader counts replicas only for entries from its own term. Earlier entries are committed indirectly. §5.4.2',
   )
 })
 
@@ -104,7 +104,7 @@ test('counts the running and required servers when there is no majority', () => 
     tried: 2,
   }
   expect(text(explainWhetherClusterCanProgress(progress))).toBe(
-    'Not now. Two of five servers are up, and three are needed. One way out: restart S1. A new command is then committed after 48.2 ms. You could instead restart S2, or restart S3. §5.2',
+    'Not now. 2 of 5 servers are up, and 3 are needed. One way to recover: restart S1. A new command is then committed after 48.2 ms. Alternatively, restart S2, or restart S3. §5.2',
   )
 })
 
@@ -114,5 +114,5 @@ test('the heading says that none can win only if every server is ruled out', () 
   expect(formatElectionWinnersHeading([ruledOut, { wins: false, isRuledOut: false }])).toBe(
     'None of them won when they tried',
   )
-  expect(formatElectionWinnersHeading([ruledOut, { wins: true, isRuledOut: false }])).toBe('One can win')
+  expect(formatElectionWinnersHeading([ruledOut, { wins: true, isRuledOut: false }])).toBe('1 server can win')
 })

@@ -24,10 +24,10 @@ test.for([
 
 test('spells out 0% and 100% as "None" and "All"', () => {
   const phrase = (probability: number) =>
-    describeOutcomeProbability({ trialCount: 300, probability, low: 0, high: 1 }, 'no leader')
-      .map(plain)
-      .join(' ')
-  expect(phrase(0)).toMatch(/^None of 300 futures have no leader for a second \(at most 100 %/)
-  expect(phrase(1)).toMatch(/^All of 300 futures have/)
-  expect(phrase(0.5)).toMatch(/^50 % of 300 futures have .* with 95 % confidence\)$/)
+    describeOutcomeProbability({ trialCount: 300, probability, low: 0, high: 1 }, 'no leader', null)
+      .map(({ text }) => plain(text))
+      .join('')
+  expect(phrase(0)).toMatch(/^None of 300 futures from here have no leader for a second \(at most 100 %/)
+  expect(phrase(1)).toMatch(/^All 300 futures from here have/)
+  expect(phrase(0.5)).toMatch(/^50 % of 300 futures from here have .* with 95 % confidence\)\.$/)
 })

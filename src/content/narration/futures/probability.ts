@@ -1,32 +1,53 @@
 import type { MonteCarloOutcomeKind } from '../../../analysis/likelihood/outcome.ts'
+import { type MessageValues, t } from '../../../core/i18n/translate.ts'
+import { type SentencePart, tSentence } from '../sentence.ts'
 
 interface OutcomeText {
   /** The outcome's name in the menu where the user chooses which probability to estimate. */
   readonly label: string
   /** The outcome's definition, as shown to the user. */
   readonly description: string
-  /** The verb phrase that follows the percentage in the result, such as `end in a violation`. */
-  readonly predicate: string
+  /** The chart's legend. */
+  readonly legend: string
+  /** States how many futures have the outcome. See `describeOutcomeProbability` for the values. */
+  readonly describeResult: (values: MessageValues) => SentencePart[]
 }
 
 /** Display text for each outcome whose probability is estimated from random continuations of a run. */
 export const MONTE_CARLO_OUTCOME_TEXT: Readonly<Record<MonteCarloOutcomeKind, OutcomeText>> = {
   violation: {
-    label: 'a violation',
-    description:
-      'A promise above is broken, with visible harm. A broken rule alone, such as a second vote, does not count.',
-    predicate: 'end in a violation',
+    label: t('a violation'),
+    description: t(
+      'One of the properties above is violated in a way that causes harm. A broken rule alone, such as a second vote, does not count.',
+    ),
+    legend: t('Futures that end in a violation'),
+    describeResult: (values) =>
+      tSentence(
+        '<b>{futures}</b> from {isHere, select, true {here} other {{time}}} end in a violation ({interval}, with 95\u202f% confidence).',
+        values,
+      ),
   },
   'two leaders': {
-    label: 'two leaders at once',
-    description:
-      'Two running servers lead at the same time. Raft allows that for a while, in different terms.',
-    predicate: 'have two leaders at once',
+    label: t('two leaders at once'),
+    description: t(
+      'Two running servers act as leader at the same time. Raft allows this temporarily, as long as their terms differ.',
+    ),
+    legend: t('Futures that have two leaders at once'),
+    describeResult: (values) =>
+      tSentence(
+        '<b>{futures}</b> from {isHere, select, true {here} other {{time}}} have two leaders at once ({interval}, with 95\u202f% confidence).',
+        values,
+      ),
   },
   'no leader': {
-    label: 'no leader for a second',
-    description: 'No running server leads for a whole second of simulated time.',
-    predicate: 'have no leader for a second',
+    label: t('no leader for a second'),
+    description: t('No running server is leader for a full second of simulated time.'),
+    legend: t('Futures that have no leader for a second'),
+    describeResult: (values) =>
+      tSentence(
+        '<b>{futures}</b> from {isHere, select, true {here} other {{time}}} have no leader for a second ({interval}, with 95\u202f% confidence).',
+        values,
+      ),
   },
 }
 
@@ -51,8 +72,8 @@ interface Estimate {
 
 /** Formats a confidence interval as `83–90 %`, or as a one-sided bound if the estimate is exactly 0 or 1. */
 export function formatConfidenceInterval({ probability, low, high }: Estimate): string {
-  if (probability === 0) return `at most ${ceilPercent(high)}`
-  if (probability === 1) return `at least ${floorPercent(low)}`
+  if (probability === 0) return t('at most {percentage}', { percentage: ceilPercent(high) })
+  if (probability === 1) return t('at least {percentage}', { percentage: floorPercent(low) })
   const [from, to] = [formatProbability(low), formatProbability(high)]
   return from === to ? from : `${from.replace('\u202f%', '')}–${to}`
 }
@@ -61,22 +82,25 @@ const ceilPercent = (probability: number): string => `${Math.ceil(100 * probabil
 const floorPercent = (probability: number): string => `${Math.floor(100 * probability)}\u202f%`
 
 /**
- * Describes how often `outcome` occurred in random continuations of a run. Returns two halves of a sentence,
- * such as `87 % of 300 futures` and `end in a violation (83–90 %, with 95 % confidence)`.
+ * Describes how often `outcome` occurred in random continuations of a run. For example:
+ * `87 % of 300 futures from here end in a violation (83–90 %, with 95 % confidence).`
+ * @param time The formatted time at which the continuations start, or `null` if that is the playhead.
  */
 export function describeOutcomeProbability(
   estimate: Estimate,
   outcome: MonteCarloOutcomeKind,
-): readonly [string, string] {
-  const { trialCount, probability } = estimate
-  const subject =
-    probability === 0
-      ? `None of ${trialCount} futures`
-      : probability === 1
-        ? `All of ${trialCount} futures`
-        : `${formatProbability(probability)} of ${trialCount} futures`
-  return [
-    subject,
-    `${MONTE_CARLO_OUTCOME_TEXT[outcome].predicate} (${formatConfidenceInterval(estimate)}, with 95\u202f% confidence)`,
-  ]
+  time: string | null,
+): SentencePart[] {
+  return MONTE_CARLO_OUTCOME_TEXT[outcome].describeResult({
+    futures: formatShareOfFutures(estimate),
+    isHere: time === null,
+    time: time ?? '',
+    interval: formatConfidenceInterval(estimate),
+  })
+}
+
+function formatShareOfFutures({ trialCount: count, probability }: Estimate): string {
+  if (probability === 0) return t('None of {count} futures', { count })
+  if (probability === 1) return t('All {count} futures', { count })
+  return t('{percentage} of {count} futures', { percentage: formatProbability(probability), count })
 }

@@ -49,10 +49,10 @@ const linearizability = (
 })
 
 const cases: readonly (readonly [SafetyViolation, string])[] = [
-  [{ ...where, kind: 'ElectionSafety', term: term(3) }, 'S2 and S4 both led in term 3.'],
+  [{ ...where, kind: 'ElectionSafety', term: term(3) }, 'S2 and S4 were both leader in term 3.'],
   [
     { ...where, kind: 'StateMachineSafety', index: logIndex(5), mine: term(3), theirs: term(4) },
-    'At index 5, S2 applied an entry of term 3 and S4 one of term 4.',
+    'At index 5, S2 applied an entry from term 3, but S4 applied one from term 4.',
   ],
   [
     {
@@ -63,15 +63,15 @@ const cases: readonly (readonly [SafetyViolation, string])[] = [
       mine: term(4),
       theirs: term(3),
     },
-    'At index 5, S2 applied an entry of term 4, and before it one of term 3.',
+    'At index 5, S2 applied an entry from term 4, but had earlier applied one from term 3.',
   ],
   [
     { ...where, kind: 'OneVote', term: term(2), was: serverId(1), votedFor: null },
-    'S2 voted for S1 in term 2 and forgot it.',
+    'S2 voted for S1 in term 2 and then forgot that vote.',
   ],
   [
     { ...where, kind: 'StoreFollowsLog', index: logIndex(3), key: 'x', expected: '1', found: null },
-    'After entry 3, S2 has no x, but its log says x = 1.',
+    'After applying entry 3, S2 has no value for x, but its log implies x = 1.',
   ],
   [
     {
@@ -83,7 +83,7 @@ const cases: readonly (readonly [SafetyViolation, string])[] = [
       holders: [serverId(1)],
       outside: true,
     },
-    'Of S1, S2 and S3, only S1 has committed entry 3 of term 2 on disk: no majority.',
+    'Of S1, S2 and S3, only S1 has committed entry 3 from term 2 on disk, which is not a majority.',
   ],
   [
     {
@@ -95,7 +95,7 @@ const cases: readonly (readonly [SafetyViolation, string])[] = [
       holders: [1, 2].map(serverId),
       outside: false,
     },
-    'Of S1, S2, S3, S4 and S5, only S1 and S2 have committed entry 3 of term 2 on disk: no majority.',
+    'Of S1, S2, S3, S4 and S5, only S1 and S2 have committed entry 3 from term 2 on disk, which is not a majority.',
   ],
   [
     {
@@ -107,7 +107,7 @@ const cases: readonly (readonly [SafetyViolation, string])[] = [
       first: logIndex(2),
       index: logIndex(5),
     },
-    'C1’s put x 1 was applied at index 2 and again at 5.',
+    'C1’s put x 1 was applied at index 2 and again at index 5.',
   ],
   [
     {
@@ -119,7 +119,7 @@ const cases: readonly (readonly [SafetyViolation, string])[] = [
       holders: [],
       outside: true,
     },
-    'S1, the only member, no longer has committed entry 3 of term 2 on disk.',
+    'S1, the only member, no longer has committed entry 3 from term 2 on disk.',
   ],
   [
     {
@@ -131,16 +131,16 @@ const cases: readonly (readonly [SafetyViolation, string])[] = [
       committedIn: term(3),
       found: term(1),
     },
-    'S2 leads term 4, but lacks entry 3 of term 2 (it has one of term 1 there). S4 counted that entry as committed in term 3.',
+    'S2 is leader in term 4, but lacks entry 3 from term 2 (its entry at that index is from term 1). S4 marked that entry as committed in term 3.',
   ],
   [
     linearizability(['2'], later),
-    'S2 answered C1’s get x with “x is 1”, but x can only have been 2 at that time.',
+    'S2 replied to C1’s get x with “x is 1”. But x can only have been 2 at that time.',
   ],
-  [linearizability(['2'], null), 'S2 answered C1’s get x with “x is 1”, but no client has written that.'],
+  [linearizability(['2'], null), 'S2 replied to C1’s get x with “x is 1”. But no client wrote that value.'],
   [
     linearizability([], later),
-    'S2 answered C1’s get x with “x is 1”, but no sequence of client commands could produce this value.',
+    'S2 replied to C1’s get x with “x is 1”. But no sequence of client commands could produce this value.',
   ],
 ]
 
@@ -152,9 +152,7 @@ test.for(cases)('%#: $1', ([violation, first]) => {
 
 test('describes a client operation on one line', () => {
   expect(describeClientOperation(later)).toBe('C2’s put x 1: sent at 1.0 ms, answered “done” at 2.0 ms')
-  expect(describeClientOperation({ ...later, answered: null })).toBe(
-    'C2’s put x 1: sent at 1.0 ms, no answer',
-  )
+  expect(describeClientOperation({ ...later, answered: null })).toBe('C2’s put x 1: sent at 1.0 ms, no reply')
 })
 
 test('derives each safety property’s status from the checker’s results', () => {
@@ -182,5 +180,5 @@ test('derives each safety property’s status from the checker’s results', () 
     ...{ kind: 'broken', isGuaranteed: true, note: null },
   })
   const faulty = getSafetyPropertyStatus('OneVote', { ...nothing, serversWithDataLoss: [serverId(3)] })
-  expect(faulty.note).toContain('Not counted: the data loss on the disk of S3 itself')
+  expect(faulty.note).toContain('The data loss on S3 does not itself count as a violation')
 })

@@ -6,9 +6,11 @@ import type {
 } from '../../../core/check/linearizability/client-operation.ts'
 import type { LinearizabilityEvidence } from '../../../core/check/linearizability/evidence.ts'
 import type { SafetyPropertyId, SafetyViolation } from '../../../core/check/properties.ts'
+import { formatList, joinSentences } from '../../../core/i18n/join.ts'
+import { t, tInContext } from '../../../core/i18n/translate.ts'
 import type { PaperSection } from '../../../core/raft/model/facts.ts'
 import { formatClientCommand, formatCommandResult } from '../../../core/raft/model/format-command.ts'
-import { formatNodeList, pluralForm } from '../sentence.ts'
+import { formatNodeList } from '../sentence.ts'
 
 /** A safety property's display name, definition and section in the Raft paper. */
 export interface SafetyPropertyText {
@@ -20,73 +22,75 @@ export interface SafetyPropertyText {
 /** Display text for each safety property. The five from Figure 3 of the Raft paper come first. */
 export const SAFETY_PROPERTY_TEXT: Readonly<Record<SafetyPropertyId, SafetyPropertyText>> = {
   ElectionSafety: {
-    name: 'Election Safety',
-    statement: 'A term has at most one leader.',
+    name: t('Election Safety'),
+    statement: t('A term has at most one leader.'),
     section: 'Fig. 3',
   },
   LeaderAppendOnly: {
-    name: 'Leader Append-Only',
-    statement: 'A leader only adds entries to its log. It never changes or removes one.',
+    name: t('Leader Append-Only'),
+    statement: t('A leader only appends entries to its log. It never overwrites or deletes them.'),
     section: 'Fig. 3',
   },
   LogMatching: {
-    name: 'Log Matching',
-    statement: 'If two logs have an entry with the same index and term, they are equal up to it.',
+    name: t('Log Matching'),
+    statement: t(
+      'If two logs have an entry with the same index and term, they are identical up to that index.',
+    ),
     section: 'Fig. 3',
   },
   LeaderCompleteness: {
-    name: 'Leader Completeness',
-    statement: 'A committed entry is in the log of every later leader.',
+    name: t('Leader Completeness'),
+    statement: t('A committed entry is in the log of every later leader.'),
     section: 'Fig. 3',
   },
   StateMachineSafety: {
-    name: 'State Machine Safety',
-    statement: 'No two servers ever apply different entries at the same index.',
+    name: t('State Machine Safety'),
+    statement: t('No two servers ever apply different entries at the same index.'),
     section: 'Fig. 3',
   },
   TermsRise: {
-    name: 'Terms rise',
-    statement: 'A server’s term never goes down, not even after a crash.',
+    name: t('Monotonic Terms'),
+    statement: t('A server’s term never decreases, even after a crash.'),
     section: '§5.1',
   },
   OneVote: {
-    name: 'One vote',
-    statement: 'A server never changes or forgets its vote in a term.',
+    name: t('One Vote per Term'),
+    statement: t('A server never changes or forgets its vote in a term.'),
     section: '§5.2',
   },
   CommitRises: {
-    name: 'Commit index rises',
-    statement: 'While a server runs, its commitIndex and lastApplied never go down.',
+    name: t('Monotonic Commit Index'),
+    statement: t('While a server is running, its commitIndex and lastApplied never decrease.'),
     section: 'Fig. 2',
   },
   IndexOrder: {
-    name: 'Indexes in order',
-    statement: 'A server applies only committed entries, and commits only entries in its log.',
+    name: t('Append-Commit-Apply Order'),
+    statement: t('A server applies only committed entries, and commits only entries in its log.'),
     section: 'Fig. 2',
   },
   LogTermsRise: {
-    name: 'Terms in a log rise',
-    statement: 'Terms never go down along a log, and no entry is of a later term than its server.',
+    name: t('Monotonic Log Terms'),
+    statement: t('Terms never decrease along a log, and no entry’s term exceeds its server’s current term.'),
     section: '§5.3',
   },
   StoreFollowsLog: {
-    name: 'Store follows log',
-    statement: 'A server’s data is exactly what its applied commands produce.',
+    name: t('State Matches Log'),
+    statement: t('A server’s data is exactly what its applied commands produce.'),
     section: '§5.3',
   },
   CommittedStays: {
-    name: 'Commit Durability',
-    statement: 'A committed entry stays on the disks of a majority of the members.',
+    name: t('Commit Durability'),
+    statement: t('A committed entry stays on the disks of a majority of the members.'),
     section: '§5.3',
   },
   ExactlyOnce: {
-    name: 'Exactly once',
-    statement: 'A client’s command changes the data at most once, however often it is sent.',
+    name: t('Exactly-Once Semantics'),
+    statement: t('A client’s command changes the data at most once, however often it is sent.'),
     section: '§8',
   },
   Linearizability: {
-    name: 'Linearizability',
-    statement: 'Each command appears to take effect at a single instant between request and response.',
+    name: t('Linearizability'),
+    statement: t('Each command appears to take effect at a single instant between request and response.'),
     section: '§8',
   },
 }
@@ -94,106 +98,175 @@ export const SAFETY_PROPERTY_TEXT: Readonly<Record<SafetyPropertyId, SafetyPrope
 /** Describes a safety violation as a pair of strings: what happened, and why it is harmful. */
 export function describeSafetyViolation(violation: SafetyViolation): readonly [string, string] {
   const { servers } = violation
-  const serverName = serverNameAt(servers, 0)
+  const server = serverNameAt(servers, 0)
   const other = serverNameAt(servers, 1)
   switch (violation.kind) {
     case 'ElectionSafety':
       return [
-        `${serverName} and ${other} both led in term ${violation.term}.`,
-        'Two leaders of one term can commit different entries at the same index.',
+        t('{server} and {other} were both leader in term {term}.', { server, other, term: violation.term }),
+        t('Two leaders in the same term can commit different entries at the same index.'),
       ]
     case 'LeaderAppendOnly':
       return [
-        `${serverName} led term ${violation.term}, but its own entry ${violation.index} was removed or replaced.`,
-        'The others copy the leader’s log: they may already have committed the old entry.',
+        t(
+          'While {server} was leader in term {term}, its own entry at index {index} was removed or replaced.',
+          { server, term: violation.term, index: violation.index },
+        ),
+        t('Followers replicate the leader’s log, so they may already have committed the old entry.'),
       ]
     case 'LogMatching': {
       const { term, index, differs } = violation
-      const how = differs === 'Command' ? 'with different commands' : 'after different entries'
+      const values = { server, other, index, term }
       return [
-        `${serverName} and ${other} both have an entry ${index} of term ${term}, but ${how}.`,
-        'AppendEntries compares a single entry: it relies on equal logs before it.',
+        differs === 'Command'
+          ? t(
+              '{server} and {other} both have an entry from term {term} at index {index}, but the commands differ.',
+              values,
+            )
+          : t(
+              '{server} and {other} both have an entry from term {term} at index {index}, but the entries before it differ.',
+              values,
+            ),
+        t(
+          'The AppendEntries consistency check compares only one entry and assumes that all earlier entries match.',
+        ),
       ]
     }
     case 'LeaderCompleteness': {
       const { term, index, entryTerm, committedIn, found } = violation
-      const instead = found === null || found === entryTerm ? '' : ` (it has one of term ${found} there)`
+      const values = { server, term, index, entryTerm }
+      const missing =
+        found === null || found === entryTerm
+          ? t('{server} is leader in term {term}, but lacks entry {index} from term {entryTerm}.', values)
+          : t(
+              '{server} is leader in term {term}, but lacks entry {index} from term {entryTerm} (its entry at that index is from term {foundTerm}).',
+              { ...values, foundTerm: found },
+            )
       return [
-        `${serverName} leads term ${term}, but lacks entry ${index} of term ${entryTerm}${instead}. ${other} counted that entry as committed in term ${committedIn}.`,
-        'The others copy the leader’s log, so they will erase the committed entry.',
+        joinSentences(
+          missing,
+          t('{server} marked that entry as committed in term {term}.', { server: other, term: committedIn }),
+        ),
+        t('Followers replicate the leader’s log, so they will erase the committed entry.'),
       ]
     }
     case 'StateMachineSafety': {
       const { index, mine, theirs } = violation
-      const and = serverName === other ? ', and before it' : ` and ${other}`
+      const values = { index, server, other, term: mine, otherTerm: theirs }
       return [
-        `At index ${index}, ${serverName} applied an entry of term ${mine}${and} one of term ${theirs}.`,
-        'From now on, servers can give different answers to the same question.',
+        server === other
+          ? t(
+              'At index {index}, {server} applied an entry from term {term}, but had earlier applied one from term {otherTerm}.',
+              values,
+            )
+          : t(
+              'At index {index}, {server} applied an entry from term {term}, but {other} applied one from term {otherTerm}.',
+              values,
+            ),
+        t('From now on, servers can return different results for the same query.'),
       ]
     }
     case 'TermsRise':
       return [
-        `${serverName} went from term ${violation.was} back to term ${violation.term}.`,
-        'A server that goes back could vote a second time in the same term.',
+        t('{server} went from term {oldTerm} back to term {term}.', {
+          server,
+          oldTerm: violation.was,
+          term: violation.term,
+        }),
+        t('A server that returns to an earlier term could vote in that term a second time.'),
       ]
     case 'OneVote': {
       const { term, was, votedFor } = violation
-      const named = (id: ServerId) => (id === servers[0] ? 'itself' : formatNodeName(id))
-      const now = votedFor === null ? 'forgot it' : `then for ${named(votedFor)}`
+      const values = { server, term, first: formatNodeName(was), isFirstSelf: was === servers[0] }
       return [
-        `${serverName} voted for ${named(was)} in term ${term} and ${now}.`,
-        'A server with two votes in one term can help to elect two leaders.',
+        votedFor === null
+          ? t(
+              '{server} voted for {isFirstSelf, select, true {itself} other {{first}}} in term {term} and then forgot that vote.',
+              values,
+            )
+          : t(
+              '{server} voted for {isFirstSelf, select, true {itself} other {{first}}} in term {term} and then for {isSecondSelf, select, true {itself} other {{second}}}.',
+              { ...values, second: formatNodeName(votedFor), isSecondSelf: votedFor === servers[0] },
+            ),
+        t('A server that votes twice in one term can help elect two leaders.'),
       ]
     }
     case 'CommitRises':
       return [
-        `The last entry that ${serverName} counts as committed or applied went back from ${violation.was} to ${violation.index}.`,
-        'A committed entry stays committed: a client may already have its answer.',
+        t('{server}’s commitIndex or lastApplied decreased from {oldIndex} to {index}.', {
+          server,
+          oldIndex: violation.was,
+          index: violation.index,
+        }),
+        t('A committed entry must stay committed, because a client may already have received the reply.'),
       ]
     case 'IndexOrder': {
       const { lastApplied, commitIndex, lastLogIndex } = violation
       return [
-        `${serverName} has applied entries up to ${lastApplied} and committed up to ${commitIndex}. Its log ends at ${lastLogIndex}.`,
-        'An entry must be in the log before it is committed, and committed before it is applied.',
+        t(
+          '{server} has applied entries up to index {lastApplied} and committed up to {commitIndex}. Its log ends at {lastLogIndex}.',
+          { server, lastApplied, commitIndex, lastLogIndex },
+        ),
+        t('An entry must be in the log before it is committed, and committed before it is applied.'),
       ]
     }
     case 'LogTermsRise': {
       const { index, term, before, currentTerm } = violation
       return [
-        `${serverName} is in term ${currentTerm}. Its entry ${index} is from term ${term}, after one from term ${before}.`,
-        'Leaders add entries only in their own term, and terms only go up.',
+        t(
+          '{server} is in term {currentTerm}. Its entry at index {index} is from term {term} and follows one from term {previousTerm}.',
+          { server, currentTerm, index, term, previousTerm: before },
+        ),
+        t('Leaders append entries only in their own term, and terms only increase.'),
       ]
     }
     case 'StoreFollowsLog': {
       const { index, key, expected, found } = violation
-      const differs =
-        key === null
-          ? 'keys that do not come from its log'
-          : `${formatKeyValue(key, found)}, but its log says ${formatKeyValue(key, expected)}`
       return [
-        `After entry ${index}, ${serverName} has ${differs}.`,
-        'Servers agree only if their data comes from their logs alone.',
+        key === null
+          ? t('After applying entry {index}, {server} has keys that do not come from its log.', {
+              index,
+              server,
+            })
+          : t('After applying entry {index}, {server} has {found}, but its log implies {expected}.', {
+              index,
+              server,
+              found: formatKeyValue(key, found),
+              expected: formatKeyValue(key, expected),
+            }),
+        t('Servers agree only if their data comes from their logs alone.'),
       ]
     }
     case 'CommittedStays': {
       return [
         describeHolders(violation),
         violation.outside
-          ? 'A disk lost data, which Raft assumes never happens. Now a server without the entry can be elected.'
-          : 'A server without the entry can be elected, and the others would then erase it.',
+          ? t(
+              'A disk lost data, which Raft assumes never happens. Now a server without the entry can be elected.',
+            )
+          : t('A server without the entry can be elected, and the others would then erase it.'),
       ]
     }
     case 'ExactlyOnce': {
       const { client, command, first, index, promised } = violation
       return [
-        `${formatNodeName(client)}’s ${formatClientCommand(command)} was applied at index ${first} and again at ${index}.`,
+        t('{client}’s {command} was applied at index {firstIndex} and again at index {index}.', {
+          client: formatNodeName(client),
+          command: formatClientCommand(command),
+          firstIndex: first,
+          index,
+        }),
         promised
-          ? 'The client has a session, so servers must recognize the repeated command and not apply it again.'
-          : 'The command was sent or delivered twice. Without a session, no server can tell that it is the same command.',
+          ? t(
+              'The client has a session, so servers must recognize the repeated command and not apply it again.',
+            )
+          : t(
+              'The command was sent or delivered twice. Without a session, no server can tell that it is the same command.',
+            ),
       ]
     }
     case 'Linearizability':
-      return describeLinearizabilityViolation(violation.evidence, serverName)
+      return describeLinearizabilityViolation(violation.evidence, server)
     default:
       return unreachable(violation)
   }
@@ -205,63 +278,84 @@ function describeHolders({
   voters,
   holders,
 }: SafetyViolation & { kind: 'CommittedStays' }): string {
-  const entry = `committed entry ${index} of term ${term}`
+  const values = { index, term, members: formatNodeList(voters) }
   if (voters.length === 1)
-    return `${formatNodeList(voters)}, the only member, no longer has ${entry} on disk.`
-  if (holders.length === 0) return `None of ${formatNodeList(voters)} has ${entry} on disk.`
-  const have = pluralForm(holders.length, 'has', 'have')
-  return `Of ${formatNodeList(voters)}, only ${formatNodeList(holders)} ${have} ${entry} on disk: no majority.`
+    return t(
+      '{members}, the only member, no longer has committed entry {index} from term {term} on disk.',
+      values,
+    )
+  if (holders.length === 0)
+    return t('None of {members} has committed entry {index} from term {term} on disk.', values)
+  return t(
+    'Of {members}, only {holders} {count, plural, one {has} other {have}} committed entry {index} from term {term} on disk, which is not a majority.',
+    { ...values, holders: formatNodeList(holders), count: holders.length },
+  )
 }
 
 const serverNameAt = (servers: readonly ServerId[], i: number): string => {
   const server = servers[i]
-  return server === undefined ? 'another server' : formatNodeName(server)
+  return server === undefined ? t('another server') : formatNodeName(server)
 }
 
 const formatKeyValue = (key: string, value: string | null): string =>
-  value === null ? `no ${key}` : `${key} = ${value}`
+  value === null ? t('no value for {key}', { key }) : `${key} = ${value}`
 
-/** Returns two sentences about a non-linearizable reply. `serverName` is the server that sent it. */
+/** Returns two sentences about a non-linearizable reply. `server` is the server that sent it. */
 function describeLinearizabilityViolation(
   { key, operation, found, possible, source }: LinearizabilityEvidence,
-  serverName: string,
+  server: string,
 ): [string, string] {
   const { command, answered } = operation
-  const given = answered === null ? '' : ` with “${formatCommandResult(command, answered.result)}”`
-  const was =
+  const values = { server, operation: identifyOperation(operation) }
+  const reply =
+    answered === null
+      ? t('{server} replied to {operation}.', values)
+      : t('{server} replied to {operation} with “{result}”.', {
+          ...values,
+          result: formatCommandResult(command, answered.result),
+        })
+  const objection =
     source === null && found !== null
-      ? 'but no client has written that'
+      ? t('But no client wrote that value.')
       : describePossibleValues(key, possible)
   return [
-    `${serverName} answered ${identifyOperation(operation)}${given}, ${was}.`,
-    'A single server that handles one command at a time could never give this answer.',
+    joinSentences(reply, objection),
+    t('A single server that handles one command at a time could never give this reply.'),
   ]
 }
 
 function describePossibleValues(key: string, possible: readonly StoredKeyValue[]): string {
-  if (possible.length === 0) return `but no sequence of client commands could produce this value`
-  const values = possible.slice(0, 3).map((value) => value ?? 'nothing')
-  const more = possible.length > values.length ? ' or others' : ''
-  return `but ${key} can only have been ${values.join(' or ')}${more} at that time`
+  if (possible.length === 0) return t('But no sequence of client commands could produce this value.')
+  const listed = possible.slice(0, 3).map((value) => value ?? tInContext('value of a key', 'unset'))
+  if (possible.length > listed.length) listed.push(t('another value'))
+  return t('But {key} can only have been {values} at that time.', {
+    key,
+    values: formatList(listed, 'disjunction'),
+  })
 }
 
 /** Names a client operation for use in a sentence, such as `C1’s get x`. */
 function identifyOperation({ client, command }: ObservedClientOperation): string {
   const commandText = formatClientCommand(command)
   return client === null
-    ? `${commandText}, there from the start,`
-    : `${formatNodeName(client as NodeId)}’s ${commandText}`
+    ? t('{command} (part of the initial state)', { command: commandText })
+    : t('{client}’s {command}', { client: formatNodeName(client as NodeId), command: commandText })
 }
 
 /** Describes a client operation on one line: `C1’s put x 2: sent at 600.0 ms, answered “done” at 640.0 ms`. */
 export function describeClientOperation(operation: ObservedClientOperation): string {
   const { command, invoked, answered, client } = operation
-  const sent =
-    client === null
-      ? identifyOperation(operation).replace(/,$/, '')
-      : `${identifyOperation(operation)}: sent at ${formatTimestamp(invoked.at)}`
-  if (answered === null) return client === null ? sent : `${sent}, no answer`
-  return `${sent}, answered “${formatCommandResult(command, answered.result)}” at ${formatTimestamp(answered.at)}`
+  const request = { operation: identifyOperation(operation), sentAt: formatTimestamp(invoked.at) }
+  if (answered === null)
+    return client === null ? request.operation : t('{operation}: sent at {sentAt}, no reply', request)
+  const values = {
+    ...request,
+    result: formatCommandResult(command, answered.result),
+    answeredAt: formatTimestamp(answered.at),
+  }
+  return client === null
+    ? t('{operation}: answered “{result}” at {answeredAt}', values)
+    : t('{operation}: sent at {sentAt}, answered “{result}” at {answeredAt}', values)
 }
 
 /** Formats microseconds as milliseconds, rounding down to match other timestamps in the UI. */

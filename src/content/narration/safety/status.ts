@@ -5,6 +5,8 @@ import {
   type SafetyViolation,
   violatesRaftGuarantee,
 } from '../../../core/check/properties.ts'
+import { formatList } from '../../../core/i18n/join.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import { formatNodeList } from '../sentence.ts'
 
@@ -45,24 +47,31 @@ export function getSafetyPropertyStatus(
   }
   const keys = notes.flatMap((entry) => (entry.kind === 'UndecidedKey' ? [entry.key] : []))
   if (id !== 'Linearizability' || keys.length === 0) return { kind: 'holds', note }
-  const caveat = `Undecided for ${keys.join(', ')}: too many concurrent commands. It holds for all other keys.`
+  const caveat = t('Undecided for {keys}: too many concurrent commands. It holds for all other keys.', {
+    keys: formatList(keys),
+  })
   return { kind: 'unknown', note: caveat }
 }
 
-const NO_SESSIONS_NOTE = 'Client sessions are off, so a command that is sent again can be applied again.'
+const NO_SESSIONS_NOTE = t('Client sessions are off, so a command that is sent again can be applied again.')
 
 /** Returns a note on how lost disk data affects a safety property, or `null` if no note applies. */
 function describeDiskFaultCaveat(id: SafetyPropertyId, faulty: readonly ServerId[]): string | null {
-  const disks =
-    faulty.length === 1 ? `the disk of ${formatNodeList(faulty)}` : `the disks of ${formatNodeList(faulty)}`
+  const servers = formatNodeList(faulty)
   switch (id) {
     case 'TermsRise':
     case 'OneVote':
     case 'LeaderAppendOnly':
     case 'CommitRises':
-      return `Not counted: the data loss on ${disks} itself. Raft assumes that disks lose nothing. What follows from it is counted.`
+      return t(
+        'The data loss on {servers} does not itself count as a violation, because Raft assumes that disks lose nothing. Its consequences do count.',
+        { servers },
+      )
     case 'CommittedStays':
-      return `Counted, although Raft promises nothing here: data was lost on ${disks}.`
+      return t(
+        'Data was lost on {servers}, so Raft does not guarantee this property. Violations are still reported.',
+        { servers },
+      )
     default:
       return null
   }
@@ -70,15 +79,18 @@ function describeDiskFaultCaveat(id: SafetyPropertyId, faulty: readonly ServerId
 
 /** Returns the heading for a run that was halted by a simulator limit or a server's failed invariant. */
 export function formatSimulationHaltTitle(fact: Fact | null): string {
-  if (fact?.kind === 'TooManyMessages') return 'Too many messages'
-  return fact?.kind === 'TooLong' ? 'Too long' : 'Something impossible'
+  if (fact?.kind === 'TooManyMessages') return t('Too many messages')
+  return fact?.kind === 'TooLong' ? t('Run too long') : t('Impossible state')
 }
 
 /** Explains why a run cannot continue. `fact` is the fact that halted it, or `null` for a safety violation. */
 export function describeHaltReason(fact: Fact | null, wasConfigurationForced = false): string {
-  if (fact?.kind === 'TooManyMessages') return 'Too many messages are in flight to follow what happens next.'
-  if (fact?.kind === 'TooLong') return 'This run has become too long to remember more of it.'
+  if (fact?.kind === 'TooManyMessages')
+    return t('Too many messages are in flight for the simulation to continue.')
+  if (fact?.kind === 'TooLong') return t('This run is too long to record any more of it.')
   if (wasConfigurationForced)
-    return 'A configuration was forced without the old majority’s consent, so Raft’s guarantees no longer apply.'
-  return 'This event broke a promise of Raft, so nothing after it would mean anything.'
+    return t(
+      'A configuration was forced without the old majority’s consent, so Raft’s guarantees no longer apply.',
+    )
+  return t('This event violated one of Raft’s guarantees, so anything after it would be meaningless.')
 }

@@ -1,6 +1,7 @@
 import type { Draft } from 'immer'
 import { findScriptItemsOnlyInFirstRun, rescheduleScriptItem } from '../../../analysis/compare/script-diff.ts'
 import type { Micros } from '../../../core/base/ids.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
 import { type Run, viewStateToSeekPosition } from '../../../engine/client/run/run.ts'
@@ -39,7 +40,10 @@ export function keepWhatIfScenario({ original, variant }: RunComparison): void {
     },
   )
   endComparison()
-  showToast('“What if” is your scenario now.', 'plain', { label: 'Undo', run: () => undoEdit(original) })
+  showToast(t('“What if” is now your scenario.'), 'plain', {
+    label: t('Undo'),
+    run: () => undoEdit(original),
+  })
 }
 
 /** Pauses and seeks to the next (1) or previous (-1) event in either run. */

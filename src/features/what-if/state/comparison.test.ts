@@ -247,5 +247,5 @@ test.each([1, 2])('one lost vote request changes only the timing (seed %i)', asy
 
 test('a commit that one run never reaches is a different outcome', async () => {
   const shown = await outcomesWith(DEFAULT_SCENARIO.seed, scriptItemAt(42, { kind: 'Isolate', server: 1 }))
-  expect(shown.at(-1)).toMatch(/One entry is committed.*No entries are committed/)
+  expect(shown.at(-1)).toMatch(/1 entry is committed.*No entries are committed/)
 })

@@ -1,3 +1,4 @@
+import { t } from '../../../core/i18n/translate.ts'
 import { encodeScenarioLink, fitsShareUrlLimit } from '../../../core/scenario/link.ts'
 import type { ScenarioViewState } from '../../../core/scenario/scenario.ts'
 import { getScenarioForExport, getViewStateToSave } from '../../../engine/client/run/view-state.ts'
@@ -107,9 +108,9 @@ function readSavedComparison(): SavedComparison | null {
 /** Copies a link to the comparison at the current playback time. On failure, puts it in the address bar. */
 export async function copyComparisonLink(comparison: RunComparison): Promise<void> {
   const url = createComparisonLink(comparison)
-  if (await copyTextToClipboard(url)) return showToast('Link to both copied')
+  if (await copyTextToClipboard(url)) return showToast(t('Comparison link copied'))
   replaceUrlFragment(new URL(await url).hash)
-  showToast('This browser does not let the page copy. The link stands in the address bar.', 'bad')
+  showToast(t('This browser blocked access to the clipboard. Copy the link from the address bar.'), 'bad')
 }
 
 async function createComparisonLink({ original, variant }: RunComparison): Promise<string> {

@@ -13,6 +13,8 @@ import {
 } from '../../../content/narration/safety/status.ts'
 import { formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
 import type { SafetyPropertyId } from '../../../core/check/properties.ts'
+import { formatList, joinSentences } from '../../../core/i18n/join.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { Frame, SafetyCheckSummary } from '../../../engine/protocol/protocol.ts'
 import { undoEdit } from '../../../services/actions/edit.ts'
 import { resumePlayback, seekToEvent } from '../../../services/actions/playback.ts'
@@ -24,6 +26,7 @@ import {
 } from '../../../services/tour/violations.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
+import { tRich } from '../../components/rich-message.ts'
 import { NarrationSentenceText, PaperSectionLink } from '../../components/rich-text.tsx'
 import { FeatureSlot } from '../../extensions/registry.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
@@ -59,23 +62,32 @@ export function SafetyPanel() {
       <PropertyList
         ids={FIGURE_3_PROPERTIES}
         safety={safety}
-        name="safety properties"
-        note="checked after every event"
+        heading={(counts) => t('{holding} of {total} safety properties hold', counts)}
+        note={t('checked after every event')}
       />
-      <PropertyList ids={LEMMAS} safety={safety} name="conditions" note="that their proofs lean on" />
+      <PropertyList
+        ids={LEMMAS}
+        safety={safety}
+        heading={(counts) => t('{holding} of {total} invariants hold', counts)}
+        note={t('the safety proofs rely on these')}
+      />
       <PropertyList
         ids={CLIENT_PROPERTIES}
         safety={safety}
-        name="promises to clients"
-        note="checked at every answer"
+        heading={(counts) => t('{holding} of {total} client guarantees hold', counts)}
+        note={t('checked at every reply')}
       />
       <p className="safety-explanation">
-        The names and sections are those of{' '}
-        <a href={RAFT_PAPER_URL} target="_blank" rel="noreferrer">
-          the Raft paper
-        </a>{' '}
-        by Ongaro and Ousterhout, or, with a D, of Ongaro’s dissertation. Everything is checked up to the
-        moment on the screen, from what the servers hold and what clients see, never from what servers say.
+        {tRich(
+          'Citations refer to <link>the Raft paper</link> by Ongaro and Ousterhout. Every property is checked up to the current moment, using the servers’ actual state and what clients observe, never what the servers claim.',
+          {
+            link: (text) => (
+              <a href={RAFT_PAPER_URL} target="_blank" rel="noreferrer">
+                {text}
+              </a>
+            ),
+          },
+        )}
       </p>
       <FeatureSlot name="safetyPanelFooter" />
     </div>
@@ -85,17 +97,17 @@ export function SafetyPanel() {
 interface PropertyListProps {
   readonly ids: readonly SafetyPropertyId[]
   readonly safety: SafetyCheckSummary
-  readonly name: string
+  readonly heading: (counts: { holding: number; total: number }) => string
   readonly note: string
 }
 
-function PropertyList({ ids, safety, name, note }: PropertyListProps) {
+function PropertyList({ ids, safety, heading, note }: PropertyListProps) {
   const states = ids.map((id) => getSafetyPropertyStatus(id, safety))
   const holding = states.filter(({ kind }) => kind === 'holds').length
   return (
     <section>
       <h3>
-        {holding} of {ids.length} {name} hold <small>{note}</small>
+        {heading({ holding, total: ids.length })} <small>{note}</small>
       </h3>
       <ul className="safety-list">
         {ids.map((id, i) => (
@@ -107,6 +119,7 @@ function PropertyList({ ids, safety, name, note }: PropertyListProps) {
 }
 
 const STATUS_SYMBOLS = { holds: '✓', broken: '✗', unknown: '?' } as const
+const STATUS_LABELS = { holds: t('holds'), broken: t('violated'), unknown: t('unknown') } as const
 
 function PropertyRow({ id, state }: { id: SafetyPropertyId; state: SafetyPropertyStatus }) {
   const run = useRun()
@@ -115,7 +128,7 @@ function PropertyRow({ id, state }: { id: SafetyPropertyId; state: SafetyPropert
     <li data-state={state.kind} data-guaranteed={state.kind === 'broken' ? state.isGuaranteed : undefined}>
       <span className="safety-state">
         <span aria-hidden="true">{STATUS_SYMBOLS[state.kind]}</span>
-        {state.kind === 'broken' ? 'violated' : state.kind}
+        {STATUS_LABELS[state.kind]}
       </span>
       <div>
         <p>
@@ -124,7 +137,7 @@ function PropertyRow({ id, state }: { id: SafetyPropertyId; state: SafetyPropert
         </p>
         {state.kind === 'broken' && (
           <button type="button" className="safety-time" onClick={() => seekToEvent(run, state.event + 1)}>
-            at {formatMillisWithoutUnit(state.at)} ms
+            {t('at {time} ms', { time: formatMillisWithoutUnit(state.at) })}
           </button>
         )}
         {state.note !== null && <p className="safety-explanation">{state.note}</p>}
@@ -151,13 +164,15 @@ function ViolationDetails({ frame, events }: ViolationDetailsProps) {
   const name =
     violation === null
       ? formatSimulationHaltTitle(end?.fact ?? null)
-      : `${SAFETY_PROPERTY_TEXT[violation.kind].name} is violated`
+      : t('{property} is violated', { property: SAFETY_PROPERTY_TEXT[violation.kind].name })
   return (
     <section className="safety-violation" data-guaranteed={isGuaranteed} aria-label={name}>
       <div className="safety-description" role="status">
         <h3>
           <span aria-hidden="true">✗</span>{' '}
-          {isAtPlayhead ? name : `${name} at ${formatMillisWithoutUnit(frame.at)} ms`}
+          {isAtPlayhead
+            ? name
+            : t('{heading} at {time} ms', { heading: name, time: formatMillisWithoutUnit(frame.at) })}
         </h3>
         <ViolationText frame={frame} />
       </div>
@@ -168,21 +183,21 @@ function ViolationDetails({ frame, events }: ViolationDetailsProps) {
         <FeatureSlot name="violationActions" key={`walk ${epoch} ${frame.events}`} event={frame.events - 1} />
         {isAtPlayhead ? (
           <Button small onClick={() => seekToEvent(run, events - 1)}>
-            Go back before it
+            {t('Rewind one event')}
           </Button>
         ) : (
           <Button small onClick={() => seekToEvent(run, frame.events)}>
-            Forward to it
+            {t('Jump to this event')}
           </Button>
         )}
         {isAtPlayhead && canUndo && (
           <Button small onClick={() => undoEdit(run)}>
-            Undo the last change
+            {t('Undo the last change')}
           </Button>
         )}
         {isAtPlayhead && end === null && (
           <Button small onClick={() => resumePlayback(run)}>
-            {isGuaranteed ? 'Go on all the same' : 'Go on'}
+            {isGuaranteed ? t('Continue anyway') : t('Continue')}
           </Button>
         )}
       </span>
@@ -193,10 +208,15 @@ function ViolationDetails({ frame, events }: ViolationDetailsProps) {
 
 function describeConsequence({ end, at, safety }: Frame, isGuaranteed: boolean): string {
   if (end !== null)
-    return `The run ends at ${formatMillisWithoutUnit(end.at)} ms. ${describeHaltReason(end.fact, safety.wasConfigurationForced)}`
+    return joinSentences(
+      t('The run ends at {time} ms.', { time: formatMillisWithoutUnit(end.at) }),
+      describeHaltReason(end.fact, safety.wasConfigurationForced),
+    )
   if (!isGuaranteed)
-    return 'Play does not stop for it: with these settings nobody promises that this cannot happen.'
-  return `Play has stopped at ${formatMillisWithoutUnit(at)} ms. You can continue to see what follows.`
+    return t('Playback does not stop here, because this property is not guaranteed with these settings.')
+  return t('Playback stopped at {time} ms. You can continue to see what happens next.', {
+    time: formatMillisWithoutUnit(at),
+  })
 }
 
 function ViolationText({ frame }: { frame: Frame }) {
@@ -210,7 +230,10 @@ function ViolationText({ frame }: { frame: Frame }) {
         <p>{summary}</p>
         {breach !== null && (
           <p>
-            At {formatMillisWithoutUnit(breach.at)} ms, {formatEventSentenceAsText(describeFact(breach.fact))}
+            {t('At {time} ms: {event}', {
+              time: formatMillisWithoutUnit(breach.at),
+              event: formatEventSentenceAsText(describeFact(breach.fact)),
+            })}
           </p>
         )}
         <p className="safety-explanation">{explanation}</p>
@@ -233,8 +256,10 @@ function BrokenRules({ frame }: { frame: Frame }) {
   const names = broken.split('\n')
   return (
     <p className="safety-explanation">
-      {names.length === 1 ? 'Broken on purpose: ' : 'Rules broken on purpose: '}
-      {names.map((name) => `“${name}”`).join(', ')}.
+      {t('{count, plural, one {Rule} other {Rules}} broken on purpose: {rules}.', {
+        count: names.length,
+        rules: formatList(names.map((name) => `“${name}”`)),
+      })}
     </p>
   )
 }
@@ -248,7 +273,7 @@ function Evidence({ violation }: Pick<Frame, 'violation'>) {
   const operations = source === null || core.includes(source) ? core : [source, ...core]
   return (
     <>
-      <h4>What contradicts itself</h4>
+      <h4>{t('Conflicting operations')}</h4>
       <ol className="causal-chain">
         {operations.map((operation) => {
           const { client, serial, invoked, answered } = operation

@@ -3,6 +3,8 @@ import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
 import { describeSafetyViolation } from '../../../content/narration/safety/safety.ts'
 import { formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
 import type { SafetyViolation } from '../../../core/check/properties.ts'
+import { joinSentences } from '../../../core/i18n/join.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { undoEdit } from '../../../services/actions/edit.ts'
@@ -15,7 +17,7 @@ import {
 } from '../../../services/tour/violations.ts'
 import { isPresenting, useUiState } from '../../../services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
-import { formatMillisWithoutUnit, formatServerName } from '../../components/format.ts'
+import { formatMillisWithoutUnit } from '../../components/format.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useTour } from '../../hooks/use-tour.ts'
 import { logCellElementId } from '../logs/cell-navigation.ts'
@@ -41,7 +43,7 @@ export function ViolationBanner() {
       <div className="run-end replay-mismatch" role="status">
         <p>{replayMismatch}</p>
         <Button small onClick={() => setReplayMismatchWarning(run, null)}>
-          Understood
+          {t('Got it')}
         </Button>
       </div>
     )
@@ -58,26 +60,26 @@ export function ViolationBanner() {
     >
       <ViolationOutlines violation={frame.violation} servers={frame.servers} />
       <p>
-        {stopsPlayback && <b>{frame.end === null ? 'Play stops here.' : 'The run stops here.'}</b>}{' '}
-        {bannerSentences(run, frame).join(' ')}
+        {stopsPlayback && <b>{frame.end === null ? t('Playback stops here.') : t('The run stops here.')}</b>}{' '}
+        {joinSentences(...bannerSentences(run, frame))}
       </p>
       <div className="failure-actions">
         <Button small onClick={() => seekToEvent(run, frame.events - 1)}>
-          Previous event
+          {t('Previous event')}
         </Button>
         {canUndo && (
           <Button small onClick={() => undoEdit(run)}>
-            Undo the last intervention
+            {t('Undo the last intervention')}
           </Button>
         )}
         {frame.end === null && (
           <Button small onClick={() => resumePlayback(run)}>
-            Go on
+            {t('Continue')}
           </Button>
         )}
         {!presenting && (
           <Button small onClick={() => openAndScrollToSidePanel('safety')}>
-            Details
+            {t('Details')}
           </Button>
         )}
       </div>
@@ -94,7 +96,10 @@ function bannerSentences(run: Run, frame: Frame): readonly string[] {
   const breach = findLastRaftRuleBreach(run, frame)
   const cause =
     breach &&
-    `At ${formatMillisWithoutUnit(breach.at)} ms, ${formatEventSentenceAsText(describeFact(breach.fact))}`
+    t('At {time} ms: {event}', {
+      time: formatMillisWithoutUnit(breach.at),
+      event: formatEventSentenceAsText(describeFact(breach.fact)),
+    })
   if (violation !== null) {
     const [summary, explanation] = describeSafetyViolation(violation)
     return [summary, cause ?? explanation]
@@ -124,7 +129,7 @@ function ViolationOutlines({ violation, servers }: Pick<Frame, 'violation' | 'se
 
 function outlineRules(violation: SafetyViolation, servers: Frame['servers']): string {
   const rules = serversInViolation(violation).flatMap((id) => {
-    const glyph = `.server[aria-label^="${formatServerName(id)},"]`
+    const glyph = `.server[data-server-id="${id}"]`
     return [
       `${glyph} .server-halo{stroke:var(--bad);stroke-width:4;stroke-dasharray:12 5;opacity:1 !important}`,
       `.logs-names > :nth-child(${id}){color:var(--bad) !important;text-decoration:underline;text-decoration-thickness:2px}`,

@@ -154,14 +154,14 @@ function checkWinners(run: OracleRun, check: Check): void {
     const { server: id } = candidacy
     const host = run.host(id)
     const text = `S${id} ${describeElectionForecast(candidacy)}`
-    check('headline', idsIn(headline).includes(id) === / wins|leader already/.test(text), text)
+    check('headline', idsIn(headline).includes(id) === / wins|already the leader/.test(text), text)
     check('not running', /is down|is paused/.test(text) === !run.isRunning(id), text)
-    if (/reaches no majority|cannot exchange/.test(text)) check('cut off', !run.reachesMajority(id), text)
+    if (/cannot reach a majority|cannot exchange/.test(text)) check('cut off', !run.reachesMajority(id), text)
     if (text.includes('lacks a committed')) check('lacks', run.lacksCommitted(host), text)
     if (text.includes('is a learner'))
       check('learner', isLearnerInOwnLog(host) && !winsUnopposed(run, id, 400), text)
     if (text.includes('cannot win')) check('cannot win', !winsUnopposed(run, id, 900), text)
-    if (text.includes('leader already'))
+    if (text.includes('already the leader'))
       check('leads', isRunningLeader(host) && !(run.isSafe && run.lacksCommitted(host)), text)
     if (id !== replayed) continue
     if (text.includes(' wins')) check('wins', winsUnopposed(run, id, 4000), text)
@@ -207,7 +207,7 @@ function checkCommit(run: OracleRun, check: Check, members: VoterSets): void {
     check('is open', !run.commits.has(entry.index), text)
     const stores = (id: ServerId) => has(run.host(id).disk.log, entry) && has(run.host(id).server.log, entry)
     check('stored count', isCountRight(text, members, stores), text)
-    check('on a majority', text.includes(': a majority') === isMajority(members, stores), text)
+    check('on a majority', text.includes('which is a majority') === isMajority(members, stores), text)
     if (answer.recoveryPlan !== null)
       check('gets committed', run.replay(answer.recoveryPlan.future).isCommitted(entry), text)
     checkExplanation(run, check, members, text, answer.recoveryPlan)
@@ -226,7 +226,9 @@ function checkLoss(run: OracleRun, check: Check): void {
   check('gets lost', run.replay(answer.lossExample.future).isReplaced(entry), text)
   check(
     'winner lacks it',
-    idsIn(text).every((id) => !has(run.host(id)[text.includes('power cut') ? 'disk' : 'server'].log, entry)),
+    idsIn(text).every(
+      (id) => !has(run.host(id)[text.includes('power failure') ? 'disk' : 'server'].log, entry),
+    ),
     text,
   )
 }
@@ -420,13 +422,11 @@ const idsIn = (text: string): ServerId[] =>
     Array.from({ length: +to - +from + 1 }, (_, i) => serverId(+from + i)),
   )
 
-const NUMBERS = 'none one two three four five six seven eight nine'.split(' ')
-
 /** Checks the first count in a text, such as `two of five servers`. */
 function isCountRight(text: string, members: VoterSets, agrees: (id: ServerId) => boolean): boolean {
-  const [, count, size, which] = /(\w+) of (\w+) (old|new|server|member|voter)/.exec(text.toLowerCase()) ?? []
+  const [, count, size, which] = /(\d+) of (\d+) (old|new|server|member|voter)/.exec(text.toLowerCase()) ?? []
   const set = members[which === 'new' ? 1 : 0] ?? []
-  return count === NUMBERS[set.filter(agrees).length] && size === NUMBERS[set.length]
+  return Number(count) === set.filter(agrees).length && Number(size) === set.length
 }
 
 /** A linear congruential generator, so that a failure can be repeated from its seed. */

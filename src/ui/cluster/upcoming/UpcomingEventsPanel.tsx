@@ -11,14 +11,18 @@ import {
 } from 'lucide-react'
 import { memo, type ReactNode } from 'react'
 import { describeHaltReason } from '../../../content/narration/safety/status.ts'
-import { formatUpcomingEventLine } from '../../../content/narration/upcoming.ts'
+import { splitLeadingName } from '../../../content/narration/sentence.ts'
+import { describeUpcomingEvent } from '../../../content/narration/upcoming.ts'
 import { unreachable } from '../../../core/base/assert.ts'
+import { t } from '../../../core/i18n/translate.ts'
 import type { Intervention, ScriptItem } from '../../../core/simulation/script.ts'
 import type { UpcomingSimulationEvent } from '../../../engine/protocol/protocol.ts'
 import { addIntervention } from '../../../services/actions/edit.ts'
 import { seekToEvent } from '../../../services/actions/playback.ts'
 import { selectAndOpenSidePanel } from '../../../services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
+import { tRich } from '../../components/rich-message.ts'
+import { NarrationSentenceText } from '../../components/rich-text.tsx'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { MessageActions } from '../actions/MessageActions.tsx'
 import { Countdown } from '../panels/Countdown.tsx'
@@ -35,7 +39,7 @@ export function UpcomingEventsPanel() {
   if (upcoming.length === 0) return <EmptyState />
   return (
     <>
-      <ol className="upcoming-list" aria-label="What comes next">
+      <ol className="upcoming-list" aria-label={t('Upcoming events')}>
         {upcoming.map((next) => {
           const selected = 'flight' in next && isMessageSelected(selection, next.flight.name)
           return (
@@ -55,7 +59,10 @@ function OverflowNote() {
   if (all === drawn) return null
   return (
     <p className="upcoming-overflow">
-      {all.toLocaleString('en')} messages are on their way; the {drawn} that arrive first are drawn.
+      {t('{count, number} messages are in flight. Only the first {drawn} to arrive are drawn.', {
+        count: all,
+        drawn,
+      })}
     </p>
   )
 }
@@ -70,18 +77,20 @@ function EmptyState() {
       {end === null ? (
         <div className="panel-empty">
           <p>
-            <b>Nothing is due.</b>
-            No message is on its way, and no timer runs. Restart or resume a server, or send a command.
+            <b>{t('Nothing is scheduled.')}</b>
+            {t(
+              'No message is in flight and no timer is running. Restart or resume a server, or send a command.',
+            )}
           </p>
         </div>
       ) : (
         <div className="panel-empty">
           <p>
-            <b>The run ends here.</b>
+            <b>{t('The run ends here.')}</b>
             {describeHaltReason(end.fact)}
           </p>
           <Button small onClick={() => seekToEvent(run, end.event)}>
-            Go back before it
+            {t('Rewind one event')}
           </Button>
         </div>
       )}
@@ -100,15 +109,21 @@ export const UpcomingEventRow = memo(function UpcomingEventRow({ next, script, s
   const run = useRun()
   const resolved = getUpcomingEventInfo(next, script)
   if (resolved === null) return null
-  const description = formatUpcomingEventLine(resolved).map((part, i) =>
-    part.strong === true ? <b key={i}>{part.text}</b> : part.text,
+  const { name, rest } = splitLeadingName(describeUpcomingEvent(resolved))
+  const description = (
+    <>
+      {name !== '' && <b>{name} </b>}
+      <NarrationSentenceText parts={rest} />
+    </>
   )
   const flight = 'flight' in next ? next.flight : null
   return (
     <li className="upcoming-row" data-kind={next.kind} aria-current={selected ? 'true' : undefined}>
       <span className="upcoming-time">
-        <span className="upcoming-delay">in </span>
-        <Countdown at={next.at} />
+        {tRich('<word>in </word>{countdown}', {
+          word: (text) => <span className="upcoming-delay">{text}</span>,
+          countdown: <Countdown at={next.at} />,
+        })}
       </span>
       <span className="upcoming-icon">{iconOf(next)}</span>
       {flight === null ? (
@@ -117,7 +132,7 @@ export const UpcomingEventRow = memo(function UpcomingEventRow({ next, script, s
         <button
           type="button"
           className="upcoming-text"
-          title="Select this message"
+          title={t('Select this message')}
           onClick={() => selectAndOpenSidePanel(run, { kind: 'message', message: flight.name })}
         >
           {description}
@@ -142,10 +157,10 @@ function NowButton({ next }: { next: UpcomingSimulationEvent }) {
       <Button
         small
         variant="quiet"
-        title="Let it happen now"
+        title={t('Trigger it now')}
         onClick={() => addIntervention(run, intervention)}
       >
-        Now
+        {t('Now')}
       </Button>
     </span>
   )

@@ -1,0 +1,52 @@
+import { afterAll, expect, test, vi } from 'vitest'
+import { findInjectableBugByName, settingsWithBugs } from '../../analysis/search/bugs.ts'
+import { CounterexampleSearch } from '../../analysis/search/search.ts'
+import { shrinkCounterexample } from '../../analysis/search/shrink.ts'
+import { decodeScenarioLink } from '../../core/scenario/link.ts'
+import { validateScenario } from '../../core/scenario/validate.ts'
+import { messages } from '../locales/zh-CN.po'
+import { buildCounterexampleScenario } from './counterexample-scenario.ts'
+
+vi.resetModules()
+const { activateCatalog } = await import('../../core/i18n/translate.ts')
+activateCatalog({ locale: 'zh-CN', messages })
+const chinese = await import('./counterexample-scenario.ts')
+const { formatCitation, formatPaperSectionTitle } = await import('../narration/paper-sections.ts')
+afterAll(() => void vi.resetModules())
+
+test.for(['vote-twice', 'truncate-always', 'read-locally'])(
+  'a counterexample to %s that is found in Chinese is the same run, and its link opens in English',
+  { timeout: 120_000 },
+  async (name) => {
+    const bug = findInjectableBugByName(name)
+    if (bug === undefined) throw new Error(`there is no ${name}`)
+    const settings = settingsWithBugs([bug])
+    const { found } = new CounterexampleSearch({ settings, wanted: bug.symptoms, seed: 1 }).step(1000)
+    if (found === null) throw new Error('nothing is found')
+    const minimized = shrinkCounterexample(found, { settings })
+
+    const opened = chinese.buildCounterexampleScenario(minimized, '')
+    const { scenario } = opened
+    for (const text of [scenario.name, ...scenario.stops.map((step) => step.text)])
+      expect(text).toMatch(/\p{Script=Han}/u)
+    const english = buildCounterexampleScenario(minimized, '').scenario
+    expect(scenario).toEqual({
+      ...english,
+      name: expect.any(String),
+      stops: english.stops.map((step) => ({ ...step, text: expect.any(String) })),
+    })
+    expect(validateScenario(scenario)).toMatchObject({ ok: true })
+    const link = await chinese.encodeCounterexampleLink(minimized, opened)
+    expect(await decodeScenarioLink(link)).toMatchObject({ ok: true, scenario })
+  },
+)
+
+test('citations are stored in English and shown in Chinese', () => {
+  expect(['§5.2', 'Thesis §9.6', 'Figure 2', 'Fig. 3'].map(formatCitation)).toEqual([
+    '§5.2',
+    '博士论文 §9.6',
+    '图 2',
+    '图 3',
+  ])
+  expect(formatPaperSectionTitle('Fig. 3')).toBe('Raft 论文 图 3：安全属性')
+})
