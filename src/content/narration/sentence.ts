@@ -1,4 +1,4 @@
-import { formatNodeName, type LogIndex, type Micros, type NodeId } from '../../core/base/ids.ts'
+import { formatNodeName, type LogIndex, type NodeId } from '../../core/base/ids.ts'
 import { formatList, joinSentences } from '../../core/i18n/join.ts'
 import { type MessageValues, t, tParts } from '../../core/i18n/translate.ts'
 import type { FactImportance } from '../../core/simulation/notable-events.ts'
@@ -64,18 +64,6 @@ export function emphasizeLeadingName(sentence: EventSentence): readonly Sentence
   return name === '' ? rest : [{ text: `${name} `, strong: true }, ...rest]
 }
 
-/** A sentence part, or a string as shorthand for a part without emphasis. */
-export type SentencePartInput = string | SentencePart
-
-/** Creates a sentence part that is rendered in bold. */
-export const boldText = (text: string): SentencePart => ({ text, strong: true })
-
-/** Converts strings to sentence parts and drops empty parts. */
-export const toSentenceParts = (pieces: readonly SentencePartInput[]): readonly SentencePart[] =>
-  pieces
-    .map((piece) => (typeof piece === 'string' ? { text: piece } : piece))
-    .filter(({ text }) => text !== '')
-
 const PLURAL_RULES = new Intl.PluralRules('en')
 
 /** Chooses the singular or plural form of a word to match a count. */
@@ -92,28 +80,9 @@ export const formatPartitionGroups = (groups: readonly (readonly NodeId[])[]): s
     .map((group) => group.map(formatNodeName).join(', '))
     .join(' | ')
 
-/** Returns the possessive form of a server's or client's name, such as `S1’s`. */
-export const formatPossessiveNodeName = (id: NodeId): string => `${formatNodeName(id)}’s`
-
 /** Formats an inclusive range of log indexes as `entry 5` or `entries 5–7`. */
 export const formatEntryRange = (first: LogIndex, last: LogIndex): string =>
   first === last ? t('entry {index}', { index: first }) : t('entries {first}–{last}', { first, last })
 
-const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine']
-
-/** Spells out counts below ten (`no`, `one`, … `nine`) and uses digits for larger ones. */
-export const spellOutNumber = (count: number): string => NUMBER_WORDS[count] ?? `${count}`
-
-/** Formats a count with a regular noun: `one server`, `three servers`, `12 servers`. */
-export const pluralize = (count: number, noun: string): string =>
-  `${spellOutNumber(count)} ${pluralForm(count, noun)}`
-
-/** Converts the first character to uppercase. */
-export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
-
 /** Formats microseconds as milliseconds rounded to one decimal, such as `212.4 ms`. */
 export const describeDuration = (time: number): string => `${(Math.round(time / 100) / 10).toFixed(1)} ms`
-
-/** Returns a suffix such as ` after 212.4 ms`, or an empty string if `time` is `null`. */
-export const formatElapsedTimeSuffix = (time: Micros | null): string =>
-  time === null ? '' : ` after ${describeDuration(time)}`

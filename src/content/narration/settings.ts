@@ -147,11 +147,5 @@ const FOLLOWER_READ_MODE_TEXT: Readonly<Record<Settings['followerReads'], string
   stale: t('stale'),
 }
 
-/** Describes a disk's speed, as in `takes 20.0 ms to write`. Pass `null` for the cluster-wide default. */
-export function describeDiskLatency(latency: Micros | null): string {
-  if (latency === null) return 'is as fast as the settings say'
-  return latency === 0 ? 'writes at once' : `takes ${describeDuration(latency)} to write`
-}
-
 /** Formats a clock rate given in thousandths as a factor: 1500 becomes `1.5×`. */
 export const formatClockRate = (rate: number): string => `${rate / 1000}×`

@@ -8,11 +8,5 @@ export const describeClientPlace = (place: ClientPlace): string =>
     ? t('in {site}', { site: place.site })
     : t('next to {server}', { server: formatNodeName(place.server) })
 
-/** Names a pair of sites: `between East and West`, or `within East` if they are the same. */
-export const describeSitePair = (site: string, other: string): string =>
-  site === other
-    ? t('within {site}', { site })
-    : t('between {site} and {otherSite}', { site, otherSite: other })
-
 /** Formats a site latency in µs as milliseconds without rounding, such as `0.5 ms`. */
 export const formatSiteLatency = (latency: number): string => `${latency / 1000} ms`

@@ -11,10 +11,10 @@ import {
 } from 'lucide-react'
 import { memo, type ReactNode } from 'react'
 import { describeHaltReason } from '../../../content/narration/safety/status.ts'
-import { splitLeadingName } from '../../../content/narration/sentence.ts'
+import { emphasizeLeadingName } from '../../../content/narration/sentence.ts'
 import { describeUpcomingEvent } from '../../../content/narration/upcoming.ts'
 import { unreachable } from '../../../core/base/assert.ts'
-import { t } from '../../../core/i18n/translate.ts'
+import { t, tInContext } from '../../../core/i18n/translate.ts'
 import type { Intervention, ScriptItem } from '../../../core/simulation/script.ts'
 import type { UpcomingSimulationEvent } from '../../../engine/protocol/protocol.ts'
 import { addIntervention } from '../../../services/actions/edit.ts'
@@ -109,13 +109,7 @@ export const UpcomingEventRow = memo(function UpcomingEventRow({ next, script, s
   const run = useRun()
   const resolved = getUpcomingEventInfo(next, script)
   if (resolved === null) return null
-  const { name, rest } = splitLeadingName(describeUpcomingEvent(resolved))
-  const description = (
-    <>
-      {name !== '' && <b>{name} </b>}
-      <NarrationSentenceText parts={rest} />
-    </>
-  )
+  const description = <NarrationSentenceText parts={emphasizeLeadingName(describeUpcomingEvent(resolved))} />
   const flight = 'flight' in next ? next.flight : null
   return (
     <li className="upcoming-row" data-kind={next.kind} aria-current={selected ? 'true' : undefined}>
@@ -160,7 +154,7 @@ function NowButton({ next }: { next: UpcomingSimulationEvent }) {
         title={t('Trigger it now')}
         onClick={() => addIntervention(run, intervention)}
       >
-        {t('Now')}
+        {tInContext('button', 'Now')}
       </Button>
     </span>
   )
