@@ -1,4 +1,5 @@
-import { term } from '../../core/base/ids.ts'
+import { serverId, term } from '../../core/base/ids.ts'
+import { createConfiguration, highestValueReachedByQuorum } from '../../core/raft/model/configuration.ts'
 import { commonPrefixLength } from '../log-board/history.ts'
 import { electLeader, listServerIds, type RandomChoices, withServer } from './clusters.ts'
 import {
@@ -76,8 +77,10 @@ export const COMMIT_SITUATIONS: readonly CommitSituation[] = [
 ]
 
 /** Returns the highest index that a majority has reached, given every server's matchIndex. */
-export const findMajorityIndex = (matchIndex: readonly number[]): number =>
-  matchIndex.toSorted((a, b) => b - a)[Math.floor(matchIndex.length / 2)] ?? 0
+export function findMajorityIndex(matchIndex: readonly number[]): number {
+  const configuration = createConfiguration(matchIndex.map((_, s) => serverId(s + 1)))
+  return highestValueReachedByQuorum(configuration, (id) => matchIndex[id - 1] ?? 0)
+}
 
 /** Elects a leader that replicates. Returns `null` if the random choices do not lead to `situation`. */
 export function tryCommitQuestion(
