@@ -10,6 +10,7 @@ import {
   type WinnersQuestion,
   type WinnersSituation,
 } from './question.ts'
+import { generateClusterWithoutShortcut } from './shortcuts.ts'
 
 const GRANTED: readonly VoteSituation[] = ['repeatedRequest', 'equal', 'longer', 'shorterButNewer']
 const REFUSED: readonly VoteSituation[] = ['olderTerm', 'alreadyVoted', 'longerButOlder', 'shorter']
@@ -53,23 +54,33 @@ export function tryVoteQuestion(
   return { kind: 'vote', situation, cluster, candidate, voter, solution }
 }
 
-/** The situations that questions about election winners are drawn from. */
-export const WINNERS_SITUATIONS: readonly WinnersSituation[] = [
-  'longestLoses',
-  'outdatedWins',
-  'equalLogs',
-  'serverDown',
+const CLASSIC_WINNERS_SITUATIONS = ['longestLoses', 'outdatedWins', 'equalLogs', 'serverDown'] as const
+
+/**
+ * Returns the situations that questions about election winners are drawn from. Each classic case yields to some
+ * shortcut, so since version 2 of the generator they make up only a third of the questions.
+ */
+export const listWinnersSituations = (version: number): readonly WinnersSituation[] => [
+  ...CLASSIC_WINNERS_SITUATIONS,
+  ...new Array<WinnersSituation>(version === 1 ? 0 : 8).fill('noShortcut'),
 ]
 
 const listWinners = (cluster: PracticeCluster): ServerId[] =>
   predictElectionsFromLogs(cluster).flatMap(({ server, wins }) => (wins ? [server] : []))
 
-/** Asks who can win in `before`. Returns `null` if the random choices do not lead to `situation`. */
+/**
+ * Asks who can win in `before`, or for `noShortcut` in a cluster of its own. Returns `null` if the random choices do
+ * not lead to `situation`.
+ */
 export function tryWinnersQuestion(
   random: RandomChoices,
   before: PracticeCluster,
   situation: WinnersSituation,
 ): WinnersQuestion | null {
+  if (situation === 'noShortcut') {
+    const cluster = generateClusterWithoutShortcut(random)
+    return { kind: 'winners', situation, cluster, solution: listWinners(cluster) }
+  }
   const down = situation === 'serverDown' ? random.pick(listServerIds(before)) : null
   const cluster = down === null ? before : withServer(before, down, { up: false })
   const solution = listWinners(cluster)

@@ -19,16 +19,30 @@ const QUESTIONS = PRACTICE_KINDS.flatMap((kind) => SEEDS.map((seed) => generateP
 const questionsOf = <Kind extends PracticeKind>(kind: Kind) =>
   QUESTIONS.filter((question): question is QuestionOf<Kind> => question.kind === kind)
 
-test('a seed yields the same question until PRACTICE_GENERATOR_VERSION changes', () => {
-  const pinned = PRACTICE_KINDS.flatMap((kind) =>
+const summarizeQuestions = (version: number) =>
+  PRACTICE_KINDS.flatMap((kind) =>
     [0, 1, 2, 0xffffffff].map((seed) => {
-      const { situation, cluster, solution } = generatePracticeQuestion(kind, seed)
+      const { situation, cluster, solution } = generatePracticeQuestion(kind, seed, version)
       return `${kind} ${seed} ${situation}: ${cluster.map(({ log }) => log.join('')).join(' ')} → ${solution}`
     }),
   )
-  expect([PRACTICE_GENERATOR_VERSION, ...pinned]).toMatchInlineSnapshot(`
+
+test('a seed yields the same question until PRACTICE_GENERATOR_VERSION changes', () => {
+  const first = summarizeQuestions(1)
+  const changed = summarizeQuestions(PRACTICE_GENERATOR_VERSION).filter((line) => !first.includes(line))
+  expect([PRACTICE_GENERATOR_VERSION, ...changed]).toMatchInlineSnapshot(`
     [
-      1,
+      2,
+      "winners 0 noShortcut: 1122 11222 113 113334 11 → 2,3,4",
+      "winners 2 noShortcut: 112 112 11224 113 1122 → 3,4,5",
+      "winners 4294967295 noShortcut: 112 113444 113 11 1122 → 2,3,5",
+    ]
+  `)
+})
+
+test('version 1 keeps its questions', () => {
+  expect(summarizeQuestions(1)).toMatchInlineSnapshot(`
+    [
       "vote 0 longerButOlder: 11 11222 114 112 11 → 0",
       "vote 1 alreadyVoted: 11 11 11 11 113 → 0",
       "vote 2 shorterButNewer: 1122 113 11 → 1",
@@ -50,14 +64,15 @@ test('a seed yields the same question until PRACTICE_GENERATOR_VERSION changes',
 })
 
 describe.each([
-  ['vote', 8],
-  ['append', 7],
-  ['commit', 5],
-  ['winners', 4],
-] as const)('%s questions', (kind, situations) => {
+  ['vote', 8 * 2],
+  ['append', 7 * 2],
+  ['commit', 5 * 2],
+  // `noShortcut` always has five servers.
+  ['winners', 4 * 2 + 1],
+] as const)('%s questions', (kind, groupCount) => {
   test('cover every situation with three and with five servers, and rarely repeat', () => {
     const groups = questionsOf(kind).map(({ situation, cluster }) => `${situation} ${cluster.length}`)
-    expect(new Set(groups).size).toBe(situations * 2)
+    expect(new Set(groups).size).toBe(groupCount)
     for (const group of new Set(groups))
       expect(groups.filter((other) => other === group).length).toBeGreaterThan(5)
     expect(new Set(questionsOf(kind).map((question) => JSON.stringify(question))).size).toBeGreaterThan(280)
@@ -113,30 +128,40 @@ describe('a blind strategy does little better than a guess', () => {
     expect(scoreOf('commit', median)).toBeLessThan(0.62)
   })
 
-  test('when it picks everyone, the longest logs or the latest last term to win', () => {
-    const best =
-      (rank: (log: PracticeQuestion['cluster'][number]['log']) => number) => (question: PracticeQuestion) => {
-        const ranks = question.cluster.map(({ log, up }) => (up ? rank(log) : -1))
-        return ranks.flatMap((value, s) => (value === Math.max(...ranks) ? [s + 1] : []))
+  const RULES: Readonly<Record<string, (value: number, all: readonly number[]) => boolean>> = {
+    'any value': () => true,
+    'the highest': (value, all) => value === Math.max(...all),
+    'all but the lowest': (value, all) => value > Math.min(...all),
+    'at least the median': (value, all) => all.filter((other) => other <= value).length * 2 > all.length,
+  }
+
+  test.each(Object.entries(RULES))('when it picks winners by last term or by length: %s', (_, isPicked) => {
+    for (const field of ['term', 'index'] as const) {
+      const guess = ({ cluster }: PracticeQuestion) => {
+        const all = cluster.filter(({ up }) => up).map(({ log }) => getLogEnd(log)[field])
+        return cluster.flatMap(({ log, up }, s) =>
+          up && isPicked(getLogEnd(log)[field], all) ? [s + 1] : [],
+        )
       }
-    expect(
-      scoreOf(
-        'winners',
-        best(() => 0),
-      ),
-    ).toBeLessThan(0.3)
-    expect(
-      scoreOf(
-        'winners',
-        best((log) => log.length),
-      ),
-    ).toBeLessThan(0.3)
-    expect(
-      scoreOf(
-        'winners',
-        best((log) => getLogEnd(log).term),
-      ),
-    ).toBeLessThan(0.45)
+      expect(scoreOf('winners', guess), field).toBeLessThan(0.3)
+    }
+  })
+
+  test('when it picks the longest and the latest logs, or rules out the shortest and the oldest', () => {
+    const guess =
+      (extreme: typeof Math.max, isPicked: boolean) =>
+      ({ cluster }: PracticeQuestion) => {
+        const ends = cluster.flatMap(({ log, up }, s) => (up ? [{ id: s + 1, ...getLogEnd(log) }] : []))
+        const [term, index] = [
+          extreme(...ends.map((end) => end.term)),
+          extreme(...ends.map((end) => end.index)),
+        ]
+        return ends
+          .filter((end) => (end.term === term || end.index === index) === isPicked)
+          .map(({ id }) => id)
+      }
+    expect(scoreOf('winners', guess(Math.max, true))).toBeLessThan(0.3)
+    expect(scoreOf('winners', guess(Math.min, false))).toBeLessThan(0.3)
   })
 })
 

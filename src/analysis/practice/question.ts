@@ -83,8 +83,8 @@ export interface CommitQuestion extends Question<'commit', CommitSituation> {
   readonly start: PracticeCluster
 }
 
-/** The cases of the election restriction (§5.4.1). */
-export type WinnersSituation = 'longestLoses' | 'outdatedWins' | 'equalLogs' | 'serverDown'
+/** The cases of the election restriction (§5.4.1). `noShortcut` takes both the last terms and the lengths to solve. */
+export type WinnersSituation = 'longestLoses' | 'outdatedWins' | 'equalLogs' | 'serverDown' | 'noShortcut'
 
 /** Asks which servers would win if they started the next election. */
 export type WinnersQuestion = Question<'winners', WinnersSituation>

@@ -1,10 +1,15 @@
-import { PRACTICE_KINDS, type PracticeKind } from '../../analysis/practice/practice.ts'
+import {
+  PRACTICE_GENERATOR_VERSION,
+  PRACTICE_KINDS,
+  type PracticeKind,
+} from '../../analysis/practice/practice.ts'
 import { sanitizeDisplayName } from '../../core/base/visible.ts'
 import { ByteReader, ByteWriter, DecodeError } from '../../core/scenario/encoding/bytes.ts'
 import {
   arrayCodec,
   enumCodec,
   integerCodec,
+  isJsonObject,
   objectCodec,
   textCodec,
 } from '../../core/scenario/encoding/codec.ts'
@@ -24,16 +29,19 @@ export interface AssignmentDefinition {
   readonly lessons: readonly string[]
   readonly practice: readonly { readonly kind: PracticeKind; readonly count: number }[]
   readonly challenges: readonly string[]
+  /** The version of the practice generator, and of the rules for students’ names. Defaults to the latest. */
+  readonly version?: number
 }
 
 /** An assignment with its lessons and challenges looked up. */
 export interface Assignment {
-  /** A checksum of the definition. The same title and choices always give the same ID. */
+  /** A checksum of the definition. The same title, choices and version always give the same ID. */
   readonly id: string
   readonly title: string
   readonly lessons: readonly Lesson[]
   readonly practice: AssignmentDefinition['practice']
   readonly challenges: readonly CourseChallenge[]
+  readonly version: number
 }
 
 /** Why an assignment link cannot be opened. */
@@ -45,7 +53,8 @@ const MAX_ITEMS = 200
 /** Validates and encodes text of up to `MAX_NAME_LENGTH` characters. */
 export const shortTextCodec = textCodec(MAX_NAME_LENGTH)
 
-const definitionCodec = objectCodec<AssignmentDefinition>({
+const versionCodec = integerCodec<number>(1, PRACTICE_GENERATOR_VERSION)
+const choicesCodec = objectCodec<Omit<AssignmentDefinition, 'version'>>({
   title: shortTextCodec,
   lessons: arrayCodec(shortTextCodec, MAX_ITEMS),
   practice: arrayCodec(
@@ -56,12 +65,20 @@ const definitionCodec = objectCodec<AssignmentDefinition>({
 })
 
 /** Whether untrusted data has the shape of an assignment definition. */
-export const isAssignmentDefinition = (value: unknown): value is AssignmentDefinition =>
-  definitionCodec.validate(value) === null
+export function isAssignmentDefinition(value: unknown): value is AssignmentDefinition {
+  if (!isJsonObject(value)) return false
+  const { version = PRACTICE_GENERATOR_VERSION, ...choices } = value
+  return versionCodec.validate(version) === null && choicesCodec.validate(choices) === null
+}
 
-function toBytes(definition: AssignmentDefinition): Uint8Array<ArrayBuffer> {
+function toBytes({
+  version = PRACTICE_GENERATOR_VERSION,
+  ...choices
+}: AssignmentDefinition): Uint8Array<ArrayBuffer> {
   const writer = new ByteWriter()
-  definitionCodec.write(writer, { ...definition, title: sanitizeDisplayName(definition.title) })
+  choicesCodec.write(writer, { ...choices, title: sanitizeDisplayName(choices.title) })
+  // Links of version 1 end here, and their IDs must not change.
+  if (version > 1) versionCodec.write(writer, version)
   return writer.toBytes()
 }
 
@@ -72,6 +89,7 @@ export const resolveAssignment = (definition: AssignmentDefinition): Assignment 
   lessons: COURSE_LESSONS.filter(({ id }) => definition.lessons.includes(id)),
   practice: PRACTICE_KINDS.flatMap((kind) => definition.practice.find((set) => set.kind === kind) ?? []),
   challenges: COURSE_CHALLENGES.filter(({ id }) => definition.challenges.includes(id)),
+  version: definition.version ?? PRACTICE_GENERATOR_VERSION,
 })
 
 /** Encodes an assignment as URL-safe text such as `h1.…`. */
@@ -86,7 +104,10 @@ export async function decodeAssignmentLink(encoded: string): Promise<Assignment 
   if (typeof payload === 'string') return 'damaged'
   try {
     const reader = new ByteReader(payload)
-    const definition = definitionCodec.read(reader)
+    const choices = choicesCodec.read(reader) as object
+    const version = reader.atEnd ? 1 : (versionCodec.read(reader) as number)
+    if (version > PRACTICE_GENERATOR_VERSION) return 'otherVersion'
+    const definition: unknown = { ...choices, version }
     if (!isAssignmentDefinition(definition)) return 'damaged'
     const assignment = resolveAssignment(definition)
     const isComplete =

@@ -1,4 +1,5 @@
 import { generatePracticeQuestion, isPracticeAnswerCorrect } from '../../analysis/practice/practice.ts'
+import { activeCatalog } from '../../core/i18n/translate.ts'
 import { replayChallenge } from '../challenges/replay.ts'
 import { gradeLesson } from '../lessons/grading.ts'
 import { PRACTICE_KIND_LABELS } from '../practice/question-text.ts'
@@ -68,7 +69,8 @@ export function gradeSubmission(
       .map(({ id, seed }) => {
         const isAnswered = answers[id] !== undefined
         const isCorrect =
-          isAnswered && isPracticeAnswerCorrect(generatePracticeQuestion(kind, seed), answers[id])
+          isAnswered &&
+          isPracticeAnswerCorrect(generatePracticeQuestion(kind, seed, assignment.version), answers[id])
         return { id: kind, text: PRACTICE_KIND_LABELS[kind], isAnswered, isCorrect }
       })
     return item('practice', kind, PRACTICE_KIND_LABELS[kind], marks)
@@ -147,7 +149,10 @@ export interface ClassReport {
  * Combines graded files. Of several files from one student, the one with the most answers counts, since work only
  * grows. On a tie the lower score counts, so that starting over does not replace the first answers.
  */
-export function buildClassReport(files: readonly (GradedFile | RejectedFile)[]): ClassReport {
+export function buildClassReport(
+  assignment: Assignment,
+  files: readonly (GradedFile | RejectedFile)[],
+): ClassReport {
   const graded = files
     .filter((file) => 'grade' in file)
     .sort((a, b) => b.grade.answered - a.grade.answered || a.grade.score - b.grade.score)
@@ -155,14 +160,14 @@ export function buildClassReport(files: readonly (GradedFile | RejectedFile)[]):
   const duplicates: DuplicateFile[] = []
   const contents = ({ submission, statedScore }: GradedFile) => JSON.stringify([submission, statedScore])
   for (const file of graded) {
-    const name = normalizeStudentName(file.submission.student)
+    const name = normalizeStudentName(assignment, file.submission.student)
     const counted = byStudent.get(name)
     if (counted === undefined) byStudent.set(name, file)
     else duplicates.push({ file, counted, isIdentical: contents(file) === contents(counted) })
   }
-  const students = [...byStudent.values()].sort((a, b) =>
-    a.submission.student.localeCompare(b.submission.student),
-  )
+  // In Chinese, this sorts by pinyin.
+  const { compare } = new Intl.Collator(activeCatalog().locale)
+  const students = [...byStudent.values()].sort((a, b) => compare(a.submission.student, b.submission.student))
   const rejected = files.filter((file) => 'problem' in file)
   return { students, duplicates, rejected, missed: listMissedQuestions(students) }
 }

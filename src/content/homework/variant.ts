@@ -1,4 +1,4 @@
-import { PRACTICE_GENERATOR_VERSION, type PracticeKind } from '../../analysis/practice/practice.ts'
+import type { PracticeKind } from '../../analysis/practice/practice.ts'
 import { Hasher } from '../../core/base/hash.ts'
 import { sanitizeDisplayName } from '../../core/base/visible.ts'
 import type { Assignment } from './assignment.ts'
@@ -18,17 +18,27 @@ interface AssignmentVariant {
   readonly practice: readonly PracticeSlot[]
 }
 
-/** Returns the form of a name that identifies a student. Case, spacing and invisible characters are ignored. */
-export const normalizeStudentName = (name: string): string =>
-  sanitizeDisplayName(name.replace(/\p{DI}/gu, '').normalize('NFKC')).toLowerCase()
+/** A space next to a Chinese character. Rosters pad two-character names with one, and most people type none. */
+const SPACE_IN_CHINESE_NAME = /(?<=\p{Script=Han}) | (?=\p{Script=Han})/gu
+/** The dots that input methods offer for the middle dot in a name such as 买买提·艾力. */
+const MIDDLE_DOTS = /[•‧∙・]/g
+
+/**
+ * Returns the form of a name that identifies a student. Case, full-width forms, spacing and invisible characters
+ * are ignored.
+ */
+export function normalizeStudentName({ version }: Assignment, name: string): string {
+  const normalized = sanitizeDisplayName(name.replace(/\p{DI}/gu, '').normalize('NFKC')).toLowerCase()
+  return version === 1 ? normalized : normalized.replace(SPACE_IN_CHINESE_NAME, '').replace(MIDDLE_DOTS, '·')
+}
 
 /** Derives a student's variant. It depends only on the assignment's ID and the normalized name. */
 export function getAssignmentVariant(assignment: Assignment, student: string): AssignmentVariant {
-  const name = normalizeStudentName(student)
+  const name = normalizeStudentName(assignment, student)
   const seedFor = (purpose: string) => new Hasher().string(assignment.id).string(name).string(purpose).value()
   const practice = assignment.practice.flatMap(({ kind, count }) =>
     Array.from({ length: count }, (_, i) => {
-      const id = `${kind}-${i + 1}-v${PRACTICE_GENERATOR_VERSION}`
+      const id = `${kind}-${i + 1}-v${assignment.version}`
       return { id, kind, seed: seedFor(id) }
     }),
   )

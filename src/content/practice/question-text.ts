@@ -13,12 +13,12 @@ import {
 import { findMajorityIndex } from '../../analysis/practice/replication-questions.ts'
 import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
 import { joinSentences } from '../../core/i18n/join.ts'
-import { t } from '../../core/i18n/translate.ts'
+import { t, tInContext } from '../../core/i18n/translate.ts'
 import { formatNodeList } from '../narration/sentence.ts'
 
 /** The short name of each kind of question. */
 export const PRACTICE_KIND_LABELS: Readonly<Record<PracticeKind, string>> = {
-  vote: t('Votes'),
+  vote: tInContext('practice topic', 'Votes'),
   append: 'AppendEntries',
   commit: t('Commitment'),
   winners: t('Elections'),

@@ -145,11 +145,13 @@ test('explanations name the rule and the values', () => {
         "section": "§5.4.2",
       },
       {
-        "outcome": "S1 and S2 can win.",
+        "outcome": "S2, S3 and S4 can win.",
         "reasons": [
-          "S1’s log ends at index 2 in term 3. It wins with 2 of 3 votes (S1 and S3).",
-          "S2’s log ends at index 2 in term 4. It wins with 3 of 3 votes (S1, S2 and S3).",
-          "S3’s log ends at index 1 in term 1. It loses with 1 of 3 votes (S3).",
+          "S1’s log ends at index 4 in term 2. It loses with 2 of 5 votes (S1 and S5).",
+          "S2’s log ends at index 5 in term 2. It wins with 3 of 5 votes (S1, S2 and S5).",
+          "S3’s log ends at index 3 in term 3. It wins with 4 of 5 votes (S1, S2, S3 and S5).",
+          "S4’s log ends at index 6 in term 4. It wins with 5 of 5 votes (S1, S2, S3, S4 and S5).",
+          "S5’s log ends at index 2 in term 1. It loses with 1 of 5 votes (S5).",
         ],
         "rule": "Figure 2, RequestVote rule 2: A server votes only for a log that is at least as up-to-date as its own, comparing last terms and then lengths. A candidate needs a majority of all servers, including any that are down.",
         "section": "§5.4.1",

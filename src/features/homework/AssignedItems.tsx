@@ -65,7 +65,10 @@ export function AssignedPractice({
   )
   const number = Math.min(route.stepNumber, slots.length)
   const { id, seed } = slots[number - 1] as PracticeSlot
-  const question = useMemo(() => generatePracticeQuestion(kind, seed), [kind, seed])
+  const question = useMemo(
+    () => generatePracticeQuestion(kind, seed, assignment.version),
+    [kind, seed, assignment],
+  )
   const answer = submission.answers[id] ?? null
   const goTo = (step: number) => navigate(assignmentUrlFragment(route.source, kind, step))
   const forward = answer === null ? 'plain' : 'primary'

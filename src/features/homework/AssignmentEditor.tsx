@@ -1,5 +1,9 @@
 import { useEffect, useState } from 'react'
-import { PRACTICE_KINDS, type PracticeKind } from '../../analysis/practice/practice.ts'
+import {
+  PRACTICE_GENERATOR_VERSION,
+  PRACTICE_KINDS,
+  type PracticeKind,
+} from '../../analysis/practice/practice.ts'
 import { COURSE_CHALLENGES } from '../../content/challenges/challenges.ts'
 import {
   type AssignmentDefinition,
@@ -37,7 +41,7 @@ const PRACTICE_COUNTS = Array.from({ length: MAX_PRACTICE_COUNT + 1 }, (_, count
 export function AssignmentEditor() {
   const [draft, setDraft] = useState(loadDraft)
   const edit = (change: Partial<AssignmentDefinition>) => {
-    const next = { ...draft, ...change }
+    const next = { ...draft, version: PRACTICE_GENERATOR_VERSION, ...change }
     saveDraft(next)
     setDraft(next)
   }

@@ -41,7 +41,7 @@ export function StudentAssignment(props: Props) {
     saveCurrentStudent(assignment, name)
     setStudent(name)
   }
-  if (student === null) return <NameForm title={assignment.title} onSubmit={switchTo} />
+  if (student === null) return <NameForm assignment={assignment} onSubmit={switchTo} />
   return <StudentWork {...props} student={student} onSignOut={() => switchTo(null)} />
 }
 
@@ -53,12 +53,12 @@ const NotAnExamNotice = () => (
   </p>
 )
 
-function NameForm({ title, onSubmit }: { title: string; onSubmit: (name: string) => void }) {
+function NameForm({ assignment, onSubmit }: { assignment: Assignment; onSubmit: (name: string) => void }) {
   const [name, setName] = useState('')
-  const problem = normalizeStudentName(name) === '' ? t('Enter your name to start.') : null
+  const problem = normalizeStudentName(assignment, name) === '' ? t('Enter your name to start.') : null
   const submit = () => (problem === null ? onSubmit(sanitizeDisplayName(name)) : showToast(problem))
   return (
-    <CourseLayout title={title}>
+    <CourseLayout title={assignment.title}>
       <NotAnExamNotice />
       <form className="homework homework-narrow" action={submit}>
         <label className="homework-field">

@@ -34,7 +34,13 @@ export function loadDraft(): AssignmentDefinition {
   const draft = readJson(DRAFT_KEY)
   if (!isAssignmentDefinition(draft)) return EMPTY_DRAFT
   const { lessons, challenges } = resolveAssignment(draft)
-  return { ...draft, lessons: lessons.map(({ id }) => id), challenges: challenges.map(({ id }) => id) }
+  // A draft that was saved without a version must keep giving the link that was sent.
+  return {
+    version: 1,
+    ...draft,
+    lessons: lessons.map(({ id }) => id),
+    challenges: challenges.map(({ id }) => id),
+  }
 }
 
 /** Saves the assignment that the teacher is editing. */
@@ -58,7 +64,7 @@ export function saveCurrentStudent(assignment: Assignment, student: string | nul
  * that neither students nor tabs can overwrite each other's work.
  */
 export const getAnswerKey = (assignment: Assignment, student: string, id: string): string =>
-  `whitewater.homework.${assignment.id}.${id}.${normalizeStudentName(student)}`
+  `whitewater.homework.${assignment.id}.${id}.${normalizeStudentName(assignment, student)}`
 
 /** Reads everything that a student has submitted in this browser. Damaged entries count as unanswered. */
 export function loadSubmission(assignment: Assignment, student: string): Submission {
