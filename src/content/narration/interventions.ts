@@ -2,6 +2,7 @@ import { formatNodeName, type NodeId } from '../../core/base/ids.ts'
 import { formatList } from '../../core/i18n/join.ts'
 import { t } from '../../core/i18n/translate.ts'
 import { formatClientCommand } from '../../core/raft/model/format-command.ts'
+import { translateStoredName } from '../../core/scenario/stored-text.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import type { ClientPlace } from '../../core/simulation/topology.ts'
@@ -154,28 +155,43 @@ const FORMATTERS: {
       ? [t('Sites removed'), t('the sites are removed')]
       : [
           t('Sites set up'),
-          t('the servers are placed in {sites}', { sites: formatList(sites.map(({ name }) => name)) }),
+          t('the servers are placed in {sites}', {
+            sites: formatList(sites.map(({ name }) => translateStoredName(name))),
+          }),
         ],
   MoveServer: ({ server, site }) => [
-    t('{server} to {site}', { ...named(server), site }),
-    t('{server} moves to {site}', { ...named(server), site }),
+    t('{server} to {site}', { ...named(server), site: translateStoredName(site) }),
+    t('{server} moves to {site}', { ...named(server), site: translateStoredName(site) }),
   ],
   SetSiteLatency: ({ site, other, latency: micros }) => {
     const latency = formatSiteLatency(micros)
     return [
       t('Latency {latency}', { latency }),
       site === other
-        ? t('the latency within {site} changes to {latency}', { site, latency })
-        : t('the latency between {site} and {other} changes to {latency}', { site, other, latency }),
+        ? t('the latency within {site} changes to {latency}', { site: translateStoredName(site), latency })
+        : t('the latency between {site} and {other} changes to {latency}', {
+            site: translateStoredName(site),
+            other: translateStoredName(other),
+            latency,
+          }),
     ]
   },
-  CrashSite: ({ site }) => [t('{site} crashed', { site }), t('every server in {site} crashes', { site })],
-  RestartSite: ({ site }) => [
-    t('{site} restarted', { site }),
-    t('the crashed servers in {site} restart', { site }),
+  CrashSite: ({ site }) => [
+    t('{site} crashed', { site: translateStoredName(site) }),
+    t('every server in {site} crashes', { site: translateStoredName(site) }),
   ],
-  DisconnectSite: ({ site }) => [t('{site} disconnected', { site }), t('{site} is disconnected', { site })],
-  ReconnectSite: ({ site }) => [t('{site} reconnected', { site }), t('{site} is reconnected', { site })],
+  RestartSite: ({ site }) => [
+    t('{site} restarted', { site: translateStoredName(site) }),
+    t('the crashed servers in {site} restart', { site: translateStoredName(site) }),
+  ],
+  DisconnectSite: ({ site }) => [
+    t('{site} disconnected', { site: translateStoredName(site) }),
+    t('{site} is disconnected', { site: translateStoredName(site) }),
+  ],
+  ReconnectSite: ({ site }) => [
+    t('{site} reconnected', { site: translateStoredName(site) }),
+    t('{site} is reconnected', { site: translateStoredName(site) }),
+  ],
   PlaceClient: ({ client, place }) => placementTexts(formatNodeName(client), place),
 }
 
@@ -192,8 +208,8 @@ function placementTexts(client: string, place: ClientPlace | null): Intervention
     return [t('{client} outside', { client }), t('{client} moves outside the cluster’s network', { client })]
   if (place.kind === 'site')
     return [
-      t('{client} in {site}', { client, site: place.site }),
-      t('{client} is placed in {site}', { client, site: place.site }),
+      t('{client} in {site}', { client, site: translateStoredName(place.site) }),
+      t('{client} is placed in {site}', { client, site: translateStoredName(place.site) }),
     ]
   const values = { client, ...named(place.server) }
   return [t('{client} next to {server}', values), t('{client} is placed next to {server}', values)]

@@ -1,6 +1,7 @@
 import { formatNodeName } from '../../../core/base/ids.ts'
 import { formatList } from '../../../core/i18n/join.ts'
 import { t } from '../../../core/i18n/translate.ts'
+import { translateStoredName } from '../../../core/scenario/stored-text.ts'
 import type { SiteFact } from '../../../core/simulation/facts.ts'
 import { formatNodeList, tSentence } from '../sentence.ts'
 import { formatSiteLatency } from '../sites.ts'
@@ -14,23 +15,33 @@ export const SITE_FACT_FORMATTERS: FactFormatters<SiteFact['kind']> = {
         summary: [t('The cluster no longer has sites.')],
         statement: tSentence('<b>Sites removed</b>.'),
       }
-    const values = { count: sites.length, sites: formatList(sites.map(({ name }) => name)) }
+    const values = {
+      count: sites.length,
+      sites: formatList(sites.map(({ name }) => translateStoredName(name))),
+    }
     return {
       summary: [t('The network has {count, plural, one {# site} other {# sites}}: {sites}.', values)],
       statement: tSentence('<b>Sites set up</b>.'),
       explanation: sites.map(({ name: site, servers }) =>
         servers.length === 0
-          ? t('{site} has no servers.', { site })
-          : t('{site} has {servers}.', { site, servers: formatNodeList(servers) }),
+          ? t('{site} has no servers.', { site: translateStoredName(site) })
+          : t('{site} has {servers}.', { site: translateStoredName(site), servers: formatNodeList(servers) }),
       ),
     }
   },
   ServerPlaced: ({ site }, server) => ({
-    summary: [t('{server} is now in {site}.', { server, site })],
-    statement: tSentence('{server} <b>was placed in {site}</b>.', { server, site }),
+    summary: [t('{server} is now in {site}.', { server, site: translateStoredName(site) })],
+    statement: tSentence('{server} <b>was placed in {site}</b>.', {
+      server,
+      site: translateStoredName(site),
+    }),
   }),
   SiteLatencyChanged: ({ site, other, latency }) => {
-    const values = { site, otherSite: other, latency: formatSiteLatency(latency) }
+    const values = {
+      site: translateStoredName(site),
+      otherSite: translateStoredName(other),
+      latency: formatSiteLatency(latency),
+    }
     if (site === other)
       return {
         summary: [t('The latency within {site} is now {latency}.', values)],
@@ -45,26 +56,31 @@ export const SITE_FACT_FORMATTERS: FactFormatters<SiteFact['kind']> = {
     }
   },
   SiteCrashed: ({ site, servers }) => {
-    const values = { site, servers: formatNodeList(servers) }
+    const values = { site: translateStoredName(site), servers: formatNodeList(servers) }
     return {
       summary: [t('{site} is down.', values), t('{servers} crashed.', values)],
       statement: tSentence('<b>{site} went down</b>: {servers} crashed.', values),
     }
   },
   SiteRestarted: ({ site, servers }) => {
-    const values = { site, servers: formatNodeList(servers) }
+    const values = { site: translateStoredName(site), servers: formatNodeList(servers) }
     return {
       summary: [t('{site} is back up.', values), t('{servers} restarted.', values)],
       statement: tSentence('<b>{site} came back up</b>: {servers} restarted.', values),
     }
   },
   SiteDisconnected: ({ site }) => ({
-    summary: [t('{site} is disconnected.', { site }), t('Messages to and from other sites are lost.')],
-    statement: tSentence('<b>{site} was disconnected</b> from the other sites.', { site }),
+    summary: [
+      t('{site} is disconnected.', { site: translateStoredName(site) }),
+      t('Messages to and from other sites are lost.'),
+    ],
+    statement: tSentence('<b>{site} was disconnected</b> from the other sites.', {
+      site: translateStoredName(site),
+    }),
   }),
   SiteReconnected: ({ site }) => ({
-    summary: [t('{site} is no longer disconnected.', { site })],
-    statement: tSentence('<b>{site} was reconnected</b>.', { site }),
+    summary: [t('{site} is no longer disconnected.', { site: translateStoredName(site) })],
+    statement: tSentence('<b>{site} was reconnected</b>.', { site: translateStoredName(site) }),
   }),
   ClientPlaced: ({ place }, client) => {
     if (place === null)
@@ -77,8 +93,11 @@ export const SITE_FACT_FORMATTERS: FactFormatters<SiteFact['kind']> = {
       }
     if (place.kind === 'site')
       return {
-        summary: [t('{client} is now in {site}.', { client, site: place.site })],
-        statement: tSentence('{client} <b>was placed in {site}</b>.', { client, site: place.site }),
+        summary: [t('{client} is now in {site}.', { client, site: translateStoredName(place.site) })],
+        statement: tSentence('{client} <b>was placed in {site}</b>.', {
+          client,
+          site: translateStoredName(place.site),
+        }),
       }
     const values = { client, server: formatNodeName(place.server) }
     return {

@@ -2,6 +2,7 @@ import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName, isServer } from '../../../core/base/ids.ts'
 import { formatList } from '../../../core/i18n/join.ts'
 import { msg, t } from '../../../core/i18n/translate.ts'
+import { translateStoredName } from '../../../core/scenario/stored-text.ts'
 import type {
   ClientSideFact,
   EnvironmentChangeFact,
@@ -262,7 +263,7 @@ function describeForcedConfiguration(
 
 function describeNoEffect(reason: InterventionNoEffectReason): readonly SentencePart[] {
   const server = 'server' in reason ? formatNodeName(reason.server) : ''
-  const site = 'site' in reason ? reason.site : ''
+  const site = 'site' in reason ? translateStoredName(reason.site) : ''
   switch (reason.kind) {
     case 'ServerDown':
       return tSentence('<b>No effect</b>: {server} is down.', { server })

@@ -1,6 +1,7 @@
 import { clusterLearners } from '../../../analysis/queries/cluster.ts'
 import { formatNodeName, type Micros, millis, type ServerId } from '../../../core/base/ids.ts'
 import { t } from '../../../core/i18n/translate.ts'
+import { translateStoredName } from '../../../core/scenario/stored-text.ts'
 import type { Intervention } from '../../../core/simulation/script.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame, ServerViewModel } from '../../../engine/protocol/protocol.ts'
@@ -170,7 +171,7 @@ export function listPossibleServerInterventions({
 /** Returns the actions that move a server to another site, if there are sites, and place a client next to it. */
 function listPlacementActions(run: Run, { topology, clients }: Frame, server: ServerId): ServerAction[] {
   const sites = topology.sites.map(({ name: site, servers }) => ({
-    label: site,
+    label: translateStoredName(site),
     checked: servers.includes(server),
     onSelect: () => addIntervention(run, { kind: 'MoveServer', server, site }),
   }))

@@ -4,6 +4,7 @@
 import { formatSiteLatency } from '../../../../content/narration/sites.ts'
 import type { ClientId } from '../../../../core/base/ids.ts'
 import { t } from '../../../../core/i18n/translate.ts'
+import { translateStoredName } from '../../../../core/scenario/stored-text.ts'
 import { CLIENT_IDS, findSiteIndex, type Topology } from '../../../../core/simulation/topology.ts'
 import type { Frame } from '../../../../engine/protocol/protocol.ts'
 import { estimateTextWidthEm } from '../../../components/text-width.ts'
@@ -164,8 +165,9 @@ function layOutSites(
           ]
     const outline = insetPolygon(corners, SITE_GAP_PX)
     const own = slots.slice(firstSlots[i], (firstSlots[i] ?? 0) + (sizes[i] ?? 0))
+    const title = translateStoredName(name)
     const text =
-      hasRoom && servers.length > 1 ? `${name} · ${formatSiteLatency(latencies[i]?.[i] ?? 0)}` : name
+      hasRoom && servers.length > 1 ? `${title} · ${formatSiteLatency(latencies[i]?.[i] ?? 0)}` : title
     // Prefer the outer corners, where a label covers no links.
     const cost = (at: StagePoint) => distanceBetween(at, centerOf(own)) - 1.6 * distanceBetween(at, center)
     const label = { ...space.take(measure(text), space.grid, cost, outline), text, fontSize }
@@ -183,8 +185,8 @@ function layOutSites(
     const cost = (at: StagePoint) =>
       Math.min(...shared.map(({ inner, outer }) => distanceBetween(at, centerOf([inner, outer]))))
     const description = t('Latency between {site} and {other}: {latency}', {
-      site: sites[i]?.name ?? '',
-      other: sites[before]?.name ?? '',
+      site: translateStoredName(sites[i]?.name ?? ''),
+      other: translateStoredName(sites[before]?.name ?? ''),
       latency: text,
     })
     return { ...space.take(measure(text), spots, cost), text, fontSize, description }

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { formatMessageTitle } from '../../../../content/narration/messages.ts'
 import { formatNodeName } from '../../../../core/base/ids.ts'
 import { t, tInContext } from '../../../../core/i18n/translate.ts'
+import { translateStoredName } from '../../../../core/scenario/stored-text.ts'
 import type { InFlightMessage } from '../../../../core/simulation/network.ts'
 import type { Site } from '../../../../core/simulation/topology.ts'
 import type { ServerPair } from '../../../../engine/client/run/state.ts'
@@ -54,14 +55,15 @@ export function MessageToolbar({ flight, hasPanel }: { flight: InFlightMessage; 
 export function SiteToolbar({ site }: { site: Site }) {
   const run = useRun()
   const frame = useThrottledRunState((state) => state.frame)
+  const name = translateStoredName(site.name)
   return (
-    <SelectionToolbar label={t('Site {site}', { site: site.name })} title={site.name}>
+    <SelectionToolbar label={t('Site {site}', { site: name })} title={name}>
       {(frame === null ? [] : listSiteActions(frame, site)).map(({ label, intervention }, i) => (
         <Button
           // Keyed by position, so that the focus stays when Crash turns into Restart.
           key={String(i)}
           variant="quiet"
-          aria-label={`${label} ${site.name}`}
+          aria-label={`${label} ${name}`}
           disabledReason={frame?.end === null ? null : t('The run has ended.')}
           onClick={() => addIntervention(run, intervention)}
         >
