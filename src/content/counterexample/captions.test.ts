@@ -29,7 +29,7 @@ test('a causal chain leads from an intervention to the given event', () => {
   const chain = buildCausalChainCaptions(run, elected.event)
   expect(chain).toHaveLength(3)
   expect(chain.map(({ sentences }) => sentences.map(formatEventSentenceAsText).join(' '))).toEqual([
-    expect.stringMatching(/^S1 became a candidate in term 1: it was made to time out/),
+    expect.stringMatching(/^S1 became a candidate in term 1\. It was forced to time out/),
     expect.stringMatching(/voted for S1 in term 1/),
     expect.stringMatching(/S1 was elected leader of term 1/),
   ])
@@ -60,14 +60,14 @@ test.each<[string, SearchableViolationKind, readonly RegExp[]]>([
   [
     'vote-without-comparing',
     'LeaderCompleteness',
-    [/ committed entr/, /votes for a server with an older log/, /was elected leader/],
+    [/ committed entr/, /votes for a server with a less up-to-date log/, /was elected leader/],
   ],
   ['skip-consistency-check', 'LogMatching', [/appended/, /without checking the one before/]],
   ['apply-uncommitted', 'StateMachineSafety', [/appended/, /appended put/]],
-  ['truncate-always', 'IndexOrder', [/committed/, /erases entries/]],
-  ['truncate-always', 'CommittedStays', [/ committed entr/, /erases entries/]],
+  ['truncate-always', 'IndexOrder', [/committed/, /deletes entries that do not conflict/]],
+  ['truncate-always', 'CommittedStays', [/ committed entr/, /deletes entries that do not conflict/]],
   ['no-sessions', 'ExactlyOnce', [/appended put/, /appended put/, /committed/]],
-  ['read-locally', 'Linearizability', [/appended put/, /answer to put/, /answer to get/]],
+  ['read-locally', 'Linearizability', [/appended put/, /got S\d’s reply to put/, /got S\d’s reply to get/]],
 ])('the steps for %s violating %s show both conflicting events', (name, kind, descriptions) => {
   const bug = findInjectableBugByName(name)
   if (bug === undefined) throw new Error(`there is no ${name}`)
