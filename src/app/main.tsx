@@ -1,11 +1,12 @@
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
-import { t } from '../core/i18n/translate.ts'
+import { activeCatalog, t } from '../core/i18n/translate.ts'
 import { reportErrorOnce } from '../engine/client/run/report-error.ts'
 import { Run } from '../engine/client/run/run.ts'
 import { type FrameSourcePort, startSimulationWorker } from '../engine/client/workers/simulation-client.ts'
 import { installGlobalErrorHandlers } from '../services/ui-state/errors.ts'
-import { notifyChunkLoadError } from '../services/ui-state/ui-store.ts'
+import { getPreferredLanguage } from '../services/ui-state/language.ts'
+import { notifyChunkLoadError, showToast } from '../services/ui-state/ui-store.ts'
 import { enableWorkerRendering } from '../ui/canvas/render-worker-client.ts'
 import { startRenderWorker } from '../ui/cluster/render-worker/start-render-worker.ts'
 import { registerFeatureModules } from '../ui/extensions/registry.ts'
@@ -36,6 +37,8 @@ export function mountApp(initialWorker: FrameSourcePort): void {
   addEventListener('vite:preloadError', notifyChunkLoadError)
   const sessionStarted = openInitialScenarioWithAutosave(run).catch(reportErrorOnce)
   createRoot(root).render(<App run={run} />)
+  if (getPreferredLanguage().locale !== activeCatalog().locale)
+    showToast(t('The translation could not be loaded. Reload the page to try again.'))
   enableOfflineSupport()
   const workers = [initialWorker]
   void sessionStarted.then(() => run.start(() => workers.pop() ?? startSimulationWorker()))

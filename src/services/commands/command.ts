@@ -15,6 +15,7 @@ export type UiCommandId =
   | `cluster.${'selectServer' | 'isolate' | 'heal' | 'powerCut' | 'restartAll' | 'addLearner'}`
   | `sites.${keyof typeof SITE_PRESETS}`
   | `page.${'undo' | 'redo' | 'cancel' | 'theme'}`
+  | `language.${string}`
   | `pane.${PaneId | 'reset'}`
   | `tour.${'next' | 'back' | 'goToStep' | 'addStep'}`
   | 'whatIf.start'

@@ -1,3 +1,4 @@
+import { LANGUAGES } from '../../content/locales/languages.ts'
 import { t } from '../../core/i18n/translate.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Landmark } from '../../engine/protocol/protocol.ts'
@@ -30,6 +31,7 @@ import {
 } from '../selection/selection.ts'
 import { revealAnswerOrAdvanceTour } from '../tour/questions.ts'
 import { goToAdjacentTourStep } from '../tour/tour.ts'
+import { switchLanguage } from '../ui-state/language.ts'
 import { toggleTheme } from '../ui-state/preferences.ts'
 import { showToast, stopPresenting } from '../ui-state/ui-store.ts'
 import type { UiCommand } from './command.ts'
@@ -192,6 +194,15 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
     run: (run) => addServerToCluster(run, 'learner'),
   },
   { id: 'page.theme', label: t('Switch between light and dark'), run: toggleTheme },
+  ...LANGUAGES.map(
+    ({ locale, name }): UiCommand => ({
+      id: `language.${locale}`,
+      label: t('Language: {name}', { name }),
+      // In English too, for someone who cannot read the current language.
+      keywords: ['language', locale],
+      run: () => switchLanguage(locale),
+    }),
+  ),
   { id: 'pane.state', label: t('Show or hide the logs and variables') },
   { id: 'pane.side', label: t('Show or hide the side panel') },
   { id: 'pane.timeline', label: t('Show or hide the timeline') },

@@ -1,4 +1,4 @@
-import { matchLanguage } from '../../content/locales/languages.ts'
+import { type Language, matchLanguage } from '../../content/locales/languages.ts'
 import { activateCatalog, activeCatalog } from '../../core/i18n/translate.ts'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
 
@@ -6,16 +6,21 @@ const LANGUAGE_KEY = 'whitewater.language'
 /** The query parameter that selects a language, as in `?lang=zh-CN`. */
 export const LANGUAGE_PARAMETER = 'lang'
 
-/**
- * Loads and activates the user's language: the one in the URL, else the saved one, else the browser's. Call it
- * before importing any module with text. If the catalog cannot be downloaded, the page stays in English.
- */
-export async function loadLanguage(): Promise<void> {
+/** Returns the user's language: the one in the URL, else the saved one, else the browser's. */
+export function getPreferredLanguage(): Language {
   const chosen = [
     new URLSearchParams(location.search).get(LANGUAGE_PARAMETER),
     safeLocalStorage.get(LANGUAGE_KEY),
   ]
-  const { locale, load } = matchLanguage([...chosen.filter((tag) => tag !== null), ...navigator.languages])
+  return matchLanguage([...chosen.filter((tag) => tag !== null), ...navigator.languages])
+}
+
+/**
+ * Loads and activates the user's language. Call it before importing any module with text. If the catalog cannot
+ * be downloaded, the page stays in English.
+ */
+export async function loadLanguage(): Promise<void> {
+  const { locale, load } = getPreferredLanguage()
   const catalog = await load().catch(() => null)
   if (catalog !== null) activateCatalog({ locale, messages: catalog.messages })
   document.documentElement.lang = activeCatalog().locale

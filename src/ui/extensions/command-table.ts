@@ -1,3 +1,4 @@
+import { LANGUAGES } from '../../content/locales/languages.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import {
   resolveUiCommandsForView,
@@ -50,7 +51,11 @@ export function activateViewCommandOverrides(
 export const getActiveViewRun = (): Run | null => activeRun
 
 /** Commands that work on every page. */
-const GLOBAL_COMMANDS: readonly UiCommandId[] = ['page.theme', 'dialog.palette']
+const GLOBAL_COMMANDS: readonly UiCommandId[] = [
+  'page.theme',
+  'dialog.palette',
+  ...LANGUAGES.map(({ locale }) => `language.${locale}` as const),
+]
 
 /** A command as a menu or the command palette shows it. Plain data, which can be sent to another window. */
 export interface UiCommandState extends Pick<UiCommand, 'id' | 'label'> {
