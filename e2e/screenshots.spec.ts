@@ -1,7 +1,10 @@
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { millis, serverId } from '../src/core/base/ids.ts'
 import { partitionNetwork } from '../src/core/scenario/script-builders.ts'
+import { compileCatalog } from '../src/tooling/i18n/catalog.ts'
+import { ScreenWalker, WALKS } from './languages/screens.ts'
 import {
   dialogByTitle,
   expectPaused,
@@ -105,3 +108,15 @@ for (const theme of ['light', 'dark'] as const) {
     })
   })
 }
+
+for (const [width, height] of [
+  [1366, 650],
+  [390, 844],
+] as const)
+  for (const [name, walk] of Object.entries(WALKS))
+    test(`${name} in Chinese at ${width}×${height}`, async ({ page }) => {
+      await page.setViewportSize({ width, height })
+      const messages = compileCatalog(readFileSync('src/content/locales/zh-CN.po', 'utf8'))
+      const save = (screen: string) => shot(page, `zh-CN ${width} ${name} ${screen.replaceAll('/', ' ')}`)
+      await walk(new ScreenWalker(page, messages, save))
+    })

@@ -174,6 +174,14 @@ test('underlines and explains glossary terms', async () => {
   await expectGone('.glossary-card')
 })
 
+test('shows the page, and text from a worker, in Chinese', async () => {
+  await open(`${site}?lang=zh-CN`)
+  await expectShown('.server[aria-label*="领导者"]')
+  await open(`${site}?lang=zh-CN#/trace`)
+  await click('试用示例')
+  await expect.poll(pageText).toContain('投票给了 S3')
+})
+
 test('answers on the log board', async () => {
   await open(`${site}#/board`)
   await expect.poll(pageText).toContain('A correct cluster can reach this state')

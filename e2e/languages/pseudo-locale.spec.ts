@@ -1,0 +1,81 @@
+// Serves a catalog in which no message has an ASCII letter. Any word that is still in ASCII is hard-coded.
+
+import { isLiteralElement, type MessageFormatElement, parse } from '@formatjs/icu-messageformat-parser'
+import type { Page } from '@playwright/test'
+import { extractAllMessages } from '../../src/tooling/i18n/extract.ts'
+import { expect, test } from '../support/test.ts'
+import { ScreenWalker, WALKS } from './screens.ts'
+
+const ASCII = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'
+const ACCENTED = 'áƀçðéƒĝĥíĵķĺɱñóþʠŕšţúṽŵẋýžÁƁÇÐÉƑĜĤÍĴĶĹṀÑÓÞǪŔŠŢÚṼŴẊÝŽ'
+
+/** Words that are the same in every language. */
+const UNTRANSLATED = new RegExp(
+  `^(${[
+    // The paper's identifiers, such as commitIndex and AppendEntries.
+    /[A-Za-z][a-z]*([A-Z][a-z]*)+/.source,
+    'Whitewater|Raft|English',
+    'ms|put|get|delete|cas|true|false',
+    'Ctrl|Shift|Alt|Esc|Space|Home|End|Enter|Tab',
+  ].join('|')})$`,
+)
+
+const accent = (text: string): string =>
+  text.replace(/[A-Za-z]/g, (letter) => ACCENTED.charAt(ASCII.indexOf(letter)))
+
+/** Replaces the letters of a message's text, and keeps its ICU syntax. */
+function toPseudoMessage(message: string): string {
+  const literals = (elements: readonly MessageFormatElement[]): MessageFormatElement[] =>
+    elements.flatMap((element) => {
+      if ('children' in element) return literals(element.children)
+      if ('options' in element) return Object.values(element.options).flatMap(({ value }) => literals(value))
+      return isLiteralElement(element) ? [element] : []
+    })
+  try {
+    return literals(parse(message, { captureLocation: true })).reduce((text, { location }) => {
+      const [start, end] = [location?.start.offset, location?.end.offset]
+      return text.slice(0, start) + accent(text.slice(start, end)) + text.slice(end)
+    }, message)
+  } catch {
+    return accent(message)
+  }
+}
+
+const messages = Object.fromEntries(
+  extractAllMessages().map(({ key, message }) => [key, toPseudoMessage(message)]),
+)
+
+/** Returns the page's title, text and textual attributes, except code and text that is marked as not translatable. */
+const readTexts = (page: Page): Promise<string[]> =>
+  page.evaluate(() => {
+    const attributes = ['aria-label', 'aria-valuetext', 'aria-description', 'title', 'placeholder', 'alt']
+    const elements = document.querySelectorAll(
+      'body *:not(script, style, pre, code, pre *, [translate=no], [translate=no] *)',
+    )
+    return [...elements].flatMap((element) => [
+      document.title,
+      ...attributes.map((name) => element.getAttribute(name) ?? ''),
+      ...[...element.childNodes].map((node) => (node instanceof Text ? node.data : '')),
+    ])
+  })
+
+const hasHardCodedWord = (text: string): boolean =>
+  (text.replace(/https?:\S+/g, '').match(/[A-Za-z]{2,}/g) ?? []).some((word) => !UNTRANSLATED.test(word))
+
+for (const [name, walk] of Object.entries(WALKS))
+  test(`no hard-coded text: ${name}`, async ({ page, context }) => {
+    await context.route('**/assets/zh-CN-*.js', (route) =>
+      route.fulfill({
+        contentType: 'text/javascript',
+        body: `export const messages = ${JSON.stringify(messages)}`,
+      }),
+    )
+    const screenByText = new Map<string, string>()
+    await walk(
+      new ScreenWalker(page, messages, async (screen) => {
+        for (const text of new Set(await readTexts(page)))
+          if (hasHardCodedWord(text) && !screenByText.has(text)) screenByText.set(text, screen)
+      }),
+    )
+    expect([...screenByText].map(([text, screen]) => `${screen}: ${text}`)).toEqual([])
+  })
