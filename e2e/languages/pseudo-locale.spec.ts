@@ -15,7 +15,8 @@ const UNTRANSLATED = new RegExp(
     // The paper's identifiers, such as commitIndex and AppendEntries.
     /[A-Za-z][a-z]*([A-Z][a-z]*)+/.source,
     'Whitewater|Raft|English',
-    'ms|put|get|delete|cas|true|false',
+    // Units, command syntax, and the fields and values of RPCs.
+    'ms|put|get|delete|cas|term|success|true|false|null|min',
     'Ctrl|Shift|Alt|Esc|Space|Home|End|Enter|Tab',
   ].join('|')})$`,
 )
@@ -50,7 +51,7 @@ const readTexts = (page: Page): Promise<string[]> =>
   page.evaluate(() => {
     const attributes = ['aria-label', 'aria-valuetext', 'aria-description', 'title', 'placeholder', 'alt']
     const elements = document.querySelectorAll(
-      'body *:not(script, style, pre, code, pre *, [translate=no], [translate=no] *)',
+      'body *:not(script, style, textarea, pre, code, pre *, [translate=no], [translate=no] *)',
     )
     return [...elements].flatMap((element) => [
       document.title,

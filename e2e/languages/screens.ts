@@ -170,6 +170,7 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
     await walker.open('lectures', '#/lectures')
     await walker.click('New lecture')
     await walker.open('assignment editor', '#/homework')
+    await walker.page.getByRole('textbox').first().fill('第三周')
     await walker.page.getByRole('checkbox').first().check()
     const link = walker.page.getByLabel(walker.text('Assignment link'))
     await expect(link).toHaveValue(/#\/assignment\//)

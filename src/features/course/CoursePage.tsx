@@ -155,7 +155,9 @@ function Chapter({ name, lessons, done }: ChapterProps) {
               <span>{lesson.description}</span>
               <span className="learn-footer">
                 <LessonStatus lesson={lesson} isDone={done.includes(lesson.id)} />
-                {lesson.sources?.[0] !== undefined && ` · ${lesson.sources[0].publisher}`}
+                {lesson.sources?.[0] !== undefined && (
+                  <span translate="no"> · {lesson.sources[0].publisher}</span>
+                )}
               </span>
             </a>
             <a

@@ -78,7 +78,7 @@ function OutageSection() {
             </span>
             <span>{description}</span>
             <span className="scenarios-card-footer">
-              {t('Guided lesson')} · {sources?.[0]?.publisher}
+              {t('Guided lesson')} · <span translate="no">{sources?.[0]?.publisher}</span>
             </span>
           </a>
         ))}

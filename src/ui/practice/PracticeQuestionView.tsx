@@ -61,7 +61,7 @@ function Question({ question, answer, onSubmit, initialDraft, onDraftChange, act
           <dl className="practice-fields">
             {fields.map(([name, value]) => (
               <div key={name}>
-                <dt>{name}</dt>
+                <dt translate="no">{name}</dt>
                 <dd>{value}</dd>
               </div>
             ))}

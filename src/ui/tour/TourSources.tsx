@@ -26,7 +26,7 @@ export function TourSources({ sources = [], isBrief = false }: Props) {
     <ul className="tour-sources" aria-label={t('Sources')} aria-live="off">
       {sources.map(({ kind, title, publisher, date, url }) => {
         const link = (
-          <a href={url} target="_blank" rel="noreferrer" lang="en">
+          <a href={url} target="_blank" rel="noreferrer" lang="en" translate="no">
             {isBrief ? publisher : title}
           </a>
         )

@@ -52,7 +52,7 @@ export function StateTable({ label, legend, children }: StateTableProps) {
 export function VariableHeader({ name }: { name: string }) {
   const [first, second] = name.split(/(?=[A-Z])/)
   return (
-    <th scope="col" data-variable={name}>
+    <th scope="col" translate="no" data-variable={name}>
       {first}
       <wbr />
       {second}
