@@ -39,7 +39,7 @@ test('a stale read at an isolated follower is flagged and blamed on the option',
   await clickPlay(page)
   const banner = page.getByRole('alert').filter({ hasText: 'Playback stops here' })
   await expect(banner).toContainText('S3 answered C1’s get x with “x is 1”')
-  await expect(banner).toContainText('stale follower reads are on')
+  await expect(banner).toContainText('Stale follower reads are on')
 })
 
 test('a learner is added, shown in the legend and promoted', async ({ page }) => {

@@ -96,20 +96,20 @@ test('describes trace events like simulated ones', () => {
   const notable = sentences.filter((text) => !/heartbeat/.test(text))
   expect(notable).toMatchInlineSnapshot(`
     [
-      "S1 became a candidate in term 1: its election timer ran out. §5.2",
-      "S3 moved to term 1: S1’s vote request has a higher term (1, not 0). §5.1",
-      "S3 voted for S1 in term 1: it had not voted yet, and S1’s log is at least as up to date. §5.2",
-      "S2 moved to term 1: S1’s vote request has a higher term (1, not 0). §5.1",
-      "S2 voted for S1 in term 1: it had not voted yet, and S1’s log is at least as up to date. §5.2",
+      "S1 became a candidate in term 1. Its election timer expired. §5.2",
+      "S3 moved to term 1. S1’s vote request has a higher term (1 > 0). §5.1",
+      "S3 voted for S1 in term 1. It had not voted yet, and S1’s log is at least as up-to-date. §5.2",
+      "S2 moved to term 1. S1’s vote request has a higher term (1 > 0). §5.1",
+      "S2 voted for S1 in term 1. It had not voted yet, and S1’s log is at least as up-to-date. §5.2",
       "S1 was elected leader of term 1 with votes from S3 (2 of 3). §5.2",
-      "S1 appended x←1 as entry 1 of term 1. §5.3",
+      "S1 appended x←1 as entry 1 in term 1. §5.3",
       "S3 appended entry 1 from leader S1. §5.3",
       "S2 appended entry 1 from leader S1. §5.3",
-      "S1 committed entry 1: S1, S2 and S3 have it, and it is of the current term. §5.4.2",
-      "S1 appended x←2 as entry 2 of term 1. §5.3",
-      "S2 became a candidate in term 2: its election timer ran out. §5.2",
-      "S3 moved to term 2: S2’s vote request has a higher term (2, not 1). §5.1",
-      "S3 voted for S2 in term 2: it had not voted yet, and S2’s log is at least as up to date. §5.2",
+      "S1 committed entry 1. S1, S2 and S3 have entry 1, which is from the current term. §5.4.2",
+      "S1 appended x←2 as entry 2 in term 1. §5.3",
+      "S2 became a candidate in term 2. Its election timer expired. §5.2",
+      "S3 moved to term 2. S2’s vote request has a higher term (2 > 1). §5.1",
+      "S3 voted for S2 in term 2. It had not voted yet, and S2’s log is at least as up-to-date. §5.2",
       "S2 was elected leader of term 2 with votes from S3 (2 of 3). §5.2",
     ]
   `)

@@ -23,15 +23,15 @@ test('the causes of a problem are derived from the trace', () => {
     [
       [
         true,
-        "S1 appended x←4 as entry 2 of term 1. §5.3",
+        "S1 appended x←4 as entry 2 in term 1. §5.3",
       ],
       [
         true,
-        "S3 became a candidate in term 2: its election timer ran out. §5.2",
+        "S3 became a candidate in term 2. Its election timer expired. §5.2",
       ],
       [
         true,
-        "S1 stepped down: S3’s vote request has a higher term (2, not 1). §5.1",
+        "S1 stepped down. S3’s vote request has a higher term (2 > 1). §5.1",
         "S1 voted for S3 in term 2. §5.2",
       ],
     ]
