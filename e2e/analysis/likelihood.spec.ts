@@ -11,7 +11,7 @@ import {
 import { expect, test } from '../support/test.ts'
 
 const section = (page: Page) => page.getByRole('region', { name: 'How likely?' })
-const curve = (page: Page) => page.getByRole('region', { name: 'How likely, over time' })
+const curve = (page: Page) => page.getByRole('region', { name: 'Probability over time' })
 const button = (page: Page, name: string) => section(page).getByRole('button', { name, exact: true })
 
 async function start(page: Page): Promise<void> {
@@ -29,19 +29,23 @@ test('the estimate finds when a stale read became unavoidable and links to that 
   await expect(section(page)).toContainText(/\d futures in [\d.]+ s, each simulated up to 2.000.0 ms/)
   await waitForEstimate(page)
   await expect(section(page)).toContainText('All 300 futures from here end in a violation (at least 98 %')
-  await expect(section(page)).toContainText(/It became unavoidable at 363.2 ms: 85.% of the futures before/)
+  await expect(section(page)).toContainText(
+    /The outcome became unavoidable at 363.2 ms: its share of the futures rose from 85.% to/,
+  )
   await button(page, 'at 363.2 ms').click()
   await expect.poll(() => readTimeMs(page)).toBeCloseTo(363.2, 0)
 
   await expect(curve(page)).toContainText('Futures that end in a violation')
   await expect(curve(page)).toContainText(/85.% → /)
-  const point = curve(page).getByRole('button', { name: /^363.2 ms: .* lead to a violation\. Go there$/ })
+  const point = curve(page).getByRole('button', {
+    name: /^363.2 ms: .* lead to a violation\. Jump to this moment$/,
+  })
   await point.focus()
   await page.keyboard.press('End')
-  await expect(curve(page).getByRole('button', { name: /^716.2 ms: it happened/ })).toBeFocused()
+  await expect(curve(page).getByRole('button', { name: /^716.2 ms: the outcome occurred/ })).toBeFocused()
   await page.keyboard.press('Enter')
   await expect.poll(() => readTimeMs(page)).toBeCloseTo(716.2, 0)
-  await expect(section(page)).toContainText('It happened in this run, at 716.2 ms.')
+  await expect(section(page)).toContainText('The outcome occurred in this run at 716.2 ms.')
 
   await section(page)
     .getByText(/moments as a table$/)
@@ -67,7 +71,7 @@ test('a correct cluster has no violations, and choosing another outcome restarts
   await section(page).getByRole('combobox').selectOption({ label: 'two leaders at once' })
   await expect(curve(page)).toContainText('Futures that have two leaders at once')
   await waitForEstimate(page)
-  await expect(section(page)).toContainText('It became unavoidable at 192.0 ms')
+  await expect(section(page)).toContainText('The outcome became unavoidable at 192.0 ms')
 })
 
 test('the estimate can be stopped, and an edit discards its results', async ({ page }) => {

@@ -172,7 +172,7 @@ test('a minority leader’s log is repaired after a partition heals', async ({ p
     await clickPause(page)
     await clusterStage(page).getByRole('button', { name: 'Heal all' }).click()
     // The strikethrough is brief, so step through the events one by one.
-    const struckOut = logGrid(page).getByRole('gridcell', { name: /about to be erased/ })
+    const struckOut = logGrid(page).getByRole('gridcell', { name: /about to be deleted/ })
     await expect(async () => {
       await clickControl(page, 'Next event')
       await expect(struckOut.first()).toBeVisible({ timeout: 100 })

@@ -51,7 +51,7 @@ export function FindViolationDialog() {
     <DialogFrame
       title={t('Find a violation')}
       description={t(
-        'Tries random faults, timings and commands under the current rules, on clusters of several sizes, until a safety property is violated. It also varies settings that correct Raft tolerates, such as message loss. The counterexample is minimized and then opened.',
+        'The search tries random faults, timings and commands under the current rules, on clusters of several sizes, until a safety property is violated. It also varies conditions that a correct Raft implementation tolerates, such as message loss. The counterexample is minimized and then opened.',
       )}
       shape="side"
       footer={<SearchButton kind={kind} onStart={() => startViolationSearch(run, target)} />}
@@ -99,7 +99,7 @@ export function RuleCounterexampleDialog() {
     <DialogFrame
       title={t('What breaks without this rule?')}
       description={t(
-        'Searching a separate cluster in which only this rule is broken. The counterexample is minimized and then opened. Your browser’s Back button returns to your scenario.',
+        'The search uses a separate cluster in which only this rule is broken. The counterexample is minimized and then opened. Use your browser’s Back button to return to your scenario.',
       )}
       shape="side"
       footer={<SearchButton kind={kind} onStart={() => startViolationSearch(run, target, bug)} />}
@@ -239,15 +239,18 @@ function describeStatus({ kind, tried, found, workers }: ViolationSearchState, a
       return joinSentences(
         t('Searching with {workers, plural, one {# worker} other {# workers}}.', { workers }),
         anyBroken
-          ? t('Nothing so far; some rules take a while.')
+          ? t('Nothing found so far. Some rules take a while.')
           : t('No violation so far. A search cannot prove that there is none.'),
       )
     case 'shrinking':
       return joinSentences(
         describeSearchEffort(tried),
         found === null
-          ? t('Minimizing it.')
-          : t('Minimizing it: {from} → {to} interventions.', { from: found.from, to: found.to }),
+          ? t('Minimizing the counterexample.')
+          : t('Minimizing the counterexample: {from} → {to} interventions.', {
+              from: found.from,
+              to: found.to,
+            }),
       )
     case 'stopped':
       return anyBroken

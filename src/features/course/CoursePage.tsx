@@ -36,7 +36,7 @@ function Outages({ done }: { done: readonly string[] }) {
     <>
       <p className="learn-about">
         {t(
-          'Each outage is a simplified model of a public report. See what the operators saw and why Raft behaved that way, then compare the same run with and without the remedy.',
+          'Each outage is a simplified model of a publicly reported incident. See what the operators saw and why Raft behaved that way, then compare the same run with and without the remedy.',
         )}
       </p>
       <Chapter name={t('Outages')} lessons={OUTAGES} done={done} />

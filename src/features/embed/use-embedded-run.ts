@@ -26,7 +26,7 @@ export function useEmbeddedRun(fragment: string, options: EmbedOptions): Embedde
     let run: Run | null = null
     let isCanceled = false
     void loadEmbedContent(fragment, options)
-      .catch(() => t('This could not be loaded. Check your connection, then reload the page.'))
+      .catch(() => t('This content could not be loaded. Check your connection, then reload the page.'))
       .then((content) => {
         if (isCanceled) return
         if (typeof content === 'string') return setResult(content)
@@ -60,7 +60,7 @@ export interface EmbedContent {
   readonly comparison: ComparisonOptions | null
 }
 
-const NO_SCENARIO = t('This frame has no scenario. Copy the embed code again from the Share dialog.')
+const NO_SCENARIO = t('This embed has no scenario. Copy the embed code again from the Share dialog.')
 
 /** Loads the content for a URL fragment. Resolves to a user-facing error message if the fragment is invalid. */
 async function loadEmbedContent(fragment: string, { from }: EmbedOptions): Promise<EmbedContent | string> {

@@ -188,7 +188,7 @@ function LinkPanel({ draft, onClear }: { draft: AssignmentDefinition; onClear: (
       </div>
       <p>
         {t(
-          'Keep the link that you send, because you need it for grading. Any change here makes a different assignment.',
+          'Keep the link that you send, because you will need it for grading. Any change here creates a different assignment.',
         )}
       </p>
       <p>

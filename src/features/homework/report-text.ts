@@ -40,7 +40,7 @@ export const listUncountedFiles = ({ rejected, duplicates }: ClassReport) =>
 export function describeIrregularities(file: GradedFile, { duplicates }: ClassReport): string {
   const { statedScore, grade } = file
   const notes: string[] = []
-  if (statedScore === null) notes.push(t('The file states no score, so it may have been edited.'))
+  if (statedScore === null) notes.push(t('The file contains no score, so it may have been edited.'))
   else if (statedScore !== grade.score)
     notes.push(t('The file claims a score of {statedScore}, so it may have been edited.', { statedScore }))
   if (duplicates.some(({ counted, isIdentical }) => counted === file && !isIdentical))

@@ -68,7 +68,7 @@ const describeLesson = ({ title, chapter, description, thumbnail }: Lesson) => (
   paragraphs:
     chapter === null
       ? [description]
-      : [RAFT_INTRODUCTION, t('This lesson answers one question about it, step by step.')],
+      : [RAFT_INTRODUCTION, t('This lesson answers one question about Raft, step by step.')],
   thumbnail,
 })
 
@@ -112,7 +112,7 @@ function excerpt(text: string): string {
   return joinSentences(...sentences.slice(0, 2))
 }
 
-const LOAD_ERROR_MESSAGE = t('This could not be loaded. Check your connection, then reload the page.')
+const LOAD_ERROR_MESSAGE = t('This content could not be loaded. Check your connection, then reload the page.')
 
 /**
  * Loads a summary of the content at a URL fragment. Returns `null` while loading, or a message on failure.

@@ -249,7 +249,7 @@ function PartRow({ lectureId, index, part, partCount }: PartRowProps) {
           rows={2}
           maxLength={MAX_LECTURE_NOTES_LENGTH}
           aria-label={t('Notes for “{title}”', { title })}
-          placeholder={t('Only you can see these notes, in the speaker window.')}
+          placeholder={t('These notes appear only in the speaker window.')}
           value={part.notes}
           onChange={({ currentTarget }) =>
             updateLecturePart(lectureId, index, {

@@ -21,7 +21,7 @@ export function OutcomeProbabilityChart({ presenting }: { presenting: boolean })
   return (
     <section
       className={presenting ? 'likelihood-curve compact' : 'likelihood-curve'}
-      aria-label={t('How likely, over time')}
+      aria-label={t('Probability over time')}
     >
       <p className="likelihood-legend">
         {MONTE_CARLO_OUTCOME_TEXT[outcome].legend}
@@ -87,7 +87,9 @@ function Plot() {
             data-probability={point.probability}
             data-turning-point={point.events === turningPoint?.after.events ? '' : undefined}
             tabIndex={i === tabStop ? 0 : -1}
-            aria-label={t('{description}. Go there', { description: describePoint(point, outcome) })}
+            aria-label={t('{description}. Jump to this moment', {
+              description: describePoint(point, outcome),
+            })}
             title={describePoint(point, outcome)}
             onKeyDown={move}
             onFocus={() => setFocused(i)}
@@ -110,7 +112,7 @@ function describePoint(
   outcome: MonteCarloOutcomeKind,
 ): string {
   const time = formatMillisWithoutUnit(at)
-  if (hasOccurred) return t('{time} ms: it happened', { time })
+  if (hasOccurred) return t('{time} ms: the outcome occurred', { time })
   return t('{time} ms: {percentage} of {count} futures lead to {outcome}', {
     time,
     percentage: formatProbability(probability),

@@ -100,14 +100,14 @@ export function OutcomeProbabilityPanel() {
           <EstimateTable />
           <p className="safety-explanation">
             {t(
-              'The curve above the timeline shows the share of futures from each moment that have this outcome. The shaded band is the 95 % confidence interval. Click a point to jump to that moment.',
+              'The curve above the timeline shows, for each moment, the share of simulated futures that have this outcome. The shaded band is the 95 % confidence interval. Click a point to jump to that moment.',
             )}
           </p>
         </>
       )}
       <p className="safety-explanation">
         {t(
-          'From several moments in the run, the scenario is continued a few hundred times, each time with a different seed. Random choices made by then, such as running timers and messages in flight, are kept; all later ones are made afresh. The scenario’s own interventions still apply.',
+          'Starting from several moments in the run, the simulator continues the scenario a few hundred times, each time with a different seed. It keeps the random choices already made, such as running timers and messages in flight, and draws new values for all later ones. The scenario’s own interventions still apply.',
         )}
       </p>
     </section>
@@ -170,7 +170,9 @@ function CurrentEstimate() {
   if (point.hasOccurred)
     return (
       <p className="likelihood-here">
-        {tRich('<b>It happened</b> in this run, at {time} ms.', { time: formatMillisWithoutUnit(point.at) })}
+        {tRich('<b>The outcome occurred</b> in this run at {time} ms.', {
+          time: formatMillisWithoutUnit(point.at),
+        })}
       </p>
     )
   const { low, high } = wilsonConfidenceInterval(point.hits, point.trialCount)
@@ -200,7 +202,7 @@ function TurningPointSummary() {
     return isDone ? (
       <p>
         {isCertain
-          ? t('It happened in every simulated future, from the very start.')
+          ? t('The outcome occurred in every simulated future, from the very start.')
           : t('The probability does not rise sharply at any point.')}
       </p>
     ) : null
@@ -223,11 +225,11 @@ function TurningPointSummary() {
       <p>
         {unavoidable
           ? tRich(
-              'It became unavoidable {isExact, select, true {<link>at {end} ms</link>} other {between {start} ms and <link>{end} ms</link>}}: <b>{before}</b> of the futures before, <b>{after}</b> after.',
+              'The outcome became unavoidable {isExact, select, true {<link>at {end} ms</link>} other {between {start} ms and <link>{end} ms</link>}}: its share of the futures rose from <b>{before}</b> to <b>{after}</b>.',
               values,
             )
           : tRich(
-              'Its probability rose most {isExact, select, true {<link>at {end} ms</link>} other {between {start} ms and <link>{end} ms</link>}}: <b>{before}</b> of the futures before, <b>{after}</b> after.',
+              'The probability rose most {isExact, select, true {<link>at {end} ms</link>} other {between {start} ms and <link>{end} ms</link>}}, from <b>{before}</b> to <b>{after}</b>.',
               values,
             )}
       </p>

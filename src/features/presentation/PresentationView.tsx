@@ -239,5 +239,5 @@ function PresentationFooter({ typedStep }: FooterProps) {
 
 function openNotes(): void {
   if (!openSpeakerWindow())
-    showToast(t('The browser did not open the window. Allow pop-up windows for this page.'), 'bad')
+    showToast(t('The browser blocked the window. Allow pop-ups for this page.'), 'bad')
 }

@@ -148,7 +148,7 @@ function ComparisonFooter({ children }: PropsWithChildren) {
           label={playing ? t('Pause') : t('Play')}
           disabledReason={
             isOver && !playing
-              ? t('Both runs end here, because something happened that Raft rules out.')
+              ? t('Both runs end here because something happened that Raft does not allow.')
               : null
           }
         >
@@ -185,9 +185,7 @@ function DifferenceButtons() {
       )}
       <Button
         disabledReason={
-          goal === undefined
-            ? t('No more differences have been found yet. Keep playing to look for more.')
-            : null
+          goal === undefined ? t('No further differences so far. Keep playing to look for more.') : null
         }
         onClick={() => goal !== undefined && seekToDifference(comparison, goal)}
       >

@@ -72,7 +72,7 @@ function LogEditor({ question, draft, onChange }: Props<AppendQuestion>) {
   const length = draft.length - 1
   const maxLength = getPracticeServer(question.cluster, question.follower).log.length + entries.length
   return (
-    <Group legend={t('Edit the log in the “Your answer” row if it changes')}>
+    <Group legend={t('If the log changes, edit it in the “Your answer” row')}>
       <Button disabled={length === 0} onClick={() => onChange?.(draft.slice(0, -1))}>
         {t('Delete last entry')}
       </Button>

@@ -36,7 +36,7 @@ export function LessonSummary({ lesson, answers, onRetry }: Props) {
     <div className="lesson-summary">
       {total > 0 && <h2>{t('Your score: {score} of {total}', { score, total })}</h2>}
       {onRetry !== undefined && questions.some(({ isAnswered }) => !isAnswered) && (
-        <p>{t('To complete this lesson, answer every question without showing its answer first.')}</p>
+        <p>{t('To complete this lesson, answer every question without revealing the answer first.')}</p>
       )}
       {total > 0 && (
         <ol className="lesson-results" aria-label={t('Results')}>

@@ -247,7 +247,7 @@ function ElectionResults() {
     <>
       <h2>{formatElectionWinnersHeading(electionForecasts)}</h2>
       <p className="question-hint">
-        <TourMarkupText text={t('Each server ran for election in a separate copy of this cluster.')} />
+        <TourMarkupText text={t('Each server started an election in a separate copy of this cluster.')} />
       </p>
       <ul className="question-results">
         {electionForecasts

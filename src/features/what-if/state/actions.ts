@@ -40,7 +40,7 @@ export function keepWhatIfScenario({ original, variant }: RunComparison): void {
     },
   )
   endComparison()
-  showToast(t('“What if” is now your scenario.'), 'plain', {
+  showToast(t('The “What if” run is now your scenario.'), 'plain', {
     label: t('Undo'),
     run: () => undoEdit(original),
   })

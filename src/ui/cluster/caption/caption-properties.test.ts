@@ -137,9 +137,9 @@ const CAPTION_ORACLES: readonly Oracle[] = [
   [/It is not committed yet/, (m) => !isCommitted(m)],
   [/It is now committed/, isCommitted],
   [/A majority has now stored it/, (m) => majority(m, m.self, ({ disk }) => hasEntry(m, disk.log))],
-  [/It is waiting for the disk/, (m) => !hasEntry(m, m.self.disk.log)],
+  [/It is waiting to be written/, (m) => !hasEntry(m, m.self.disk.log)],
   [
-    /a leader was elected after/,
+    /another leader was elected after/,
     (m) =>
       !isCurrentLeader(m, m.self) ||
       m.world.hosts.some(({ server }) => lastTerm(server.log) > entryOf(m).term),

@@ -86,7 +86,7 @@ test('an entry stays committed when the only server that knew it crashes', () =>
 test('messages are reported as sent only once the disk has released them', () => {
   const slowDisk = scriptItemAt(100, { kind: 'SetDisk', server: 1, latency: 80_000 })
   const { caption, events } = play(185, 3, slowDisk)
-  expect(caption).toContain('It is waiting for the disk.')
+  expect(caption).toContain('It is waiting to be written to disk.')
   const sinceAppend = events.slice(events.indexOf('S1 appended'))
   expect(sinceAppend).toContain('S1 queued entry 1 for S2')
   expect(sinceAppend).not.toContain('S1 sent')

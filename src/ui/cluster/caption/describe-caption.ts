@@ -273,7 +273,7 @@ function currentDetail(fact: Fact, frame: Frame): string | null {
       if (frame.safety.wasConfigurationForced)
         return t('Raft’s guarantee does not cover a forced configuration.')
       if (frame.settings.replyBeforeFsync || frame.servers.some(({ cache }) => cache !== null))
-        return t('Raft’s guarantee assumes that servers sync before they reply.')
+        return t('Raft’s guarantee assumes that servers flush to disk before they reply.')
       return frame.safety.serversWithDataLoss.length > 0
         ? t('Raft’s guarantee assumes that no disk fails.')
         : null
@@ -295,11 +295,11 @@ function describeReplication(entry: { server: ServerId; index: LogIndex; term: T
     frame.servers.some(({ lastTerm }) => lastTerm > term) ||
     runningLeaders(frame.servers).some(({ currentTerm }) => currentTerm > term)
   )
-    return t('But a leader was elected after {server}.', { server: formatNodeName(id) })
+    return t('But another leader was elected after {server}.', { server: formatNodeName(id) })
   if (writing !== null && writing.durableIndex < index && !frame.settings.parallelWrite)
     return stalledUntil === null
-      ? t('It is waiting for the disk.')
-      : t('It is waiting for the disk, which has stalled.')
+      ? t('It is waiting to be written to disk.')
+      : t('It is waiting to be written, but the disk has stalled.')
   // By Log Matching (§5.3), a log that ends in this term at or after the index contains the entry.
   const holders = frame.servers.filter(({ lastTerm, lastIndex }) => lastTerm === term && lastIndex >= index)
   const stores = (voter: ServerId) =>

@@ -245,7 +245,7 @@ function EmptyState({ frame }: { frame: Frame }) {
       <div className="panel-empty">
         <p>
           <b>{t('No events yet.')}</b>
-          {t('Each server waits for a random time. The first one to time out starts an election.')}
+          {t('Each server waits a random amount of time. The first one to time out starts an election.')}
         </p>
         <Button small onClick={() => seekToEvent(run, frame.events + 1)}>
           {t('Go to the first event')}

@@ -199,7 +199,7 @@ function MessagePicker({ frame }: { frame: Frame }) {
   }
   return (
     <div className="inspector-choice">
-      <p>{t('Choose a message, here or on the stage.')}</p>
+      <p>{t('Select a message here or in the diagram.')}</p>
       <ol className="upcoming-list" aria-label={t('Messages in flight')}>
         {messages.map((next) => (
           <UpcomingEventRow key={next.flight.serial} next={next} script={script} selected={false} />

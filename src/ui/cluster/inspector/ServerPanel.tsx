@@ -127,7 +127,7 @@ function ServerPicker({ frame }: { frame: Frame }) {
       <div className="panel-empty">
         <p>
           <b>{t('No server is selected.')}</b>
-          {t('Choose one here or on the stage to see its state and act on it.')}
+          {t('Select one here or in the diagram to see its state and actions.')}
         </p>
         <span className="panel-actions">
           {frame.servers.map(({ id }) => (

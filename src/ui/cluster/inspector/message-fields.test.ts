@@ -125,5 +125,5 @@ test('a busy leader’s ClientReply is not described as a redirect', () => {
     result: null,
     upTo: logIndex(0),
   } as const
-  expect(textOf(reply)).toContain('none: not now')
+  expect(textOf(reply)).toContain('none: temporarily unavailable')
 })

@@ -41,7 +41,7 @@ function kindSpecificFields(message: Message): MessageField[] {
       return [
         field('term', message.term),
         field('voteGranted', message.voteGranted),
-        field('requestTerm', message.requestTerm, t('the term of the request it answers')),
+        field('requestTerm', message.requestTerm, t('the term of the matching request')),
       ]
     case 'AppendEntries':
       return [
@@ -89,7 +89,7 @@ function kindSpecificFields(message: Message): MessageField[] {
         field('lastIncludedIndex', message.lastIncludedIndex),
         field('received', message.received, t('bytes so far')),
         field('done', message.done),
-        field('rpcId', message.rpcId, t('the request it answers')),
+        field('rpcId', message.rpcId, t('the matching request')),
         field('requestTerm', message.requestTerm, t('the term of that request')),
       ]
     case 'TimeoutNow':
@@ -121,7 +121,7 @@ function kindSpecificFields(message: Message): MessageField[] {
     case 'ClientReply':
       return [
         field('result', describeResult(message)),
-        field('serial', message.serial, t('the command it answers')),
+        field('serial', message.serial, t('the matching command')),
         ...(message.result === null ? [] : [field('upTo', message.upTo, t('the last entry it reflects'))]),
       ]
     default:
@@ -134,7 +134,7 @@ function appendReplyFields(message: Message & { kind: 'AppendEntriesReply' }): M
   const fields = [
     field('term', term),
     field('success', success),
-    field('rpcId', rpcId, t('the request it answers')),
+    field('rpcId', rpcId, t('the matching request')),
     field('requestTerm', requestTerm, t('the term of that request')),
     field('prevLogIndex', prevLogIndex, t('from that request')),
   ]
@@ -166,7 +166,7 @@ const snapshotFields = ({ store, sessions, configuration }: Snapshot): MessageFi
 
 function describeResult({ result, leader, from }: ClientReply): string {
   if (result === null)
-    return leader === from ? t('none: not now, retry later') : t('none: it is not the leader')
+    return leader === from ? t('none: temporarily unavailable, retry later') : t('none: it is not the leader')
   switch (result.kind) {
     case 'Done':
       return t('done')

@@ -154,7 +154,7 @@ const STATUS_LABELS: Readonly<Record<CellStatus, string>> = {
   committed: t('committed'),
   open: t('not committed here'),
   'open unknown': t('commitIndex unknown'),
-  doomed: t('about to be erased'),
+  doomed: t('about to be deleted'),
 }
 
 const payloadText = (payload: EntryPayload): string =>
@@ -197,7 +197,7 @@ function describeCell(props: CellProps): string {
     term === 0 ? t('term unknown') : t('term {term}', { term }),
     STATUS_LABELS[status],
     !isWritten && t('not on its disk yet'),
-    isRetained && t('retained behind the snapshot'),
+    isRetained && t('covered by the snapshot but retained'),
     isHighlighted && highlightLabel,
   )
 }

@@ -94,7 +94,7 @@ function SpeedMenu() {
           <Menu.RadioItem key={speed} className="menu-item" value={speed} closeOnClick>
             {speed === 1 ? t('1× (real time)') : formatPlaybackSpeed(speed)}
             <Menu.RadioItemIndicator className="menu-indicator">✓</Menu.RadioItemIndicator>
-            {speed === 'auto' && <small>{t('Slows down for messages that matter')}</small>}
+            {speed === 'auto' && <small>{t('Slows down for important messages')}</small>}
           </Menu.RadioItem>
         ))}
       </Menu.RadioGroup>

@@ -28,8 +28,8 @@ const ICON_MESSAGES: Readonly<Record<TimelineEventIconKind, string>> = {
 
 /** Notes added to a message's tooltip when an imported trace does not record its sending or its arrival. */
 const UNSEEN_NOTES = {
-  sending: t('no line shows that it was sent'),
-  arrival: t('no line shows that it arrived'),
+  sending: t('the trace does not show it being sent'),
+  arrival: t('the trace does not show it arriving'),
 }
 
 /**

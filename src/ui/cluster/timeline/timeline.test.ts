@@ -451,7 +451,7 @@ describe('message lines', () => {
         y2: middle,
       },
     )
-    expect(formatTimelineTooltip(0, null, null, unsent)).toContain('no line shows that it was sent')
+    expect(formatTimelineTooltip(0, null, null, unsent)).toContain('the trace does not show it being sent')
   })
 
   test('a client’s message is a stub at the server’s lane', () => {

@@ -79,7 +79,7 @@ function EmptyState() {
           <p>
             <b>{t('Nothing is scheduled.')}</b>
             {t(
-              'No message is in flight and no timer is running. Restart or resume a server, or send a command.',
+              'No messages are in flight and no timers are running. Restart or resume a server, or send a command.',
             )}
           </p>
         </div>

@@ -65,6 +65,6 @@ function describeMarks({ reference, rows }: StateMachineComparison): string {
       server: formatServerName(reference.id),
     })
   return rows.some(({ server }) => server.snapshot !== null)
-    ? t('A store is lost in a crash and rebuilt from the snapshot and the log.')
-    : t('A store is lost in a crash and rebuilt from the log.')
+    ? t('The key-value store is lost in a crash and rebuilt from the snapshot and the log.')
+    : t('The key-value store is lost in a crash and rebuilt from the log.')
 }

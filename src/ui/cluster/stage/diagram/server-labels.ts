@@ -47,9 +47,9 @@ export function describeServerForScreenReader(source: ServerLabelSource): string
 }
 
 const VOTER_SET_LABELS: Partial<Readonly<Record<MembershipStatus, string>>> = {
-  old: t('votes in the old set'),
-  new: t('votes in the new set'),
-  both: t('votes in the old and the new set'),
+  old: t('votes in the old configuration'),
+  new: t('votes in the new configuration'),
+  both: t('votes in both the old and new configurations'),
 }
 
 function describeLog({ lastIndex, commitIndex, unknown = [] }: ServerViewModel): string {

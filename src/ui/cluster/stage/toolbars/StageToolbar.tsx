@@ -133,7 +133,11 @@ const TOOL_CONTENT: Readonly<Record<Exclude<ClusterDiagramTool, 'select'>, React
   crash: <CrashControls />,
   timeout: <p>{t('Click a server to make it start an election now.')}</p>,
   point: (
-    <p>{t('Click the servers, links, messages or log entries to highlight. Click again to remove one.')}</p>
+    <p>
+      {t(
+        'Click servers, links, messages or log entries to highlight them. Click again to remove a highlight.',
+      )}
+    </p>
   ),
   partition: <PartitionControls />,
   command: <ClientCommand />,
@@ -201,7 +205,7 @@ function PartitionControls() {
   const chosen = toPartitionGroups(groups)
   const text =
     chosen === null
-      ? t('Click the servers on one side.')
+      ? t('Click the servers on one side of the partition.')
       : chosen.map((side) => side.map(formatNodeName).join(' ')).join(' | ')
   return (
     <>
@@ -242,8 +246,8 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
       <Button
         small
         variant={changed ? 'plain' : 'primary'}
-        disabledReason={next === null ? t('A cluster has at most nine servers.') : null}
-        title={t('It starts with an empty log and joins the cluster')}
+        disabledReason={next === null ? t('A cluster can have at most nine servers.') : null}
+        title={t('The new server starts with an empty log and joins the cluster')}
         onClick={() => add('voter')}
       >
         <Plus aria-hidden="true" />
@@ -251,8 +255,8 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
       </Button>
       <Button
         small
-        disabledReason={next === null ? t('A cluster has at most nine servers.') : null}
-        title={t('It receives the log, but has no vote until you promote it')}
+        disabledReason={next === null ? t('A cluster can have at most nine servers.') : null}
+        title={t('A learner receives the log but cannot vote until you promote it')}
         onClick={() => add('learner')}
       >
         {t('Add learner')}
