@@ -18,7 +18,7 @@ test('logs can be analyzed, replayed and edited', async ({ page }) => {
   await page.goto('/#/learn')
   await page.getByRole('link', { name: 'Log board' }).click()
   await expect(answers(page)).toContainText('A correct cluster can reach this state', WORKER_STARTUP)
-  await expect(answers(page)).toContainText('S4 loses. S1, S2 and S3 are more up-to-date.')
+  await expect(answers(page)).toContainText('S4 loses. S1, S2 and S3 have more up-to-date logs.')
   await expect(answers(page)).toContainText(
     'If S5 restarts, it can win with votes from S2, S3 and S4 and overwrite the entry.',
   )
@@ -138,7 +138,7 @@ test('a puzzle explains wrong answers and is marked as solved', async ({ page })
   await userAnswers.getByRole('button', { name: 'Check answers' }).click(WORKER_STARTUP)
   await expect(userAnswers.getByRole('list', { name: 'Reasons' }).getByRole('listitem')).toHaveText([
     'S2 wins. S3 votes for it.',
-    'S3 loses. S1 and S2 are more up-to-date.',
+    'S3 loses. S1 and S2 have more up-to-date logs.',
     'Entry 2 is definitely committed. Every run that produces these logs commits it.',
   ])
   await pick('Try again')

@@ -125,9 +125,9 @@ test('one click on a rule opens its counterexample, and Back returns to the scen
 test('for a trace, the panel marks only the violated rule', async ({ page }) => {
   await page.goto('/#/trace')
   await page.getByRole('button', { name: 'Try an example' }).click()
-  await expect(page.getByRole('region', { name: 'Now' })).toContainText('breaks a safety rule')
+  await expect(page.getByRole('region', { name: 'Now' })).toContainText('violates a safety rule')
   await openPanelTab(page, 'Algorithm')
-  await expect(decidingRule(page)).toContainText('2b. Refuse if its log is less up-to-date.')
+  await expect(decidingRule(page)).toContainText('2b. Refuse if the candidate’s log is less up-to-date.')
   await expect(panel(page).locator('[data-evaluated]')).toHaveCount(1)
   await expect(panel(page).getByRole('button', { name: /^Breakpoint/ })).toHaveCount(0)
   await expectNoAxeViolations(page, 'the rule that a trace violates', '.algorithm')

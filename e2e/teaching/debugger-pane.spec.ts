@@ -83,6 +83,6 @@ test('a presented trace shows the rule that it breaks', async ({ page }) => {
   await expect(serverButton(page, 1)).toBeVisible({ timeout: 15_000 })
   await page.keyboard.press('p')
   await paneButton(page).click()
-  await expect(pane(page).getByRole('heading', { name: /breaks a rule$/ })).toBeVisible()
+  await expect(pane(page).getByRole('heading', { name: /violates a rule$/ })).toBeVisible()
   await expect(pane(page).getByRole('img', { name: 'Broken:' })).toBeVisible()
 })

@@ -47,11 +47,11 @@ test('describes a problem, its repetitions and its consequences', () => {
     'Line 4: S2 voted for S3, though its own log is more up-to-date. §5.4.1',
     '  S2’s log ends with entry 2 from term 1. S3’s log ends with entry 1 from term 1.',
     expect.stringMatching(/^ {2}In the RequestVote handler, compare lastLogTerm first/),
-    '  It happens again: Line 6.',
-    '  It led to this:',
+    '  Later occurrences: Line 6.',
+    '  This led to:',
     '    Line 8: S1 and S3 both acted as leader in term 2. Fig. 3',
   ])
-  expect(lines).toContain('Line 5: It is neither a JSON object nor a known log line.')
+  expect(lines).toContain('Line 5: The line is neither a JSON object nor in a known log format.')
   expect(lines.at(-1)).toBe('This trace violates a Raft safety rule.')
 })
 

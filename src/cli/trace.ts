@@ -155,8 +155,8 @@ function formatFinding(trace: ParsedTrace, finding: ReportedTraceProblem): strin
     ...indent([
       detail,
       hint,
-      ...(again.length > 0 ? [`It happens again: ${formatTraceLines(trace, again)}.`] : []),
-      ...(then.length > 0 ? ['It led to this:', ...indent(listFirstFew(then, headline))] : []),
+      ...(again.length > 0 ? [`Later occurrences: ${formatTraceLines(trace, again)}.`] : []),
+      ...(then.length > 0 ? ['This led to:', ...indent(listFirstFew(then, headline))] : []),
     ]),
   ]
 }

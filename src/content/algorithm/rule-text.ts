@@ -53,10 +53,10 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
   'appendEntries.commit': rule(t('5. Advance commitIndex toward leaderCommit.'), '§5.3'),
 
   'requestVote.term': rule(t('1. Refuse a candidate from an older term.'), '§5.1'),
-  'requestVote.votedFor': rule(t('2a. Refuse if this term’s vote went to someone else.'), '§5.2', {
+  'requestVote.votedFor': rule(t('2a. Refuse if this term’s vote went to another server.'), '§5.2', {
     without: 'vote-twice',
   }),
-  'requestVote.upToDate': rule(t('2b. Refuse if its log is less up-to-date.'), '§5.4.1', {
+  'requestVote.upToDate': rule(t('2b. Refuse if the candidate’s log is less up-to-date.'), '§5.4.1', {
     without: 'vote-without-comparing',
     alsoBrokenBy: ['ignore-snapshot-boundary'],
   }),
@@ -167,7 +167,7 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
     alsoBrokenBy: ['count-minority', 'drifting-clocks'],
   }),
   'read.start': rule(t('Save commitIndex as the readIndex, and send heartbeats.'), 'Thesis §6.4', READ_INDEX),
-  'read.confirm': rule(t('Answer once a majority confirms the leader.'), 'Thesis §6.4', {
+  'read.confirm': rule(t('Answer once a majority confirms leadership.'), 'Thesis §6.4', {
     ...QUORUM,
     isEnabled: ({ reads, followerReads }) => reads !== 'log' || followerReads === 'readIndex',
     without: 'read-locally',

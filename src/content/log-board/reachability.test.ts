@@ -42,7 +42,7 @@ test('Figure 8 (c): an entry is on a majority, but it is not committed', async (
     'S1 wins. S2, S3 and S4 vote for it.',
     'S2 wins. S3 and S4 vote for it.',
     'S3 wins. S2 and S4 vote for it.',
-    'S4 loses. S1, S2 and S3 are more up-to-date.',
+    'S4 loses. S1, S2 and S3 have more up-to-date logs.',
     'S5 is down. It cannot request votes.',
   ])
   expect(analysis.commitStatuses.map((log) => log.join(' '))).toEqual([
@@ -53,7 +53,7 @@ test('Figure 8 (c): an entry is on a majority, but it is not committed', async (
     'maybe maybe no',
   ])
   expect(describeLeaderHistory(analysis.history)).toBe('S2 led term 1. S1 led terms 2 and 4. S5 led term 3.')
-  expect(summarizeRunThatProducesLogs(analysis)).toContain('The run takes 4 elections and 5 new entries.')
+  expect(summarizeRunThatProducesLogs(analysis)).toContain('The run involves 4 elections and 5 new entries.')
   expect(buildScenarioProducingLogs(analysis.replay).script.length).toBeLessThanOrEqual(15)
   expect(buildScenarioProducingLogs(analysis.replay).stops.map(({ text }) => text)).toEqual([
     '**S2 is the leader of term 1.** S1 and S3 voted for it. It appends entries 1–2. It replicates its log to S1, S3, S4 and S5.',
@@ -79,7 +79,7 @@ test.each([
   ],
   [
     '2\n1 2\n-',
-    'Term 2 begins at index 1 on S1, but at index 2 on S2. That would take two leaders, and a term has at most one. Election Safety §5.2',
+    'Term 2 begins at index 1 on S1, but at index 2 on S2. That would require two leaders, but a term has at most one. Election Safety §5.2',
   ],
   [
     '1\n2\n3',

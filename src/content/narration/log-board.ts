@@ -128,7 +128,7 @@ export function explainUnreachableLogs(reason: UnreachableLogsReason): Explanati
       const values = { term: reason.term, server, index, other, otherIndex: otherCell.index }
       const sentences = [
         t('Term {term} begins at index {index} on {server}, but at index {otherIndex} on {other}.', values),
-        t('That would take two leaders, and a term has at most one.'),
+        t('That would require two leaders, but a term has at most one.'),
       ]
       return { sentences, name: t('Election Safety'), rule: '§5.2' }
     }
@@ -364,7 +364,7 @@ export function describeElectionResultFromLogs(
           count: running,
           total,
         })
-      : t('{servers} {count, plural, one {is} other {are}} more up-to-date.', {
+      : t('{servers} {count, plural, one {has a more up-to-date log} other {have more up-to-date logs}}.', {
           servers: formatNodeList(newer),
           count: newer.length,
         })
@@ -391,7 +391,7 @@ export function describeWhetherEntryIsSafe(
   if (status === 'yes')
     return { verdict: t('It is safe.'), reason: t('It is committed, so every future leader will have it.') }
   if (loss === null)
-    return { verdict: '', reason: t('Every server that can win an election now has this entry.') }
+    return { verdict: '', reason: t('Every server that can currently win an election has this entry.') }
   const stored = t('It is stored on {count} of {total} servers.', { count: holders, total })
   return { verdict: t('It is not safe.'), reason: joinSentences(stored, describeEntryLoss(loss)) }
 }
@@ -430,9 +430,9 @@ export function summarizeRunThatProducesLogs({ history }: ReachableLogsAnalysis)
   return joinSentences(
     describeLeaderHistory(history),
     entries === 0
-      ? t('The run takes {elections, plural, one {# election} other {# elections}}.', { elections })
+      ? t('The run involves {elections, plural, one {# election} other {# elections}}.', { elections })
       : t(
-          'The run takes {elections, plural, one {# election} other {# elections}} and {entries, plural, one {# new entry} other {# new entries}}.',
+          'The run involves {elections, plural, one {# election} other {# elections}} and {entries, plural, one {# new entry} other {# new entries}}.',
           { elections, entries },
         ),
   )

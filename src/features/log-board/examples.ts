@@ -19,10 +19,10 @@ export const LOG_BOARD_EXAMPLES = [
   },
   {
     name: t('Figure 8 (a)'),
-    about: t('S1 leads term 2 and replicates its entry to S2.'),
+    about: t('S1, the leader of term 2, replicates its entry to S2.'),
     logs: '12t2L.12.1.1.1',
   },
-  { name: t('Figure 8 (b)'), about: t('S1 is down. S5 leads term 3.'), logs: '12d.12.1.1.13t3L' },
+  { name: t('Figure 8 (b)'), about: t('S1 is down. S5 is the leader of term 3.'), logs: '12d.12.1.1.13t3L' },
   {
     name: t('Figure 8 (c)'),
     about: t('An entry from an earlier term reaches a majority.'),

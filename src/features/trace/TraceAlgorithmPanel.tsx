@@ -53,7 +53,7 @@ export function TraceAlgorithmPanel() {
           <>
             <h2>
               {problem.severity === 'problem'
-                ? t('{line} breaks a rule', { line })
+                ? t('{line} violates a rule', { line })
                 : t('{line} has a warning', { line })}
             </h2>
             <p>{problem.sentence}</p>

@@ -92,11 +92,11 @@ function ProblemCard({ problem, result, isFirst }: ProblemCardProps) {
       <TraceExcerpt line={line} result={result} field={problem.field} />
       <p className="trace-hint">{hint}</p>
       {again.length > 0 && (
-        <p>{t('It happens again: {lines}.', { lines: formatTraceLines(result, again) })}</p>
+        <p>{t('Later occurrences: {lines}.', { lines: formatTraceLines(result, again) })}</p>
       )}
       {then.length > 0 && (
-        <section className="trace-consequences" aria-label={t('What it led to')}>
-          <p>{t('It led to this:')}</p>
+        <section className="trace-consequences" aria-label={t('Consequences')}>
+          <p>{t('This led to:')}</p>
           {shown.map((other) => (
             <details key={`${other.line} ${other.sentence}`}>
               <summary>

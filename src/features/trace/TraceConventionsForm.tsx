@@ -39,7 +39,7 @@ export function TraceConventionsForm({ trace, result }: { trace: LoadedTrace; re
       <p>{t('This is how your trace was read. Correct anything that is wrong, then check it again.')}</p>
       {runStarts.length > 1 && (
         <p>
-          {t('Its {count} runs begin here: {lines}.', {
+          {t('The trace contains {count} runs, which begin here: {lines}.', {
             count: runStarts.length,
             lines: formatTraceLines(result, runStarts),
           })}

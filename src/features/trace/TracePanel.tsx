@@ -137,11 +137,11 @@ function ProblemDetails({ problem, events }: ProblemDetailsProps) {
   return (
     <>
       {again.length > 0 && (
-        <p>{t('It happens again: {lines}.', { lines: formatTraceLines(metadata, again) })}</p>
+        <p>{t('Later occurrences: {lines}.', { lines: formatTraceLines(metadata, again) })}</p>
       )}
       {consequences.length > 0 && (
-        <section aria-label={t('What it led to')}>
-          <h3>{t('What it led to')}</h3>
+        <section aria-label={t('Consequences')}>
+          <h3>{t('Consequences')}</h3>
           <LineList lines={consequences.slice(0, MAX_CONSEQUENCES)} />
           {consequences.length > MAX_CONSEQUENCES && (
             <p>{t('… and {count, number} more', { count: consequences.length - MAX_CONSEQUENCES })}</p>

@@ -16,7 +16,7 @@ export function TracePicker({ isFirst }: { isFirst: boolean }) {
       {isFirst && (
         <p>
           {tRich(
-            '<b>Drop a trace of your Raft here.</b> See which rule it breaks first, and on which line. You can also drop one file per server, or gzip files.',
+            '<b>Drop a trace of your Raft here.</b> See which rule it violates first, and on which line. You can also drop one file per server, or gzip files.',
           )}
         </p>
       )}
@@ -73,7 +73,7 @@ function checkText(text: string): void {
 async function checkClipboard(): Promise<void> {
   const text = await navigator.clipboard?.readText?.().catch(() => null)
   if (text === undefined || text === null)
-    showToast(t('The browser does not allow this button to paste. Press Ctrl+V.'))
+    showToast(t('The browser blocked access to the clipboard. Press Ctrl+V to paste.'))
   else checkText(text)
 }
 

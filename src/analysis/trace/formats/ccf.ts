@@ -10,12 +10,12 @@ export class CcfTraceReader implements TraceLineReader {
   readonly json = (object: object): LineParseResult => {
     const line = new JsonFieldReader(object)
     const tag = line.text('tag')
-    if (tag !== 'raft_trace') return tag === undefined ? { why: t('It is not a raft_trace line.') } : null
+    if (tag !== 'raft_trace') return tag === undefined ? { why: t('This is not a raft_trace line.') } : null
     const event = line.inside('msg')
     const state = event?.inside('state')
     const node = state?.text('nodeid')
     if (event === undefined || state === undefined || node === undefined)
-      return { why: t('It has no state.') }
+      return { why: t('The line has no state.') }
     const packet = event.inside('packet')
     const [term, lastIndex] = [state.number('currentview'), state.number('lastidx')]
     const name = event.text('function') ?? ''

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { TraceParser } from './parser.ts'
 
 const EVENT = '{"node":1,"event":"state","term":1}'
-const WHY = 'It is longer than 10,000,000 characters.'
+const WHY = 'The line is longer than 10,000,000 characters.'
 
 function parseWithLongLine(before: string, after: string) {
   const parser = new TraceParser()

@@ -36,7 +36,7 @@ export function locateTraceLine({ files }: Pick<ParsedTrace, 'files'>, line: num
 const MAX_LINE_LENGTH = 10_000_000
 /** An upper bound on terms and indexes. Larger numbers come from corrupt lines. */
 const MAX_TERM_OR_INDEX = 1e12
-const NOT_JSON = { why: t('It is neither a JSON object nor a known log line.') }
+const NOT_JSON = { why: t('The line is neither a JSON object nor in a known log format.') }
 
 /** A streaming trace parser that detects the format. Call `write` with each chunk of text, then `end`. */
 export class TraceParser {
@@ -88,7 +88,7 @@ export class TraceParser {
     this.line++
     if (typeof line === 'string' && line.length > MAX_LINE_LENGTH)
       return this.skip(
-        t('It is longer than {limit, number} characters.', { limit: MAX_LINE_LENGTH }),
+        t('The line is longer than {limit, number} characters.', { limit: MAX_LINE_LENGTH }),
         findNodeNames(line),
       )
     const content = typeof line === 'string' ? (parseJsonObject(line.trim()) ?? line.trim()) : line
@@ -98,7 +98,7 @@ export class TraceParser {
       return this.skip(parsed.why, typeof content === 'string' ? findNodeNames(content) : [])
     const { node } = parsed
     if (!hasValidNumbers(parsed))
-      return this.skip(t('A term or index in it is not an integer, or is too large.'), [node])
+      return this.skip(t('A term or index on this line is not an integer or is too large.'), [node])
     if (!this.nodes.has(node) && this.nodes.size === MAX_TRACE_SERVERS)
       return this.skip(t('A trace can name at most {limit} servers.', { limit: MAX_TRACE_SERVERS }), [])
     const followsGap = this.damaged.delete(node) || parsed.followsGap === true
@@ -148,7 +148,7 @@ function readWith(reader: TraceLineReader, content: string | object): LineParseR
   } catch (error) {
     // `JSON.parse` accepts nesting that overflows the stack in `JSON.stringify`. Firefox calls that an InternalError.
     if (error instanceof Error && ['RangeError', 'InternalError'].includes(error.name))
-      return { why: t('A value in it is too large or too deeply nested.') }
+      return { why: t('A value on this line is too large or too deeply nested.') }
     throw error
   }
 }

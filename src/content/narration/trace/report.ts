@@ -124,7 +124,7 @@ export function describeTraceFinding<Rule extends TraceRuleId>(
 
 const addState = (name: string, field: string) =>
   [
-    t('The trace does not show {name}.', { name }),
+    t('The trace does not record {name}.', { name }),
     t('Add “{field}” to the lines on which it changes.', { field }),
   ] as const
 const addField = (...names: string[]) =>
@@ -136,7 +136,7 @@ const addField = (...names: string[]) =>
 const MISSING_EVIDENCE_TEXT: Readonly<Record<MissingEvidence, readonly [reason: string, hint: string]>> = {
   term: addState('currentTerm', 'term'),
   vote: [
-    t('The trace does not show {name}.', { name: 'votedFor' }),
+    t('The trace does not record {name}.', { name: 'votedFor' }),
     t('Add “vote”, with the same server names as in “node”.'),
   ],
   role: [
@@ -182,9 +182,9 @@ const MISSING_EVIDENCE_TEXT: Readonly<Record<MissingEvidence, readonly [reason: 
   ],
   applies: [
     t('The trace has no “apply” lines, though entries were committed.'),
-    t('Add them. If your program already writes them, then it never applied an entry.'),
+    t('Add these lines. If your program already has code that writes them, it never applied an entry.'),
   ],
-  order: [t('The order of different servers’ lines is unknown.'), t('Add “t” to every line.')],
+  order: [t('The order of lines from different servers is unknown.'), t('Add “t” to every line.')],
   heartbeats: [
     t('The heartbeat interval cannot be measured.'),
     t('Add “t” to every line, and record heartbeats too.'),
@@ -197,7 +197,9 @@ function describeUncheckedRules(
 ): ReportedUncheckedRules {
   const [reason, advice] = MISSING_EVIDENCE_TEXT[unchecked.missing]
   const isFixable = format === 'native' || unchecked.missing === 'otherServers'
-  const hint = isFixable ? advice : t('This format does not record it. Whitewater’s own trace format does.')
+  const hint = isFixable
+    ? advice
+    : t('This format does not record that information, but Whitewater’s own trace format does.')
   const names = formatList(unchecked.rules.map((rule) => t('“{name}”', { name: TRACE_RULE_TEXT[rule].name })))
   const sentence = names === '' ? reason : joinSentences(reason, t('Not checked: {rules}.', { rules: names }))
   return { ...unchecked, line: unchecked.lines[0] ?? 0, sentence, hint }

@@ -120,7 +120,7 @@ function Report({
                   detail,
                   hint,
                   again.length > 0
-                    ? t('It happens again: {lines}.', { lines: formatTraceLines(result, again) })
+                    ? t('Later occurrences: {lines}.', { lines: formatTraceLines(result, again) })
                     : '',
                 )}
               </p>
@@ -182,7 +182,7 @@ function Explanation({ data }: { data: ReportData }) {
         ))}
       </ol>
 
-      <h2>{t('Server state right afterward')}</h2>
+      <h2>{t('Server states after this event')}</h2>
       <table>
         <thead>
           <tr>
@@ -202,7 +202,7 @@ function Explanation({ data }: { data: ReportData }) {
 
       {consequences.length > 0 && (
         <>
-          <h2>{t('What it led to')}</h2>
+          <h2>{t('Consequences')}</h2>
           <ul>
             {consequences.slice(0, 10).map((other) => (
               <li key={`${other.line} ${other.sentence}`}>

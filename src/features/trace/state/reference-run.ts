@@ -32,7 +32,7 @@ export async function startReferenceSimulation(
   run.start()
   referenceSimulationStore.setState({ run })
   const caveats = [
-    ...(isWhole ? [] : [t('The trace is long: only its beginning fits into a scenario.')]),
+    ...(isWhole ? [] : [t('The trace is too long for a scenario, so only its beginning is used.')]),
     ...(runs > 1 ? [t('The trace has several runs, but the simulation uses one cluster throughout.')] : []),
     ...(hasSends ? [] : [t('Without “send” lines, partitions and lost requests are not reproduced.')]),
     ...(changesMembers

@@ -131,17 +131,17 @@ export const ELECTION_FINDINGS = {
             : t('{server} became leader of term {term} without a majority.', values),
         isHarmless
           ? t(
-              'Of {count} servers, it had the votes of {supporters}. Enough others had voted for it, but their replies had not arrived.',
+              'Of the {count} servers, it had votes only from {supporters}. Enough others had voted for it, but their replies had not arrived.',
               values,
             )
-          : t('Of {count} servers, it could count only on {supporters} in that term.', values),
+          : t('Of the {count} servers, it had the support of only {supporters} in that term.', values),
       ]
     },
   },
   ElectedAsCandidate: {
     name: t('only a candidate becomes leader'),
     field: 'role',
-    hint: t('Count a vote only if the server is still a candidate in the term of the request.'),
+    hint: t('Count a vote only if the server is still a candidate in the term in which it sent the request.'),
     describe: (server, { term }, f) => [
       t('{server} went from follower to leader within term {term}.', { server, term: f.term(term) }),
       t('A server that has stepped down or restarted needs a new election.'),

@@ -48,7 +48,7 @@ export const PROGRESS_FINDINGS = {
         { server, duration: describeDuration(micros) },
       ),
       t(
-        'It refused {count, plural, one {# request} other {# requests}} meanwhile, which seems to have reset its timer. Undisturbed timeouts took at most {duration}.',
+        'Meanwhile, it refused {count, plural, one {# request} other {# requests}}, which seems to have reset its timer. Uninterrupted timeouts lasted at most {duration}.',
         { count, duration: describeDuration(longest) },
       ),
     ],
@@ -87,7 +87,7 @@ export const PROGRESS_FINDINGS = {
     },
   },
   FollowerLearnsCommit: {
-    name: t('followers learn the commitIndex'),
+    name: t('followers learn the leader’s commitIndex'),
     field: 'commit',
     hint: t('Update commitIndex from leaderCommit on every successful AppendEntries, including heartbeats.'),
     describe: (server, { commit, leaderCommit, count }, f) => [
@@ -96,7 +96,7 @@ export const PROGRESS_FINDINGS = {
         index: f.index(commit),
         leaderCommit: f.index(leaderCommit),
       }),
-      t('It accepted {count} requests that allowed it to advance.', { count }),
+      t('It accepted {count} requests that allowed it to advance its commitIndex.', { count }),
     ],
   },
   AppliesCommittedEntries: {

@@ -46,7 +46,7 @@ export const REPLICATION_FINDINGS = {
               '{server} rejected prevLogIndex {index} after acknowledging entry {acknowledged} in the same term.',
               { ...values, acknowledged: f.index(acknowledgedIndex) },
             ),
-            t('It may have deleted entries that the leader counts on. Add “log” to the trace to find out.'),
+            t('It may have deleted entries that the leader relies on. Add “log” to the trace to find out.'),
           ]
     },
   },
@@ -74,7 +74,7 @@ export const REPLICATION_FINDINGS = {
         }[trigger],
         isHarmless
           ? t(
-              'No leader needed them here, but the same code can delete committed entries when requests are reordered.',
+              'No leader needed them in this run, but the same code can delete committed entries when requests are reordered.',
             )
           : t('A leader may already have counted this copy toward a majority.'),
       ]
@@ -91,11 +91,11 @@ export const REPLICATION_FINDINGS = {
       return fault === 'missing'
         ? [
             t('{server} acknowledged {entry}, but does not have it.', values),
-            t('{leader} will count {server} as a server that stores it.', values),
+            t('{leader} will assume that {server} has stored the entry.', values),
           ]
         : [
             t('{server} replaced a conflicting entry, but kept {entry} after it.', values),
-            t('All entries that follow a conflict have to be deleted too.'),
+            t('All entries after a conflicting entry must be deleted too.'),
           ]
     },
   },
@@ -141,7 +141,7 @@ export const REPLICATION_FINDINGS = {
             ),
         leaderCommit !== null && leaderCommit < commit
           ? t('leaderCommit is {index}.', { index: f.index(leaderCommit) })
-          : t('Entries that a request has not matched can differ from the leader’s.'),
+          : t('Entries that the request has not verified can differ from the leader’s.'),
       ]
     },
   },
@@ -153,11 +153,14 @@ export const REPLICATION_FINDINGS = {
       const values = { server, index: f.index(index), term: f.term(term) }
       if (fault === 'wrongTerm')
         return [
-          t('{server}’s snapshot gives term {term} for entry {index}, which is from term {ownTerm}.', {
-            ...values,
-            ownTerm: f.term(other),
-          }),
-          t('Elections and the consistency check compare this term.'),
+          t(
+            '{server}’s snapshot records term {term} for entry {index}, but that entry is from term {ownTerm}.',
+            {
+              ...values,
+              ownTerm: f.term(other),
+            },
+          ),
+          t('Elections and the consistency check both rely on this term.'),
         ]
       if (fault === 'keptAfterConflict')
         return [
@@ -182,7 +185,7 @@ export const REPLICATION_FINDINGS = {
     field: 'log',
     hint: t('Give each new entry the leader’s currentTerm.'),
     describe: (server, { index, entryTerm, term }, f) => [
-      t('{server} appended entry {index} with term {entryTerm}, though it leads term {term}.', {
+      t('{server} appended entry {index} with term {entryTerm}, though it is the leader of term {term}.', {
         server,
         index: f.index(index),
         entryTerm: f.term(entryTerm),
@@ -198,11 +201,14 @@ export const REPLICATION_FINDINGS = {
       const follower = f.server(peer)
       return fault === 'entry'
         ? [
-            t('{server}’s request to {follower} names {entry}, which was not in its log as leader.', {
-              server,
-              follower,
-              entry: f.entry({ index, term: value }),
-            }),
+            t(
+              '{server}’s request to {follower} refers to {entry}, which was not in its log while it was leader.',
+              {
+                server,
+                follower,
+                entry: f.entry({ index, term: value }),
+              },
+            ),
             own < 0
               ? t('Its log had no entry at that index.')
               : t('Its entry at that index was from term {term}.', { term: f.term(own) }),
@@ -221,7 +227,7 @@ export const REPLICATION_FINDINGS = {
     field: 'commit',
     hint: t('Advance commitIndex to N only if log[N].term equals currentTerm.'),
     describe: (server, { index, entryTerm, term }, f) => [
-      t('{server} committed {entry} directly, though it leads term {term}.', {
+      t('{server} committed {entry} directly, though it is the leader of term {term}.', {
         server,
         entry: f.entry({ index, term: entryTerm }),
         term: f.term(term),
@@ -233,7 +239,7 @@ export const REPLICATION_FINDINGS = {
     name: t('commitment needs a majority'),
     field: 'commit',
     hint: t(
-      'Set matchIndex from the request that was acknowledged, not from the current log, and check the majority’s size.',
+      'Set matchIndex from the request that was acknowledged, not from the current log, and check how the majority is computed.',
     ),
     describe: (server, { index, supporters, servers, isHarmless }, f) => {
       const values = { server, index: f.index(index), count: servers, supporters: f.servers(supporters) }
@@ -241,7 +247,7 @@ export const REPLICATION_FINDINGS = {
         return [
           t('{server} committed entry {index} before a majority had acknowledged it.', values),
           t(
-            'Of {count} servers, it could count only {supporters}. Enough others had the entry, but their replies had not arrived.',
+            'Of the {count} servers, only {supporters} could be counted. Enough others had the entry, but their replies had not arrived.',
             values,
           ),
         ]

@@ -39,9 +39,11 @@ export const SAFETY_FINDINGS = {
       const values = { server, other: f.server(other), entry: f.entry({ index, term }) }
       return [
         differsBefore
-          ? t('{server} has {entry}, which {other} had after a different entry.', values)
-          : t('{server} has {entry}, which {other} had with a different command.', values),
-        t('Logs that share an entry’s index and term must be identical up to that entry.'),
+          ? t('{server} has {entry}, but in {other}’s log that entry followed a different one.', values)
+          : t('{server} has {entry}, but in {other}’s log that entry held a different command.', values),
+        t(
+          'If two logs contain an entry with the same index and term, they must be identical up to that entry.',
+        ),
       ]
     },
   },

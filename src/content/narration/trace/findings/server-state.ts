@@ -94,7 +94,7 @@ export const SERVER_STATE_FINDINGS = {
         from: f.index(oldCommit),
         to: f.index(commit),
       }),
-      t('A committed entry stays committed, even if a late or short request does not mention it.'),
+      t('A committed entry stays committed, even if a delayed or shorter request does not include it.'),
     ],
   },
   AppliesCommitted: {

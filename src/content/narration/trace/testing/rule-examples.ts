@@ -259,7 +259,7 @@ export const LOG_RULE_EXAMPLES = {
   ],
   SnapshotIsCommitted: [
     [
-      '4 problem: S2’s snapshot gives term 2 for entry 3, which is from term 1.',
+      '4 problem: S2’s snapshot records term 2 for entry 3, but that entry is from term 1.',
       [...EMPTY, acceptLine(2, 1, installSnapshot(2, [3, 1]), { term: 2, snap: [3, 2], log: [], commit: 3 })],
     ],
     [
@@ -269,13 +269,13 @@ export const LOG_RULE_EXAMPLES = {
   ],
   AppendsInOwnTerm: [
     [
-      '7 problem: S1 appended entry 2 with term 1, though it leads term 2.',
+      '7 problem: S1 appended entry 2 with term 1, though it is the leader of term 2.',
       [...S1_LEADS_WITH_ENTRY, { ...S1_PROPOSES, log: [1, 1] }],
     ],
   ],
   RequestMatchesLeader: [
     [
-      '8 problem: S1’s request to S3 names entry 1 from term 2, which was not in its log as leader.',
+      '8 problem: S1’s request to S3 refers to entry 1 from term 2, which was not in its log while it was leader.',
       [
         ...S1_LEADS_WITH_ENTRY,
         { ...S1_PROPOSES, log: [1, 2] },
@@ -289,7 +289,7 @@ export const LOG_RULE_EXAMPLES = {
   ],
   CommitsOwnTerm: [
     [
-      '8 problem: S1 committed entry 1 from term 1 directly, though it leads term 2.',
+      '8 problem: S1 committed entry 1 from term 1 directly, though it is the leader of term 2.',
       [
         ...S1_LEADS_WITH_ENTRY,
         acceptLine(2, 1, appendEntries(2, [1, 1])),
@@ -321,11 +321,11 @@ export const LOG_RULE_EXAMPLES = {
   ],
   LogMatching: [
     [
-      '2 consequence: S2 has entry 1 from term 1, which S1 had with a different command.',
+      '2 consequence: S2 has entry 1 from term 1, but in S1’s log that entry held a different command.',
       [startLine(1, { log: [[1, 'x']] }), startLine(2, { log: [[1, 'y']] })],
     ],
     [
-      '2 consequence: S2 has entry 2 from term 3, which S1 had after a different entry.',
+      '2 consequence: S2 has entry 2 from term 3, but in S1’s log that entry followed a different one.',
       [startLine(1, { term: 3, log: [1, 3] }), startLine(2, { term: 3, log: [2, 3] })],
     ],
   ],
