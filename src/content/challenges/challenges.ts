@@ -118,7 +118,7 @@ export const COURSE_CHALLENGES: readonly CourseChallenge[] = [
     scenarioName: msg('Build Figure 8'),
     title: t('Build Figure 8'),
     task: t(
-      'Get a leader’s entry from an earlier term onto three of the five servers while it is still uncommitted.',
+      'Have a leader get an entry from an earlier term onto three of the five servers without committing it.',
     ),
     hints: [
       t('Have the leader of term 1 append an entry that reaches only one follower.'),

@@ -294,7 +294,7 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   defineTerm(
     'ReadIndex',
     t(
-      'A way to serve a read without a log entry: the leader notes its commitIndex, confirms with a majority that it still leads, and answers once that index is applied.',
+      'A way to serve a read without a log entry: the leader notes its commitIndex, confirms with a majority that it is still the leader, and replies once it has applied that index.',
     ),
   ),
   defineTerm(
@@ -330,7 +330,7 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   defineTerm(
     'InstallSnapshot',
     t(
-      'The RPC with which the leader sends its snapshot to a follower that needs entries it has already discarded.',
+      'The RPC with which the leader sends its snapshot to a follower that needs entries that the leader has already discarded.',
     ),
   ),
   defineTerm('lastIncludedIndex', t('The index of the last entry that a snapshot replaces.')),

@@ -180,7 +180,7 @@ function explainVote({ cluster, situation, solution, ...ids }: VoteQuestion): Pr
       return explain(
         '§5.2',
         t(
-          '{voter} has already voted for {candidate} in term {term}, and the logs have not changed, so it gives the repeated request the same answer.',
+          '{voter} has already voted for {candidate} in term {term}, and the logs have not changed, so it gives the same reply to the repeated request.',
           { voter, candidate, term },
         ),
       )
@@ -361,7 +361,7 @@ function explainWinners({ cluster, solution }: WinnersQuestion): PracticeExplana
   return {
     outcome: t('{servers} can win.', { servers: listNames(solution) }),
     rule: t(
-      'Figure 2, RequestVote rule 2: A server votes only for a log that is at least as up-to-date as its own, comparing last terms and then lengths. A candidate needs a majority of all servers, including any that are down.',
+      'Figure 2, RequestVote rule 2: A server votes only for a candidate whose log is at least as up-to-date as its own, comparing last terms and then lengths. A candidate needs a majority of all servers, including any that are down.',
     ),
     section: '§5.4.1',
     reasons: predictElectionsFromLogs(cluster).map(({ server, up, wins, voters }) => {

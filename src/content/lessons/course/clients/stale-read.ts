@@ -33,7 +33,7 @@ export const staleReadLesson: Lesson = {
   ),
   recap: [
     t(
-      '**Linearizability** requires a read to reflect every write that completed before the read began. A deposed leader that answers on its own can violate it.',
+      '**Linearizability** requires a read to reflect every write that completed before the read began. A deposed leader that answers reads on its own can violate this guarantee.',
     ),
     t('With **ReadIndex**, the leader first confirms with a majority that it is still the leader.'),
     t('A **lease** saves that round trip, but is safe only if clock drift is bounded.'),
@@ -120,7 +120,7 @@ export const staleReadLesson: Lesson = {
       createLessonStep(
         993,
         t(
-          'C1 timed out and asked S2. **A majority confirmed** that S2 is the leader, and S2 had applied its log up to the read index, so it answered 2. A new leader has one more duty, which we will come to shortly.',
+          'C1 timed out and asked S2. **A majority confirmed** that S2 is the leader, and S2 had applied its log up to the read index, so it returned 2. A new leader has one more duty, which we will come to shortly.',
         ),
         {
           targets: highlightServers(2),
@@ -147,7 +147,7 @@ export const staleReadLesson: Lesson = {
       createLessonStep(
         795,
         t(
-          'S2 holds a valid lease, so it **answers at once**. S1’s lease expired, and it turned C1 away. It has also stepped down under **CheckQuorum**, an extra rule for leaders that stop hearing from a majority.',
+          'S2 holds a valid lease, so it **replies at once**. S1’s lease expired, so it rejected C1’s read. S1 has also stepped down under **CheckQuorum**, an extra rule for leaders that stop hearing from a majority.',
         ),
         {
           targets: highlightServers(1, 2),
@@ -158,7 +158,7 @@ export const staleReadLesson: Lesson = {
             [
               t('Yes'),
               t(
-                'Each server times the lease on its own clock. A slow leader can still trust a lease that the followers consider over.',
+                'Each server times the lease on its own clock. A leader with a slow clock may still trust a lease that the followers consider expired.',
               ),
               'right',
             ],
@@ -234,7 +234,7 @@ export const staleReadLesson: Lesson = {
       createLessonStep(
         303,
         t(
-          'S2 **held the read until it had committed an entry from its own term**. Committing the no-op brought its commitIndex up to date, so it applied x←1, confirmed its leadership and answered 1.',
+          'S2 **held the read until it had committed an entry from its own term**. Committing the no-op brought its commitIndex up to date, so it applied x←1, confirmed its leadership and returned 1.',
         ),
         {
           targets: highlightEntry(3, 2, 3),

@@ -92,7 +92,7 @@ export const duplicateCommandLesson: Lesson = {
       createLessonStep(
         499,
         t(
-          'x←1 was **applied twice** and has overwritten the newer value. Retrying is safe only if a request is **idempotent**, meaning that a repeat has no further effect. This repeat had one.',
+          'x←1 was **applied twice** and has overwritten the newer value. Retrying is safe only if a request is **idempotent**, meaning that repeating it has no further effect. This retry changed x.',
         ),
         {
           targets: [...highlightEntry(1), ...highlightEntry(3)],
@@ -179,7 +179,7 @@ export const duplicateCommandLesson: Lesson = {
       createLessonStep(
         690,
         t(
-          'Servers cannot keep sessions forever, and these have room for just one. When C2 opened a session with entry 3, every server **evicted C1’s session**.',
+          'Servers cannot keep sessions forever, and here they have room for just one. When C2 opened a session with entry 3, every server **evicted C1’s session**.',
         ),
         {
           targets: highlightEntry(3),
@@ -196,7 +196,7 @@ export const duplicateCommandLesson: Lesson = {
             [
               t('No'),
               t(
-                'Without the session, they cannot tell a new command from a retry, so applying it might apply it twice.',
+                'Without the session, they cannot tell a new command from a retry, so they would risk applying it twice.',
               ),
               'right',
             ],

@@ -83,7 +83,7 @@ export const isMyRequestLostLesson: Lesson = {
             ],
             [
               t('Wait until S1 has restarted'),
-              t('S1 may never come back. Even if it does, its entry will be overwritten by S2’s.'),
+              t('S1 may never restart. Even if it does, its entry will be overwritten by S2’s.'),
             ],
             [
               t('Report that the write failed'),

@@ -155,7 +155,7 @@ export const whatMustBeOnDiskLesson: Lesson = {
             [
               t('No'),
               t(
-                'An entry stays committed whether or not S2 knows it. S2 merely waits to apply it until a leader says so again.',
+                'An entry stays committed whether or not S2 knows it. S2 just won’t apply the entry until a leader reports it as committed again.',
               ),
             ],
           ),

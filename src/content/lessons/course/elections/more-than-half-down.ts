@@ -99,7 +99,9 @@ export const majorityDownLesson: Lesson = {
           targets: [...highlightServers(3, 4, 5), ...highlightEntry(1)],
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            t('Five servers stay available with two of them down. How many can be down in a cluster of six?'),
+            t(
+              'A cluster of five stays available with two servers down. How many can be down in a cluster of six?',
+            ),
             [
               '2',
               t(

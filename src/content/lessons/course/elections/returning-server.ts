@@ -80,7 +80,7 @@ export const returningServerLesson: Lesson = {
             ],
             [
               t('S2 becomes the leader'),
-              t('A higher term is not a win. S2 would still need votes from a majority.'),
+              t('A higher term does not win an election. S2 would still need votes from a majority.'),
             ],
           ),
           claims: { terms: { 2: 3, 1: 1 }, leaders: [1] },
@@ -156,7 +156,7 @@ export const returningServerLesson: Lesson = {
     t(
       'When it rejoins, its higher term forces a healthy leader to step down, even if it cannot win the election itself.',
     ),
-    t('With **PreVote**, a server raises its term only after a majority has said that it would vote for it.'),
+    t('With **PreVote**, a server raises its term only after learning that a majority would vote for it.'),
   ],
   keywords: listSearchTerms(
     msg('disruptive server, returning server, pre-vote, term inflation, flaky link, isolated follower'),

@@ -99,7 +99,7 @@ export const timeoutTooShortLesson: Lesson = {
       createLessonStep(
         410,
         t(
-          'This time the votes arrived before anyone timed out again, and **S4 is the leader**. A much longer timeout has a cost too: after a leader crashed, the others would be slow to notice.',
+          'This time the votes arrived before anyone timed out again, and **S4 is the leader**. A much longer timeout has a cost too: if the leader crashed, the others would be slow to notice.',
         ),
         {
           targets: highlightServers(4),
@@ -113,7 +113,7 @@ export const timeoutTooShortLesson: Lesson = {
       'Raft needs **broadcast time ≪ election timeout ≪ mean time between failures** to keep a steady leader.',
     ),
     t(
-      'If the timeout is too short, elections expire before the votes arrive. If it is too long, a crash goes unnoticed for longer.',
+      'If the timeout is too short, elections time out before the votes arrive. If it is too long, a crash goes unnoticed for longer.',
     ),
     t('Bad timing costs availability, but never safety.'),
   ],

@@ -84,7 +84,7 @@ export const twoLeadersLesson: Lesson = {
       createLessonStep(
         399,
         t(
-          'Election Safety still holds, because they lead **different terms**: 1 and 2. The danger is **split brain**: two leaders that both confirm writes, so that the data diverges.',
+          'Election Safety still holds, because they are the leaders of **different terms**, 1 and 2. The danger is **split brain**: two leaders that both confirm writes, so that the data diverges.',
         ),
         {
           targets: highlightServers(1, 5),
@@ -142,7 +142,7 @@ export const twoLeadersLesson: Lesson = {
       createLessonStep(
         600,
         t(
-          'S5’s entry has **replaced** y←2 on S1 and S2. No client was ever told that y←2 had succeeded, so no promise has been broken.',
+          'S5’s entry has **replaced** y←2 on S1 and S2. No client was ever told that y←2 had succeeded, so no guarantee has been broken.',
         ),
         {
           targets: highlightEntry(2, 1, 2),

@@ -43,7 +43,7 @@ export const failureModelLesson: Lesson = {
       createLessonStep(
         135,
         t(
-          'A **failure model** lists what may go wrong. In Raft’s, the network may **lose, delay, duplicate or reorder** messages. Here it has lost both of the messages that carried x←1 from the leader, S1.',
+          'A **failure model** lists what may go wrong. In Raft’s model, the network may **lose, delay, duplicate or reorder** messages. Here it has lost both of the messages that carried x←1 from the leader, S1.',
         ),
         {
           targets: highlightEntry(1, 1),
@@ -105,7 +105,7 @@ export const failureModelLesson: Lesson = {
             ],
             [
               t('It shuts down'),
-              t('S1 keeps running and retrying, because the others could come back at any moment.'),
+              t('S1 keeps running and retrying, because the others could restart at any moment.'),
             ],
           ),
           claims: { down: [2, 3], leaders: [1] },

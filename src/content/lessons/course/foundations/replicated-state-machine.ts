@@ -94,13 +94,15 @@ export const replicatedStateMachineLesson: Lesson = {
             [
               t('Yes'),
               t(
-                'In the opposite order, S3 would end with x at 1. The servers must agree on the order as well as on the commands.',
+                'In the opposite order, S3 would end up with x equal to 1. The servers must agree on the order as well as on the commands.',
               ),
               'right',
             ],
             [
               t('No'),
-              t('Try the opposite order: x←2 followed by x←1 leaves x at 1, while the other servers have 2.'),
+              t(
+                'Try the opposite order: x←2 followed by x←1 leaves x equal to 1, while the other servers have 2.',
+              ),
             ],
           ),
           claims: {

@@ -34,7 +34,7 @@ export const appendEntriesLesson: Lesson = {
       createLessonStep(
         37,
         t(
-          'A new leader sets up two numbers for each follower. **nextIndex**, the index of the next entry to send, starts just past the end of the leader’s log. **matchIndex**, the highest index known to match, starts at 0.',
+          'A new leader initializes two values for each follower. **nextIndex**, the index of the next entry to send, starts just past the end of the leader’s log. **matchIndex**, the highest index known to match, starts at 0.',
         ),
         {
           targets: highlightServers(1),
@@ -59,7 +59,7 @@ export const appendEntriesLesson: Lesson = {
       createLessonStep(
         263,
         t(
-          'Besides the **entries**, the request holds S1’s **term** and ID, and its commitIndex as **leaderCommit**. It also names the entry just before the new ones, by **prevLogIndex** and **prevLogTerm**.',
+          'Besides the **entries**, the request contains S1’s **term** and ID, and its commitIndex as **leaderCommit**. It also identifies the entry just before the new ones with **prevLogIndex** and **prevLogTerm**.',
         ),
         {
           targets: highlightEntry(2, 1),
@@ -100,7 +100,7 @@ export const appendEntriesLesson: Lesson = {
             [
               t('No'),
               t(
-                'Remember to count the leader’s own copy. Together with one follower’s, that makes a majority of three servers.',
+                'Remember to count the leader’s own copy. Together with one follower’s, that makes two of three, a majority.',
               ),
             ],
           ),
@@ -121,7 +121,7 @@ export const appendEntriesLesson: Lesson = {
             [
               t('From a separate Commit RPC'),
               t(
-                'Basic Raft has only two RPCs, RequestVote and AppendEntries. The news travels in a field of one of them.',
+                'Basic Raft has only two RPCs, RequestVote and AppendEntries. One of them has a field for this information.',
               ),
             ],
             [

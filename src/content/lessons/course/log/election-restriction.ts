@@ -94,7 +94,7 @@ export const electionRestrictionLesson: Lesson = {
       createLessonStep(
         46,
         t(
-          'S1 timed out first and **is now the leader**. Two servers refused it because its log is less up-to-date than theirs: S4’s ends in the same term but is longer, and S5’s ends in term 7.',
+          'S1 timed out first and **is now the leader**. Two servers refused to vote for it because its log is less up-to-date than theirs: S4’s ends in the same term but is longer, and S5’s ends in term 7.',
         ),
         {
           targets: [
@@ -110,7 +110,7 @@ export const electionRestrictionLesson: Lesson = {
             [
               t('They were never committed'),
               t(
-                'A committed entry is on a majority, and at least one of S1’s voters would then have refused it.',
+                'A committed entry is stored on a majority. Had these been committed, at least one of S1’s voters would have refused its vote.',
               ),
               'right',
             ],
@@ -133,7 +133,7 @@ export const electionRestrictionLesson: Lesson = {
       createLessonStep(
         47,
         t(
-          'A committed entry is on a majority, a winner needs votes from a majority, and the two always overlap. This is the basis of **Leader Completeness**: a committed entry is in the log of every leader of a later term.',
+          'A committed entry is stored on a majority, a winner needs votes from a majority, and the two majorities always overlap. This is the basis of **Leader Completeness**: a committed entry is in the log of every leader of a later term.',
         ),
         {
           targets: highlightServers(1),
@@ -149,7 +149,7 @@ export const electionRestrictionLesson: Lesson = {
       'Of two logs, the one whose last entry has the later term is more **up-to-date**. If those terms are equal, the longer one is.',
     ),
     t(
-      'Under the **election restriction**, a server refuses any candidate whose log is less up-to-date than its own.',
+      'Under the **election restriction**, a server refuses to vote for any candidate whose log is less up-to-date than its own.',
     ),
     t(
       'Together with the commit rule, this gives **Leader Completeness**: a committed entry is in the log of every later leader.',

@@ -146,7 +146,7 @@ export const lateMessageLesson: Lesson = {
       createLessonStep(
         448,
         t(
-          'Replies can be late too. This one answers a request from term 1, and S1 is now a follower in term 2, so S1 **ignores the stale reply**. Acting on such replies is a common bug in implementations.',
+          'Replies can be late too. This one is for a request from term 1, and S1 is now a follower in term 2, so S1 **ignores the stale reply**. Acting on such replies is a common bug in implementations.',
         ),
         {
           targets: highlightServers(1),

@@ -126,7 +126,7 @@ export const whenIsACommandSafeLesson: Lesson = {
             [
               t('It is 5, as on the leader'),
               t(
-                'Servers don’t apply an entry at the same instant. The news of the commit has yet to reach S2.',
+                'Servers don’t all apply an entry at the same instant. S2 has not yet learned that this one is committed.',
               ),
             ],
           ),

@@ -59,7 +59,7 @@ export const completedChangeLesson: Lesson = {
       createLessonStep(
         273,
         t(
-          'In the first phase, S1 appends the joint configuration, **C_old,new**, at index 3. It takes effect on each server as soon as it is appended there, without waiting to be committed.',
+          'In the first phase, S1 appends the joint configuration, **C_old,new**, at index 3. Each server starts using it as soon as it appends the entry, without waiting for it to be committed.',
         ),
         {
           targets: highlightEntry(3, 1),
@@ -135,7 +135,7 @@ export const completedChangeLesson: Lesson = {
       createLessonStep(
         31,
         t(
-          'Many systems use a simpler method, the **single-server change**, which adds or removes one server at a time. In this new run, we ask to grow the cluster from three servers to four. Thesis §4.1',
+          'Many systems use a simpler method, the **single-server change**, which adds or removes one server at a time. In this new run, we ask the leader to grow the cluster from three servers to four. Thesis §4.1',
         ),
         {
           targets: highlightServers(4),
@@ -145,7 +145,7 @@ export const completedChangeLesson: Lesson = {
             [
               t('Yes'),
               t(
-                'They need two and three servers, and there are only four in all. That overlap makes a joint phase unnecessary.',
+                'The two majorities need two and three servers, and there are only four in all. That overlap makes a joint phase unnecessary.',
               ),
               'right',
             ],
@@ -160,7 +160,7 @@ export const completedChangeLesson: Lesson = {
       createLessonStep(
         50,
         t(
-          'The new leader, S2, turns the request away until it has **committed an entry from its own term**. Otherwise, an earlier leader’s unfinished change could come back and compete with this one.',
+          'The new leader, S2, rejects the request until it has **committed an entry from its own term**. Otherwise, an earlier leader’s unfinished change could resurface and compete with this one.',
         ),
         {
           targets: highlightEntry(1, 2),

@@ -122,7 +122,7 @@ export const jointConsensusLesson: Lesson = {
             [
               t('Yes'),
               t(
-                'Three of the new five is only half of the requirement. S1 also needs S2 or S3 for a majority of the old three.',
+                'Three of the new five meets only half of the requirement. S1 also needs S2 or S3 for a majority of the old three.',
               ),
             ],
             [

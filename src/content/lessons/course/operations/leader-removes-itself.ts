@@ -19,7 +19,7 @@ export const leaderRemovesItselfLesson: Lesson = {
   chapter: 'Snapshots and membership',
   minutes: 4,
   thumbnail: 'f0 f2 f2 L2 f2',
-  misconception: t('The leader must hand over before it can be removed.'),
+  misconception: t('The leader must hand over leadership before it can be removed.'),
   keywords: listSearchTerms(
     msg('remove a server, decommission, disruptive server, leader stickiness, scale in'),
   ),

@@ -55,7 +55,7 @@ export const logCompactionLesson: Lesson = {
       createLessonStep(
         395,
         t(
-          'S3 has crashed, and the other two carry on. **Their logs grow with every command**, taking more space and more time to replay after a restart.',
+          'S3 has crashed, and the other two carry on. **Their logs grow with every command**, so they take more space to store and more time to replay after a restart.',
         ),
         {
           targets: [1, 2, 3, 4, 5].flatMap((index) => highlightEntry(index, 1, 2)),

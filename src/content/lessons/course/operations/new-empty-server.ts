@@ -125,7 +125,7 @@ export const newEmptyServerLesson: Lesson = {
       createLessonStep(
         732,
         t(
-          'The leader sends the log in rounds. When a round takes less than an election timeout, the learner is close enough to be **promoted to a voter**. Entry 15 has done that for S4. Thesis §4.2.1',
+          'The leader sends the log in rounds. When a round takes less than an election timeout, the learner is close enough to be **promoted to a voter**. Entry 15 has promoted S4. Thesis §4.2.1',
         ),
         {
           targets: [...highlightServers(4), ...highlightEntry(15, 1, 2, 4)],

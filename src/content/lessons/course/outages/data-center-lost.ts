@@ -37,7 +37,7 @@ export const dataCenterLostOutage = defineOutage({
   ),
   recap: [
     t(
-      'With two sites, at most one has a majority, so surviving the loss of any one site takes at least three.',
+      'With two sites, at most one has a majority, so surviving the loss of any one site takes at least three sites.',
     ),
     t('Without a majority, Raft can neither elect a leader nor change its configuration.'),
     t('A **forced configuration** restores service, but can lose committed writes.'),
@@ -55,7 +55,7 @@ export const dataCenterLostOutage = defineOutage({
     'CockroachDB’s engineers wrote in 2021 that their internal tools for **recovering from a permanent loss of quorum** were in fairly regular use. The tools rewrite the membership by force, and do not guarantee consistent data.',
   ),
   simplifications: t(
-    'The source describes a procedure, not one incident, so the two data centers are our own example. Its tool stops the cluster and keeps one survivor of each Raft group. We keep both survivors of our only group.',
+    'The source describes a procedure, not one incident, so the two data centers are our own example. CockroachDB’s tool stops the cluster and keeps one survivor of each Raft group. We keep both survivors of our only group.',
   ),
   cluster: {
     ...cluster,
@@ -139,7 +139,7 @@ export const dataCenterLostOutage = defineOutage({
     createLessonStep(
       FORCE_AT_MS,
       t(
-        'Nothing guaranteed that outcome. In this run, the link between the sites failed first, and East committed x←1 on its own. The forced configuration takes its place at index 2, so **an acknowledged write is lost**.',
+        'That outcome was not guaranteed. In this run, the link between the sites failed first, and East committed x←1 on its own. The forced configuration takes that entry’s place at index 2, so **an acknowledged write is lost**.',
       ),
       {
         targets: [...highlightServers(4), ...highlightEntry(2)],

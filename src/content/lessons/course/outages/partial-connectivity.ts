@@ -39,7 +39,9 @@ const electS3AndCut = (...links: readonly (readonly [number, number])[]) => [
 export const partialConnectivityOutage = defineOutage({
   id: 'partial-connectivity',
   title: t('Partial connectivity'),
-  description: t('A faulty switch drops some links, and no leader lasts. PreVote ends the elections.'),
+  description: t(
+    'A faulty switch breaks some links, and no leader lasts long. PreVote stops the repeated elections.',
+  ),
   thumbnail: 'f3 f3 L3 c4 c5 | 4 5',
   misconception: t('Raft stays available as long as a majority of the servers can reach each other.'),
   experiment: 'pre-vote',
@@ -55,10 +57,10 @@ export const partialConnectivityOutage = defineOutage({
   ],
   sources: [CLOUDFLARE_POSTMORTEM, LIVENESS_ANALYSIS],
   report: t(
-    'In November 2020, a switch at Cloudflare **failed only in part**, and an etcd cluster could not keep a stable leader. The switch recovered within minutes, but the database failover that followed degraded the API for over six hours.',
+    'In November 2020, a switch at Cloudflare **partially failed**, and an etcd cluster could not keep a stable leader. The switch recovered within minutes, but the database failover that followed degraded the API for over six hours.',
   ),
   simplifications: t(
-    'Cloudflare’s report describes three nodes and one bad link. In our simulator, that settles once the node in the middle wins. We use five servers, linked as in the later analysis, and leave out the databases.',
+    'Cloudflare’s report describes three nodes and one bad link. In our simulator, such a cluster stabilizes once the node in the middle wins. We use five servers, linked as in the later analysis, and leave out the databases.',
   ),
   cluster: {
     seed: 1,
@@ -141,7 +143,7 @@ export const partialConnectivityOutage = defineOutage({
     atMs: 290,
     act: changeSettingsIntervention({ preVote: true }),
     text: t(
-      'Go back to just before the fault. With **PreVote**, a server raises its term only if a majority would vote for it, and a server that still hears from the leader says no. Thesis §9.6',
+      'Go back to just before the fault. With **PreVote**, a server raises its term only if a majority would vote for it, and any server that still hears from the leader refuses. Thesis §9.6',
     ),
     question: t('What if PreVote is on?'),
     result: t('With PreVote, S4 and S5 never raise their terms, and **S3 is still the leader of term 1**.'),
@@ -188,7 +190,7 @@ export const leaderWithoutQuorumOutage = defineOutage({
     createLessonStep(
       301,
       t(
-        'Six links fail. The leader **S3 can reach only S1**, which is not a majority. S1 can reach every server, so it would make a good leader.',
+        'Six links fail. Now the leader, S3, **can reach only S1**, and two servers are not a majority. S1 can reach every server, so it would make a good leader.',
       ),
       {
         targets: highlightServers(1, 3),

@@ -26,7 +26,9 @@ export const quorumLostAddingMemberOutage = defineOutage({
     t(
       'A new voter counts toward the quorum as soon as the configuration is appended, whether or not it is running.',
     ),
-    t('If that leaves too few running servers, nothing can commit, including a change that would undo it.'),
+    t(
+      'If that leaves too few running servers, nothing can commit, not even a change that would remove the new voter.',
+    ),
     t('Adding the server as a **learner** first avoids the risk.'),
   ],
   sources: [
@@ -42,7 +44,7 @@ export const quorumLostAddingMemberOutage = defineOutage({
     'In 2016, a production etcd cluster lost a machine. The operator added a replacement, which **failed to join**. With one member dead and one never started, the cluster was down, and it accepted no further membership change.',
   ),
   simplifications: t(
-    'The real replacement had the wrong cluster ID, and ours simply crashes. The operator had first tried in vain to remove the dead member, which we leave out. New servers become voters at once.',
+    'The real replacement had the wrong cluster ID, whereas ours simply crashes. We leave out the operator’s earlier, failed attempt to remove the dead member. Here, new servers become voters at once.',
   ),
   cluster: {
     seed: 1,
@@ -132,7 +134,9 @@ export const quorumLostAddingMemberOutage = defineOutage({
       'Go back to just before the change. A new server can join as a **learner**, which receives the log but does not count toward a majority. It becomes a voter only after it has caught up. Thesis §4.2.1',
     ),
     question: t('What if S4 joins as a learner?'),
-    result: t('As a learner, S4 never counts. **The write commits**, and S1 eventually gives up adding S4.'),
+    result: t(
+      'As a learner, S4 never counts toward a majority. **The write commits**, and S1 eventually gives up on adding S4.',
+    ),
     cost: t('Adding a server takes longer, and until then the cluster cannot survive another failure.'),
     targets: [...highlightServers(1, 2), ...highlightEntry(3, 1, 2)],
     claims: {

@@ -43,7 +43,7 @@ export const snapshotLoopOutage = defineOutage({
     },
   ],
   report: t(
-    'Consul’s maintainers describe a failure of large, busy clusters. A restarted follower downloads and restores a full snapshot, only to find that the leader’s log has moved on. It then **starts over with a newer snapshot**, indefinitely.',
+    'Consul’s maintainers describe a failure that affects large, busy clusters. A restarted follower downloads and restores a full snapshot, only to find that the leader’s log has moved on. It then **starts over with a newer snapshot**, again and again.',
   ),
   simplifications: t(
     'Consul kept 10,000 entries behind each snapshot, which was too few for these clusters. We keep none and take a snapshot every two entries. Tiny chunks stand in for a large snapshot that is slow to send and restore.',

@@ -25,7 +25,7 @@ export const staleFollowerReadOutage = defineOutage({
   keywords: listSearchTerms(msg('read replica, eventual consistency, linearizability, empty response')),
   recap: [
     t('A restarted follower has its log, but cannot apply it until a leader says what is committed.'),
-    t('If it answers reads on its own, there is no limit to how stale they can be.'),
+    t('If it answers reads on its own, there is no limit to how stale the results can be.'),
     t(
       'With **ReadIndex**, a follower first gets the commit index from the leader and applies its log that far.',
     ),
@@ -104,7 +104,7 @@ export const staleFollowerReadOutage = defineOutage({
           t('The value 1'),
           t('S3 stores the entry, but cannot apply it until it learns that the entry is committed.'),
         ],
-        [t('“No such key”'), t('commitIndex restarts at 0, so S3’s state machine is empty.'), 'right'],
+        [t('“No such key”'), t('commitIndex is 0 after a restart, so S3’s state machine is empty.'), 'right'],
         [
           t('A redirect to S1'),
           t('Followers answer reads themselves here, and S3 has not heard from a leader since it restarted.'),
@@ -115,7 +115,7 @@ export const staleFollowerReadOutage = defineOutage({
     createLessonStep(
       720,
       t(
-        'S3 has not heard from a leader what is committed, so it has applied nothing. It told C1 that **x does not exist**. The logs are intact, but the read is not linearizable, and nothing limits how stale it can be.',
+        'No leader has told S3 which entries are committed, so it has applied nothing. It told C1 that **x does not exist**. The logs are intact, but the read is not linearizable, and nothing limits how stale it can be.',
       ),
       {
         targets: [...highlightServers(3), ...highlightEntry(2, 3)],
@@ -131,9 +131,9 @@ export const staleFollowerReadOutage = defineOutage({
       'Consul’s fix was to refuse stale reads until a server has heard from a leader. **ReadIndex** goes further: before each read, a follower gets the commit index from the leader and applies its log that far. Thesis §6.4',
     ),
     question: t('What if followers use ReadIndex?'),
-    result: t('With ReadIndex, S3 turns C1 away. C1 retries at the leader and **reads the value 1**.'),
+    result: t('With ReadIndex, S3 rejects the read. C1 retries at the leader and **reads the value 1**.'),
     cost: t(
-      'Each read waits for the leader to confirm with a majority, and a follower that is cut off serves no reads.',
+      'Each read waits for the leader to confirm its leadership with a majority, and a follower that is cut off serves no reads.',
     ),
     targets: highlightServers(1, 3),
     claims: { replies: ['Done', '1'], violations: [] },

@@ -19,7 +19,7 @@ export const stalledLeaderDiskOutage = defineOutage({
   title: t('A stalled leader disk'),
   description: t('The leader can no longer write, but its heartbeats keep it in office.'),
   thumbnail: 'L1 f1 f1',
-  misconception: t('A leader that sends heartbeats is a leader that works.'),
+  misconception: t('A leader that is sending heartbeats must be healthy.'),
   keywords: listSearchTerms(msg('gray failure, fail-slow, slow disk, hung I/O, liveness')),
   recap: [
     t(

@@ -53,7 +53,7 @@ export const writesLostWithoutFsyncOutage = defineOutage({
     'Jepsen tested NATS JetStream, which replicates with Raft. By default, it acknowledged writes at once but synced them to disk only every two minutes. In simulated power failures, it **lost acknowledged writes**.',
   ),
   simplifications: t(
-    'We use a key-value store instead of a message stream, and flush after half a second. Terms and votes are always synced. We show only a failure of all servers, although Jepsen also lost writes after a single crash combined with delays.',
+    'We use a key-value store instead of a message stream, and flush after half a second. Terms and votes are always synced. We show only a failure of all servers, although Jepsen also saw lost writes after a single crash combined with delays.',
   ),
   cluster: {
     seed: 1,
@@ -78,7 +78,7 @@ export const writesLostWithoutFsyncOutage = defineOutage({
     createLessonStep(
       1200,
       t(
-        'C1 has been told that x←1 is committed. Each server wrote it, but without **fsync**, it is only in the operating system’s page cache, shown hatched.',
+        'C1 has been told that x←1 is committed. Each server wrote the entry, but without **fsync**, it is only in the operating system’s page cache, which is shown with hatching.',
       ),
       {
         targets: highlightEntry(2),
@@ -107,7 +107,7 @@ export const writesLostWithoutFsyncOutage = defineOutage({
     createLessonStep(
       1401,
       t(
-        'The power fails and returns. Each server restarts from its disk, and **entry 2 is gone from every log**. No server can tell that anything is missing.',
+        'The power fails and is then restored. Each server restarts from its disk, and **entry 2 is gone from every log**. No server can tell that anything is missing.',
       ),
       {
         targets: highlightServers(...SERVERS),
