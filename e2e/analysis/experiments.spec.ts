@@ -174,11 +174,11 @@ test('the Ask tab and the Scenarios dialog both lead to an experiment', async ({
 test('measuring failover where nothing fails offers a scenario with a crash', async ({ page }) => {
   await page.goto('/#/experiments/cluster-size')
   await page.getByRole('combobox', { name: 'Measure' }).selectOption('time-without-leader')
-  await expect(page.getByText('Every run so far measures zero')).toBeVisible()
+  await expect(page.getByText('Every run so far has a value of zero')).toBeVisible()
   await expectNoAxeViolations(page, 'a plot of zeros')
   await page.getByRole('button', { name: 'Use “The leader crashes”' }).click()
   await expect.poll(async () => Math.min(...(await readMedians(page)))).toBeGreaterThan(50)
-  await expect(page.getByText('Every run so far measures zero')).toHaveCount(0)
+  await expect(page.getByText('Every run so far has a value of zero')).toHaveCount(0)
 })
 
 test('unfinished runs are shown, a long experiment can be canceled, and errors are explained', async ({

@@ -56,7 +56,7 @@ export function resolveExperiment(definition: ExperimentDefinition): Experiment 
   if (seconds > MAX_TOTAL_SECONDS)
     throw new InvalidExperimentError(
       t(
-        'This experiment could simulate {seconds, number} seconds, and the maximum is {limit, number}. Lower the number of runs or the time limit.',
+        'This experiment could simulate up to {seconds, number} seconds, but the maximum is {limit, number}. Lower the number of runs or the time limit.',
         { seconds, limit: MAX_TOTAL_SECONDS },
       ),
     )
@@ -95,10 +95,13 @@ function buildSeries(base: Scenario, variation: Variation): ExperimentSeries {
     )
   if (leader !== undefined && leader > servers)
     throw invalid(
-      t('{server} cannot lead a cluster of {servers, plural, one {# server} other {# servers}}.', {
-        server: `S${leader}`,
-        servers,
-      }),
+      t(
+        '{server} cannot be the leader of a cluster of {servers, plural, one {# server} other {# servers}}.',
+        {
+          server: `S${leader}`,
+          servers,
+        },
+      ),
     )
   const initial = resizeInitialState(base.initial, servers)
   const read = validateScenario({

@@ -43,7 +43,7 @@ test.for([
   [{ vary: [{}] }, 'label is missing'],
   [{ vary: [{ label: 'a', servers: 10 }] }, 'Series 1 is invalid'],
   [{ vary: [{ label: 'a', settings: { lose: 1 } }] }, 'lose'],
-  [{ vary: [{ label: 'a', servers: 3, leader: 4 }] }, 'S4 cannot lead'],
+  [{ vary: [{ label: 'a', servers: 3, leader: 4 }] }, 'S4 cannot be the leader'],
   [{ vary: [{ label: 'a', settings: [] }] }, 'must be a JSON object'],
   [{ scenario: crashOf(5, 0), vary: [{ label: 'a', servers: 3 }] }, 'The series "a" is invalid'],
   [{ scenario: 'nothing' }, 'no built-in scenario named "nothing"'],

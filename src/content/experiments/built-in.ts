@@ -168,7 +168,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
     id: 'cluster-size',
     title: msg('Three servers, five, seven or nine?'),
     finding: t(
-      'The leader waits only for a majority, so on this uniform network, more servers barely slow a command.',
+      'The leader waits only for a majority, so on this uniform network, adding servers barely increases command latency.',
     ),
     scenario: STEADY_COMMANDS,
     metric: 'commit-latency',
@@ -178,7 +178,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
     ...SHORT_RUNS,
     id: 'message-loss',
     title: msg('How much message loss can Raft take?'),
-    finding: t('The more messages are lost, the more commands miss the client’s timeout.'),
+    finding: t('As more messages are lost, more commands fail to complete within the client’s timeout.'),
     scenario: STEADY_COMMANDS,
     metric: 'commands-answered',
     vary: [0, 1, 5, 10, 20, 30].map((percent) => ({
@@ -220,7 +220,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
     id: 'batching',
     title: msg('How many messages does batching save?'),
     finding: t(
-      'Batching and pipelining each save messages under this load, and together they halve the number.',
+      'Batching and pipelining each save messages under this load, and together they halve the message count.',
     ),
     metric: 'messages-per-command',
   },

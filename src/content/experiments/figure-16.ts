@@ -32,6 +32,6 @@ export const FIGURE_16_NOTES: readonly string[] = [
     'Two of the four followers have logs that are too short to win. The broadcast time was about 15 ms, including a disk write. The paper does not break that time down, so we attribute all of it to the network: 7–8 ms each way.',
   ),
   t(
-    'That choice is the main reason why our times are longer. Any server that times out before the first RequestVote reaches it becomes a rival candidate, and 7–8 ms is wider than the whole range of 150–155 ms. Move the latency to 2–3 or 3–4 ms, and the results come close to the paper’s. Its cluster had gigabit Ethernet and SSDs, so votes may well have been that fast, but it does not report enough to confirm this.',
+    'That choice is the main reason our times are longer. Any server that times out before the first RequestVote reaches it becomes a rival candidate, and 7–8 ms exceeds the entire spread of the 150–155 ms range. Lower the latency to 2–3 or 3–4 ms, and the results come close to the paper’s. The authors’ cluster had gigabit Ethernet and SSDs, so votes may well have been that fast, but the paper does not report enough detail to confirm this.',
   ),
 ]

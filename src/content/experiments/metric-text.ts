@@ -15,7 +15,7 @@ interface MetricText {
 export const METRIC_TEXT: Readonly<Record<MetricId, MetricText>> = {
   'time-without-leader': {
     name: t('Time without a leader'),
-    definition: t('The total time in which no leader can reach a quorum.'),
+    definition: t('The total time during which no leader can reach a quorum.'),
     isLowerBoundIfUnfinished: true,
   },
   elections: {
@@ -31,7 +31,7 @@ export const METRIC_TEXT: Readonly<Record<MetricId, MetricText>> = {
   'commands-answered': {
     name: t('Commands answered'),
     definition: t(
-      'The share of commands that are answered within the client timeout. One that is due but cannot be sent counts as unanswered.',
+      'The share of commands that get a reply within the client timeout. A command that is due but cannot be sent counts as unanswered.',
     ),
     isHigherBetter: true,
   },

@@ -64,7 +64,7 @@ export const clientSessionExamples = defineExampleScenarioVariants(
     id: 'lost-reply-session',
     title: msg('Applied once'),
     description: msg(
-      'In a session, each command has a serial number. The servers recognize the second x←1 and only repeat their reply (§8, Thesis §6.3).',
+      'In a session, each command has a serial number. The servers recognize the second x←1 as a duplicate and return the earlier result (§8, Thesis §6.3).',
     ),
     watchFor: msg('Watch the value of x.'),
     steps: [
@@ -112,7 +112,7 @@ export const staleReadExamples = defineExampleScenarioVariants(
     id: 'stale-read',
     title: msg('A stale read'),
     description: msg(
-      'S1 has been deposed but does not know it. It answers a read from its own state machine, which is out of date (Thesis §6.4).',
+      'S1 has been deposed but does not know it. It serves a read from its own state machine, which is out of date (Thesis §6.4).',
     ),
     watchFor: msg('Watch which server C1 asks for x.'),
     steps: [
@@ -132,14 +132,14 @@ export const staleReadExamples = defineExampleScenarioVariants(
     id: 'stale-read-read-index',
     title: msg('ReadIndex: ask before you answer'),
     description: msg(
-      'S1 may answer only after a majority confirms that it is still the leader. That never happens, so C1 gets its reply from S2 (Thesis §6.4).',
+      'S1 may serve the read only after a majority confirms that it is still the leader. That never happens, so C1 gets its reply from S2 (Thesis §6.4).',
     ),
-    watchFor: msg('Watch whether S1 answers.'),
+    watchFor: msg('Watch whether S1 replies.'),
     steps: [
       [
         720,
         msg(
-          'S1 sends heartbeats to confirm that it is still the leader. Nobody replies, so **it does not answer**.',
+          'S1 sends heartbeats to confirm that it is still the leader. No server replies, so **S1 does not serve the read**.',
         ),
       ],
       [
@@ -154,13 +154,13 @@ export const staleReadExamples = defineExampleScenarioVariants(
     id: 'stale-read-lease',
     title: msg('A lease that has expired'),
     description: msg(
-      'S1 may answer on its own only while its lease lasts. The lease has expired and S1 has stepped down, so S2 answers (Thesis §6.4.1).',
+      'S1 may serve reads locally only while its lease is valid. The lease has expired and S1 has stepped down, so S2 serves the read (Thesis §6.4.1).',
     ),
-    watchFor: msg('Watch whether S1 answers.'),
+    watchFor: msg('Watch whether S1 replies.'),
     steps: [
       [
         701,
-        msg('S1’s lease has expired, and it has stepped down. It rejects C1’s request.'),
+        msg('S1’s lease has expired, and S1 has stepped down. It rejects C1’s request.'),
         highlightMessage(1, 11, 2),
       ],
       [806, msg('S2 replies that x is 2. Thesis §6.4.1'), highlightEntry(4)],
@@ -178,7 +178,7 @@ export const staleReadExamples = defineExampleScenarioVariants(
       [
         717,
         msg(
-          'By its own slow clock, S1’s lease is still valid. It replies that x is 1, but **x is 2**. Thesis §6.4.1',
+          'According to S1’s slow clock, the lease is still valid. S1 replies that x is 1, but **x is 2**. Thesis §6.4.1',
         ),
         highlightEntry(2, 1),
         highlightEntry(4),

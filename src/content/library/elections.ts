@@ -32,7 +32,7 @@ export const firstElectionExample = scenarioToLibraryEntry('Leader election', fi
     [
       174,
       msg(
-        'Nobody has heard from a leader, and S4 times out first. It votes for itself and sends RequestVote to the others.',
+        'No server has heard from a leader, and S4 times out first. It votes for itself and sends RequestVote to the others.',
       ),
       highlightMessage(4, 1, 1),
       highlightMessage(4, 2, 1),
@@ -41,7 +41,7 @@ export const firstElectionExample = scenarioToLibraryEntry('Leader election', fi
     ],
     [
       193,
-      msg('Each server has **one vote** per term. S4 was the first to ask, so it gets all of them.'),
+      msg('Each server has **one vote** per term. S4 was the first to ask, so it gets every vote.'),
       highlightMessage(1, 4, 1),
       highlightMessage(2, 4, 1),
       highlightMessage(3, 4, 1),
@@ -84,9 +84,7 @@ export const splitVoteExample = scenarioToLibraryEntry('Leader election', splitV
     ],
     [
       309,
-      msg(
-        'Each server waits for a new random timeout. S5’s expires well before the others, and it starts term 2.',
-      ),
+      msg('Each server picks a new random timeout. S5 times out well before the others and starts term 2.'),
     ],
     [
       335,

@@ -111,7 +111,7 @@ export const lostDiskExamples = defineExampleScenarioVariants(
     id: 'lost-disk',
     title: msg('A committed entry is lost'),
     description: msg(
-      'S3 restarts with an empty disk, which Raft assumes never happens. It helps elect S2, which lacks a committed entry (§5.4.1).',
+      'S3 restarts with an empty disk, which Raft assumes never happens. S3 then helps elect S2, which lacks a committed entry (§5.4.1).',
     ),
     watchFor: msg('Watch whether S2 gets S3’s vote.'),
     steps: [

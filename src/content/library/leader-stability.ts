@@ -111,7 +111,7 @@ export const checkQuorumExamples = defineExampleScenarioVariants(
     id: 'lonely-leader-check-quorum',
     title: msg('A leader that notices the cut'),
     description: msg(
-      'S1 does not hear from a majority, so it steps down. It rejects C1’s command at once, and another leader answers (CheckQuorum, Thesis §6.2).',
+      'S1 does not hear from a majority, so it steps down. It rejects C1’s command at once, and the new leader handles it instead (CheckQuorum, Thesis §6.2).',
     ),
     watchFor: msg('Watch how soon C1 gets its reply.'),
     steps: [
@@ -152,7 +152,7 @@ export const asymmetricPartitionExamples = defineExampleScenarioVariants(
     id: 'one-way-cut',
     title: msg('A leader that can send, but not receive'),
     description: msg(
-      'S1’s heartbeats prevent elections, but no reply reaches S1. Nothing is committed while the cut lasts (Thesis §6.2).',
+      'S1’s heartbeats prevent elections, but no reply reaches S1. Nothing is committed until the links are restored (Thesis §6.2).',
     ),
     watchFor: msg('Watch which messages reach S1.'),
     steps: [
@@ -191,7 +191,7 @@ export const asymmetricPartitionExamples = defineExampleScenarioVariants(
     id: 'one-way-cut-check-quorum',
     title: msg('One-way cut: CheckQuorum is not enough'),
     description: msg(
-      'S1 steps down, and another server takes over. But S1 keeps raising its term and later deposes the new leader (Thesis §6.2, Thesis §9.6).',
+      'S1 steps down, and another server takes over. But S1 keeps incrementing its term and later deposes the new leader (Thesis §6.2, Thesis §9.6).',
     ),
     watchFor: msg('Watch S1’s term after it steps down.'),
     steps: [
@@ -211,7 +211,7 @@ export const asymmetricPartitionExamples = defineExampleScenarioVariants(
     id: 'one-way-cut-both',
     title: msg('One-way cut: PreVote and CheckQuorum'),
     description: msg(
-      'S1 steps down, and another server takes over. When the links are restored, S1 follows it without starting a new term (Thesis §6.2, Thesis §9.6).',
+      'S1 steps down, and another server takes over. When the links are restored, S1 follows the new leader without starting a new term (Thesis §6.2, Thesis §9.6).',
     ),
     watchFor: msg('Watch S1’s term after it steps down.'),
     steps: [
@@ -219,7 +219,9 @@ export const asymmetricPartitionExamples = defineExampleScenarioVariants(
       [713, msg('S4 is the leader of term 2.')],
       [
         878,
-        msg('C1 has its reply. S1 only asks whether it could win, so **its term stays low**. Thesis §9.6'),
+        msg(
+          'C1 has received its reply. S1 only asks whether it could win, so **its term does not increase**. Thesis §9.6',
+        ),
       ],
     ],
     settings: { preVote: true, checkQuorum: true },

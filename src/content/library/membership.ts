@@ -107,12 +107,10 @@ export const removeLeaderExample = defineLibraryEntry(
       ],
       [
         247,
-        msg(
-          'S2, S3 and S4 have stored the change, which makes three of the remaining four. **S1 steps down.**',
-        ),
+        msg('S2, S3 and S4, three of the remaining four servers, have stored the change. **S1 steps down.**'),
         highlightEntry(3, 2, 3, 4),
       ],
-      [411, msg('S4 has timed out and now leads the remaining four. Thesis §4.2.2')],
+      [411, msg('S4 has timed out and is now the leader of the remaining four servers. Thesis §4.2.2')],
     ],
   },
 )
@@ -153,7 +151,7 @@ export const jointConsensusExamples = defineExampleScenarioVariants(
     id: 'replace-two-joint',
     title: msg('Joint consensus'),
     description: msg(
-      'First, decisions need a majority of both the old and the new configuration. Then the new configuration decides alone (§6).',
+      'At first, decisions need majorities of both the old and the new configuration. Then the new configuration alone decides (§6).',
     ),
     watchFor: msg('Watch which majorities S1 needs.'),
     steps: [
@@ -201,7 +199,7 @@ export const disjointMajoritiesExamples = defineExampleScenarioVariants(
     description: msg(
       'The configuration changes in a single step. Two leaders act independently, and a committed entry is lost (§6).',
     ),
-    watchFor: msg('Watch the two groups: S1, S4, S5 and S2, S3.'),
+    watchFor: msg('Watch the two groups: S1, S4 and S5 on one side, and S2 and S3 on the other.'),
     steps: [
       [
         273,
@@ -212,12 +210,14 @@ export const disjointMajoritiesExamples = defineExampleScenarioVariants(
       ],
       [
         303,
-        msg('S1 commits an entry that is stored on two of its three members.'),
+        msg('S1 commits an entry that is stored on two of the three members of its configuration.'),
         highlightEntry(3, 1, 4, 5),
       ],
       [
         443,
-        msg('S3 wins an election with two of **its** three members, but it lacks the committed entry. §6'),
+        msg(
+          'S3 wins an election with two of the three votes in **its own** configuration, but it lacks the committed entry. §6',
+        ),
         highlightEntry(3, 1, 4, 5),
       ],
     ],
@@ -234,7 +234,7 @@ export const disjointMajoritiesExamples = defineExampleScenarioVariants(
     steps: [
       [
         273,
-        msg('S1 also needs a majority of the old members, and it cannot reach one.'),
+        msg('S1 also needs a majority of the old members, and it cannot reach enough of them.'),
         highlightEntry(3, 1),
       ],
       [443, msg('S2 and S3 elect S3. **Now only one group can commit.**')],
@@ -288,7 +288,7 @@ export const singleServerChangeBugExamples = defineExampleScenarioVariants(
       [
         430,
         msg(
-          'S2 is now the leader and removes S1. With S3, it has two of three members and commits the change.',
+          'S2 is now the leader and removes S1. S2 and S3 are two of the three remaining members, so the change is committed.',
         ),
         highlightEntry(2, 2, 3),
       ],
@@ -317,7 +317,7 @@ export const singleServerChangeBugExamples = defineExampleScenarioVariants(
           'S2 is the leader but has committed nothing in its own term, so it **may not change the configuration yet**.',
         ),
       ],
-      [553, msg('S1 restarts and wins with S4 and S5. Nothing was committed while it was down.')],
+      [553, msg('S1 restarts and wins with votes from S4 and S5. Nothing was committed while it was down.')],
       [
         842,
         msg(
@@ -378,7 +378,7 @@ export const removedServerExamples = defineExampleScenarioVariants(
     id: 'removed-server-pre-vote',
     title: msg('A removed server only asks'),
     description: msg(
-      'S5 first asks whether it could win. Every server says no, so it never raises its term (PreVote, Thesis §9.6).',
+      'S5 first asks whether it could win. Every server says no, so S5 never increments its term (PreVote, Thesis §9.6).',
     ),
     watchFor: msg('Watch S5’s term.'),
     steps: [
@@ -393,7 +393,7 @@ export const removedServerExamples = defineExampleScenarioVariants(
       [
         870,
         msg(
-          'S5 keeps asking, and everyone says no. **It never starts a new term**, and S1 remains the leader. Thesis §9.6',
+          'S5 keeps asking, and every server says no. **S5 never starts a new term**, and S1 remains the leader. Thesis §9.6',
         ),
       ],
     ],

@@ -38,7 +38,7 @@ export const batchingExamples = defineExampleScenarioVariants(
     watchFor: msg('Count the messages that S1 sends.'),
     steps: [
       [201, msg('Six commands have arrived. For each one, S1 has sent a message to every follower.')],
-      [249, msg('All six are answered within 54 to 70 ms. Thesis §10.2.2')],
+      [249, msg('All six commands complete in 54 to 70 ms. Thesis §10.2.2')],
     ],
   },
   {
@@ -51,7 +51,7 @@ export const batchingExamples = defineExampleScenarioVariants(
     steps: [
       [201, msg('Six commands have arrived. S1 is still collecting them into a batch.')],
       [235, msg('One message per follower was enough. All six entries are committed at once.')],
-      [254, msg('All six are answered within 72 to 77 ms. Thesis §10.2.2')],
+      [254, msg('All six commands complete in 72 to 77 ms. Thesis §10.2.2')],
     ],
     settings: { batchDelay: millis(20) },
   },
@@ -81,7 +81,7 @@ export const pipeliningExamples = defineExampleScenarioVariants(
         highlightEntry(1),
         highlightMessage(1, 2, 7),
       ],
-      [414, msg('The last command is answered after 204 ms. Thesis §10.2.2')],
+      [414, msg('The last command completes after 204 ms. Thesis §10.2.2')],
     ],
     settings: { pipeline: 1 },
   },
@@ -145,7 +145,7 @@ export const parallelWriteExamples = defineExampleScenarioVariants(
     steps: [
       [
         320,
-        msg('S1 has already sent the entry, while its disk is still writing.'),
+        msg('S1 has already sent the entry, although its disk write is still in progress.'),
         highlightEntry(1, 1),
         highlightMessage(1, 2, 7),
         highlightMessage(1, 3, 7),
@@ -178,7 +178,7 @@ export const crashBeforeWriteExample = defineLibraryEntry(
     id: 'unwritten',
     title: msg('Lost before it was written'),
     description: msg(
-      'The followers have stored an entry, so it is committed. S1 crashes before its own slow disk has written it, and gets it back later (Thesis §10.2.1).',
+      'The followers have stored an entry, so it is committed. S1 crashes before its own slow disk has written the entry, and receives it again later (Thesis §10.2.1).',
     ),
     watchFor: msg('Watch the dashed entry under S1.'),
     steps: [

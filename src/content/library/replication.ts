@@ -52,7 +52,12 @@ export const minorityLeaderExample = scenarioToLibraryEntry('Log replication', m
       highlightEntry(2, 1),
       highlightEntry(3, 1),
     ],
-    [728, msg('S5 leads a higher term, so S1 steps down. The extra entries on S1 and S2 **are deleted**.')],
+    [
+      728,
+      msg(
+        'S5 is the leader of a higher term, so S1 steps down. The extra entries on S1 and S2 **are deleted**.',
+      ),
+    ],
     [
       760,
       msg(
@@ -181,7 +186,7 @@ export const figure8CommittedExample = scenarioToLibraryEntry('Log replication',
   id: 'figure-8',
   title: msg('An old entry on a majority (Figure 8)'),
   description: msg(
-    'Three of the five servers have an entry from term 2, but it is not committed. An entry from term 4 commits both.',
+    'Three of the five servers have an entry from term 2, but it is not committed. Committing an entry from term 4 commits it too.',
   ),
   watchFor: msg('Watch entry 2 in the logs of S1, S2 and S3.'),
   targets: [highlightEntry(2, 1, 2)],
@@ -195,7 +200,9 @@ export const figure8CommittedExample = scenarioToLibraryEntry('Log replication',
     ],
     [
       418,
-      msg('An entry from S1’s own term, 4, is now on three servers too. **That commits both.**'),
+      msg(
+        'An entry from S1’s current term (term 4) is now on three servers too. **That commits both entries.**',
+      ),
       highlightEntry(3, 1, 2, 3),
     ],
     [
@@ -223,12 +230,12 @@ export const figure8OverwrittenExample = scenarioToLibraryEntry('Log replication
     ],
     [
       549,
-      msg('S1 loses it too. The entry was never committed, so no client was told that it succeeded.'),
+      msg('S1 loses the entry too. It was never committed, so no client was told that it succeeded.'),
       highlightEntry(2, 1),
     ],
     [
       600,
-      msg('S5 commits an entry from its own term, 5, along with everything before it. §5.4.2'),
+      msg('S5 commits an entry from its current term (term 5), along with everything before it. §5.4.2'),
       highlightEntry(3),
     ],
   ],
@@ -317,11 +324,11 @@ export const lossyNetworkExample = scenarioToLibraryEntry('Unreliable networks',
   id: 'lossy-network',
   title: msg('A lossy network'),
   description: msg('One message in ten is lost, and others arrive twice or late. The logs still converge.'),
-  watchFor: msg('Watch for messages that burst, which means that they are lost.'),
+  watchFor: msg('Watch for messages that burst in flight: those are lost.'),
   steps: [
     [
       370,
-      msg('S2 is the leader. Its first entry is committed, although some messages were lost.'),
+      msg('S2 is the leader. Its first entry is committed, even though some messages were lost.'),
       highlightEntry(1),
     ],
     [709, msg('C2 got no reply and retried its command. The servers recognize it and apply it only once.')],

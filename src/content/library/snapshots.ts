@@ -44,7 +44,7 @@ export const snapshotExamples = defineExampleScenarioVariants(
         highlightEntry(4, 3),
         highlightEntry(5, 3),
       ],
-      [1228, msg('After four messages, S3 has all of them. §5.3')],
+      [1228, msg('After four messages, S3 has every entry. §5.3')],
     ],
   },
   {
@@ -73,7 +73,7 @@ export const snapshotExamples = defineExampleScenarioVariants(
     description: msg(
       'The same snapshot arrives in chunks of 16 bytes. S3 installs it only after the last chunk (§7, Figure 13).',
     ),
-    watchFor: msg('Watch the block fill up, chunk by chunk.'),
+    watchFor: msg('Watch the snapshot block fill up, chunk by chunk.'),
     steps: [
       [
         1101,

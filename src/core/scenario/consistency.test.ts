@@ -12,7 +12,8 @@ function starting(...servers: readonly (readonly [currentTerm: number, log: stri
 }
 
 describe('a majority must have reached the term of every initial entry (§5.2)', () => {
-  const needed = 'but a log has an entry from that term. Its leader needed the votes of a majority.'
+  const needed =
+    'but a log has an entry from that term. That term’s leader would have needed the votes of a majority.'
   test.each([
     [starting([2, '2'], [1, ''], [1, '']), `Only 1 of 3 servers have reached term 2, ${needed}`],
     [starting([2, '2'], [2, '2'], [1, ''], [1, '1']), `Only 2 of 4 servers have reached term 2, ${needed}`],

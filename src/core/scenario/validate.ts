@@ -80,7 +80,7 @@ function checkVolatileState(initial: readonly InitialServerState[]): string | nu
     const term = log[commitIndex - 1]?.term
     if (term === undefined || !isMajority((other) => other.log[commitIndex - 1]?.term === term))
       return t(
-        '{server} cannot start with commitIndex {commitIndex} unless it and a majority have that entry.',
+        '{server} cannot start with commitIndex {commitIndex} unless that entry is in its own log and on a majority of the servers.',
         { server: `S${i + 1}`, commitIndex },
       )
   }
@@ -96,7 +96,7 @@ function checkLatestTerm(initial: readonly InitialServerState[]): string | null 
   const reached = initial.filter(({ currentTerm }) => currentTerm >= latest).length
   if (reached > initial.length / 2) return null
   return t(
-    'Only {reached} of {servers} servers have reached term {term}, but a log has an entry from that term. Its leader needed the votes of a majority.',
+    'Only {reached} of {servers} servers have reached term {term}, but a log has an entry from that term. That term’s leader would have needed the votes of a majority.',
     { reached, servers: initial.length, term: latest },
   )
 }

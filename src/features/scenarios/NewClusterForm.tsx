@@ -50,7 +50,7 @@ export function NewClusterForm({ onStart }: { onStart: (scenario: Scenario) => v
           aria-describedby={`${id}-bad`}
           onChange={({ currentTarget }) => setText(currentTarget.value)}
         />
-        <Button label={t('Another seed')} onClick={() => setText(`${randomSeed()}`)}>
+        <Button label={t('Pick a random seed')} onClick={() => setText(`${randomSeed()}`)}>
           <Dices aria-hidden="true" />
         </Button>
       </div>

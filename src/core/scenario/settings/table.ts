@@ -90,7 +90,7 @@ const BREAKABLE_ROWS_WITHOUT_SOURCE: readonly (Omit<BooleanSettingDefinition, 'r
     number: 40,
     label: t('Read before the first commit'),
     about: t(
-      'A new leader answers a read before it knows which entries are committed. It can miss the latest write.',
+      'A new leader serves a read before it knows which entries are committed. The read can miss the latest write.',
     ),
   },
   {
@@ -124,7 +124,7 @@ const BREAKABLE_ROWS_WITHOUT_SOURCE: readonly (Omit<BooleanSettingDefinition, 'r
     number: 44,
     label: t('Ignore higher terms in replies'),
     about: t(
-      'A deposed leader counts rejections as acknowledgments. It keeps answering reads with stale values.',
+      'A deposed leader counts rejections as acknowledgments. It keeps serving reads with stale values.',
     ),
   },
 ]
@@ -275,7 +275,7 @@ export const SETTING_DEFINITIONS: readonly SettingDefinition[] = [
     step: 1000 * MS,
     label: t('Client patience'),
     group: msg('Clients'),
-    about: t('A client gives up on a command that is still unanswered after this time.'),
+    about: t('A client gives up on a command if it still has no reply after this time.'),
     rule: null,
   },
   {
@@ -489,7 +489,9 @@ export const SETTING_DEFINITIONS: readonly SettingDefinition[] = [
     step: 1,
     label: t('Pipelining'),
     group: msg('Performance'),
-    about: t('How many unanswered AppendEntries may be in flight to one follower; 0 turns pipelining off.'),
+    about: t(
+      'How many unacknowledged AppendEntries requests may be in flight to one follower; 0 turns pipelining off.',
+    ),
     rule: 'Thesis §10.2.2',
   },
   {
@@ -545,7 +547,7 @@ export const SETTING_DEFINITIONS: readonly SettingDefinition[] = [
     label: t('Flush delay'),
     group: msg('Disks'),
     about: t(
-      'When servers reply before fsync, how long entries can stay in the page cache before they reach the disk.',
+      'How long entries can stay in the page cache before they reach the disk, if servers reply before fsync.',
     ),
     rule: null,
   },

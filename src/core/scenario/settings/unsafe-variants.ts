@@ -56,7 +56,7 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     key: 'reads',
     label: t('Answer reads locally'),
     about: t(
-      'A leader answers without checking with the other servers. If it has been deposed or was just elected, the value can be stale.',
+      'A leader serves reads without checking with the other servers. If it has been deposed or was just elected, the value can be stale.',
     ),
     rule: 'Thesis §6.4',
     unsafeSettings: { reads: 'local' },
@@ -67,7 +67,7 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     key: 'followerReads',
     label: t('Stale follower reads'),
     about: t(
-      'A follower answers without checking with the leader. If it is behind or cut off, the value can be stale.',
+      'A follower serves reads without checking with the leader. If it is behind or cut off, the value can be stale.',
     ),
     rule: 'Thesis §6.4',
     unsafeSettings: { followerReads: 'stale' },

@@ -190,7 +190,7 @@ function timeoutWarnings(settings: Settings, clientLatency: number): SettingsWar
     found.push({
       keys: diskLatency > 0 ? ['rpcTimeout', 'latencyMax', 'diskLatency'] : ['rpcTimeout', 'latencyMax'],
       sentence: t(
-        'Requests are resent after {timeout}, but a reply can take {duration}. Many are sent twice unnecessarily.',
+        'Requests are resent after {timeout}, but a reply can take {duration}. Many requests are sent twice unnecessarily.',
         { timeout: ms(rpcTimeout), duration: ms(round + diskLatency) },
       ),
     })
@@ -262,7 +262,7 @@ const BROKEN_RULE_TEXT: Readonly<Record<BreakableRule, string>> = {
   forgetVote: t('Election Safety can be violated. Restart a voter between the requests of two candidates.'),
   forgetTerm: t('Terms can go backward. Restart a server whose term is above 0.'),
   commitOldTerms: t(
-    'Leader Completeness can be violated. Let a reelected leader replicate an old entry to a majority, then replace it with a leader that lacks the entry.',
+    'Leader Completeness can be violated. Let a reelected leader replicate an old entry to a majority, then let a server that lacks the entry win an election.',
   ),
   truncateAlways: t('Stored entries can disappear. Delay an AppendEntries until later ones have arrived.'),
   skipConsistencyCheck: t(
@@ -283,7 +283,7 @@ const BROKEN_RULE_TEXT: Readonly<Record<BreakableRule, string>> = {
     'Election Safety can be violated. Cause a split vote, so that a candidate carries some votes into its next election.',
   ),
   ignoreTermsInReplies: t(
-    'Reads that use ReadIndex or a lease can be stale. Cut the links to a leader, but not from it, until another is elected.',
+    'Reads that use ReadIndex or a lease can be stale. Cut a leader’s incoming links, but not its outgoing ones, until another leader is elected.',
   ),
 }
 
@@ -293,13 +293,13 @@ const UNSAFE_SETTING_TEXT: Partial<Record<keyof Settings, string>> = {
     'All members change at once. The old and the new members can each elect a leader in the same term.',
   ),
   changeAfterOwnEntry: t(
-    'A new leader changes the configuration too early. Its majority and that of an older change may not overlap, so committed entries can be lost.',
+    'A new leader changes the configuration too early. Its majority might not overlap that of an older change, so committed entries can be lost.',
   ),
   reads: t(
-    'A leader answers reads without checking with the other servers. If it has been deposed or was just elected, it can return stale values.',
+    'A leader serves reads without checking with the other servers. If it has been deposed or was just elected, it can return stale values.',
   ),
   followerReads: t(
-    'Followers answer reads without checking with the leader. One that is behind or cut off can return stale values.',
+    'Followers serve reads without checking with the leader. A follower that is behind or cut off can return stale values.',
   ),
 }
 
@@ -403,7 +403,7 @@ function diskWarnings(settings: Settings): SettingsWarning[] {
   const election = 2 * (diskLatency + Math.max(latencyMin, latencyMax))
   if (election >= electionTimeoutMin) {
     const sentence = t(
-      'Each vote waits {latency} for a disk write, so an election can take {duration}. Election timeouts start at {timeout}, so it can time out before it is won.',
+      'Each vote waits {latency} for a disk write, so an election can take {duration}. Election timeouts start at {timeout}, so an election can time out before it is won.',
       { latency: ms(diskLatency), duration: ms(election), timeout: ms(electionTimeoutMin) },
     )
     return [{ keys: ['electionTimeoutMin', 'diskLatency'], sentence }]

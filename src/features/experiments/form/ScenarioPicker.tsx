@@ -45,7 +45,7 @@ export function ScenarioPicker({ definition }: { definition: ExperimentDefinitio
   const title = formatScenarioTitle(open.name)
   const openName = isEdited ? t('{title}, with your changes', { title }) : title
   const groups: readonly (readonly [string, readonly Choice[]])[] = [
-    [t('Open in Explore'), [{ id: ':open', name: openName, load: () => open }]],
+    [t('Currently open in Explore'), [{ id: ':open', name: openName, load: () => open }]],
     [t('Saved'), useSavedChoices()],
     [t('From built-in experiments'), EXPERIMENT_CHOICES],
     [t('Library'), LIBRARY_CHOICES],

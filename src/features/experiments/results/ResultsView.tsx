@@ -94,7 +94,9 @@ function NoFailureHint({ results: { definition, measurements } }: { results: Exp
   if (!needsFailure || !isAllZero || crash === undefined) return null
   return (
     <p className="experiment-hint">
-      {t('Every run so far measures zero. To compare recovery, use a scenario in which the leader fails.')}
+      {t(
+        'Every run so far has a value of zero. To compare recovery times, use a scenario in which the leader fails.',
+      )}
       <Button onClick={() => setExperiment(withScenario(definition, crash.scenario))}>
         {t('Use “{title}”', { title: crash.title })}
       </Button>
@@ -125,7 +127,7 @@ function Results({
       {measurements.some((series) => series.some(({ isFinished }) => !isFinished)) && (
         <p className="experiment-footnote">
           {t(
-            '× marks runs that had no final result at the time limit of {limit} ms. They are counted at the value they had reached.',
+            '× marks runs that had no final result at the time limit of {limit} ms. Each is counted with the value it had reached by then.',
             { limit: formatInteger(experiment.limit / 1000) },
           )}
         </p>
