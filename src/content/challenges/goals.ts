@@ -3,6 +3,7 @@ import { hasQuorum } from '../../core/raft/model/configuration.ts'
 import { termAt } from '../../core/raft/model/log.ts'
 import type { Server } from '../../core/raft/model/server.ts'
 import type { Host } from '../../core/simulation/host.ts'
+import type { Intervention } from '../../core/simulation/script.ts'
 import type { World } from '../../core/simulation/world.ts'
 
 /** The state against which a challenge's goal is checked after each event. */
@@ -30,9 +31,7 @@ export const CHALLENGE_GOAL_PREDICATES: Readonly<Record<string, (context: Challe
     'hands-off': ({ world, deposed }) =>
       deposed.some(
         (id) =>
-          !world.setup.script.some(
-            ({ act }, i) => i < world.scriptDone && 'server' in act && act.server === id,
-          ),
+          !world.setup.script.some(({ act }, i) => i < world.scriptDone && actsOnServer(world, act, id)),
       ),
     'stop-all-commits': ({ world, crashed }) =>
       crashed.size === 0 &&
@@ -66,6 +65,13 @@ export const CHALLENGE_GOAL_PREDICATES: Readonly<Record<string, (context: Challe
       listRunningLeaders(world).some((leader) => hasOldEntryOnMajority(world, leader)),
     'read-the-past': ({ violatesLinearizability }) => violatesLinearizability,
   }
+
+/** Whether an intervention names a server, or is a partition that leaves it on its own. */
+function actsOnServer({ hosts }: World, act: Intervention, id: ServerId): boolean {
+  if (act.kind !== 'Partition') return 'server' in act && act.server === id
+  const sideOf = (server: ServerId) => act.groups.findIndex((group) => group.includes(server))
+  return hosts.every(({ server }) => server.id === id || sideOf(server.id) !== sideOf(id))
+}
 
 const isRunning = ({ up, paused }: Host): boolean => up && !paused
 

@@ -3,6 +3,7 @@ import {
   crashServer,
   HEAL_NETWORK,
   isolateServer,
+  partitionNetwork,
   scriptItemAtMs,
 } from '../../core/scenario/script-builders.ts'
 import {
@@ -31,6 +32,17 @@ test('a goal stays reached when a later intervention undoes it', () => {
 test('acting on the leader does not solve the hands-off challenge', () => {
   const script = [scriptItemAtMs(300, isolateServer(3)), scriptItemAtMs(900, HEAL_NETWORK)]
   expect(replayChallenge(byId('hands-off'), script)).toEqual({ kind: 'unsolved' })
+})
+
+test('a partition solves the hands-off challenge only if it does not isolate the leader', () => {
+  const replay = (...groups: number[][]) =>
+    replayChallenge(byId('hands-off'), [
+      scriptItemAtMs(300, partitionNetwork(...groups)),
+      scriptItemAtMs(900, HEAL_NETWORK),
+    ]).kind
+  expect(replay([3], [1, 2, 4, 5])).toBe('unsolved')
+  expect(replay([1, 2, 4, 5])).toBe('unsolved')
+  expect(replay([1], [2, 3, 4, 5])).toBe('solved')
 })
 
 test('a replay stops at its event limit', () => {
