@@ -1,5 +1,7 @@
 import MiniSearch from 'minisearch'
 import { msg, t } from '../../../core/i18n/translate.ts'
+import type { RuleId } from '../../../core/raft/model/rules.ts'
+import { RULE_TEXT } from '../../algorithm/rule-text.ts'
 import { GLOSSARY } from '../../narration/glossary.ts'
 import { createTermPattern, listSearchTerms, UNSPACED_CHARACTER } from '../../narration/terms.ts'
 import { FIGURE_CITATION } from '../../narration/tour-markup.ts'
@@ -12,7 +14,7 @@ export interface CourseSearchResult {
   readonly lesson: Lesson
   /** The 1-based step, counted across all scenes of the lesson. */
   readonly step: number
-  /** The matching text, without markup: a common question, a step, or the lesson's description. */
+  /** The matching text, without markup: a common question, a step, or the lesson's description or recap. */
   readonly text: string
 }
 
@@ -25,7 +27,8 @@ const SYNONYMS: readonly (readonly string[])[] = [
   msg('snapshot, compaction, checkpoint'),
   msg('membership, reconfiguration'),
   msg('leader crashes, failover'),
-  msg('crash, crashed, crashes'),
+  msg('crash, crashed, crashes, dies'),
+  msg('leader, master'),
   msg('server, node, replica'),
   msg('term, epoch, ballot'),
   msg('exactly once, deduplication, idempotent'),
@@ -36,12 +39,14 @@ const SYNONYMS: readonly (readonly string[])[] = [
 /** Words of a typed question that say nothing about its subject. */
 const STOP_WORDS = new Set(
   listSearchTerms(
-    msg('a, an, and, are, can, do, does, how, i, if, in, is, it, of, on, the, to, what, when, why'),
+    msg(
+      'a, an, and, are, can, do, does, happens, how, i, if, in, is, it, of, on, section, the, to, what, when, why',
+    ),
   ),
 )
 
 /**
- * Searches the lessons' titles, keywords, steps and common questions for all words of `query`, or their synonyms.
+ * Searches the lessons' titles, keywords, steps, recaps and common questions for all words of `query`, or their synonyms.
  * A word may be incomplete or slightly misspelled. Returns one result per lesson, best first.
  */
 export function searchCourse(query: string): CourseSearchResult[] {
@@ -68,7 +73,7 @@ function buildIndex() {
       tokenize: (query) => tokenizeQuery(query, knownWords),
       combineWith: 'AND',
       // "Figure 1" must not find Figure 13, but "§5.4" should find §5.4.2.
-      prefix: (word) => !/^(figure|s)?\d+$/.test(word),
+      prefix: (word) => !/^(figure|section|s)?\d+$/.test(word),
       boost: { heading: 4, synonyms: 0.4 },
       // An outage uses terms that the course explains.
       boostDocument: (id) => (documents[id]?.lesson.chapter === 'Outages' ? 0.4 : 1),
@@ -84,7 +89,7 @@ function buildIndex() {
 }
 
 function listDocuments(lesson: Lesson): (CourseSearchResult & { readonly heading: string })[] {
-  const { id, title, description, chapter, keywords = [], sources = [], scenes } = lesson
+  const { id, title, description, chapter, keywords = [], sources = [], recap = [], scenes } = lesson
   const names = [title, t(chapter ?? ''), ...keywords, ...sources.map(({ publisher }) => publisher)]
   return [
     { lesson, step: 1, text: description, heading: names.join(' ') },
@@ -95,12 +100,29 @@ function listDocuments(lesson: Lesson): (CourseSearchResult & { readonly heading
       heading: text,
     })),
     ...scenes
-      .flatMap(({ scenario }) => scenario.stops)
-      .map(({ text }, i) => ({ lesson, step: i + 1, text: text.replace(/\*\*|\b_|_\b/g, ''), heading: '' })),
+      .flatMap(({ scenario, rules }) =>
+        scenario.stops.map(({ text }, i) => ({
+          text: stripMarkup(text),
+          heading: citeSections(rules[i] ?? []),
+        })),
+      )
+      .map((step, i) => ({ lesson, step: i + 1, ...step })),
+    ...recap.map((text) => ({ lesson, step: 1, text: stripMarkup(text), heading: '' })),
   ]
 }
 
+/** Lists the sections of the paper that state the given rules. */
+const citeSections = (rules: readonly RuleId[]): string =>
+  rules
+    .map((id) => RULE_TEXT[id].citation)
+    .filter((citation) => citation.startsWith('§'))
+    .join(' ')
+
+const stripMarkup = (text: string): string => text.replace(/\*\*|\b_|_\b/g, '')
+
 const FIGURE_PATTERN = new RegExp(`\\bfig(?:ure|\\.)?\\s*\\d+|${FIGURE_CITATION}`, 'giu')
+/** A top-level section, whose bare number would also match every term and index with that value. */
+const SECTION_PATTERN = /(?:§|\bsection)\s*(\d+)(?!\.?\d)|第\s*(\d+)\s*节/giu
 const UNSPACED_RUN = new RegExp(`(${UNSPACED_CHARACTER}+)`, 'u')
 
 /**
@@ -109,7 +131,9 @@ const UNSPACED_RUN = new RegExp(`(${UNSPACED_CHARACTER}+)`, 'u')
  */
 const tokenize = (text: string, splitRun: (run: string) => string[]): string[] =>
   text
+    .normalize('NFKC')
     .replace(FIGURE_PATTERN, (figure) => ` figure${figure.replace(/\D/g, '')} `)
+    .replace(SECTION_PATTERN, ' section$1$2 ')
     .toLowerCase()
     .replace(/['’]s\b/g, '')
     .split(UNSPACED_RUN)
