@@ -219,6 +219,8 @@ function IntegerField({ label, value, max, onChange }: IntegerFieldProps) {
 function MoreOptions({ definition }: Props) {
   const openFile = useFilePicker()
   const { title, randomizeLastIntervention } = definition
+  // Shown as typed, because the stored title is trimmed, and is translated if it matches a message.
+  const [typedTitle, setTypedTitle] = useState<string | null>(null)
   return (
     <details className="experiment-more">
       <summary>{t('More options')}</summary>
@@ -226,11 +228,13 @@ function MoreOptions({ definition }: Props) {
         {t('Title')}
         <input
           className="field"
-          value={translateStoredName(title)}
+          value={typedTitle ?? translateStoredName(title)}
           maxLength={MAX_SCENARIO_NAME_LENGTH}
-          onChange={({ currentTarget }) =>
+          onChange={({ currentTarget }) => {
+            setTypedTitle(currentTarget.value)
             setExperiment({ ...definition, title: sanitizeNameInput(currentTarget.value) }, 'title')
-          }
+          }}
+          onBlur={() => setTypedTitle(null)}
         />
       </label>
       <label className="experiment-check">
