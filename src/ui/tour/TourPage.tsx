@@ -21,7 +21,14 @@ import {
   startTour,
   type TourPartWithScenarios,
 } from '../../services/tour/tour.ts'
-import { endComparison, showToast } from '../../services/ui-state/ui-store.ts'
+import {
+  activeComparison,
+  endComparison,
+  isPresenting,
+  showToast,
+  stopPresenting,
+  useUiState,
+} from '../../services/ui-state/ui-store.ts'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
 import { Timeline } from '../cluster/timeline/Timeline.tsx'
@@ -75,6 +82,10 @@ interface Props {
   readonly shuffleSeed?: number
 }
 
+/** Whether the answers are scored and cannot be discarded, as in an assignment. */
+const hasSingleAttempt = ({ answers, onRetry }: Props): boolean =>
+  answers !== undefined && onRetry === undefined
+
 interface ActiveTourProps extends Props {
   readonly onExplore: (scenario: Scenario) => void
 }
@@ -111,6 +122,12 @@ function ActiveTour(props: ActiveTourProps) {
     restoreFeatureViewAfterReload()
     return () => endComparison()
   }, [])
+  // Present mode shows a solution without using up the attempt.
+  const mustStopPresenting =
+    useUiState((state) => isPresenting(state) && activeComparison(state) === null) && hasSingleAttempt(props)
+  useEffect(() => {
+    if (mustStopPresenting) stopPresenting()
+  }, [mustStopPresenting])
   useFocusRecovery()
   useLessonAnswers(props.answers, props.onAnswer)
   useEffect(() => {
@@ -151,10 +168,12 @@ function createScoredLessonCommands(requiresAnswer: boolean): Parameters<typeof 
     else if (!revealAnswerOrAdvanceTour(run)) finishTour(run)
   }
   const others = LESSON_COMMANDS.bindings.filter(({ id }) => id !== 'tour.next')
-  return { ...LESSON_COMMANDS, bindings: [...others, { id: 'tour.next', run: next }] }
+  const only = LESSON_COMMANDS.only.filter((id) => !requiresAnswer || id === 'dialog.export')
+  return { ...LESSON_COMMANDS, only, bindings: [...others, { id: 'tour.next', run: next }] }
 }
 
-function TourLayout({ home, endAction, onExplore, answers, onRetry }: ActiveTourProps) {
+function TourLayout(props: ActiveTourProps) {
+  const { home, endAction, onExplore, answers, onRetry } = props
   const title = useTour((tour) => getCurrentTourPart(tour).title)
   const index = useTour((tour) => tour.index)
   const count = useTour((tour) => tour.entries.length)
@@ -165,7 +184,7 @@ function TourLayout({ home, endAction, onExplore, answers, onRetry }: ActiveTour
   const lesson = useTour((tour) => getCurrentTourPart(tour).lesson)
   const summary = lesson && answers && <LessonSummary lesson={lesson} answers={answers} onRetry={onRetry} />
   // Without a second attempt, one key press too many must not cost the point.
-  const requiresAnswer = summary !== undefined && onRetry === undefined
+  const requiresAnswer = hasSingleAttempt(props)
   useKeyboardCommands(
     summary ? createScoredLessonCommands(requiresAnswer) : hasCluster ? LESSON_COMMANDS : EXPERIMENT_COMMANDS,
   )
@@ -195,21 +214,23 @@ function TourLayout({ home, endAction, onExplore, answers, onRetry }: ActiveTour
                 <Image aria-hidden="true" />
               </CommandButton>
             )}
-            <Button
-              variant="quiet"
-              className="lesson-print"
-              label={t('Print as a handout')}
-              onClick={() => navigate(handoutUrlFragment(currentUrlFragment()))}
-            >
-              <Printer aria-hidden="true" />
-            </Button>
+            {!requiresAnswer && (
+              <Button
+                variant="quiet"
+                className="lesson-print"
+                label={t('Print as a handout')}
+                onClick={() => navigate(handoutUrlFragment(currentUrlFragment()))}
+              >
+                <Printer aria-hidden="true" />
+              </Button>
+            )}
             <Button
               variant="quiet"
               onClick={hasCluster ? openInSimulator : () => navigate(experimentUrlFragment(experiment))}
             >
               {hasCluster ? t('Open in simulator') : t('Open experiment')}
             </Button>
-            <CommandButton command="presentation.toggle">{t('Present')}</CommandButton>
+            {!requiresAnswer && <CommandButton command="presentation.toggle">{t('Present')}</CommandButton>}
           </>
         }
       />
