@@ -1,7 +1,11 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { generatePracticeQuestion } from '../../src/analysis/practice/practice.ts'
-import { type Assignment, decodeAssignmentLink } from '../../src/content/homework/assignment.ts'
+import {
+  type Assignment,
+  decodeAssignmentLink,
+  encodeAssignmentLink,
+} from '../../src/content/homework/assignment.ts'
 import { getAssignmentVariant } from '../../src/content/homework/variant.ts'
 import { COURSE_LESSONS } from '../../src/content/lessons/course/course.ts'
 import { listGradedQuestions } from '../../src/content/lessons/grading.ts'
@@ -80,6 +84,38 @@ async function download(page: Page, label: string): Promise<string> {
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, label).click()])
   return readFile(await file.path(), 'utf8')
 }
+
+/** Returns the link of an assignment that consists of `LESSON`. */
+const lessonAssignment = () =>
+  encodeAssignmentLink({ title: 'Week 1', lessons: [LESSON.id], practice: [], challenges: [] })
+
+test('an assigned lesson cannot be presented or printed, which would show its solutions', async ({
+  page,
+}) => {
+  const link = `#/assignment/${await lessonAssignment()}/${LESSON.id}`
+  await page.goto(`/#/learn/${LESSON.id}`)
+  await page.getByRole('button', { name: 'Present', exact: true }).click()
+  await expect(page.locator('.step-panel')).toBeHidden()
+  await page.goto(`/${link}`)
+  await page.getByLabel('Your full name').fill(ADA)
+  await page.keyboard.press('Enter')
+  await expect(page.locator('.step-panel')).toBeVisible()
+  await expect(button(page, /^(Present|Print as a handout)$/)).toHaveCount(0)
+})
+
+test('switching the language asks before it discards graded files', async ({ page }) => {
+  await page.goto(`/#/grade/${await lessonAssignment()}`)
+  await page
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('notes') })
+  await expect(rows(page, 'Files not counted')).toHaveCount(1)
+  await button(page, /^Language$/).click()
+  await page.getByRole('menuitemradio', { name: '简体中文' }).click()
+  await expect(button(page, 'Switch anyway')).toBeVisible()
+  await expect(rows(page, 'Files not counted')).toHaveCount(1)
+  await button(page, 'Switch anyway').click()
+  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')
+})
 
 test('two students complete an assignment, and grading ignores a tampered score', async ({ page }) => {
   test.slow()

@@ -12,6 +12,7 @@ import { downloadFile } from '../../services/persistence/files.ts'
 import { toFileNameStem } from '../../services/persistence/names.ts'
 import { navigate } from '../../services/routing/navigation.ts'
 import { gradingUrlFragment, parseRoute } from '../../services/routing/routes.ts'
+import { setHasVolatileWork } from '../../services/ui-state/language-switch.ts'
 import { showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { FileDropZone } from '../../ui/components/FileDropZone.tsx'
@@ -130,6 +131,11 @@ function useGradedFiles(assignment: Assignment) {
       isMounted.current = false
     }
   }, [])
+  const hasFiles = files.length + pending > 0
+  useEffect(() => {
+    setHasVolatileWork('grades', hasFiles)
+    return () => setHasVolatileWork('grades', false)
+  }, [hasFiles])
   async function add(added: readonly File[]): Promise<void> {
     setPending((count) => count + added.length)
     const all: (GradedFile | RejectedFile)[] = []

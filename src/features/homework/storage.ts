@@ -11,10 +11,9 @@ import {
   type Submission,
 } from '../../content/homework/result-file.ts'
 import { normalizeStudentName } from '../../content/homework/variant.ts'
-import { t } from '../../core/i18n/translate.ts'
+import { saveHomeworkAnswer } from '../../services/persistence/homework-answer.ts'
 import { safeSessionStorage } from '../../services/persistence/tab-state.ts'
 import { safeLocalStorage } from '../../services/storage/safe-storage.ts'
-import { showToast } from '../../services/ui-state/ui-store.ts'
 
 const DRAFT_KEY = 'whitewater.homework.draft'
 
@@ -88,9 +87,5 @@ export function saveFirstAnswer(
   answer: readonly number[],
 ): void {
   const key = getAnswerKey(assignment, student, id)
-  if (isAnswer(readJson(key)) || safeLocalStorage.set(key, JSON.stringify(answer))) return
-  showToast(
-    t('This browser cannot store your answers. Save your result file before you close or reload the page.'),
-    'bad',
-  )
+  if (!isAnswer(readJson(key))) saveHomeworkAnswer(key, answer)
 }

@@ -8,10 +8,10 @@ import type { ChallengeOutcome } from '../../content/challenges/replay.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
 import { setPlaying } from '../actions/playback.ts'
+import { saveHomeworkAnswer } from '../persistence/homework-answer.ts'
 import { getOpenScenarioId, openScenario } from '../persistence/open-scenario.ts'
 import { markCourseItemDone } from '../persistence/progress.ts'
 import { safeSessionStorage } from '../persistence/tab-state.ts'
-import { safeLocalStorage } from '../storage/safe-storage.ts'
 import { notifyChunkLoadError } from '../ui-state/ui-store.ts'
 
 /** The challenge that the open scenario is an attempt at. `challenge` is `null` if there is none. */
@@ -77,7 +77,7 @@ export const getChallengeStore = memoizePerRun((run) => {
     if (result.kind !== 'solved' || !edited) return
     markCourseItemDone(challenge.id)
     const assignment = getChallengeAssignment(run)
-    if (assignment !== null) safeLocalStorage.set(assignment.solutionKey, JSON.stringify(scenario.script))
+    if (assignment !== null) saveHomeworkAnswer(assignment.solutionKey, scenario.script)
   }
 
   run.state.subscribe(update)

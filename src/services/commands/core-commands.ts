@@ -31,7 +31,7 @@ import {
 } from '../selection/selection.ts'
 import { revealAnswerOrAdvanceTour } from '../tour/questions.ts'
 import { goToAdjacentTourStep } from '../tour/tour.ts'
-import { switchLanguage } from '../ui-state/language.ts'
+import { requestLanguageSwitch } from '../ui-state/language-switch.ts'
 import { toggleTheme } from '../ui-state/preferences.ts'
 import { showToast, stopPresenting } from '../ui-state/ui-store.ts'
 import type { UiCommand } from './command.ts'
@@ -200,7 +200,7 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       label: t('Language: {name}', { name }),
       // In English too, for someone who cannot read the current language.
       keywords: ['language', locale],
-      run: () => switchLanguage(locale),
+      run: () => requestLanguageSwitch(locale),
     }),
   ),
   { id: 'pane.state', label: t('Show or hide the logs and variables') },

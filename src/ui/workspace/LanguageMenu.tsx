@@ -2,7 +2,7 @@ import { Menu } from '@base-ui/react/menu'
 import { Languages } from 'lucide-react'
 import { DEFAULT_LANGUAGE, LANGUAGES } from '../../content/locales/languages.ts'
 import { activeCatalog, t } from '../../core/i18n/translate.ts'
-import { switchLanguage } from '../../services/ui-state/language.ts'
+import { requestLanguageSwitch } from '../../services/ui-state/language-switch.ts'
 import { Button } from '../components/Button.tsx'
 import { DropdownMenu } from '../components/DropdownMenu.tsx'
 
@@ -18,7 +18,7 @@ export function LanguageMenu({ className }: { readonly className: string }) {
         </Button>
       }
     >
-      <Menu.RadioGroup value={current} onValueChange={switchLanguage}>
+      <Menu.RadioGroup value={current} onValueChange={requestLanguageSwitch}>
         {LANGUAGES.map(({ locale, name }) => (
           <Menu.RadioItem key={locale} className="menu-item" value={locale} closeOnClick>
             <span lang={locale}>{name}</span>

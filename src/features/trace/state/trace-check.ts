@@ -6,6 +6,7 @@ import { createErrorIsolatingStore } from '../../../engine/client/run/safe-store
 import { connectFrameSource, type FrameSourcePort } from '../../../engine/client/workers/simulation-client.ts'
 import { openWorkerPort, type WorkerPort } from '../../../engine/client/workers/worker-port.ts'
 import { pausePlayback, seekToEvent } from '../../../services/actions/playback.ts'
+import { setHasVolatileWork } from '../../../services/ui-state/language-switch.ts'
 import { notifyChunkLoadError, selectSidePanelTab } from '../../../services/ui-state/ui-store.ts'
 import type {
   TraceCheckResult,
@@ -39,6 +40,10 @@ export interface LoadedTrace {
 export const traceCheckStore = createErrorIsolatingStore<{ readonly check: TraceCheckState }>({
   check: { kind: 'none' },
 })
+
+traceCheckStore.subscribe(({ check }) =>
+  setHasVolatileWork('trace', check.kind === 'running' || check.kind === 'open'),
+)
 
 type TracePort = WorkerPort<TraceWorkerRequest, TraceWorkerResponse>
 

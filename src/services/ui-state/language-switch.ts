@@ -1,0 +1,31 @@
+import { activeCatalog, t } from '../../core/i18n/translate.ts'
+import { switchLanguage } from './language.ts'
+import { showToast } from './ui-store.ts'
+
+/** Work that can exist only in memory, so that a reload discards it. */
+type VolatileWork = 'answers' | 'grades' | 'trace'
+
+/** The most serious loss comes first. */
+const WARNINGS: readonly (readonly [VolatileWork, string])[] = [
+  [
+    'answers',
+    t('Switching languages reloads the page and discards your answers. Save your result file first.'),
+  ],
+  ['grades', t('Switching languages reloads the page, so you will need to add the result files again.')],
+  ['trace', t('Switching languages reloads the page, so you will need to open the trace again.')],
+]
+
+const volatileWork = new Set<VolatileWork>()
+
+/** Records whether the page holds work of a kind that a reload would discard. */
+export function setHasVolatileWork(kind: VolatileWork, hasWork: boolean): void {
+  if (hasWork) volatileWork.add(kind)
+  else volatileWork.delete(kind)
+}
+
+/** Switches to a language. Asks first if the reload that this takes would discard work. */
+export function requestLanguageSwitch(locale: string): void {
+  const [, warning] = WARNINGS.find(([kind]) => volatileWork.has(kind)) ?? []
+  if (warning === undefined || locale === activeCatalog().locale) switchLanguage(locale)
+  else showToast(warning, 'bad', { label: t('Switch anyway'), run: () => switchLanguage(locale) })
+}
