@@ -69,7 +69,7 @@ test('switching the language keeps an edit that was just made', async ({ page })
   await expect(page.getByRole('button', { name: /^S2.*(宕机|崩溃)/ }).first()).toBeVisible()
   await chooseLanguage(page, '语言', 'English')
   await expect(serverButton(page, 2, 'crashed')).toBeVisible()
-  await expect(playheadSlider(page)).toHaveAttribute('aria-valuenow', '900')
+  await expect(playheadSlider(page)).toHaveAttribute('aria-valuenow', '900.0')
 })
 
 test('a title is not translated or trimmed while it is being typed', async ({ page }) => {
