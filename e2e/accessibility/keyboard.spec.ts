@@ -85,7 +85,7 @@ test('the main workflow needs only a keyboard', async ({ page }) => {
     await expect(clusterStage(page).getByRole('alert')).toHaveText('put needs a key and a value: put x 3.')
     await page.keyboard.type(' 3')
     await press(page, 'Enter')
-    await expect(currentEventRows(page).first()).toContainText('put x 3')
+    await expect(currentEventRows(page).first()).toContainText('x←3')
     await press(page, 'Escape')
     await expect(clusterStage(page).getByRole('textbox', { name: 'Command' })).toBeHidden()
     await press(page, ' ')

@@ -22,7 +22,7 @@ test('a caption describes the displayed state, not the state at the time of its 
   await expect(serverButton(page, 1, 'leader')).toBeVisible()
   await page.getByRole('button', { name: 'Open in simulator' }).click()
   const now = page.getByRole('region', { name: 'Now' })
-  await expect(now).toContainText('C1 learns that put x 5 succeeded.')
+  await expect(now).toContainText('C1 learns that x←5 succeeded.')
   await now.getByRole('button', { name: 'Why?', exact: true }).click()
   const causes = dialogByTitle(page, 'Why this happened').getByRole('listitem')
   await causes.nth(1).click()

@@ -196,7 +196,7 @@ test('an empty command box sends the command that it suggests', async ({ page })
   const leader = await openWithLeader(page)
   await sendCommand(page, leader, '')
   await page.getByRole('tab', { name: 'Events' }).click()
-  await expect(currentEventRows(page).first()).toContainText(`sent put x 3 to S${leader}`)
+  await expect(currentEventRows(page).first()).toContainText(`sent x←3 to S${leader}`)
 })
 
 test('a copied link reproduces the same state in another browser profile', async ({

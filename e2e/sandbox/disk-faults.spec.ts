@@ -44,7 +44,7 @@ test('a power cut loses unsynced entries, and the page blames the setting', asyn
   await setSlowdown(page, 1)
   await clickPlay(page)
   await expect(page.getByRole('alert').filter({ hasText: 'Playback stops here' })).toContainText(
-    'The cause is “Reply before fsync”',
+    'The cause is the “Reply before fsync”',
   )
 })
 

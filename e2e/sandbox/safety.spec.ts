@@ -35,7 +35,7 @@ test('a stale read pauses playback and shows evidence, causes and an option to c
   await expect(chip(page)).toHaveAccessibleName('1 violated: 5 of 5 safety properties hold, 1 more violated')
   await expect(row(page, 'Linearizability')).toContainText('violated')
   await expect(row(page, 'Exactly-Once Semantics')).toContainText('holds')
-  await expect(panel(page).getByRole('button', { name: /^C1’s put x 2: sent/ })).toBeVisible()
+  await expect(panel(page).getByRole('button', { name: /^C1’s x←2: sent/ })).toBeVisible()
 
   const chain = panel(page).getByRole('list', { name: 'How it happened' })
   await expect(chain.getByRole('listitem').last()).toContainText('C1')

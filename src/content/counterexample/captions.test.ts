@@ -63,11 +63,11 @@ test.each<[string, SearchableViolationKind, readonly RegExp[]]>([
     [/ committed entr/, /votes for a server with a less up-to-date log/, /was elected leader/],
   ],
   ['skip-consistency-check', 'LogMatching', [/appended/, /without checking the one before/]],
-  ['apply-uncommitted', 'StateMachineSafety', [/appended/, /appended put/]],
+  ['apply-uncommitted', 'StateMachineSafety', [/appended/, /appended \w+←/]],
   ['truncate-always', 'IndexOrder', [/committed/, /deletes entries that do not conflict/]],
   ['truncate-always', 'CommittedStays', [/ committed entr/, /deletes entries that do not conflict/]],
-  ['no-sessions', 'ExactlyOnce', [/appended put/, /appended put/, /committed/]],
-  ['read-locally', 'Linearizability', [/appended put/, /got S\d’s reply to put/, /got S\d’s reply to get/]],
+  ['no-sessions', 'ExactlyOnce', [/appended \w+←/, /appended \w+←/, /committed/]],
+  ['read-locally', 'Linearizability', [/appended \w+←/, /got S\d’s reply to \w+←/, /got S\d’s reply to get/]],
 ])('the steps for %s violating %s show both conflicting events', (name, kind, descriptions) => {
   const bug = findInjectableBugByName(name)
   if (bug === undefined) throw new Error(`there is no ${name}`)

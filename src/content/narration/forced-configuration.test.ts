@@ -18,7 +18,7 @@ function risks(servers: number, faults: readonly Intervention[], survivors: read
 }
 
 it('warns of split brain only if the removed voters form a majority', () => {
-  expect(risks(3, [1, 2].map(crashServer), [3])).toMatch(/^S1 and S2 will not be told.*split brain\.$/)
+  expect(risks(3, [1, 2].map(crashServer), [3])).toMatch(/^S1 and S2 will not be notified.*split brain\.$/)
   expect(risks(4, [1, 2].map(crashServer), [3, 4])).toBe('')
 })
 

@@ -8,11 +8,11 @@ import {
 import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
 import { t } from '../../core/i18n/translate.ts'
 import { createConfiguration, hasQuorum, listVoters } from '../../core/raft/model/configuration.ts'
-import { formatClientCommand } from '../../core/raft/model/format-command.ts'
+import { formatCommandAsInLog } from '../../core/raft/model/format-command.ts'
 import type { MissingCommittedEntries } from '../../core/simulation/facts.ts'
 import { formatNodeList } from './sentence.ts'
 
-/** Names an acknowledged write, as in `put x 2 (entry 3)`. One that was compacted is named by its key. */
+/** Names an acknowledged write, as in `x←2 (entry 3)`. One that was compacted is named by its key. */
 export const describeLostWrite = ({
   index,
   key,
@@ -20,7 +20,7 @@ export const describeLostWrite = ({
 }: MissingCommittedEntries['writes'][number]): string =>
   command === null
     ? t('a write to {key} (entry {index})', { key, index })
-    : t('{command} (entry {index})', { command: formatClientCommand(command), index })
+    : t('{command} (entry {index})', { command: formatCommandAsInLog(command), index })
 
 /** Returns warnings about forcing a configuration of `survivors` that continues from the log of `source`. */
 export function describeForcedConfigurationRisks(
@@ -34,7 +34,7 @@ export function describeForcedConfigurationRisks(
   if (hasQuorum(old, (id) => removed.includes(id)))
     risks.push(
       t(
-        '{servers} will not be told, and still {count, plural, one {forms} other {form}} a majority of the old configuration. Whenever that majority is running, it can have a leader of its own, causing split brain.',
+        '{servers} will not be notified and still {count, plural, one {forms} other {form}} a majority of the old configuration. Whenever that majority is running, it can have a leader of its own, causing split brain.',
         { servers: formatNodeList(removed), count: removed.length },
       ),
     )

@@ -25,10 +25,10 @@ it.each<[Unbranded<Intervention>, string]>([
   [{ kind: 'Cut', from: 1, to: 2 }, 'S1→S2 cut'],
   [{ kind: 'Mend', from: 1, to: 2 }, 'S1→S2 repaired'],
   [{ kind: 'Heal' }, 'Healed'],
-  [{ kind: 'Command', server: null, command: { kind: 'Put', key: 'x', value: '3' } }, 'put x 3'],
+  [{ kind: 'Command', server: null, command: { kind: 'Put', key: 'x', value: '3' } }, 'x←3'],
   [
-    { kind: 'Command', server: null, command: { kind: 'Put', key: 'temperature', value: 'rising' } },
-    'put temperature ris…',
+    { kind: 'Command', server: null, command: { kind: 'Put', key: 'temperature', value: 'rising-fast' } },
+    'temperature←rising-…',
   ],
   [{ kind: 'Drop', message }, 'S1→S2 dropped'],
   [{ kind: 'Delay', message, by: 10 }, 'S1→S2 delayed'],
@@ -53,8 +53,8 @@ it.each<[Unbranded<Intervention>, string]>([
   [{ kind: 'ChangeMembers', add: [6], remove: [1] }, 'C1 asks to add S6, remove S1'],
   [{ kind: 'Partition', groups: [[1, 2]] }, 'the network splits: S1, S2 | all others'],
   [{ kind: 'Mend', from: 1, to: 2 }, 'the link S1→S2 is repaired'],
-  [{ kind: 'Deliver', message }, 'a message S1→S2 is delivered'],
-  [{ kind: 'SetLink', from: 1, to: 2, settings: null }, 'the link S1→S2 gets the cluster’s settings'],
+  [{ kind: 'Deliver', message }, 'a message on the link S1→S2 is delivered'],
+  [{ kind: 'SetLink', from: 1, to: 2, settings: null }, 'the link S1→S2 reverts to the cluster’s settings'],
 ])('describes %j in the present tense', (act, text) => {
   expect(describeIntervention(act as Intervention)).toBe(text)
 })

@@ -1,7 +1,7 @@
 import { formatNodeName, type NodeId } from '../../core/base/ids.ts'
 import { formatList } from '../../core/i18n/join.ts'
 import { t } from '../../core/i18n/translate.ts'
-import { formatClientCommand } from '../../core/raft/model/format-command.ts'
+import { formatCommandAsInLog } from '../../core/raft/model/format-command.ts'
 import { translateStoredName } from '../../core/scenario/stored-text.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
@@ -100,7 +100,7 @@ const FORMATTERS: {
     t('+{server} as learner', named(command.server)),
     describeMembershipRequest(command),
   ],
-  PromoteLearner: (command) => [formatClientCommand(command), describeMembershipRequest(command)],
+  PromoteLearner: (command) => [formatCommandAsInLog(command), describeMembershipRequest(command)],
   ForceConfiguration: ({ survivors }) => [
     t('Forced: {servers}', { servers: survivors.map(formatNodeName).join(' ') }),
     t('an operator forces a configuration of only {servers}', { servers: formatNodeList(survivors) }),
@@ -117,8 +117,8 @@ const FORMATTERS: {
   Mend: (link) => [t('{link} repaired', onLink(link)), t('the link {link} is repaired', onLink(link))],
   Heal: () => [t('Healed'), t('the network heals')],
   Command: ({ command }) => [
-    formatClientCommand(command),
-    t('C1 sends {command}', { command: formatClientCommand(command) }),
+    formatCommandAsInLog(command),
+    t('C1 sends {command}', { command: formatCommandAsInLog(command) }),
   ],
   ClientTimeOut: ({ client }) => [
     t('{client} timed out', { client: formatNodeName(client) }),
@@ -126,19 +126,19 @@ const FORMATTERS: {
   ],
   Drop: ({ message }) => [
     t('{link} dropped', onLink(message)),
-    t('a message {link} is dropped', onLink(message)),
+    t('a message on the link {link} is dropped', onLink(message)),
   ],
   Delay: ({ message }) => [
     t('{link} delayed', onLink(message)),
-    t('a message {link} is delayed', onLink(message)),
+    t('a message on the link {link} is delayed', onLink(message)),
   ],
   Duplicate: ({ message }) => [
     t('{link} duplicated', onLink(message)),
-    t('a message {link} is duplicated', onLink(message)),
+    t('a message on the link {link} is duplicated', onLink(message)),
   ],
   Deliver: ({ message }) => [
     t('{link} delivered', onLink(message)),
-    t('a message {link} is delivered', onLink(message)),
+    t('a message on the link {link} is delivered', onLink(message)),
   ],
   Change: ({ settings }) => [
     settingsLabel(settings),
@@ -147,7 +147,7 @@ const FORMATTERS: {
   SetLink: (change) => [
     t('{link} settings', onLink(change)),
     change.settings === null
-      ? t('the link {link} gets the cluster’s settings', onLink(change))
+      ? t('the link {link} reverts to the cluster’s settings', onLink(change))
       : t('the link {link} gets its own settings', onLink(change)),
   ],
   SetSites: ({ sites }) =>
@@ -200,8 +200,8 @@ const onLink = ({ from, to }: { readonly from: number; readonly to: number }) =>
   link: `${formatNodeName(from as NodeId)}→${formatNodeName(to as NodeId)}`,
 })
 
-const describeMembershipRequest = (command: Parameters<typeof formatClientCommand>[0]): string =>
-  t('C1 asks to {command}', { command: formatClientCommand(command) })
+const describeMembershipRequest = (command: Parameters<typeof formatCommandAsInLog>[0]): string =>
+  t('C1 asks to {command}', { command: formatCommandAsInLog(command) })
 
 function placementTexts(client: string, place: ClientPlace | null): InterventionTexts {
   if (place === null)

@@ -1,7 +1,7 @@
 import { unreachable } from '../../core/base/assert.ts'
 import { formatNodeName, type NodeId } from '../../core/base/ids.ts'
 import { msg, t } from '../../core/i18n/translate.ts'
-import { formatClientCommand } from '../../core/raft/model/format-command.ts'
+import { formatCommandAsInLog } from '../../core/raft/model/format-command.ts'
 import type { ClientReply, Message, MessageKind } from '../../core/raft/model/messages.ts'
 import { formatEntryRange } from './sentence.ts'
 
@@ -61,7 +61,7 @@ export function describeMessageContents(message: Message): string {
     case 'InstallSnapshotReply':
       return t('{count, plural, one {# byte} other {# bytes}} received', { count: message.received })
     case 'ReadIndex':
-      return formatClientCommand({ kind: 'Get', key: message.key })
+      return formatCommandAsInLog({ kind: 'Get', key: message.key })
     case 'ReadIndexReply':
       return message.readIndex === null ? t('Refused') : t('Index {index}', { index: message.readIndex })
     case 'AppendEntries': {
@@ -75,7 +75,7 @@ export function describeMessageContents(message: Message): string {
         ? t('Accepted up to index {index}', { index: message.lastVouchedIndex })
         : t('Rejected entries after index {index}', { index: message.prevLogIndex })
     case 'ClientRequest':
-      return formatClientCommand(message.command)
+      return formatCommandAsInLog(message.command)
     case 'ClientReply':
       return describeClientReply(message)
     default:

@@ -15,7 +15,7 @@ export function describeTimeoutCause(timeoutCause: TimeoutCause, server: ServerI
     case 'Crashed': {
       const values = { server: formatNodeName(timeoutCause.server), waiting }
       return timeoutCause.role === 'leader'
-        ? t('The leader, {server}, crashed and sent no more heartbeats.', values)
+        ? t('The leader, {server}, crashed and stopped sending heartbeats.', values)
         : t('{server}, which {waiting} voted for, crashed without becoming leader.', values)
     }
     case 'Paused': {
@@ -25,7 +25,7 @@ export function describeTimeoutCause(timeoutCause: TimeoutCause, server: ServerI
         : t('{server}, which {waiting} voted for, was paused before it could become leader.', values)
     }
     case 'SteppedDown':
-      return t('{server} sent no more heartbeats, because it was no longer leader.', {
+      return t('{server} stopped sending heartbeats because it was no longer the leader.', {
         server: formatNodeName(timeoutCause.server),
       })
     case 'StaleLeader':
@@ -50,7 +50,7 @@ export function describeTimeoutCause(timeoutCause: TimeoutCause, server: ServerI
         interval: describeDuration(timeoutCause.interval),
       })
     case 'FastClock':
-      return t('The clock on {waiting} runs fast, so its timer ran out early.', { waiting })
+      return t('The clock on {waiting} runs fast, so its timer expired early.', { waiting })
     case 'SlowClock':
       return t('The clock on {server} runs slow, so it sends heartbeats less often.', {
         server: formatNodeName(timeoutCause.server),
@@ -94,9 +94,9 @@ const MESSAGE_FATES: Readonly<Record<MessageFate['kind'], (values: MessageValues
   Loss: (values) => t('{messages} {count, plural, one {was} other {were}} lost in the network.', values),
   Dropped: (values) => t('{messages} {count, plural, one {was} other {were}} dropped.', values),
   Delayed: (values) =>
-    t('{messages} {count, plural, one {was} other {were}} held up in the network.', values),
+    t('{messages} {count, plural, one {was} other {were}} delayed in the network.', values),
   InFlight: (values) =>
-    t('{messages} {count, plural, one {was} other {were}} still in flight when time ran out.', values),
+    t('{messages} {count, plural, one {was} other {were}} still in flight when the timer expired.', values),
   Disk: (values) =>
     t(
       '{messages} {count, plural, one {was} other {were}} held back until {from} could finish writing to its disk.',

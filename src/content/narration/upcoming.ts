@@ -1,7 +1,7 @@
 import { unreachable } from '../../core/base/assert.ts'
 import { type ClientId, formatNodeName, type NodeId, type ServerId } from '../../core/base/ids.ts'
 import { t } from '../../core/i18n/translate.ts'
-import { formatClientCommand } from '../../core/raft/model/format-command.ts'
+import { formatCommandAsInLog } from '../../core/raft/model/format-command.ts'
 import type { ClientReply, Message } from '../../core/raft/model/messages.ts'
 import type { ClientOperation } from '../../core/simulation/clients.ts'
 import type { InFlightMessage } from '../../core/simulation/network.ts'
@@ -83,7 +83,7 @@ function describeOutlook(event: UpcomingEventInfo, node: string): SentencePart[]
     case 'Written':
       return tSentence('{node} <b>will finish writing</b> to disk.', { node })
     case 'DiskRecovery':
-      return tSentence('{node} <b>will have a working disk again</b>.', { node })
+      return tSentence('{node} <b>will recover from its disk stall</b>.', { node })
     case 'Snapshot':
       return tSentence('{node} <b>will take a snapshot</b>, because its log is long enough.', { node })
     case 'QuorumCheck':
@@ -171,7 +171,7 @@ function describeMessage(message: Message): string {
         ? t('{sender}’s ReadIndex refusal', { sender })
         : t('{sender}’s ReadIndex reply with index {index}', { sender, index: message.readIndex })
     case 'ClientRequest':
-      return t('{sender}’s command {command}', { sender, command: formatClientCommand(message.command) })
+      return t('{sender}’s command {command}', { sender, command: formatCommandAsInLog(message.command) })
     case 'ClientReply':
       return describeClientReply(message)
     default:

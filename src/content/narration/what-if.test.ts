@@ -45,8 +45,11 @@ test.for<readonly [string, Partial<ComparedRunOutcome>]>([
   ['S1 remains leader. S2 is in term 4.', { term: { server: S2, inThisRun: 4, inOtherRun: 1 } }],
   ['S1 remains leader. S2 is still in term 1.', { term: { server: S2, inThisRun: 1, inOtherRun: 4 } }],
   ['S1 remains leader. S2 is in term 0.', { term: { server: S2, inThisRun: 0, inOtherRun: 4 } }],
-  ['S1 remains leader. S2 still believes that it is leader too.', { deposed: { server: S2, knows: false } }],
-  ['S1 remains leader. S2 knows that it is no longer leader.', { deposed: { server: S2, knows: true } }],
+  [
+    'S1 remains leader. S2 still believes that it is the leader too.',
+    { deposed: { server: S2, knows: false } },
+  ],
+  ['S1 remains leader. S2 knows that it is no longer the leader.', { deposed: { server: S2, knows: true } }],
   ['S1 remains leader. S2 is down.', { state: { server: S2, is: 'down' } }],
   ['S1 remains leader. There is no S2.', { state: { server: S2, is: 'missing' } }],
   ['S1 remains leader. S2 has only 1 entry.', { log: { server: S2, inThisRun: 1, inOtherRun: 3 } }],
@@ -65,7 +68,10 @@ test.for<readonly [string, Partial<ComparedRunOutcome>]>([
     'S2 is leader in term 2, but S1 does not know it.',
     { last: { server: S2, term: 2 }, isOldLeaderUnaware: true },
   ],
-  ['S2 wins term 5, so S1 steps down.', { last: { server: S2, term: 5 }, leaderLossCause: newer }],
+  [
+    'S2 wins the election in term 5, so S1 steps down.',
+    { last: { server: S2, term: 5 }, leaderLossCause: newer },
+  ],
   [
     'S1 is reelected in term 6. The cluster had no leader for 20 ms.',
     { last: { server: S1, term: 6 }, leaderlessMicros: 20_000 },

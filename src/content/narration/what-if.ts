@@ -102,8 +102,8 @@ function describeMainDifference({
   if (deposed !== null) {
     const server = formatNodeName(deposed.server)
     return deposed.knows
-      ? t('{server} knows that it is no longer leader.', { server })
-      : t('{server} still believes that it is leader too.', { server })
+      ? t('{server} knows that it is no longer the leader.', { server })
+      : t('{server} still believes that it is the leader too.', { server })
   }
   if (term !== null) {
     const values = { server: formatNodeName(term.server), term: term.inThisRun }
@@ -191,7 +191,10 @@ function describeLeadership({
     leaderLossCause.from === last.server &&
     leaderLossCause.term === last.term
   )
-    return t('{leader} wins term {term}, so {oldLeader} steps down.', { ...values, oldLeader })
+    return t('{leader} wins the election in term {term}, so {oldLeader} steps down.', {
+      ...values,
+      oldLeader,
+    })
   return joinSentences(describeLeaderLoss(first.server, leaderLossCause), elected)
 }
 

@@ -2,7 +2,7 @@ import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
 import { t } from '../../../core/i18n/translate.ts'
 import type { CommandHandlingFact, ReadOnlyQueryFact } from '../../../core/raft/model/client-facts.ts'
-import { formatClientCommand, formatCommandResult } from '../../../core/raft/model/format-command.ts'
+import { formatCommandAsInLog, formatCommandResult } from '../../../core/raft/model/format-command.ts'
 import type { ClientSideFact } from '../../../core/simulation/facts.ts'
 import { describeDuration, formatNodeList, tSentence } from '../sentence.ts'
 import { type FactFormatters, type FactOfKind, type Reason, simpleReason } from './fact-description.ts'
@@ -13,7 +13,7 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
     const values = {
       server,
       client: formatNodeName(client),
-      command: formatClientCommand(command),
+      command: formatCommandAsInLog(command),
       index,
       term,
     }
@@ -28,10 +28,10 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
   CommandRedirected: ({ client, leader }, server) => {
     const names = { server, client: formatNodeName(client) }
     if (leader === null) {
-      const reason = t('It is not the leader and does not know of one.')
+      const reason = t('It is not the leader and knows of none.')
       return {
-        summary: [t('{server} turns {client} away.', names), reason],
-        statement: tSentence('{server} <b>turned {client} away</b>.', names),
+        summary: [t('{server} rejects {client}’s request.', names), reason],
+        statement: tSentence('{server} <b>rejected {client}’s request</b>.', names),
         explanation: [reason],
       }
     }
@@ -47,7 +47,7 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
     statement: tSentence('{server} <b>replied to {client}’s {command}</b>: {result}.', {
       server,
       client: formatNodeName(client),
-      command: formatClientCommand(command),
+      command: formatCommandAsInLog(command),
       result: formatCommandResult(command, result),
     }),
     explanation: skipped === null ? [t('Entry {index} has been applied.', { index })] : [],
@@ -97,7 +97,7 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
 
 const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
   ClientSent: ({ command, server, attempt }, client) => {
-    const values = { client, command: formatClientCommand(command), server: formatNodeName(server), attempt }
+    const values = { client, command: formatCommandAsInLog(command), server: formatNodeName(server), attempt }
     return {
       statement:
         attempt > 1
@@ -108,7 +108,7 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
   ClientSentOn: ({ command, server, leader }, client) => ({
     statement: tSentence('{client} <b>sent {command}</b> to {server}.', {
       client,
-      command: formatClientCommand(command),
+      command: formatCommandAsInLog(command),
       server: formatNodeName(leader),
     }),
     explanation: [
@@ -121,7 +121,7 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
   ClientIgnoredRedirect: ({ command, leader, next }, client) => ({
     statement: tSentence('{client} <b>sent {command}</b> to {server}.', {
       client,
-      command: formatClientCommand(command),
+      command: formatCommandAsInLog(command),
       server: formatNodeName(next),
     }),
     explanation: [
@@ -133,26 +133,26 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
   ClientToldNoLeader: ({ command, server }, client) => ({
     statement: tSentence('{client} <b>will retry {command} later</b>.', {
       client,
-      command: formatClientCommand(command),
+      command: formatCommandAsInLog(command),
     }),
     explanation: [t('{server} does not know who the leader is.', { server: formatNodeName(server) })],
   }),
   ClientToldToWait: ({ command, server }, client) => ({
     statement: tSentence('{client} <b>will retry {command} later</b>.', {
       client,
-      command: formatClientCommand(command),
+      command: formatCommandAsInLog(command),
     }),
     explanation: [t('{server} cannot accept it right now.', { server: formatNodeName(server) })],
   }),
   ClientNeedsSession: ({ command }, client) => ({
     statement: tSentence('{client} <b>cannot send {command} yet</b>.', {
       client,
-      command: formatClientCommand(command),
+      command: formatCommandAsInLog(command),
     }),
     explanation: [t('It needs a session first.')],
   }),
   ClientLostSession: ({ command }, client) => {
-    const values = { client, command: formatClientCommand(command) }
+    const values = { client, command: formatCommandAsInLog(command) }
     return {
       summary: [t('{client} gives up on {command}.', values), t('It does not know the outcome.')],
       statement: tSentence('{client} <b>gave up on {command}</b>.', values),
@@ -166,14 +166,14 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
       statement: tSentence('{client} <b>stopped waiting for {server}</b>.', names),
       explanation: [
         t('It got no reply to {command} within {duration}.', {
-          command: formatClientCommand(command),
+          command: formatCommandAsInLog(command),
           duration: describeDuration(waited),
         }),
       ],
     }
   },
   ClientGaveUp: ({ command, waited }, client) => {
-    const values = { client, command: formatClientCommand(command), duration: describeDuration(waited) }
+    const values = { client, command: formatCommandAsInLog(command), duration: describeDuration(waited) }
     return {
       summary: [t('{client} gives up on {command}.', values), t('It does not know the outcome.')],
       statement: tSentence('{client} <b>gave up on {command}</b>.', values),
@@ -187,12 +187,12 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
     statement: tSentence('{client} <b>got {server}’s reply to {command}</b> after {duration}: {result}.', {
       client,
       server: formatNodeName(fact.server),
-      command: formatClientCommand(fact.command),
+      command: formatCommandAsInLog(fact.command),
       duration: describeDuration(fact.took),
       result: formatCommandResult(fact.command, fact.result),
     }),
     explanation: fact.stale
-      ? [t('This is stale: a later write was acknowledged before the request was sent.')]
+      ? [t('The result is stale: a later write was acknowledged before the request was sent.')]
       : [],
   }),
   ClientReplyIgnored: ({ server }, client) => ({
@@ -216,7 +216,7 @@ function summarizeReply(
   switch (result.kind) {
     case 'Done':
       return [
-        t('{client} learns that {command} succeeded.', { client, command: formatClientCommand(command) }),
+        t('{client} learns that {command} succeeded.', { client, command: formatCommandAsInLog(command) }),
         detail,
       ]
     case 'ChangeRefused':
@@ -352,7 +352,7 @@ function describeReadQuorum({ askedOf, index }: FactOfKind<'ReadStarted'>): stri
       )
     case 'Minority':
       return t(
-        'A minority, which it treats as enough, must confirm that it is still the leader (readIndex {index}).',
+        'A minority, which it treats as a quorum, must confirm that it is still the leader (readIndex {index}).',
         { index },
       )
     default:
@@ -373,7 +373,7 @@ function explainRead(method: FactOfKind<'ReadAnswered'>['way']): Reason {
             t('It did not check the term in the reply from {servers}.', { servers }),
           ]
         : [
-            t('Others confirmed its leadership.'),
+            t('Other servers confirmed its leadership.'),
             t('{servers} confirmed that it is still the leader.', { servers }),
           ]
     }

@@ -91,7 +91,7 @@ export function describeEventWithoutFacts(trigger: ExecutedEvent['what']): Event
       const client = formatNodeName(trigger.client)
       return quietSentence(client, {
         statement: tSentence('{client} <b>sent no new command</b>.', { client }),
-        explanation: [t('Too many are still waiting for a reply.')],
+        explanation: [t('Too many commands are still waiting for a reply.')],
       })
     }
     case 'Disk': {

@@ -115,7 +115,10 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
         explanation: [t('{leader} is the leader of term {term}.', values)],
       }
     return {
-      summary: [t('{server} abandons its election.', values), t('{leader} has won term {term}.', values)],
+      summary: [
+        t('{server} abandons its election.', values),
+        t('{leader} has won the election in term {term}.', values),
+      ],
       statement: tSentence('{server} <b>became a follower again</b>.', values),
       explanation: [t('{leader} was elected leader of term {term}.', values)],
     }
@@ -156,15 +159,15 @@ function explainCandidacy({ why, term, again, waited }: FactOfKind<'BecameCandid
     case 'TimedOut':
       return again
         ? [t('It did not win the last one.'), explainLostElection(term - 1, waited)]
-        : [t('It has not heard from a leader in time.'), explainElectionTimeout(waited)]
+        : [t('It did not hear from a leader in time.'), explainElectionTimeout(waited)]
     case 'Forced':
       return simpleReason(t('It was forced to time out.'))
     case 'PreVotes':
       return [t('It won the pre-vote.'), t('A majority granted its pre-vote.')]
     case 'FewPreVotes':
       return [
-        t('It treats a minority as enough.'),
-        t('Only a minority would vote for it, but it treats that as enough.'),
+        t('It treats a minority as a quorum.'),
+        t('Only a minority would vote for it, but it treats that as a quorum.'),
       ]
     case 'Transfer':
       return [t('The leader asked it to take over.'), t('The leader is transferring leadership to it.')]
@@ -180,8 +183,11 @@ const explainElectionTimeout = (waited: Micros | null): string =>
 
 const explainLostElection = (term: number, waited: Micros | null): string =>
   waited === null
-    ? t('It had no majority in term {term}.', { term })
-    : t('It had no majority in term {term} after {duration}.', { term, duration: describeDuration(waited) })
+    ? t('It did not win a majority in term {term}.', { term })
+    : t('It did not win a majority in term {term} within {duration}.', {
+        term,
+        duration: describeDuration(waited),
+      })
 
 function describeVoteGrant(fact: FactOfKind<'VoteGranted'>, server: string): FactDescription {
   const values = { server, candidate: formatNodeName(fact.candidate), term: fact.term }
@@ -345,7 +351,10 @@ export const PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS: FactFormatters<
   (PreVoteFact | LeaderEligibilityFact)['kind']
 > = {
   PreVoteStarted: (fact, server) => ({
-    summary: [t('{server} asks whether it could win.', { server }), t('Its term stays the same.')],
+    summary: [
+      t('{server} asks whether it could win an election.', { server }),
+      t('Its term stays the same.'),
+    ],
     statement: fact.again
       ? tSentence('{server} <b>started another pre-vote for term {term}</b>.', { server, term: fact.term })
       : tSentence('{server} <b>started a pre-vote for term {term}</b>.', { server, term: fact.term }),
@@ -403,7 +412,7 @@ const NO_ELECTION_REASONS: Readonly<Record<FactOfKind<'NotStanding'>['why'], str
   NoConfiguration: t('It does not belong to a cluster yet.'),
   NotAMember: t('It is not a member of its latest configuration.'),
   Learner: t('It is a learner.'),
-  Lends: t('The leader’s lease may depend on it not voting.'),
+  Lends: t('The leader’s lease may still depend on this server not voting.'),
 }
 
 function explainPreVote({ again, waited, forced }: FactOfKind<'PreVoteStarted'>): string {

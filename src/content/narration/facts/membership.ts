@@ -51,11 +51,11 @@ export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> 
   CatchUpRoundDone: ({ learners, round, took, fast }, server) => {
     const values = { server, learners: formatNodeList(learners), round, duration: describeDuration(took) }
     return {
-      statement: tSentence('{server} <b>helped {learners} catch up</b>.', values),
+      statement: tSentence('{server} <b>finished a catch-up round for {learners}</b>.', values),
       explanation: [
         fast
-          ? t('Round {round} took {duration}, which is fast enough to join.', values)
-          : t('Round {round} took {duration}, which is too slow to join.', values),
+          ? t('Round {round} took {duration}, which is fast enough to proceed.', values)
+          : t('Round {round} took {duration}, which is too slow to proceed.', values),
       ],
     }
   },
@@ -93,14 +93,14 @@ function summarizeNewConfiguration(
     return [
       summarizeMembers(configuration, server),
       configuration.next === null
-        ? t('The change takes effect immediately.')
+        ? t('The change takes effect at once.')
         : t('Both old and new members must agree.'),
     ]
   return [
     added === id
       ? t('{server} now counts itself as a learner.', { server })
       : t('{server} now counts {learner} as a learner.', { server, learner: formatNodeName(added) }),
-    t('A learner gets the log but no vote.'),
+    t('Learners get the log but do not vote.'),
   ]
 }
 
@@ -109,9 +109,9 @@ function summarizeMembers({ voters, next, learners }: Configuration, server: str
   const values = { server, count: voters.length }
   if (next !== null) return t('{server} now needs two majorities.', values)
   if (learners !== undefined)
-    return t('{server} now counts {count, plural, one {# voter} other {# voters}}.', values)
+    return t('{server}’s configuration now has {count, plural, one {# voter} other {# voters}}.', values)
   if (voters.length === 0) return t('{server} now belongs to no cluster.', values)
-  return t('{server} now counts {count, plural, one {# member} other {# members}}.', values)
+  return t('{server}’s configuration now has {count, plural, one {# member} other {# members}}.', values)
 }
 
 function describeMembers({ voters, next, learners }: Configuration, id: ServerId): readonly SentencePart[] {
@@ -139,7 +139,7 @@ function describeMembers({ voters, next, learners }: Configuration, id: ServerId
 }
 
 const POSTPONED_CHANGE_REASONS: Readonly<Record<FactOfKind<'ChangeHeld'>['why'], Reason>> = {
-  AnotherChange: simpleReason(t('It has not seen the previous one commit.')),
+  AnotherChange: simpleReason(t('It is waiting for the previous one to commit.')),
   NoOwnEntry: [
     t('It must commit an entry first.'),
     t('It has not yet committed an entry from its own term.'),

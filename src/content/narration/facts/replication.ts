@@ -97,7 +97,7 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
     }
   },
   NextBackedUp: (fact, server) => ({
-    summary: [t('{server} backs up.', { server }), t('It is looking for the point where the logs match.')],
+    summary: [t('{server} backtracks.', { server }), t('It is looking for the point where the logs match.')],
     statement: describeNextIndexChange(fact, server),
   }),
   AppendReplyIgnored: ({ follower, success, why, staleMatchIndex }, server) => {
@@ -114,7 +114,7 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
         ],
       }
     if (why === 'NothingNew')
-      return { statement: tSentence('{server} heard from {follower}: nothing new.', values) }
+      return { statement: tSentence('{server} got a reply from {follower} with no new information.', values) }
     return {
       statement: success
         ? tSentence('{server} ignored {follower}’s acknowledgment.', values)
@@ -175,7 +175,7 @@ function describeEntriesSent(
       }
     case 'AfterRefusal':
       return {
-        statement: tSentence('{server} <b>sent</b> {entries} to {follower} after backing up.', values),
+        statement: tSentence('{server} <b>sent</b> {entries} to {follower} after backtracking.', values),
       }
     case 'AfterSnapshot':
       return {
@@ -267,7 +267,7 @@ function describeNextIndexChange(fact: FactOfKind<'NextBackedUp'>, server: strin
       )
     case 'ToOwnTerm':
       return tSentence(
-        '{server} moved {follower}’s nextIndex back <b>{from} → {to}</b>, just after its own last entry from term {term}.',
+        '{server} moved {follower}’s nextIndex back <b>{from} → {to}</b>, to just after its own last entry from term {term}.',
         values,
       )
     case 'LogEnds':
@@ -359,7 +359,10 @@ function describeCommit(fact: FactOfKind<'Committed'>, server: string): FactDesc
   const replicas = { servers: formatNodeList(storedOn), count: storedOn.length, index: last }
   if (lostBy !== undefined)
     return {
-      summary: [t('{server} commits {entries}.', { server, entries }), t('It counted a copy that was lost.')],
+      summary: [
+        t('{server} commits {entries}.', { server, entries }),
+        t('It counted a replica that was lost.'),
+      ],
       statement,
       explanation: [
         t('{servers} stored entry {index}, but {faultyServers} lost it afterward.', {
@@ -403,8 +406,10 @@ function describeCommitSafety(
 ): string {
   if (onMinority)
     return first === last ? t('But only a minority has it.') : t('But only a minority has them.')
-  if (!isCurrentTerm) return t('But counting is unsafe for an old term.')
-  return first === last ? t('Raft promises never to lose it.') : t('Raft promises never to lose them.')
+  if (!isCurrentTerm) return t('But counting old-term replicas is unsafe.')
+  return first === last
+    ? t('Raft guarantees that it is never lost.')
+    : t('Raft guarantees that they are never lost.')
 }
 
 function describeReplicas({ storedBy, lostBy }: FactOfKind<'CommitHeld'>): string {
@@ -415,7 +420,7 @@ function describeReplicas({ storedBy, lostBy }: FactOfKind<'CommitHeld'>): strin
     case 'Majorities':
       return t('Majorities of both the old and new members have it.')
     case 'Minority':
-      return t('A minority has it, which the leader treats as enough.')
+      return t('A minority has it, which the leader treats as a quorum.')
     default:
       return unreachable(storedBy)
   }

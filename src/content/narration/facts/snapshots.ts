@@ -24,7 +24,7 @@ export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
         summary: [headline, t('Its log gets shorter.')],
         statement,
         explanation: [
-          t('The snapshot’s {bytes} bytes replace {entries}.', {
+          t('The {bytes}-byte snapshot replaces {entries}.', {
             bytes,
             entries: formatEntryRange(first, last),
           }),
@@ -39,7 +39,7 @@ export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
   },
   SnapshotSent: describeSnapshotSent,
   ChunkReceived: ({ leader, received, total }, server) => ({
-    statement: tSentence('{server} has {received} of the {total} bytes of {leader}’s snapshot.', {
+    statement: tSentence('{server} has received {received} of the {total} bytes of {leader}’s snapshot.', {
       server,
       received,
       total,
@@ -54,7 +54,7 @@ export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
     explanation: [explainSnapshotRejection(fact.why), describeReplyWaitingForDisk(fact)],
   }),
   SnapshotIgnored: ({ leader, lastIncludedIndex, commitIndex }, server) => ({
-    summary: [t('{server} ignores an old snapshot.', { server }), t('It already has everything in it.')],
+    summary: [t('{server} ignores an old snapshot.', { server }), t('It already has all of that state.')],
     statement: tSentence('{server} <b>ignored {leader}’s snapshot up to entry {index}</b>.', {
       server,
       leader: formatNodeName(leader),

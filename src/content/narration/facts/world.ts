@@ -36,7 +36,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
   }),
   ServerRestarted: ({ lastIndex }, server) => ({
     summary: [
-      t('{server} is back as a follower.', { server }),
+      t('{server} has restarted as a follower.', { server }),
       lastIndex === 0 ? t('Its log is empty.') : t('It still has its log.'),
     ],
     statement: tSentence('{server} <b>restarted</b> as a follower, with {log} from disk.', {
@@ -45,7 +45,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
     }),
   }),
   ServerPaused: (_, server) => {
-    const effect = t('Messages to it wait until it resumes.')
+    const effect = t('Incoming messages are queued until it resumes.')
     return {
       summary: [t('{server} is paused.', { server }), effect],
       statement: tSentence('{server} <b>paused</b>.', { server }),
@@ -68,13 +68,13 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
   Partitioned: ({ groups }) => ({
     summary:
       groups.filter((group) => group.length > 0).length > 1
-        ? [t('The network is split.'), t('Servers can only reach their own side.')]
+        ? [t('The network is partitioned.'), t('Servers can reach only their own side.')]
         : [t('All servers can reach each other.')],
     statement: tSentence('<b>Partition</b>: {groups}.', { groups: formatPartitionGroups(groups) }),
   }),
   Isolated: (_, server) => ({
-    summary: [t('{server} is cut off.', { server }), t('It cannot reach the other servers.')],
-    statement: tSentence('{server} <b>was cut off</b> from all other servers.', { server }),
+    summary: [t('{server} is isolated.', { server }), t('It cannot reach the other servers.')],
+    statement: tSentence('{server} <b>was isolated</b> from all other servers.', { server }),
   }),
   LinkCut: (fact) => ({
     summary: [t('Messages from {sender} no longer reach {recipient}.', nameLinkEnds(fact))],
@@ -140,8 +140,8 @@ const SETTINGS_FORMATTERS: FactFormatters<EnvironmentChangeFact['kind']> = {
   }),
   DiskRecovered: (_, server) => ({
     summary: [t('{server}’s disk has recovered.', { server })],
-    statement: tSentence('{server} <b>has a working disk again</b>.', { server }),
-    explanation: [t('The stall is over.')],
+    statement: tSentence('{server} <b>recovered from its disk stall</b>.', { server }),
+    explanation: [t('Writes can finish again.')],
   }),
   CacheFlushed: ({ upTo }, server) => ({
     statement: tSentence('{server} <b>flushed its page cache</b>.', { server }),
@@ -150,7 +150,7 @@ const SETTINGS_FORMATTERS: FactFormatters<EnvironmentChangeFact['kind']> = {
   ServerAdded: (_, server) => {
     const state = t('Its log is empty, and it is not a member yet.')
     return {
-      summary: [t('{server} is new.', { server }), state],
+      summary: [t('{server} is a new server.', { server }), state],
       statement: tSentence('{server} <b>started</b>.', { server }),
       explanation: [state],
     }
@@ -210,7 +210,7 @@ function describeCrash(
     return {
       summary: [headline, loss],
       statement,
-      explanation: [loss, t('The cause is “Reply before fsync”.')],
+      explanation: [loss, t('The cause is the “Reply before fsync” setting.')],
       rule: 'Fig. 2',
     }
   }

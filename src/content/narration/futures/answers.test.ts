@@ -42,7 +42,7 @@ test('calls a committed entry safe, but not one for which the search merely foun
   )
   const lossExample = { future, leader: serverId(5), term: term(5), needsPowerCut: false }
   expect(text(explainWhetherEntryCanBeLost({ ...loss, lossExample }))).toBe(
-    'Yes. S5 does not store it and could become leader if conditions change. The entry is then overwritten on the other servers. §5.4.2',
+    'Yes. S5 does not store it and could become leader if conditions change. The entry would then be overwritten on the other servers. §5.4.2',
   )
 })
 
@@ -112,7 +112,7 @@ test('the heading says that none can win only if every server is ruled out', () 
   const ruledOut = { wins: false, isRuledOut: true }
   expect(formatElectionWinnersHeading([ruledOut, ruledOut])).toBe('None of them can win')
   expect(formatElectionWinnersHeading([ruledOut, { wins: false, isRuledOut: false }])).toBe(
-    'None of them won when they tried',
+    'None of them won in the simulation',
   )
   expect(formatElectionWinnersHeading([ruledOut, { wins: true, isRuledOut: false }])).toBe('1 server can win')
 })

@@ -41,7 +41,7 @@ export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQu
           server: leader,
         })
       : t(
-          '{server} does not store it and could become leader if conditions change. The entry is then overwritten on the other servers.',
+          '{server} does not store it and could become leader if conditions change. The entry would then be overwritten on the other servers.',
           { server: leader },
         )
     return outcome === 'committed'
@@ -189,7 +189,7 @@ export function explainWhetherClusterCanProgress({
   return isRuledOut
     ? explained(t('Not now.'), [...causes, ...remedies], '§5.2')
     : explained(
-        t('Without intervention, it stalled in the simulated future.'),
+        t('Without intervention, the cluster stalled in the simulated future.'),
         [...causes, ...remedies],
         null,
       )
@@ -225,7 +225,7 @@ function describeObstacle(obstacle: CommitObstacle): string {
     }
     case 'StalledDisks':
       return t(
-        '{count, plural, one {The disk of {servers} has} other {The disks of {servers} have}} stalled.',
+        '{count, plural, one {The disk on {servers} has} other {The disks on {servers} have}} stalled.',
         { servers: formatNodeList(obstacle.servers), count: obstacle.servers.length },
       )
     case 'WaitingForDisk':
@@ -410,7 +410,7 @@ export function formatElectionWinnersHeading(
   if (winners > 0) return t('{winners, plural, one {# server} other {# servers}} can win', { winners })
   return electionForecasts.every(({ isRuledOut }) => isRuledOut)
     ? t('None of them can win')
-    : t('None of them won when they tried')
+    : t('None of them won in the simulation')
 }
 
 /** Says so if the test command could only be sent by moving the client. */

@@ -83,7 +83,7 @@ const cases: readonly (readonly [SafetyViolation, string])[] = [
       holders: [serverId(1)],
       outside: true,
     },
-    'Of S1, S2 and S3, only S1 has committed entry 3 from term 2 on disk, which is not a majority.',
+    'Of S1, S2 and S3, only S1 stores committed entry 3 from term 2 on disk, which is not a majority.',
   ],
   [
     {
@@ -95,7 +95,7 @@ const cases: readonly (readonly [SafetyViolation, string])[] = [
       holders: [1, 2].map(serverId),
       outside: false,
     },
-    'Of S1, S2, S3, S4 and S5, only S1 and S2 have committed entry 3 from term 2 on disk, which is not a majority.',
+    'Of S1, S2, S3, S4 and S5, only S1 and S2 store committed entry 3 from term 2 on disk, which is not a majority.',
   ],
   [
     {
@@ -107,7 +107,7 @@ const cases: readonly (readonly [SafetyViolation, string])[] = [
       first: logIndex(2),
       index: logIndex(5),
     },
-    'C1’s put x 1 was applied at index 2 and again at index 5.',
+    'C1’s x←1 was applied at index 2 and again at index 5.',
   ],
   [
     {
@@ -119,7 +119,7 @@ const cases: readonly (readonly [SafetyViolation, string])[] = [
       holders: [],
       outside: true,
     },
-    'S1, the only member, no longer has committed entry 3 from term 2 on disk.',
+    'S1, the only member, no longer stores committed entry 3 from term 2 on disk.',
   ],
   [
     {
@@ -151,8 +151,8 @@ test.for(cases)('%#: $1', ([violation, first]) => {
 })
 
 test('describes a client operation on one line', () => {
-  expect(describeClientOperation(later)).toBe('C2’s put x 1: sent at 1.0 ms, answered “done” at 2.0 ms')
-  expect(describeClientOperation({ ...later, answered: null })).toBe('C2’s put x 1: sent at 1.0 ms, no reply')
+  expect(describeClientOperation(later)).toBe('C2’s x←1: sent at 1.0 ms, returned “done” at 2.0 ms')
+  expect(describeClientOperation({ ...later, answered: null })).toBe('C2’s x←1: sent at 1.0 ms, no reply')
 })
 
 test('derives each safety property’s status from the checker’s results', () => {

@@ -9,7 +9,7 @@ import type { SafetyPropertyId, SafetyViolation } from '../../../core/check/prop
 import { formatList, joinSentences } from '../../../core/i18n/join.ts'
 import { t, tInContext } from '../../../core/i18n/translate.ts'
 import type { PaperSection } from '../../../core/raft/model/facts.ts'
-import { formatClientCommand, formatCommandResult } from '../../../core/raft/model/format-command.ts'
+import { formatCommandAsInLog, formatCommandResult } from '../../../core/raft/model/format-command.ts'
 import { formatNodeList } from '../sentence.ts'
 
 /** A safety property's display name, definition and section in the Raft paper. */
@@ -85,7 +85,7 @@ export const SAFETY_PROPERTY_TEXT: Readonly<Record<SafetyPropertyId, SafetyPrope
   },
   ExactlyOnce: {
     name: t('Exactly-Once Semantics'),
-    statement: t('A client’s command changes the data at most once, however often it is sent.'),
+    statement: t('A client’s command changes the data at most once, no matter how many times it is sent.'),
     section: '§8',
   },
   Linearizability: {
@@ -252,7 +252,7 @@ export function describeSafetyViolation(violation: SafetyViolation): readonly [s
       return [
         t('{client}’s {command} was applied at index {firstIndex} and again at index {index}.', {
           client: formatNodeName(client),
-          command: formatClientCommand(command),
+          command: formatCommandAsInLog(command),
           firstIndex: first,
           index,
         }),
@@ -281,13 +281,13 @@ function describeHolders({
   const values = { index, term, members: formatNodeList(voters) }
   if (voters.length === 1)
     return t(
-      '{members}, the only member, no longer has committed entry {index} from term {term} on disk.',
+      '{members}, the only member, no longer stores committed entry {index} from term {term} on disk.',
       values,
     )
   if (holders.length === 0)
-    return t('None of {members} has committed entry {index} from term {term} on disk.', values)
+    return t('None of {members} stores committed entry {index} from term {term} on disk.', values)
   return t(
-    'Of {members}, only {holders} {count, plural, one {has} other {have}} committed entry {index} from term {term} on disk, which is not a majority.',
+    'Of {members}, only {holders} {count, plural, one {stores} other {store}} committed entry {index} from term {term} on disk, which is not a majority.',
     { ...values, holders: formatNodeList(holders), count: holders.length },
   )
 }
@@ -336,13 +336,13 @@ function describePossibleValues(key: string, possible: readonly StoredKeyValue[]
 
 /** Names a client operation for use in a sentence, such as `C1’s get x`. */
 function identifyOperation({ client, command }: ObservedClientOperation): string {
-  const commandText = formatClientCommand(command)
+  const commandText = formatCommandAsInLog(command)
   return client === null
     ? t('{command} (part of the initial state)', { command: commandText })
     : t('{client}’s {command}', { client: formatNodeName(client as NodeId), command: commandText })
 }
 
-/** Describes a client operation on one line: `C1’s put x 2: sent at 600.0 ms, answered “done” at 640.0 ms`. */
+/** Describes a client operation on one line: `C1’s x←2: sent at 600.0 ms, returned “done” at 640.0 ms`. */
 export function describeClientOperation(operation: ObservedClientOperation): string {
   const { command, invoked, answered, client } = operation
   const request = { operation: identifyOperation(operation), sentAt: formatTimestamp(invoked.at) }
@@ -354,8 +354,8 @@ export function describeClientOperation(operation: ObservedClientOperation): str
     answeredAt: formatTimestamp(answered.at),
   }
   return client === null
-    ? t('{operation}: answered “{result}” at {answeredAt}', values)
-    : t('{operation}: sent at {sentAt}, answered “{result}” at {answeredAt}', values)
+    ? t('{operation}: returned “{result}” at {answeredAt}', values)
+    : t('{operation}: sent at {sentAt}, returned “{result}” at {answeredAt}', values)
 }
 
 /** Formats microseconds as milliseconds, rounding down to match other timestamps in the UI. */

@@ -63,6 +63,12 @@ export function formatClientCommand(command: ClientCommand): string {
   }
 }
 
+/** Formats a write as it appears in the logs, such as `x←3`. Any other command appears as it is typed. */
+export const formatCommandAsInLog = (command: ClientCommand): string =>
+  command.kind === 'Put' || command.kind === 'Delete' || command.kind === 'CompareAndSet'
+    ? formatEntryPayload(command)
+    : formatClientCommand(command)
+
 /** Formats a command's result as a lowercase phrase: `done`, `x is 3`, `there is no x`. */
 export function formatCommandResult(command: ClientCommand, result: CommandResult): string {
   const key = 'key' in command ? command.key : ''

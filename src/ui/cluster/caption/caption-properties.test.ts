@@ -84,11 +84,11 @@ const CAPTION_ORACLES: readonly Oracle[] = [
   [/is now the leader|It is the leader|remains the leader/, (m) => isCurrentLeader(m, m.self)],
   [/S(\d) is already the leader/, (m, a) => isCurrentLeader(m, m.host(a))],
   [/steps down|It is not the leader/, (m) => m.self.server.role !== 'leader'],
-  [/does not know of one/, (m) => m.self.server.leaderId === null],
+  [/knows of none/, (m) => m.self.server.leaderId === null],
   [/starts an(?:other)? election/, (m) => isRunning(m.self) && m.self.server.role === 'candidate'],
   [/asks whether it could win/, (m) => isRunning(m.self) && m.self.server.role === 'pre-candidate'],
   [
-    /abandons its election|is back as a follower/,
+    /abandons its election|has restarted as a follower/,
     (m) => isRunning(m.self) && m.self.server.role === 'follower',
   ],
   [/votes for S(\d)/, (m, a) => m.self.server.votedFor === a],
@@ -115,14 +115,14 @@ const CAPTION_ORACLES: readonly Oracle[] = [
   ],
   [/It is no longer a member/, (m) => !currentConfiguration(m.self.server).voters.includes(m.self.id)],
   [/needs two majorities/, (m) => currentConfiguration(m.self.server).next !== null],
-  [/counts 3 members/, (m) => currentConfiguration(m.self.server).voters.length === 3],
-  [/counts 3 voters/, (m) => currentConfiguration(m.self.server).voters.length === 3],
+  [/now has 3 members/, (m) => currentConfiguration(m.self.server).voters.length === 3],
+  [/now has 3 voters/, (m) => currentConfiguration(m.self.server).voters.length === 3],
   [
     /counts S(\d) as a learner/,
     (m, a) => currentConfiguration(m.self.server).learners?.includes(m.host(a).id) === true,
   ],
   [/All servers can reach/, (m) => m.world.hosts.every((a) => m.world.hosts.every((b) => reaches(m, a, b)))],
-  [/network is split/, (m) => m.world.hosts.some((a) => !reaches(m, a, m.host(1)))],
+  [/network is partitioned/, (m) => m.world.hosts.some((a) => !reaches(m, a, m.host(1)))],
   [/cannot reach the other/, (m) => m.world.hosts.every((a) => a === m.self || !reaches(m, m.self, a))],
   [/from S(\d) no longer reach S(\d)/, (m, a, b) => m.world.network.isCut(m.host(a).id, m.host(b).id)],
   [/from S(\d) can reach S(\d)/, (m, a, b) => reaches(m, m.host(a), m.host(b))],
@@ -146,7 +146,7 @@ const CAPTION_ORACLES: readonly Oracle[] = [
   ],
   [/[Ee]ntr\w+ (?:\d+–)?(\d+) (?:is|are) committed/, (m, index) => m.committed.has(index)],
   [
-    /never to lose/,
+    /never lost/,
     (m) =>
       m.world.hosts.every(
         ({ diskFailureCount, writing }) => diskFailureCount === 0 && writing.cache === null,

@@ -77,7 +77,7 @@ test('a current event without facts still gets a row', () => {
     ({ tense }) => tense === 'now',
   )
   expect(now.map(({ event, sentence }) => [event, formatEventSentenceAsText(sentence)])).toEqual([
-    [99, 'C2 sent no new command. Too many are still waiting for a reply.'],
+    [99, 'C2 sent no new command. Too many commands are still waiting for a reply.'],
   ])
 })
 

@@ -1,6 +1,4 @@
 import type { ClientId } from '../../../core/base/ids.ts'
-import type { ClientCommand } from '../../../core/raft/model/commands.ts'
-import { formatClientCommand, formatEntryPayload } from '../../../core/raft/model/format-command.ts'
 import type { SelectedServerOrMessage } from '../../../core/scenario/scenario.ts'
 import type { ClientOperation } from '../../../core/simulation/clients.ts'
 import type { FactRecord } from '../../../core/simulation/records.ts'
@@ -15,12 +13,6 @@ export function isMessageSelected(selection: SelectedServerOrMessage | null, nam
 /** Compares two message IDs by value. A duplicate has a different ID from its original. */
 export const isSameMessageId = (a: MessageId, b: MessageId): boolean =>
   a.from === b.from && a.to === b.to && a.n === b.n && a.copy === b.copy
-
-/** Formats a write as it appears in the logs, such as `x←3`. Any other command appears as it is typed. */
-export const formatCommandAsInLog = (command: ClientCommand): string =>
-  command.kind === 'Put' || command.kind === 'Delete' || command.kind === 'CompareAndSet'
-    ? formatEntryPayload(command)
-    : formatClientCommand(command)
 
 /** Whether an operation is a read that missed a write acknowledged before the read was sent. */
 export function isStaleRead(run: Run, client: ClientId, { cause, command }: ClientOperation): boolean {
