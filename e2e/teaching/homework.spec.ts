@@ -43,6 +43,7 @@ async function answerLesson(page: Page, link: string, isCorrect: boolean): Promi
   await expect(page.locator('.question-option').first()).toBeEnabled()
   await page.keyboard.press('ArrowRight')
   await expect(button(page, 'Check answer')).toBeDisabled()
+  await expect(page.getByRole('button', { name: `Step ${(stepIndex ?? 0) + 2}`, exact: true })).toBeDisabled()
   await page.getByRole('button', { name: text, exact: true }).click()
   await button(page, 'Check answer').click()
   await page.reload()

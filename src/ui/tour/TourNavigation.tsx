@@ -24,16 +24,19 @@ export interface TourEndAction {
  * A tour's Back and Next buttons, with one dot per step. At the last step, `endAction` replaces Next.
  * @param hasSummary Whether a summary comes between the last step and `endAction`.
  * @param requiresAnswer Whether a solution is shown only after the user has entered an answer.
+ * @param lastOpenStep The index of the last step that the dots lead to. By default, they lead to all.
  */
 export function TourNavigation({
   endAction,
   hasSummary = false,
   requiresAnswer = false,
+  lastOpenStep = Number.POSITIVE_INFINITY,
   hotkey,
 }: {
   endAction: TourEndAction | null
   hasSummary?: boolean
   requiresAnswer?: boolean
+  lastOpenStep?: number | undefined
   hotkey?: string | undefined
 }) {
   const run = useRun()
@@ -65,6 +68,7 @@ export function TourNavigation({
               aria-label={t('Step {number}', { number: i + 1 })}
               aria-current={i === stepIndex ? 'step' : undefined}
               data-past={i < stepIndex ? '' : undefined}
+              disabled={i > lastOpenStep}
               onClick={() => void jumpToTourStep(run, i)}
             />
           </li>

@@ -1,6 +1,6 @@
 import { ChevronLeft, Image, Printer } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
-import type { LessonAnswers } from '../../content/lessons/grading.ts'
+import { type LessonAnswers, listGradedQuestions } from '../../content/lessons/grading.ts'
 import { t } from '../../core/i18n/translate.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Run } from '../../engine/client/run/run.ts'
@@ -185,6 +185,12 @@ function TourLayout(props: ActiveTourProps) {
   const summary = lesson && answers && <LessonSummary lesson={lesson} answers={answers} onRetry={onRetry} />
   // Without a second attempt, one key press too many must not cost the point.
   const requiresAnswer = hasSingleAttempt(props)
+  // Later steps give the answer away.
+  const lastOpenStep =
+    requiresAnswer && lesson
+      ? listGradedQuestions(lesson).find(({ id, stepIndex }) => stepIndex >= index && !answers?.[id])
+          ?.stepIndex
+      : undefined
   useKeyboardCommands(
     summary ? createScoredLessonCommands(requiresAnswer) : hasCluster ? LESSON_COMMANDS : EXPERIMENT_COMMANDS,
   )
@@ -253,6 +259,7 @@ function TourLayout(props: ActiveTourProps) {
               endAction={endAction}
               summary={summary}
               requiresAnswer={requiresAnswer}
+              lastOpenStep={lastOpenStep}
               onOpenInSimulator={openInSimulator}
             />
           </div>
@@ -284,11 +291,12 @@ interface StepPanelProps {
   /** What to show after the last step, if anything. */
   readonly summary: ReactNode
   readonly requiresAnswer: boolean
+  readonly lastOpenStep: number | undefined
   readonly onOpenInSimulator: () => void
 }
 
 /** Shows the current step's content above the navigation buttons. */
-function StepPanel({ endAction, summary, requiresAnswer, onOpenInSimulator }: StepPanelProps) {
+function StepPanel({ endAction, summary, requiresAnswer, lastOpenStep, onOpenInSimulator }: StepPanelProps) {
   const hasSummary = summary !== undefined
   const showsSummary = useTour((tour) => tour.isFinished) && hasSummary
   const isAnimating = useTour((tour) => tour.isAnimating)
@@ -325,6 +333,7 @@ function StepPanel({ endAction, summary, requiresAnswer, onOpenInSimulator }: St
         endAction={endAction}
         hasSummary={hasSummary}
         requiresAnswer={requiresAnswer}
+        lastOpenStep={lastOpenStep}
         hotkey={getShortcutHint('tour.next')}
       />
     </section>
