@@ -15,8 +15,8 @@ const UNTRANSLATED = new RegExp(
     // The paper's identifiers, such as commitIndex and AppendEntries.
     /[A-Za-z][a-z]*([A-Z][a-z]*)+/.source,
     'Whitewater|Raft|English',
-    // Units, command syntax, and the fields and values of RPCs.
-    'ms|put|get|delete|cas|term|success|true|false|null|min',
+    // Units, the notation of commands and log entries, and the fields and values of RPCs.
+    'ms|put|get|delete|cas|no-op|term|success|true|false|null|min',
     'Ctrl|Shift|Alt|Esc|Space|Home|End|Enter|Tab',
   ].join('|')})$`,
 )
@@ -61,7 +61,9 @@ const readTexts = (page: Page): Promise<string[]> =>
   })
 
 const hasHardCodedWord = (text: string): boolean =>
-  (text.replace(/https?:\S+/g, '').match(/[A-Za-z]{2,}/g) ?? []).some((word) => !UNTRANSLATED.test(word))
+  (text.replace(/https?:\S+/g, '').match(/no-op|[A-Za-z]{2,}/g) ?? []).some(
+    (word) => !UNTRANSLATED.test(word),
+  )
 
 for (const [name, walk] of Object.entries(WALKS))
   test(`no hard-coded text: ${name}`, async ({ page, context }) => {

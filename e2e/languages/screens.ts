@@ -98,7 +98,7 @@ const DIALOG_COMMANDS = [
   'Force a new configuration',
   'Share a link',
   'Export an image or video',
-  'Show a QR code of this moment',
+  'Show a QR code for this moment',
   'Show keyboard shortcuts',
   'Edit the tour',
 ]
@@ -148,7 +148,7 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
   async counterexample(walker) {
     await walker.open('unsafe', await scenarioLinkAt(scenarioWithServers(3, { countMinority: true }), 0))
     await walker.command('Find a violation')
-    await walker.page.getByRole('button', { name: walker.text('Start') }).click()
+    await walker.page.getByRole('button', { name: walker.text('Start'), exact: true }).click()
     const steps = walker.page.getByRole('region', { name: walker.text('Tour') }).getByRole('listitem')
     await steps.last().getByRole('button').click({ timeout: 60_000 })
     await walker.visit('violation')

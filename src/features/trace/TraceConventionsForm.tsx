@@ -1,4 +1,4 @@
-import { useRef, useState } from 'react'
+import { type ReactNode, useRef, useState } from 'react'
 import {
   parseTraceMapping,
   TRACE_CONVENTION_CHOICES,
@@ -62,7 +62,7 @@ export function TraceConventionsForm({ trace, result }: { trace: LoadedTrace; re
             {names.map(([name, meaning]) => (
               <ChoiceField
                 key={name}
-                label={name}
+                label={<span translate="no">{name}</span>}
                 choices={TRACE_NAME_CHOICES[key]}
                 value={meaning}
                 onChange={(value) => setMapping({ ...mapping, [key]: { ...mapping[key], [name]: value } })}
@@ -99,7 +99,7 @@ export function TraceConventionsForm({ trace, result }: { trace: LoadedTrace; re
 type Choice = Parameters<typeof formatTraceConvention>[0]
 
 interface ChoiceFieldProps {
-  readonly label: string
+  readonly label: ReactNode
   readonly choices: readonly Choice[]
   /** `null` for a name that was not recognized. */
   readonly value: Choice
@@ -117,7 +117,7 @@ function ChoiceField({ label, choices, value, onChange }: ChoiceFieldProps) {
       >
         {value === null && <option value={-1}>{formatTraceConvention(null)}</option>}
         {choices.map((choice, i) => (
-          <option key={String(choice)} value={i}>
+          <option key={String(choice)} value={i} translate="no">
             {formatTraceConvention(choice)}
           </option>
         ))}
