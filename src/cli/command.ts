@@ -29,3 +29,7 @@ export const printOutput = (text: string): void => console.log(escapeLines(text)
 export const printError = (text: string): void => console.error(escapeLines(text))
 
 const escapeLines = (text: string): string => text.split('\n').map(escapeControlChars).join('\n')
+
+/** Formats a count with a regular English noun, as in `1 server` or `1,200 events`. */
+export const formatCount = (count: number, noun: string): string =>
+  `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`

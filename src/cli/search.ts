@@ -19,9 +19,9 @@ import {
   summarizeFoundViolation,
 } from '../content/counterexample/counterexample-scenario.ts'
 import { describeSafetyViolation } from '../content/narration/safety/safety.ts'
-import { formatEventSentenceAsText, pluralForm } from '../content/narration/sentence.ts'
+import { formatEventSentenceAsText } from '../content/narration/sentence.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../core/simulation/settings.ts'
-import { printOutput, runCliCommand, UsageError } from './command.ts'
+import { formatCount, printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: search [--break NAME]… [--property NAME] [--seconds N] [--seed N] [--json]
   --break     a rule to break, as many as you like; without it, the cluster is correct:
@@ -163,8 +163,7 @@ function runSearch(options: Options): {
 
 function formatStats({ scenarios, events, seconds }: SearchStats): string {
   const count = (n: number) => Math.round(n).toLocaleString('en')
-  const scenarioCount = `${count(scenarios)} ${pluralForm(scenarios, 'scenario')}`
-  return `${scenarioCount}, ${count(events)} events, ${count(scenarios / seconds)} a second, ${seconds.toFixed(1)} s`
+  return `${formatCount(scenarios, 'scenario')}, ${count(events)} events, ${count(scenarios / seconds)} a second, ${seconds.toFixed(1)} s`
 }
 
 function formatJson(

@@ -5,7 +5,6 @@ import { parseArgs } from 'node:util'
 import { parseTraceMapping, type TraceMapping } from '../analysis/trace/normalize/conventions.ts'
 import { locateTraceLine, type ParsedTrace, TraceParser } from '../analysis/trace/parsing/parser.ts'
 import { readTraceFiles } from '../analysis/trace/parsing/read-files.ts'
-import { pluralForm } from '../content/narration/sentence.ts'
 import {
   buildTraceReport,
   type ReportedTraceProblem,
@@ -19,7 +18,7 @@ import {
   TRACE_OUTCOME_TEXT,
 } from '../content/narration/trace/summary.ts'
 import { escapeControlChars } from '../core/base/visible.ts'
-import { printError, printOutput, runCliCommand, UsageError } from './command.ts'
+import { formatCount, printError, printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: trace FILE... [--merge] [--mapping FILE] [--json]
   FILE            a trace of a Raft program (docs/trace.md), or a log of etcd/raft or CCF; may be gzipped
@@ -173,8 +172,5 @@ const titled = (title: string, lines: readonly string[]) =>
   lines.length === 0 ? [] : ['', `${title}:`, ...lines]
 
 const indent = (lines: readonly string[]) => lines.filter((line) => line !== '').map((line) => `  ${line}`)
-
-const formatCount = (count: number, noun: string) =>
-  `${count.toLocaleString('en')} ${pluralForm(count, noun)}`
 
 runCliCommand(USAGE, main)

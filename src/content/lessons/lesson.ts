@@ -185,7 +185,7 @@ export const electionWinnersQuestion = (text: string, reply = ''): TourQuestion 
 })
 
 /**
- * Creates a "What if …?" question, answered by simulating with and without an intervention.
+ * Creates a "What if…?" question, answered by simulating with and without an intervention.
  * @param until When both simulations stop, in milliseconds.
  */
 export const whatIfQuestion = (text: string, act: Intervention, until: number, reply = ''): TourQuestion => ({

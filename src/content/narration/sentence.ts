@@ -64,12 +64,6 @@ export function emphasizeLeadingName(sentence: EventSentence): readonly Sentence
   return name === '' ? rest : [{ text: `${name} `, strong: true }, ...rest]
 }
 
-const PLURAL_RULES = new Intl.PluralRules('en')
-
-/** Chooses the singular or plural form of a word to match a count. */
-export const pluralForm = (count: number, one: string, other = `${one}s`): string =>
-  PLURAL_RULES.select(count) === 'one' ? one : other
-
 /** Formats server or client IDs as `S1, S2 and S3`. */
 export const formatNodeList = (ids: readonly NodeId[]): string => formatList(ids.map(formatNodeName))
 

@@ -1,5 +1,6 @@
 import { unreachable } from '../../core/base/assert.ts'
 import type { Micros } from '../../core/base/ids.ts'
+import { joinPhrases } from '../../core/i18n/join.ts'
 import { t } from '../../core/i18n/translate.ts'
 import type { BreakableRule } from '../../core/raft/model/settings.ts'
 import { UNSAFE_RAFT_VARIANTS } from '../../core/scenario/settings/unsafe-variants.ts'
@@ -59,9 +60,7 @@ const isNamed = (name: Name): name is keyof typeof SETTING_NAMES => Object.hasOw
 export function describeSettingsChange(settings: Partial<Settings>): string {
   const names = (Object.keys(settings) as Name[]).filter((name) => settings[name] !== undefined)
   if (names.length === 0) return t('nothing')
-  return names
-    .map((name) => describeSetting(name, settings))
-    .reduce((list, item) => t('{list}, {item}', { list, item }))
+  return joinPhrases(...names.map((name) => describeSetting(name, settings)))
 }
 
 function describeSetting(name: Name, settings: Partial<Settings>): string {

@@ -1,4 +1,4 @@
-import { activeCatalog } from './translate.ts'
+import { activeCatalog, t } from './translate.ts'
 
 const listFormats = new Map<string, Intl.ListFormat>()
 /** A boundary between a Chinese character and a Latin letter or digit. */
@@ -28,3 +28,9 @@ export const joinSentences = (...sentences: readonly string[]): string =>
       (text, next) => (text === '' || FULL_WIDTH_ENDING.test(text) ? text + next : `${text} ${next}`),
       '',
     )
+
+/** Joins self-contained phrases with commas, as in `S1, leader, term 2`. Skips those that are `false` or empty. */
+export function joinPhrases(...phrases: readonly (string | false)[]): string {
+  const [first = '', ...rest] = phrases.filter((phrase): phrase is string => Boolean(phrase))
+  return rest.reduce((phrases, phrase) => t('{phrases}, {phrase}', { phrases, phrase }), first)
+}

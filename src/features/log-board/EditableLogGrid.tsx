@@ -6,6 +6,7 @@ import { COMMIT_STATUS_LABELS, getServerLabel } from '../../content/narration/lo
 import { type ServerId, serverId } from '../../core/base/ids.ts'
 import { t } from '../../core/i18n/translate.ts'
 import { termColor } from '../../ui/components/format.ts'
+import { countTextColumns } from '../../ui/components/text-width.ts'
 import {
   applyLogGridKeyPress,
   defaultNewEntryTerm,
@@ -13,7 +14,6 @@ import {
   withLogBoardServerUp,
 } from './edits.ts'
 import type { LogBoardChangeHandler } from './hooks.ts'
-import { countTextColumns } from './text-width.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
 interface Props {

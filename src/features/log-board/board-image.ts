@@ -12,7 +12,7 @@ import {
 } from '../../content/narration/log-board.ts'
 import { formatCitation } from '../../content/narration/paper-sections.ts'
 import { t } from '../../core/i18n/translate.ts'
-import { countTextColumns } from './text-width.ts'
+import { countTextColumns } from '../../ui/components/text-width.ts'
 
 interface LogDiagramOptions {
   /** Whether to color entries by term. Otherwise the image is black on white. */

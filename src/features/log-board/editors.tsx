@@ -292,7 +292,7 @@ function LabelField({ board, server, onChange }: Omit<Props, 'cell'> & { server:
       spellCheck={false}
       onChange={({ currentTarget }) => setDraft(currentTarget.value)}
       onBlur={save}
-      onKeyDown={({ key, nativeEvent }) => key === 'Enter' && !nativeEvent.isComposing && save()}
+      onKeyDown={({ key }) => key === 'Enter' && save()}
     />
   )
 }

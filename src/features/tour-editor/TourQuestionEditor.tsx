@@ -30,7 +30,7 @@ const KINDS: readonly { readonly kind: Kind; readonly name: string }[] = [
   { kind: 'number', name: t('Enter a number') },
 ]
 
-/** The value that stands for "What if …?" in the menu of question kinds. */
+/** The value that stands for "What if…?" in the menu of question kinds. */
 const WHAT_IF = 'what if'
 
 type QuestionChangeHandler = (question: TourQuestion, coalesce?: boolean) => void

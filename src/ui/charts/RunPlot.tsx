@@ -1,6 +1,7 @@
 import { least } from 'd3'
 import { Play } from 'lucide-react'
 import { type KeyboardEvent, type MouseEvent, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { joinPhrases } from '../../core/i18n/join.ts'
 import { t } from '../../core/i18n/translate.ts'
 import { formatInteger } from '../components/format.ts'
 import { useElementSize } from '../hooks/browser.ts'
@@ -55,9 +56,7 @@ export function RunPlot({ data, emphasized, onWatch }: Props) {
         aria-valuenow={picked?.value ?? 0}
         aria-valuemax={Math.max(0, ...layout.series.map(({ points }) => points.at(-1)?.value ?? 0))}
         aria-valuetext={
-          picked
-            ? t('{value}, {run}', { value: describeValue(picked), run: describeRun(picked) })
-            : t('No run selected')
+          picked ? joinPhrases(describeValue(picked), describeRun(picked)) : t('No run selected')
         }
         aria-label={t(
           'Plot: {valueTitle}. Use the arrow keys to select a run, and press Enter to watch it.',

@@ -51,7 +51,7 @@ export function Button({
       ? rest.title
       : hint === undefined
         ? label
-        : t('{label} ({shortcut})', { label, shortcut: hint })
+        : t('{label} ({hotkey})', { label, hotkey: hint })
   const showDisabledReason = disabledReason === null ? undefined : () => showToast(disabledReason)
   return (
     <button

@@ -27,12 +27,6 @@ export const formatPlaybackSpeed = (slowdown: PlaybackSlowdown): string =>
 /** Formats a number with thousands separators, for example "412,000". */
 export const formatInteger = (n: number): string => n.toLocaleString(activeCatalog().locale)
 
-/** Joins self-contained phrases with commas, as in `S1, leader, term 2`. Skips those that are `false` or empty. */
-export function joinPhrases(...phrases: readonly (string | false)[]): string {
-  const [first = '', ...rest] = phrases.filter((phrase): phrase is string => Boolean(phrase))
-  return rest.reduce((phrases, phrase) => t('{phrases}, {phrase}', { phrases, phrase }), first)
-}
-
 /** Returns a server's display name: 3 becomes "S3". */
 export const formatServerName = (id: number): string => formatNodeName(serverId(id))
 

@@ -1,5 +1,6 @@
 import { unreachable } from '../../base/assert.ts'
 import { formatNodeName } from '../../base/ids.ts'
+import { joinPhrases } from '../../i18n/join.ts'
 import { t } from '../../i18n/translate.ts'
 import type { ClientCommand, CommandResult, EntryPayload } from './commands.ts'
 import type { Configuration } from './configuration.ts'
@@ -56,7 +57,7 @@ export function formatClientCommand(command: ClientCommand): string {
         ...command.add.map((id) => t('add {server}', { server: formatNodeName(id) })),
         ...command.remove.map((id) => t('remove {server}', { server: formatNodeName(id) })),
       ]
-      return changes.join(', ')
+      return joinPhrases(...changes)
     }
     default:
       return unreachable(command)

@@ -8,7 +8,7 @@ import { formatCompactConfiguration } from '../../../ui/cluster/selectors/member
 import { getLastIndexOnDisk, isCoveredBySnapshot } from '../../../ui/cluster/selectors/storage.ts'
 import { CROWN_SVG_PATH } from '../../../ui/cluster/stage/diagram/ServerGlyph.tsx'
 import { formatServerName, termColor } from '../../../ui/components/format.ts'
-import { estimateTextWidthEm } from '../../../ui/components/text-width.ts'
+import { countTextColumns } from '../../../ui/components/text-width.ts'
 
 const NAME_WIDTH_PX = 58
 const HEADER_HEIGHT_PX = 24
@@ -39,7 +39,7 @@ export function layOutLogsImage({ servers }: Frame, maxWidth: number): LogsImage
   const longest = Math.max(0, ...servers.map(({ lastIndex }) => lastIndex))
   const maxLabelLength = Math.max(
     0,
-    ...servers.flatMap(({ entries }) => entries.map((entry) => countColumns(formatEntryLabel(entry)))),
+    ...servers.flatMap(({ entries }) => entries.map((entry) => countTextColumns(formatEntryLabel(entry)))),
   )
   const columnWidth = Math.min(
     MAX_COLUMN_WIDTH_PX,
@@ -61,13 +61,10 @@ const formatEntryLabel = ({ command }: LogEntry): string =>
     ? formatCompactConfiguration(command.configuration)
     : formatEntryPayload(command)
 
-/** Returns the width of monospaced text in columns. A Chinese character takes two. */
-const countColumns = (text: string): number => 2 * estimateTextWidthEm(text, 0.5)
-
 function truncateToColumns(text: string, columns: number): string {
-  if (countColumns(text) <= columns) return text
+  if (countTextColumns(text) <= columns) return text
   const kept = [...text]
-  while (kept.length > 0 && countColumns(kept.join('')) >= columns) kept.pop()
+  while (kept.length > 0 && countTextColumns(kept.join('')) >= columns) kept.pop()
   return `${kept.join('')}…`
 }
 

@@ -4,11 +4,11 @@ import {
   listLeaders,
 } from '../../../analysis/queries/cluster.ts'
 import type { ServerId } from '../../../core/base/ids.ts'
-import { formatList } from '../../../core/i18n/join.ts'
+import { formatList, joinPhrases } from '../../../core/i18n/join.ts'
 import { t } from '../../../core/i18n/translate.ts'
 import { type Configuration, isLearner, majoritySize } from '../../../core/raft/model/configuration.ts'
 import type { MembershipViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
-import { formatServerName, joinPhrases } from '../../components/format.ts'
+import { formatServerName } from '../../components/format.ts'
 
 /**
  * A server's place in the cluster configuration. During joint consensus (Raft §6), a voter is in the `old`

@@ -114,8 +114,8 @@ export const UpcomingEventRow = memo(function UpcomingEventRow({ next, script, s
   return (
     <li className="upcoming-row" data-kind={next.kind} aria-current={selected ? 'true' : undefined}>
       <span className="upcoming-time">
-        {tRich('<word>in </word>{countdown}', {
-          word: (text) => <span className="upcoming-delay">{text}</span>,
+        {tRich('<affix>in </affix>{countdown}', {
+          affix: (text) => <span className="upcoming-delay">{text}</span>,
           countdown: <Countdown at={next.at} />,
         })}
       </span>

@@ -1,7 +1,8 @@
 import { Fragment, type KeyboardEvent, memo } from 'react'
+import { joinPhrases } from '../../../../core/i18n/join.ts'
 import { t, tInContext } from '../../../../core/i18n/translate.ts'
 import type { PeerViewModel, ServerViewModel } from '../../../../engine/protocol/protocol.ts'
-import { candidateColor, formatServerName, joinPhrases, termColor } from '../../../components/format.ts'
+import { candidateColor, formatServerName, termColor } from '../../../components/format.ts'
 import { estimateTextWidthEm } from '../../../components/text-width.ts'
 import { getLastIndexOnDisk } from '../../selectors/storage.ts'
 import {

@@ -1,7 +1,7 @@
 import { memo } from 'react'
 import { formatNodeList } from '../../../../content/narration/sentence.ts'
+import { joinPhrases } from '../../../../core/i18n/join.ts'
 import { t } from '../../../../core/i18n/translate.ts'
-import { joinPhrases } from '../../../components/format.ts'
 import { formatRoundedPolygon } from '../layout/polygon.ts'
 import type { StageLabel, StageLayout } from '../layout/stage-layout.ts'
 import './sites.css'
