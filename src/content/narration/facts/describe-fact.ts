@@ -8,18 +8,12 @@ import { factImportance } from '../../../core/simulation/notable-events.ts'
 import { type EventSentence, formatSentenceParts, type SentencePart, tSentence } from '../sentence.ts'
 import { BROKEN_RULE_FORMATTERS } from './broken-rules.ts'
 import { CLIENT_FACT_FORMATTERS, CLIENT_READ_FACT_FORMATTERS } from './clients.ts'
-import {
-  ELECTION_FACT_FORMATTERS,
-  LEADERSHIP_TRANSFER_FORMATTERS,
-  PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS,
-} from './elections.ts'
+import { COMMIT_FACT_FORMATTERS } from './commitment.ts'
+import { ELECTION_FACT_FORMATTERS, PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS } from './elections.ts'
 import type { FactDescription, FactFormatters } from './fact-description.ts'
+import { LEADERSHIP_TRANSFER_FORMATTERS } from './leadership-transfer.ts'
 import { MEMBERSHIP_FACT_FORMATTERS } from './membership.ts'
-import {
-  COMMIT_FACT_FORMATTERS,
-  PERFORMANCE_FACT_FORMATTERS,
-  REPLICATION_FACT_FORMATTERS,
-} from './replication.ts'
+import { PERFORMANCE_FACT_FORMATTERS, REPLICATION_FACT_FORMATTERS } from './replication.ts'
 import { SITE_FACT_FORMATTERS } from './sites.ts'
 import { SNAPSHOT_FACT_FORMATTERS } from './snapshots.ts'
 import { FAULT_AND_SETTINGS_FORMATTERS, MESSAGE_FACT_FORMATTERS } from './world.ts'
