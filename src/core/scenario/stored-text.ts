@@ -1,6 +1,6 @@
 // Built-in scenarios and experiments store their text in English, marked with `msg`. Their links and files are
 // therefore the same in every language, and can be recognized by name. These functions translate that text when it is
-// shown. Text that a user wrote is not in the catalog, so it passes through.
+// shown. Text that a user wrote passes through, unless all of it happens to match a message.
 
 import { joinSentences } from '../i18n/join.ts'
 import { t } from '../i18n/translate.ts'

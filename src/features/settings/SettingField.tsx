@@ -114,7 +114,7 @@ export function SettingDescription({
 function formatDefault(definition: SettingDefinition, defaultValue: Settings[keyof Settings]): string {
   if (definition.kind === 'switch') return defaultValue === true ? t('on') : t('off')
   if (definition.kind !== 'choice') return formatSettingWithUnit(definition, defaultValue as number)
-  return definition.choices.find(({ value }) => value === defaultValue)?.label ?? ''
+  return t(definition.choices.find(({ value }) => value === defaultValue)?.label ?? '')
 }
 
 interface ChoiceProps {
@@ -137,7 +137,7 @@ function Choice({ definition, labelId, value, disabled, onCommit }: ChoiceProps)
             disabled={disabled}
             onChange={() => onCommit({ [definition.key]: choice.value })}
           />
-          <span>{choice.label}</span>
+          <span>{t(choice.label)}</span>
         </label>
       ))}
     </div>

@@ -42,7 +42,7 @@ export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> 
     return {
       summary: [
         t('{server} lets {learners} catch up first.', values),
-        learners.length === 1 ? t('Until then, it has no vote.') : t('Until then, they have no vote.'),
+        t('Until then, {count, plural, one {it has} other {they have}} no vote.', { count: learners.length }),
       ],
       statement: tSentence('{server} <b>is helping {learners} catch up</b>.', values),
       explanation: [t('{learners} must first have the log up to entry {index}.', values)],

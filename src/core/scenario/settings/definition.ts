@@ -59,7 +59,10 @@ export interface BooleanSettingDefinition extends BaseDefinition {
 interface ChoiceSettingDefinition extends BaseDefinition {
   readonly key: KeyOf<string>
   readonly kind: 'choice'
-  /** The setting's allowed values. Share URLs store the index, so never reorder them. */
+  /**
+   * The setting's allowed values. Share URLs store the index, so never reorder them. Experiments store the label, so it
+   * is in English; show it with `t`.
+   */
   readonly choices: readonly { readonly value: string; readonly label: string }[]
 }
 

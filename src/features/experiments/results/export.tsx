@@ -84,7 +84,11 @@ function Figure({ results }: { results: ExperimentResults }) {
   const { name } = definition.scenario
   const data = toPlotData(results)
   const width = WIDTH_PX - 2 * MARGIN_PX
-  const columns = [...STATISTICS.map((column) => column.name), tInContext('count', 'Runs'), 'Unfinished ×']
+  const columns = [
+    ...STATISTICS.map((column) => column.name),
+    tInContext('count', 'Runs'),
+    `${t('Unfinished')} ×`,
+  ]
   const row = (cells: readonly string[]) =>
     cells.map((cell, i) => (
       <text key={columns[i]} x={width - (cells.length - 1 - i) * COLUMN_WIDTH_PX} textAnchor="end">
