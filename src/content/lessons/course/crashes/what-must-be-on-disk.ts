@@ -165,7 +165,7 @@ export const whatMustBeOnDiskLesson: Lesson = {
       createLessonStep(
         290,
         t(
-          'The leader has sent its commit index, and S2 has **applied its log again**, so x is 5. Even if every server restarts, the next leader recovers commitIndex by committing an entry from its own term.',
+          'The leader has sent its commit index, and S2 has **reapplied its log**, so x is 5. Even if every server restarts, the next leader recovers commitIndex by committing an entry from its own term.',
         ),
         {
           targets: [...highlightEntry(1, 2), ...highlightEntry(2, 2)],

@@ -53,7 +53,7 @@ export const majorityDownLesson: Lesson = {
       createLessonStep(
         395,
         t(
-          'All three have stored x←1, so it is committed. A group that is large enough to make a decision is called a **quorum**. In Raft, that is any majority of the cluster.',
+          'All three have stored x←1, so it is committed. A group that is large enough to make a decision is called a **quorum**. In Raft, any majority of the cluster is a quorum.',
         ),
         {
           targets: highlightEntry(1),
@@ -70,7 +70,7 @@ export const majorityDownLesson: Lesson = {
           [
             t('Yes'),
             t(
-              'They cannot tell crashes from a partition. If two votes were enough, the other three could be electing a second leader in the same term.',
+              'S4 and S5 cannot tell crashes from a partition. If two votes were enough, the other three servers could elect a second leader in the same term.',
             ),
           ],
           [
@@ -100,12 +100,12 @@ export const majorityDownLesson: Lesson = {
           shows: ['logs'],
           question: multipleChoiceQuestion(
             t(
-              'A cluster of five stays available with two servers down. How many can be down in a cluster of six?',
+              'A cluster of five stays available with two servers down. How many failures can a cluster of six tolerate?',
             ),
             [
               '2',
               t(
-                'A majority of six is four, so the sixth server adds no fault tolerance. That is why clusters usually have an odd size.',
+                'A majority of six is four, so the sixth server adds no fault tolerance. That is why clusters usually have an odd number of servers.',
               ),
               'right',
             ],

@@ -25,7 +25,7 @@ const cluster = {
 export const returningServerLesson: Lesson = {
   id: 'returning-server',
   title: t('Why does a rejoining server disrupt the cluster?'),
-  description: t('Terms that race ahead, and how PreVote stops them'),
+  description: t('Runaway terms, and how PreVote prevents them'),
   chapter: 'Elections',
   minutes: 4,
   thumbnail: 'f3 c5 f3 L3 f3',
@@ -44,7 +44,7 @@ export const returningServerLesson: Lesson = {
       createLessonStep(
         382,
         t(
-          'S2 doesn’t hear from a leader, so it starts **term 2**, but nobody receives its RequestVote. Meanwhile, the others commit x←1 without it.',
+          'S2 doesn’t hear from a leader, so it starts **term 2**, but nobody receives its RequestVote. Meanwhile, the others commit x←1 without S2.',
         ),
         {
           targets: [...highlightServers(2), ...highlightEntry(1)],
@@ -74,13 +74,13 @@ export const returningServerLesson: Lesson = {
             [
               t('S1 steps down'),
               t(
-                'Any server that sees a higher term adopts it and becomes a follower, even a healthy leader.',
+                'Any server that sees a higher term, even a healthy leader, adopts that term and becomes a follower.',
               ),
               'right',
             ],
             [
               t('S2 becomes the leader'),
-              t('A higher term does not win an election. S2 would still need votes from a majority.'),
+              t('A higher term is not enough to win an election. S2 would still need votes from a majority.'),
             ],
           ),
           claims: { terms: { 2: 3, 1: 1 }, leaders: [1] },
@@ -141,7 +141,7 @@ export const returningServerLesson: Lesson = {
       createLessonStep(
         760,
         t(
-          'S2 is back, and **S1 is still the leader**. S2 follows it and receives x←1. Had S2 asked again, it would have been refused: a server that has recently heard from a leader grants no pre-votes.',
+          'S2 is back, and **S1 is still the leader**. S2 follows S1 and receives x←1. Another pre-vote request would have been refused: a server that has recently heard from a leader grants no pre-votes.',
         ),
         {
           targets: [...highlightServers(1, 2), ...highlightEntry(1, 2)],
@@ -152,9 +152,9 @@ export const returningServerLesson: Lesson = {
     ),
   ],
   recap: [
-    t('An isolated server keeps timing out, so its term races ahead.'),
+    t('An isolated server keeps timing out, so its term keeps rising.'),
     t(
-      'When it rejoins, its higher term forces a healthy leader to step down, even if it cannot win the election itself.',
+      'When that server rejoins, its higher term forces a healthy leader to step down, even if the server cannot win an election itself.',
     ),
     t('With **PreVote**, a server raises its term only after learning that a majority would vote for it.'),
   ],

@@ -64,7 +64,7 @@ export const splitVoteLesson: Lesson = {
       createLessonStep(
         190,
         t(
-          'A server **refuses a candidate if it has already voted** for another in that term. S3 voted for S2, and S1 voted for S5, so S2 and S5 have two votes each and S4 has one. Nobody wins: this is a **split vote**.',
+          'A server **refuses a candidate if it has already voted** for another in the same term. S3 voted for S2, and S1 voted for S5, so S2 and S5 have two votes each and S4 has one. Nobody wins: this is a **split vote**.',
         ),
         {
           targets: highlightServers(2, 4, 5),
@@ -82,7 +82,7 @@ export const splitVoteLesson: Lesson = {
           question: pickServersQuestion(
             t('Which server will time out first?'),
             [5],
-            t('S5 has the least time left on its ring.'),
+            t('S5’s timer ring shows the least time left.'),
           ),
           claims: { leaders: [] },
         },
@@ -126,14 +126,14 @@ export const splitVoteLesson: Lesson = {
             [
               t('Yes'),
               t(
-                'A heartbeat from term 1 proves that S1 already has a majority in that term, so S2 cannot win it.',
+                'A heartbeat from term 1 proves that S1 has already won a majority of the votes in that term, so S2 cannot win.',
               ),
               'right',
             ],
             [
               t('No'),
               t(
-                'S2 has no reason to keep trying. The heartbeat proves that S1 already has a majority in term 1.',
+                'S2 has no reason to keep trying. The heartbeat proves that S1 has already won a majority of the votes in term 1.',
               ),
             ],
           ),
@@ -143,7 +143,7 @@ export const splitVoteLesson: Lesson = {
       createLessonStep(
         60,
         t(
-          'A candidate that hears from the leader of its term **becomes a follower**. Any two majorities share a server, and that server votes only once, so a term has at most one leader. This property is **Election Safety**.',
+          'A candidate that hears from the leader of its term **becomes a follower**. Any two majorities share a server, and that server votes only once per term, so a term has at most one leader. This property is **Election Safety**.',
         ),
         {
           targets: highlightServers(2),
@@ -155,7 +155,9 @@ export const splitVoteLesson: Lesson = {
     ),
   ],
   recap: [
-    t('One vote per server per term gives **Election Safety**: at most one leader can be elected in a term.'),
+    t(
+      'Allowing each server one vote per term ensures **Election Safety**: at most one leader can be elected in a term.',
+    ),
     t(
       'After a **split vote**, a candidate times out and starts a new term. Random timeouts make another split unlikely.',
     ),

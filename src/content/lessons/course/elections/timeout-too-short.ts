@@ -28,7 +28,7 @@ export const timeoutTooShortLesson: Lesson = {
       createLessonStep(
         1,
         t(
-          'A message takes 10 to 20 ms here, so sending an RPC to every server and getting the replies takes up to 40 ms. That is the **broadcast time**. The election timeout has been set to only **15 to 30 ms**.',
+          'A message takes 10 to 20 ms to arrive here, so sending an RPC to every server and getting the replies takes up to 40 ms. That is the **broadcast time**. The election timeout has been set to only **15 to 30 ms**.',
         ),
         {
           teaches: ['broadcast time'],
@@ -56,7 +56,7 @@ export const timeoutTooShortLesson: Lesson = {
       createLessonStep(
         60,
         t(
-          'The candidates time out and start the next term **before the replies arrive**. Some requests are outdated on arrival, too: a server **rejects a RequestVote from an older term** than its own.',
+          'The candidates time out and start the next term **before the replies arrive**. Some requests are outdated on arrival, too: a server **rejects a RequestVote from an older term**.',
         ),
         {
           rules: ['requestVote.term'],
@@ -113,7 +113,7 @@ export const timeoutTooShortLesson: Lesson = {
       'Raft needs **broadcast time ≪ election timeout ≪ mean time between failures** to keep a steady leader.',
     ),
     t(
-      'If the timeout is too short, elections time out before the votes arrive. If it is too long, a crash goes unnoticed for longer.',
+      'If the timeout is too short, candidates time out before the votes arrive. If it is too long, a leader’s crash goes unnoticed for longer.',
     ),
     t('Bad timing costs availability, but never safety.'),
   ],

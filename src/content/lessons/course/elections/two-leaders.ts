@@ -65,7 +65,7 @@ export const twoLeadersLesson: Lesson = {
             [
               t('No'),
               t(
-                'Basic Raft has no rule that makes a leader give up when replies stop. S1 keeps trying until it sees a higher term.',
+                'Basic Raft has no rule that makes a leader step down when replies stop. S1 keeps trying until it sees a higher term.',
               ),
             ],
           ),
@@ -91,7 +91,7 @@ export const twoLeadersLesson: Lesson = {
           shows: ['logs'],
           teaches: ['split brain'],
           question: multipleChoiceQuestion(
-            t('Each leader receives a command. Whose will be committed?'),
+            t('Each leader receives a command. Whose command will be committed?'),
             [
               t('Only S1’s'),
               t('Being elected first doesn’t help. S1 can store its entry on only two of the five servers.'),
@@ -114,7 +114,7 @@ export const twoLeadersLesson: Lesson = {
       createLessonStep(
         499,
         t(
-          'S5’s entry y←3 is on three servers and is **committed**. S1’s entry y←2 is on only two, so its client is still waiting for a reply.',
+          'S5’s entry y←3 is on three servers and is **committed**. S1’s entry y←2 is on only two, so the client that sent it is still waiting for a reply.',
         ),
         {
           targets: highlightEntry(2),

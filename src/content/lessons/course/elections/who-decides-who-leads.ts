@@ -25,19 +25,19 @@ export const leaderElectionLesson: Lesson = {
       createLessonStep(
         1,
         t(
-          'A server is always in one of three roles: follower, candidate or leader. Every server starts as a **follower**. Its ring is its election timer, which shows how much longer it will wait to hear from a leader.',
+          'A server is always in one of three roles: follower, candidate or leader. Every server starts as a **follower**. The ring around it is its election timer, which shows how much longer it will wait to hear from a leader.',
         ),
       ),
       createLessonStep(
         60,
         t(
-          'This wait is called the **election timeout**. Each server picks its own at random, here between 150 and 300 ms.',
+          'This wait is called the **election timeout**. Each server picks its own timeout at random, here between 150 and 300 ms.',
         ),
         {
           question: pickServersQuestion(
             t('Which server will time out first?'),
             [4],
-            t('S4 picked the shortest timeout, so its ring has the least time left.'),
+            t('S4 picked the shortest timeout, so its timer ring shows the least time left.'),
           ),
           claims: { leaders: [] },
         },
@@ -67,7 +67,7 @@ export const leaderElectionLesson: Lesson = {
             t('Can S4 become the leader before all four replies have arrived?'),
             [
               t('Yes'),
-              t('Its own vote and two more make a majority, and the remaining replies cannot change that.'),
+              t('S4’s own vote and two more make a majority, and the remaining replies cannot change that.'),
               'right',
             ],
             [
@@ -107,7 +107,7 @@ export const leaderElectionLesson: Lesson = {
             ],
             [
               t('The others hold another vote in term 1'),
-              t('They have already used their votes for term 1. A new election needs a new term.'),
+              t('The other servers have already voted in term 1. A new election needs a new term.'),
             ],
             [
               t('A follower times out and starts term 2'),
@@ -123,7 +123,7 @@ export const leaderElectionLesson: Lesson = {
       createLessonStep(
         599,
         t(
-          'S4 crashed, so S2 timed out and won **term 2**. Every election begins a new term, and terms only increase. They act as a logical clock that lets servers recognize outdated information.',
+          'S4 crashed, so S2 timed out and won **term 2**. Every election begins a new term, and terms only increase. Terms act as a logical clock that lets servers recognize outdated information.',
         ),
         {
           targets: highlightServers(2),

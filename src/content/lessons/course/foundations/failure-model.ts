@@ -74,7 +74,7 @@ export const failureModelLesson: Lesson = {
       ),
       createLessonStep(
         240,
-        t('S1 sent the entry again, and x←1 is now committed. The lost messages cost only time.'),
+        t('S1 sent the entry again, and x←1 is now committed. The lost messages caused only a delay.'),
         {
           targets: highlightEntry(1),
           shows: ['logs'],
@@ -84,7 +84,7 @@ export const failureModelLesson: Lesson = {
       createLessonStep(
         305,
         t(
-          'Servers may also **crash** at any moment and restart later, as S2 and S3 will. In this **crash-recovery** model, a server loses what was in memory but keeps what it saved to disk, including its log.',
+          'Servers may also **crash** at any moment, as S2 and S3 are about to, and restart later. In this **crash-recovery** model, a server loses what was in memory but keeps what it saved to disk, including its log.',
         ),
         {
           targets: highlightServers(2, 3),
@@ -154,7 +154,7 @@ export const failureModelLesson: Lesson = {
       createLessonStep(
         701,
         t(
-          'A server that lies or behaves arbitrarily is called **Byzantine**, and it is outside Raft’s failure model. Raft assumes that every server either follows the rules or stops.',
+          'A server that lies or behaves arbitrarily is called **Byzantine**, and such faults are outside Raft’s failure model. Raft assumes that every server either follows the rules or stops.',
         ),
         {
           shows: ['logs'],
@@ -167,7 +167,7 @@ export const failureModelLesson: Lesson = {
     t(
       'Raft tolerates servers that crash and restart, and messages that are lost, delayed, duplicated or reordered.',
     ),
-    t('It does not tolerate **Byzantine** faults, such as a server that lies.'),
+    t('Raft does not tolerate **Byzantine** faults, such as a server sending false information.'),
     t(
       '**Safety** holds under all the failures that Raft tolerates. **Availability** also requires a majority of servers that can communicate promptly.',
     ),

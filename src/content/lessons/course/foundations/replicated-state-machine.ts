@@ -39,7 +39,7 @@ export const replicatedStateMachineLesson: Lesson = {
       createLessonStep(
         80,
         t(
-          'A service that runs on one server fails when that server does. This one runs on three. Each has a **state machine**: a program whose state changes only in response to commands. Here it is a key-value store.',
+          'A service that runs on one server fails when that server does. This service runs on three servers. Each has a **state machine**: a program whose state changes only in response to commands. Here it is a key-value store.',
         ),
         {
           teaches: ['state machine'],
@@ -49,7 +49,7 @@ export const replicatedStateMachineLesson: Lesson = {
       createLessonStep(
         200,
         t(
-          'The leader has **replicated** x←1, which means it has copied the entry to the other logs. Each server has then **applied** it: its state machine has run the command, so x is 1 on all three.',
+          'The leader has **replicated** x←1, which means it has copied the entry to the other logs. Each server has then **applied** the entry by running the command on its state machine, so x is 1 on all three.',
         ),
         {
           targets: highlightEntry(1),
@@ -101,7 +101,7 @@ export const replicatedStateMachineLesson: Lesson = {
             [
               t('No'),
               t(
-                'Try the opposite order: x←2 followed by x←1 leaves x equal to 1, while the other servers have 2.',
+                'In the opposite order, x←2 followed by x←1 leaves x equal to 1, while x is 2 on the other servers.',
               ),
             ],
           ),

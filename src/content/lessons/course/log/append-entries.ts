@@ -46,7 +46,7 @@ export const appendEntriesLesson: Lesson = {
       createLessonStep(
         259,
         t(
-          'Later, all three servers have x←1, and S1 appends y←2 at index 2. Its log now reaches each follower’s nextIndex, which is 2, so it sends the entries from there on in an **AppendEntries** RPC.',
+          'Later, all three servers have x←1, and S1 appends y←2 at index 2. Each follower’s nextIndex is 2, so S1 sends the entries from that index onward in an **AppendEntries** RPC.',
         ),
         {
           targets: highlightEntry(2, 1),
@@ -66,7 +66,10 @@ export const appendEntriesLesson: Lesson = {
           shows: ['logs'],
           question: multipleChoiceQuestion(
             t('What is prevLogIndex in this request?'),
-            ['0', t('It would be 0 only if the new entries started at the very beginning of the log.')],
+            [
+              '0',
+              t('prevLogIndex would be 0 only if the new entries started at the very beginning of the log.'),
+            ],
             [
               '1',
               t(
@@ -74,7 +77,10 @@ export const appendEntriesLesson: Lesson = {
               ),
               'right',
             ],
-            ['2', t('Index 2 is the new entry itself. prevLogIndex names the entry just before it.')],
+            [
+              '2',
+              t('Index 2 holds the new entry itself. prevLogIndex is the index of the entry just before it.'),
+            ],
           ),
         },
       ),
@@ -93,14 +99,14 @@ export const appendEntriesLesson: Lesson = {
             [
               t('Yes'),
               t(
-                'The leader’s own copy counts, so one follower makes two of three. The entry is also from S1’s own term.',
+                'The leader’s own copy counts, so one follower’s copy makes two out of three. The entry is also from S1’s own term.',
               ),
               'right',
             ],
             [
               t('No'),
               t(
-                'Remember to count the leader’s own copy. Together with one follower’s, that makes two of three, a majority.',
+                'Remember to count the leader’s own copy. With one follower, two of the three servers store the entry, which is a majority.',
               ),
             ],
           ),
@@ -110,7 +116,7 @@ export const appendEntriesLesson: Lesson = {
       createLessonStep(
         281,
         t(
-          '**On success**, the leader raises that follower’s matchIndex and nextIndex, here to 2 and 3 for S2. Two of the three servers are now known to store index 2, so S1 commits it.',
+          '**On success**, the leader raises that follower’s matchIndex and nextIndex, here to 2 and 3 for S2. Two of the three servers are now known to store entry 2, so S1 commits it.',
         ),
         {
           targets: highlightEntry(2, 1, 2),
@@ -162,7 +168,7 @@ export const appendEntriesLesson: Lesson = {
       '**AppendEntries** carries the entries from a follower’s **nextIndex** onward. A heartbeat is the same RPC with no entries.',
     ),
     t(
-      'The follower accepts them only if its log has an entry that matches **prevLogIndex** and **prevLogTerm**.',
+      'The follower accepts the new entries only if its log has an entry that matches **prevLogIndex** and **prevLogTerm**.',
     ),
     t(
       'Successful replies raise **matchIndex**, which the leader uses to decide what is committed. Followers learn the result from **leaderCommit**.',

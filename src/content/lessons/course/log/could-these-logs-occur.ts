@@ -21,7 +21,7 @@ export const logInvariantsLesson: Lesson = {
       createLessonStep(
         1,
         t(
-          'These logs are from Figure 7 of the paper, and each cell shows its entry’s term. They differ a great deal, yet they **can** all occur together.',
+          'These logs are from Figure 7 of the paper, and each cell shows its entry’s term. The logs differ a great deal, yet they **can** all occur together.',
         ),
         {
           shows: ['logs'],
@@ -55,7 +55,7 @@ export const logInvariantsLesson: Lesson = {
           claims: { logs: { 7: '11122233333' } },
         },
       ),
-      createLessonStep(3, t('In both S1 and S6, the entry at index 5 is from term 4.'), {
+      createLessonStep(3, t('In the logs of both S1 and S6, the entry at index 5 is from term 4.'), {
         targets: highlightEntry(5, 1, 6),
         shows: ['logs'],
         question: multipleChoiceQuestion(
@@ -84,7 +84,7 @@ export const logInvariantsLesson: Lesson = {
           shows: ['logs'],
         },
       ),
-      createLessonStep(5, t('In both S4 and S5, the entry at index 9 is from term 6.'), {
+      createLessonStep(5, t('In the logs of both S4 and S5, the entry at index 9 is from term 6.'), {
         targets: highlightEntry(9, 4, 5),
         shows: ['logs'],
         question: multipleChoiceQuestion(
@@ -128,7 +128,7 @@ export const logInvariantsLesson: Lesson = {
       'By **Log Matching**, two logs that have an entry with the same index and term are identical up to and including that entry.',
     ),
     t(
-      'Logs that break these rules cannot occur. Logs that obey them may still be impossible, because each leader also had to win an election.',
+      'Logs that break these rules cannot occur. Logs that obey them may still be impossible, because each leader must also have won an election.',
     ),
   ],
   keywords: listSearchTerms(

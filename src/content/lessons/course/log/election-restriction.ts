@@ -27,7 +27,7 @@ export const electionRestrictionLesson: Lesson = {
       createLessonStep(
         1,
         t(
-          'These seven servers, from Figure 7 of the paper, have crashed many times. Each cell is an entry, and its number is the **term** in which a leader created it.',
+          'These seven servers, from Figure 7 of the paper, have crashed many times. Each cell is an entry and shows the **term** in which a leader created it.',
         ),
         {
           shows: ['logs'],
@@ -48,7 +48,7 @@ export const electionRestrictionLesson: Lesson = {
           [
             t('No'),
             t(
-              'Voters first compare the terms of the **last entries**. S7’s is from term 3, the earliest of all.',
+              'Voters first compare the terms of the **last entries**. S7’s last entry is from term 3, the earliest of all.',
             ),
             'right',
           ],
@@ -58,7 +58,7 @@ export const electionRestrictionLesson: Lesson = {
       createLessonStep(
         3,
         t(
-          'The log whose last entry has the later term is more **up-to-date**. If those terms are equal, the longer log is. RequestVote carries both values, as **lastLogTerm** and **lastLogIndex**.',
+          'The log whose last entry has the later term is more **up-to-date**. If those terms are equal, the longer log is more up-to-date. RequestVote carries both values, as **lastLogTerm** and **lastLogIndex**.',
         ),
         {
           targets: [
@@ -85,7 +85,7 @@ export const electionRestrictionLesson: Lesson = {
           question: electionWinnersQuestion(
             t('Which servers could get four of the seven votes?'),
             t(
-              'From most to least up-to-date, the order is S5, S4, S1, S2, S6, S3, S7. A candidate can count on itself and on those after it, so the first four can win.',
+              'From most to least up-to-date, the order is S5, S4, S1, S2, S6, S3, S7. A candidate can get its own vote and those of the servers after it, so the first four can win.',
             ),
           ),
           claims: { winners: [1, 2, 4, 5] },
@@ -94,7 +94,7 @@ export const electionRestrictionLesson: Lesson = {
       createLessonStep(
         46,
         t(
-          'S1 timed out first and **is now the leader**. Two servers refused to vote for it because its log is less up-to-date than theirs: S4’s ends in the same term but is longer, and S5’s ends in term 7.',
+          'S1 timed out first and **is now the leader**. Two servers refused to vote for it because its log is less up-to-date than theirs: S4’s log ends in the same term but is longer, and S5’s ends in term 7.',
         ),
         {
           targets: [
@@ -110,7 +110,7 @@ export const electionRestrictionLesson: Lesson = {
             [
               t('They were never committed'),
               t(
-                'A committed entry is stored on a majority. Had these been committed, at least one of S1’s voters would have refused its vote.',
+                'A committed entry is stored on a majority. Had these entries been committed, at least one of the servers that voted for S1 would have refused.',
               ),
               'right',
             ],
@@ -146,13 +146,13 @@ export const electionRestrictionLesson: Lesson = {
   ],
   recap: [
     t(
-      'Of two logs, the one whose last entry has the later term is more **up-to-date**. If those terms are equal, the longer one is.',
+      'Of two logs, the one whose last entry has the later term is more **up-to-date**. If those terms are equal, the longer log is more up-to-date.',
     ),
     t(
       'Under the **election restriction**, a server refuses to vote for any candidate whose log is less up-to-date than its own.',
     ),
     t(
-      'Together with the commit rule, this gives **Leader Completeness**: a committed entry is in the log of every later leader.',
+      'Together with the commit rule, the election restriction ensures **Leader Completeness**: a committed entry is in the log of every later leader.',
     ),
   ],
   keywords: listSearchTerms(

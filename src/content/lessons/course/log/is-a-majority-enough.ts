@@ -76,7 +76,7 @@ export const oldTermCommitRuleLesson: Lesson = {
             [
               t('Yes'),
               t(
-                'The entry is from term 2, and S5 holds a rival entry from a later term. Let’s see what happens if S1 crashes again.',
+                'The entry is from term 2, and S5 holds a conflicting entry from a later term. Let’s see what happens if S1 crashes again.',
               ),
               'right',
             ],
@@ -96,7 +96,7 @@ export const oldTermCommitRuleLesson: Lesson = {
         question: electionWinnersQuestion(
           t('Who can win the next election?'),
           t(
-            'S2 and S3 can each win with votes from the other and from S4. S5 can win too: it lacks y←2, but its last entry is from **term 3**, which makes its log the most up-to-date.',
+            'S2 or S3 can win with votes from the other one and from S4. S5 can win too: it lacks y←2, but its last entry is from **term 3**, which makes its log the most up-to-date.',
           ),
         ),
         claims: { down: [1], winners: [2, 3, 5] },
@@ -104,7 +104,7 @@ export const oldTermCommitRuleLesson: Lesson = {
       createLessonStep(
         499,
         t(
-          'S5 won and replicated its own entry. Although y←2 was on a majority, it has been **overwritten** on S2 and S3.',
+          'S5 won and replicated its own entry. Although y←2 was stored on a majority, it has been **overwritten** on S2 and S3.',
         ),
         {
           targets: highlightEntry(2, 2, 3, 4, 5),
@@ -153,7 +153,7 @@ export const oldTermCommitRuleLesson: Lesson = {
           question: electionWinnersQuestion(
             t('Who can win now?'),
             t(
-              'The logs of S2 and S3 end in **term 4**, so they won’t vote for S4 or S5. Without one of their votes, nobody can get three.',
+              'The logs of S2 and S3 end in **term 4**, so neither server will vote for S4 or S5. Without a vote from S2 or S3, nobody can get three votes.',
             ),
           ),
           claims: { winners: [2, 3], down: [1], stored: { index: 3, term: 4, on: [1, 2, 3] } },
@@ -188,7 +188,7 @@ export const oldTermCommitRuleLesson: Lesson = {
   recap: [
     t('An entry from an earlier term can be overwritten even though a majority stores it.'),
     t(
-      'A leader therefore commits by counting copies only for entries from its **own term**. Earlier entries are committed along with them.',
+      'A leader therefore counts copies only to commit entries from its **own term**. Earlier entries are committed along with them.',
     ),
     t(
       'This rule is needed for **State Machine Safety**: no two servers ever apply different entries at the same index.',

@@ -25,7 +25,7 @@ const delayCopy = (copy: number, ms: number): Intervention => ({
 export const lateMessageLesson: Lesson = {
   id: 'late-message',
   title: t('What does a late message do?'),
-  description: t('Messages that are duplicated, delayed or from an old leader'),
+  description: t('Duplicate messages, delayed messages and messages from an old leader'),
   chapter: 'The log',
   minutes: 4,
   thumbnail: 'f1 f2 L2',
@@ -61,13 +61,13 @@ export const lateMessageLesson: Lesson = {
       createLessonStep(
         200,
         t(
-          'S2 has now stored **entry 2** as well. The first copy is about to arrive, with prevLogIndex 0 and only entry 1.',
+          'S2 has now stored **entry 2** as well. The first duplicate AppendEntries is about to arrive, with prevLogIndex 0 and only entry 1.',
         ),
         {
           targets: highlightEntry(2, 2),
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            t('What does S2 do when the copy arrives?'),
+            t('What does S2 do when the duplicate arrives?'),
             [
               t('It deletes entry 2'),
               t(
@@ -77,7 +77,7 @@ export const lateMessageLesson: Lesson = {
             [
               t('It keeps both entries'),
               t(
-                'The entry in the copy matches S2’s entry 1. There is no conflict and nothing new, so S2 simply replies with success.',
+                'The entry in the duplicate message matches S2’s entry 1. There is no conflict and nothing new, so S2 simply replies with success.',
               ),
               'right',
             ],
@@ -107,17 +107,17 @@ export const lateMessageLesson: Lesson = {
       createLessonStep(
         317,
         t(
-          '**S3 is now the leader of term 2.** The second copy, which S1 sent in term 1, is still on its way to S2.',
+          '**S3 is now the leader of term 2.** The second duplicate of S1’s request from term 1 is still on its way to S2.',
         ),
         {
           targets: highlightServers(3),
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            t('Will S2 reply to this copy with success too?'),
+            t('Will S2 reply to this duplicate with success too?'),
             [
               t('Yes'),
               t(
-                'The entry is harmless, but S2 checks the term first. It is in term 2, and the request is from term 1.',
+                'The entry is harmless, but S2 checks the term first. S2 is in term 2, and the request is from term 1.',
               ),
             ],
             [
@@ -162,7 +162,7 @@ export const lateMessageLesson: Lesson = {
       'A follower deletes entries only on a conflict, so a duplicate AppendEntries does no harm: the RPC is **idempotent**.',
     ),
     t('A server rejects any request from an older term.'),
-    t('It also ignores replies to requests that it sent in an earlier term.'),
+    t('A server also ignores replies to requests that it sent in an earlier term.'),
   ],
   keywords: listSearchTerms(
     msg('Figure 2, reordering, out of order, stale RPC, duplicate message, truncation bug'),

@@ -47,7 +47,9 @@ export const noOpEntryLesson: Lesson = {
       ),
       createLessonStep(
         311,
-        t('S1 crashed before it could tell them. S2 is now the leader of term 2, and x←1 is in its log.'),
+        t(
+          'S1 crashed before it could tell the followers. S2 is now the leader of term 2, and x←1 is in its log.',
+        ),
         {
           targets: [...highlightServers(2), ...highlightEntry(1, 2)],
           shows: ['logs'],
@@ -82,7 +84,7 @@ export const noOpEntryLesson: Lesson = {
             [
               t('Another round of heartbeats'),
               t(
-                'Heartbeats only confirm the copies. Figure 8 showed that counting copies of an old entry is not enough.',
+                'Heartbeats only confirm that the copies exist. Figure 8 showed that counting copies of an old entry is not enough.',
               ),
             ],
             [
@@ -139,7 +141,7 @@ export const noOpEntryLesson: Lesson = {
       createLessonStep(
         339,
         t(
-          'A majority stores the no-op, and it is from term 2. S2 commits it, and **x←1 along with it**, without waiting for a client.',
+          'The no-op is from term 2, and a majority stores it. S2 commits it, and **x←1 along with it**, without waiting for a client.',
         ),
         {
           targets: [...highlightEntry(2, 2), ...highlightEntry(3, 2)],
@@ -151,8 +153,10 @@ export const noOpEntryLesson: Lesson = {
   ],
   recap: [
     t('A new leader has every committed entry, but it may not know which of its entries are committed.'),
-    t('It can find out only by committing an entry from its own term.'),
-    t('Appending a **no-op** right after the election does that without waiting for a client.'),
+    t('The leader can find out only by committing an entry from its own term.'),
+    t(
+      'Appending a **no-op** right after the election gives the leader such an entry without waiting for a client.',
+    ),
   ],
   keywords: listSearchTerms(msg('noop, blank entry, dummy entry, new leader, commit index after election')),
 }

@@ -50,7 +50,10 @@ export const whenIsACommandSafeLesson: Lesson = {
           rules: ['leader.append'],
           question: multipleChoiceQuestion(
             t('If S1 crashes now, is the command certain to survive?'),
-            [t('Yes'), t('Only S1 has the entry. The others can elect a leader and carry on without it.')],
+            [
+              t('Yes'),
+              t('Only S1 has the entry. The others can elect a leader and carry on without the entry.'),
+            ],
             [
               t('No'),
               t('No other server has the entry yet, and the messages that carry it could be lost.'),
@@ -92,7 +95,7 @@ export const whenIsACommandSafeLesson: Lesson = {
             [
               t('No'),
               t(
-                'S1 hasn’t counted the copies yet, but they exist. Every majority includes a server with x←5, which won’t vote for a candidate whose log is behind its own.',
+                'S1 hasn’t counted the copies yet, but they exist. Every majority includes a server that has x←5, and that server won’t vote for a candidate whose log is behind its own.',
               ),
             ],
           ),
@@ -119,7 +122,7 @@ export const whenIsACommandSafeLesson: Lesson = {
             [
               t('It has not been set'),
               t(
-                'Only the leader has counted the copies. S2 won’t apply the entry until it learns that it is committed.',
+                'Only the leader has counted the copies. S2 won’t apply the entry until it learns that the entry is committed.',
               ),
               'right',
             ],

@@ -34,7 +34,7 @@ export const logRepairLesson: Lesson = {
           [
             t('The leader’s'),
             t(
-              'By Leader Completeness, the leader has every committed entry, so the others can safely be made to match it.',
+              'By Leader Completeness, the leader has every committed entry, so the other logs can safely be made to match the leader’s.',
             ),
             'right',
           ],
@@ -69,7 +69,7 @@ export const logRepairLesson: Lesson = {
             ],
             [
               t('It sends its whole log'),
-              t('That could be millions of entries, most of which the follower usually has already.'),
+              t('The log could hold millions of entries, and the follower usually has most of them already.'),
             ],
             [
               t('It gives up on S7 for this term'),
@@ -82,7 +82,7 @@ export const logRepairLesson: Lesson = {
       createLessonStep(
         97,
         t(
-          'After each rejection, S1 **lowers nextIndex and retries**. Figure 2 goes back one entry at a time; this leader skips a whole term at a time (§5.3). It has backed up to index 3, and up to that point the logs are identical.',
+          'After each rejection, S1 **lowers nextIndex and retries**. In Figure 2, a leader backs up one entry at a time; S1 skips a whole term at a time (§5.3). It has reached index 3, and up to that point the logs are identical.',
         ),
         {
           targets: [1, 2, 3].flatMap((index) => highlightEntry(index, 1, 7)),
@@ -123,7 +123,7 @@ export const logRepairLesson: Lesson = {
       createLessonStep(
         144,
         t(
-          'S4 and S5 passed the check and have kept their extra entries so far. Now S1 appends a new command at **index 11**, where both of them have different entries.',
+          'S4 and S5 passed the consistency check and have kept their extra entries so far. Now S1 appends a new command at **index 11**, where S4 and S5 already have other entries.',
         ),
         {
           targets: highlightEntry(11, 1, 4, 5),

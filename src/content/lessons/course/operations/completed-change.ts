@@ -27,7 +27,7 @@ export const completedChangeLesson: Lesson = {
     t(
       'Joint consensus has two phases. The leader first commits **C_old,new** with a majority of each configuration, and then commits **C_new** with a majority of the new one.',
     ),
-    t('At no point can the old and the new configuration both make decisions on their own.'),
+    t('At no point can the old and new configurations both make decisions on their own.'),
     t(
       'A **single-server change** needs no joint phase, provided that the previous change and an entry from the leader’s own term are committed first.',
     ),
@@ -59,7 +59,7 @@ export const completedChangeLesson: Lesson = {
       createLessonStep(
         273,
         t(
-          'In the first phase, S1 appends the joint configuration, **C_old,new**, at index 3. Each server starts using it as soon as it appends the entry, without waiting for it to be committed.',
+          'In the first phase, S1 appends the joint configuration, **C_old,new**, at index 3. Each server starts using this configuration as soon as it appends the entry, without waiting for it to be committed.',
         ),
         {
           targets: highlightEntry(3, 1),
@@ -141,17 +141,21 @@ export const completedChangeLesson: Lesson = {
           targets: highlightServers(4),
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            t('Must a majority of the old three and a majority of the new four have a server in common?'),
+            t(
+              'Must a majority of the three old members and a majority of the four new members have a server in common?',
+            ),
             [
               t('Yes'),
               t(
-                'The two majorities need two and three servers, and there are only four in all. That overlap makes a joint phase unnecessary.',
+                'The two majorities need two and three servers, and there are only four in all, so they must overlap. That makes a joint phase unnecessary.',
               ),
               'right',
             ],
             [
               t('No'),
-              t('Two separate groups of two and three would take five servers, and there are only four.'),
+              t(
+                'Two disjoint groups of two and three servers would need five in all, and there are only four.',
+              ),
             ],
           ),
           claims: { voters: { 2: [1, 2, 3] } },
@@ -172,7 +176,7 @@ export const completedChangeLesson: Lesson = {
       createLessonStep(
         160,
         t(
-          'C1 retried, and S2 appended the configuration with S4. A request to add S5 has to wait until **the previous change is committed**, because majorities of three and of five need not overlap.',
+          'C1 retried, and S2 appended the configuration that includes S4. A request to add S5 has to wait until **the previous change is committed**, because a majority of three servers and a majority of five need not overlap.',
         ),
         {
           targets: [...highlightServers(5), ...highlightEntry(2, 2)],
@@ -184,7 +188,7 @@ export const completedChangeLesson: Lesson = {
       createLessonStep(
         350,
         t(
-          'Once the first change was committed, S2 accepted the second. The cluster has grown to **five servers in two steps**, and the old and new majorities overlapped in each.',
+          'Once the first change was committed, S2 accepted the second. The cluster has grown to **five servers in two steps**, and the old and new majorities overlapped at each step.',
         ),
         {
           targets: [...highlightEntry(2), ...highlightEntry(3)],

@@ -28,10 +28,10 @@ export const installSnapshotLesson: Lesson = {
       'A follower rejects an InstallSnapshot from an older term. Otherwise, it stores the chunks until the last one arrives.',
     ),
     t(
-      'If its log has an entry that matches lastIncludedIndex and lastIncludedTerm, it keeps the entries after that one. If not, it discards the whole log.',
+      'If the follower’s log has an entry that matches lastIncludedIndex and lastIncludedTerm, it keeps the entries that follow that one. If not, it discards the whole log.',
     ),
     t(
-      'It then loads the snapshot into its state machine, unless it has already committed everything that the snapshot covers.',
+      'The follower then loads the snapshot into its state machine, unless it has already committed everything that the snapshot covers.',
     ),
   ],
   scenes: [
@@ -83,7 +83,7 @@ export const installSnapshotLesson: Lesson = {
             ],
             [
               t('Discard all of it'),
-              t('Its log ends before index 4, so the snapshot supersedes everything in it.'),
+              t('S1’s log ends before index 4, so the snapshot supersedes everything in it.'),
               'right',
             ],
             [
@@ -161,7 +161,7 @@ export const installSnapshotLesson: Lesson = {
             [
               t('Yes'),
               t(
-                'Its entry 3 matches the end of the snapshot, so the snapshot replaces only a prefix of its log.',
+                'S3’s entry 3 matches the snapshot’s last entry, so the snapshot replaces only a prefix of the log.',
               ),
               'right',
             ],
@@ -202,7 +202,7 @@ export const installSnapshotLesson: Lesson = {
       createLessonStep(
         376,
         t(
-          'Now S1 has also lost contact with S2, which has **won term 2** with S3’s vote. S1 does not know this, and sends its snapshot once more.',
+          'Now S1 has also lost contact with S2, which has **won term 2** with S3’s vote. Unaware of this, S1 sends its snapshot once more.',
         ),
         {
           targets: highlightServers(1, 2),
@@ -211,7 +211,9 @@ export const installSnapshotLesson: Lesson = {
             t('What does S3 check first?'),
             [
               t('The request’s term'),
-              t('As with every RPC, the term comes first. A request from an older term goes no further.'),
+              t(
+                'As with every RPC, the term is checked first. A request from an older term is rejected immediately.',
+              ),
               'right',
             ],
             [
