@@ -57,10 +57,10 @@ test('the example trace shows its first violation, the offending line and the se
   await expectNoAxeViolations(page, 'the start page')
   await page.getByRole('button', { name: 'Try an example' }).click()
   await expect(now(page)).toContainText(
-    'Your Raft violates a safety rule. At 344.2 ms: S1 voted for S3, though its own log is more up-to-date. §5.4.1',
+    'Your implementation violates a safety rule. At 344.2 ms: S1 voted for S3, though its own log is more up-to-date. §5.4.1',
   )
   await expect(lines(page).locator('mark')).toHaveText('"VoteGranted":true')
-  await expect(page.getByRole('button', { name: 'S3, candidate, term 2, log to 1' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'S3, candidate, term 2, log ends at 1' })).toBeVisible()
   await expectNoAxeViolations(page, 'the problem')
   const variables = page.getByRole('tabpanel', { name: 'Variables' })
   await expect(variables.getByRole('row', { name: /^S3/ }).getByRole('cell')).toContainText(['2', 'S3', '1'])
@@ -126,7 +126,7 @@ test('the user can step through a violation’s causes, including in presentatio
   await page.keyboard.press('PageUp')
   await expect(words).toContainText('S2 votes for S3.')
   await page.keyboard.press('PageUp')
-  await expect(words).toContainText('Your Raft violates a safety rule.')
+  await expect(words).toContainText('Your implementation violates a safety rule.')
   await page.keyboard.press('PageUp')
   await expect(words).toContainText('S3 starts an election.')
   await expectNoAxeViolations(page, 'the page')

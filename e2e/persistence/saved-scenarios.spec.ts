@@ -381,7 +381,7 @@ test.describe('an edited scenario', () => {
     await openApp(page)
     await crashFirstServer(page)
     await expect(page.getByRole('alert').getByText(/cannot store your work/)).toBeVisible()
-    await runCommand(page, 'Switch between light and dark')
+    await runCommand(page, 'Switch between the light and dark themes')
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
     await openFromLibrary(page, 'A split vote')
     expect(await readSavedNames(page)).toEqual(['Fresh cluster'])

@@ -28,7 +28,7 @@ test('a caption describes the displayed state, not the state at the time of its 
   await causes.nth(1).click()
   await expect(now).toContainText('Entry 1 is committed.')
   await causes.nth(2).click()
-  await expect(now).toContainText('A majority has now stored it.')
+  await expect(now).toContainText('It is now stored on a majority.')
 })
 
 test('Why? traces an election to a slow disk, and moves the playhead only to visit a cause', async ({

@@ -40,7 +40,7 @@ const TASKS: Record<string, (page: Page) => { clicks: Locator[]; result: Locator
   }),
   'check a trace': (page) => ({
     clicks: [page.getByRole('link', { name: 'Check your Raft' }), button(page, 'Try an example')],
-    result: page.getByText('Your Raft violates a safety rule.'),
+    result: page.getByText('Your implementation violates a safety rule.'),
   }),
 }
 

@@ -167,7 +167,7 @@ test('two students complete an assignment, and grading ignores a tampered score'
   )
   const cellsOf = (name: string) => rows(page, 'Scores').filter({ hasText: name }).locator('th, td')
   const lessonScore = (score: number) => `${score} / ${QUESTIONS.length}`
-  const flag = `The file claims a score of ${TOTAL}, so it may have been edited.`
+  const flag = `The file claims a score of ${TOTAL}, which does not match its answers, so it may have been edited.`
   await expect(rows(page, 'Scores')).toHaveCount(2)
   await page.evaluate((text) => {
     const dataTransfer = new DataTransfer()

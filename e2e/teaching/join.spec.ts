@@ -113,7 +113,7 @@ test('a link too long for a readable QR code shows a warning and offers the orig
   await page.keyboard.press('q')
   const joinDialog = dialogByTitle(page, 'The leader crashes')
   await expect(joinDialog).toContainText('too dense to scan from across a room')
-  await joinDialog.getByRole('button', { name: 'Show the code for the original scenario' }).click()
+  await joinDialog.getByRole('button', { name: 'Show the QR code for the original scenario' }).click()
   expect(await readQrUrl(page)).toMatch(/#\/join\/scenario\/leader-crash$/)
 })
 

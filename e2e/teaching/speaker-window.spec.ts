@@ -76,6 +76,6 @@ test('the speaker window shows the logs, and its commands act on the audience wi
   await expect(command('Undo')).toBeHidden()
   await command('Ask about this moment').click()
   await expect(page.getByRole('dialog')).toBeVisible()
-  await speaker.getByRole('button', { name: 'Close the projected dialog' }).click()
+  await speaker.getByRole('button', { name: 'Close the dialog on the projector' }).click()
   await expect(page.getByRole('dialog')).toBeHidden()
 })

@@ -72,7 +72,7 @@ function SingleKeySwitch() {
         <b id={id}>{t('Single-key shortcuts')}</b>
         <p>
           {t(
-            'Turn these off if you use voice input or tend to press keys by accident. Other shortcuts still work.',
+            'Turn these shortcuts off if you use voice input or tend to press keys by accident. Other shortcuts still work.',
           )}
         </p>
       </div>

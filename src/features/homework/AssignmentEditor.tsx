@@ -54,7 +54,7 @@ export function AssignmentEditor() {
     <CourseLayout title={t('Assign homework')}>
       <p className="learn-about">
         {t(
-          'Choose lessons, practice questions, and challenges, then send the link to your students. Each student gets their own variant and hands in a result file. Nothing is uploaded.',
+          'Choose lessons, practice questions, and challenges, then send the link to your students. Each student gets their own version of the questions and hands in a result file. Nothing is uploaded.',
         )}
       </p>
       <div className="homework homework-editor">
@@ -157,7 +157,7 @@ function LinkPanel({ draft, onClear }: { draft: AssignmentDefinition; onClear: (
   const url = source === null ? '' : toAbsoluteUrl(assignmentUrlFragment(source))
   const copy = async () => {
     if (await copyTextToClipboard(Promise.resolve(url))) showToast(t('Link copied'))
-    else showToast(t('The link could not be copied. Select it and copy it yourself.'), 'bad')
+    else showToast(t('The link could not be copied. Select it and copy it manually.'), 'bad')
   }
   return (
     <section className="homework-panel" aria-label={t('Share the assignment')}>

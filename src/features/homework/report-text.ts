@@ -42,7 +42,12 @@ export function describeIrregularities(file: GradedFile, { duplicates }: ClassRe
   const notes: string[] = []
   if (statedScore === null) notes.push(t('The file contains no score, so it may have been edited.'))
   else if (statedScore !== grade.score)
-    notes.push(t('The file claims a score of {statedScore}, so it may have been edited.', { statedScore }))
+    notes.push(
+      t(
+        'The file claims a score of {statedScore}, which does not match its answers, so it may have been edited.',
+        { statedScore },
+      ),
+    )
   if (duplicates.some(({ counted, isIdentical }) => counted === file && !isIdentical))
     notes.push(t('This student handed in more than one version.'))
   return joinSentences(...notes)

@@ -160,7 +160,7 @@ function DenseCodeWarning({ length, onShowOriginal, onShowAnyway }: DenseCodeWar
       <div className="join-actions">
         {onShowOriginal !== null && (
           <Button variant="primary" onClick={onShowOriginal}>
-            {t('Show the code for the original scenario')}
+            {t('Show the QR code for the original scenario')}
           </Button>
         )}
         <Button

@@ -43,10 +43,7 @@ export async function loadLinkPreview(fragment: string): Promise<LinkPreview | s
 
 const LOG_BOARD_PREVIEW: LinkPreview = {
   title: t('Log board'),
-  paragraphs: [
-    RAFT_INTRODUCTION,
-    t('Here are the logs of several servers. See what can happen to them next.'),
-  ],
+  paragraphs: [RAFT_INTRODUCTION, t('Here are the logs of several servers. See what can happen next.')],
   thumbnail: 'L2 f2 f1 f2 f1',
   step: null,
   start: null,

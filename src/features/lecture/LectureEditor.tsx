@@ -102,7 +102,7 @@ export function LectureEditor({ id }: { id: string }) {
             ))}
           </ol>
           {lecture.parts.length === 0 && (
-            <p className="lecture-empty">{t('Choose the first part from the list.')}</p>
+            <p className="lecture-empty">{t('Choose the lecture’s first part from the list.')}</p>
           )}
         </section>
         <LecturePartPicker lectureId={id} parts={lecture.parts} />

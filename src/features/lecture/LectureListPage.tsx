@@ -120,7 +120,10 @@ const RAFT_IN_45_MINUTES: Lecture = {
   name: t('Raft in 45 minutes'),
   about: t('How several servers keep the same log, even when some of them crash.'),
   parts: [
-    lessonPart('raft-in-three-minutes', t('Ask first: who has lost data because one machine died?')),
+    lessonPart(
+      'raft-in-three-minutes',
+      t('Start by asking, “Who has lost data because one machine failed?”'),
+    ),
     lessonPart('who-decides-who-leads'),
     lessonPart('two-ask-at-once'),
     lessonPart('two-leaders', t('Ask the audience for a show of hands before you show the answer.')),

@@ -34,7 +34,7 @@ export function LectureStorageWarning() {
   if (isPartial)
     return (
       <p className="learn-about">
-        {t('This browser’s storage is not responding. Saved lectures will appear when it does.')}
+        {t('This browser’s storage is not responding. Saved lectures will appear once it responds.')}
       </p>
     )
   if (unreadable.length === 0) return null

@@ -90,7 +90,7 @@ export function OutcomeProbabilityPanel() {
       )}
       {phase === 'failed' && (
         <p className="panel-error">
-          {joinSentences(t('The estimate stopped because all workers failed.'), failure ?? '')}
+          {joinSentences(t('The estimate stopped because all background workers failed.'), failure ?? '')}
         </p>
       )}
       {hasPoints && (
@@ -107,7 +107,7 @@ export function OutcomeProbabilityPanel() {
       )}
       <p className="safety-explanation">
         {t(
-          'Starting from several moments in the run, the simulator continues the scenario a few hundred times, each time with a different seed. It keeps the random choices already made, such as running timers and messages in flight, and draws new values for all later ones. The scenario’s own interventions still apply.',
+          'Starting from several moments in the run, the simulator continues the scenario a few hundred times, each time with a different seed. It keeps the random values already drawn, such as those for running timers and messages in flight, and draws all later values afresh. The scenario’s own interventions still apply.',
         )}
       </p>
     </section>
@@ -257,7 +257,7 @@ function EstimateTable() {
   return (
     <details className="likelihood-table">
       <summary>
-        {t('{count, plural, one {# moment} other {# moments}} as a table', { count: points.length })}
+        {t('Show {count, plural, one {# moment} other {# moments}} as a table', { count: points.length })}
       </summary>
       <table>
         <thead>

@@ -113,7 +113,7 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
             </h2>
             {reasons.length === 0 && (
               <p>
-                <Check className="good" aria-hidden="true" /> {t('All of your answers are right.')}
+                <Check className="good" aria-hidden="true" /> {t('All of your answers are correct.')}
               </p>
             )}
             <ul className="board-reasons" aria-label={t('Reasons')}>

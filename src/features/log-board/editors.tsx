@@ -218,7 +218,7 @@ export function TermAndVoteEditor({
   return (
     <details className="board-votes" open={isOpen}>
       <summary>{t('Labels, current terms and votes')}</summary>
-      <p>{t('Set only what your question specifies.')}</p>
+      <p>{t('Set only the values that your question specifies.')}</p>
       {board.map(({ currentTerm, votedFor }, s) => {
         const server = serverId(s + 1)
         const name = getServerLabel(board, server)

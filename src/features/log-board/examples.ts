@@ -4,7 +4,7 @@ import { t } from '../../core/i18n/translate.ts'
 export const LOG_BOARD_EXAMPLES = [
   {
     name: t('Exam question'),
-    about: t('An entry is on three of five servers. Is it safe?'),
+    about: t('An entry is stored on three of five servers. Is it safe?'),
     logs: '1124.112.112.11.113d',
   },
   {
@@ -31,7 +31,7 @@ export const LOG_BOARD_EXAMPLES = [
   { name: t('Figure 8 (d)'), about: t('S5 restarts and overwrites that entry.'), logs: '13.13.13.13.13t5L' },
   {
     name: t('Figure 8 (e)'),
-    about: t('An entry from term 4 makes the older one safe.'),
+    about: t('Once an entry from term 4 reaches a majority, the older entry is safe.'),
     logs: '124t4L.124.124.1.13',
   },
   { name: t('Impossible logs'), about: t('Two entries that cannot both exist.'), logs: '1122.1222.11.1.1' },

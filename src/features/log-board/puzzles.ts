@@ -107,7 +107,7 @@ function explainCommitStatus(
   return joinSentences(
     t('Entry {index} is not committed.', { index }),
     loss === null
-      ? t('No run that produces these logs commits it.')
+      ? t('No run that produces these logs commits the entry.')
       : describeWhetherEntryIsSafe(status, holders, board.length, loss).reason,
   )
 }

@@ -45,7 +45,7 @@ export function SavedScenarioList() {
       {unreadable.length > 0 && <UnreadableRow unreadable={unreadable} />}
       {isPartial && (
         <p className="saved-unreadable">
-          {t('This browser’s storage is not responding. Saved work will appear when it does.')}
+          {t('This browser’s storage is not responding. Saved work will appear once it responds.')}
         </p>
       )}
     </section>

@@ -81,7 +81,7 @@ function SettingsPages({ first }: { first: SettingsPage }) {
           {name === 'Network' && hasSites && (
             <p className="settings-fixed">
               {t(
-                'The Sites page sets the latency between servers. The latency here applies only to clients outside the network.',
+                'Set the latency between servers on the Sites page. The latency here applies only to clients outside the network.',
               )}
             </p>
           )}

@@ -91,7 +91,7 @@ function Latencies({ frame, warnings }: { frame: Frame; warnings: readonly Setti
         />
       ))}
       <p className="setting-description">
-        {t('Each message’s latency varies by up to 10%. A link’s own settings take priority.')}
+        {t('Each message’s latency varies by up to 10%. Settings for an individual link take precedence.')}
       </p>
       {warnings.map(({ sentence }) => (
         <p key={sentence} className="setting-warning">

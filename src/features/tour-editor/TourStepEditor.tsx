@@ -56,7 +56,7 @@ export function TourStepEditor({ index, step, count }: Props) {
         value={step.notes}
         maxLength={MAX_TOUR_STEP_NOTES_LENGTH}
         rows={2}
-        help={t('Only the speaker sees these. They are saved in files, but not in links.')}
+        help={t('Only the speaker sees these notes. They are saved in files, but not in links.')}
         onSave={write('notes')}
       />
       <VisiblePanelsField index={index} shows={step.shows} />

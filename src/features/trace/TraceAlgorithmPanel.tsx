@@ -59,7 +59,7 @@ export function TraceAlgorithmPanel() {
             <p>{problem.sentence}</p>
             {broken === null && (
               <p>
-                {tRich('This finding does not point to a single rule below. See {citation}.', {
+                {tRich('This finding does not correspond to any single rule below. See {citation}.', {
                   citation: <PaperSectionLink rule={problem.section} />,
                 })}
               </p>

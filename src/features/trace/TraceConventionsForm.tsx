@@ -36,7 +36,11 @@ export function TraceConventionsForm({ trace, result }: { trace: LoadedTrace; re
   return (
     <details className="trace-conventions" open={isOverridden}>
       <summary>{isOverridden ? t('Conventions, with your changes') : t('Inferred conventions')}</summary>
-      <p>{t('This is how your trace was read. Correct anything that is wrong, then check it again.')}</p>
+      <p>
+        {t(
+          'This is how your trace was interpreted. Correct anything that is wrong, then check the trace again.',
+        )}
+      </p>
       {runStarts.length > 1 && (
         <p>
           {t('The trace contains {count} runs, which begin here: {lines}.', {

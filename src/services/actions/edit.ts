@@ -34,9 +34,12 @@ export function addInterventions(run: Run, interventions: readonly Intervention[
   if (frame.end !== null) return
   if (frame.scriptDone + interventions.length > MAX_SCRIPT_LENGTH) {
     return showToast(
-      t('A script holds at most {limit} interventions. Continue from an earlier moment.', {
-        limit: MAX_SCRIPT_LENGTH,
-      }),
+      t(
+        'A script can hold at most {limit} interventions. Go back to an earlier moment and continue from there.',
+        {
+          limit: MAX_SCRIPT_LENGTH,
+        },
+      ),
       'bad',
     )
   }

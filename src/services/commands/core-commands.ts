@@ -193,7 +193,7 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
     enabled: canEditRun,
     run: (run) => addServerToCluster(run, 'learner'),
   },
-  { id: 'page.theme', label: t('Switch between light and dark'), run: toggleTheme },
+  { id: 'page.theme', label: t('Switch between the light and dark themes'), run: toggleTheme },
   ...LANGUAGES.map(
     ({ locale, name }): UiCommand => ({
       id: `language.${locale}`,

@@ -131,7 +131,7 @@ export function undoOrRedoLecture(id: string, direction: 'undo' | 'redo'): void 
   const patch = entry?.[direction].at(-1)
   if (entry === undefined || patch === undefined) return
   const lecture = applyLecturePatch(entry.lecture, patch)
-  if (lecture === null) return showToast(t('This step of the lecture’s history is damaged.'), 'bad')
+  if (lecture === null) return showToast(t('This step in the lecture’s edit history is damaged.'), 'bad')
   const opposite = direction === 'undo' ? 'redo' : 'undo'
   // Dismiss the toast about a removed part, whose action may no longer apply.
   if (uiStore.getState().toast?.tone === 'plain') setToast(null)
@@ -258,8 +258,8 @@ export async function loadLectureByIdOrLink(idOrEncoded: string): Promise<Lectur
   if (saved !== undefined) return saved.lecture
   if (isPartial) return t('This browser’s storage is not responding. Reload the page to try again.')
   if (unreadable.some(({ id }) => id === idOrEncoded))
-    return t('It is damaged, or was saved by a newer version of Whitewater.')
-  return t('It was created in another browser. Ask its author for a link or a file.')
+    return t('The lecture is damaged or was saved by a newer version of Whitewater.')
+  return t('The lecture was created in another browser. Ask its author for a link or a file.')
 }
 
 /** Downloads a lecture as a file, including the speaker's notes. */

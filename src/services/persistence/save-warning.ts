@@ -40,7 +40,7 @@ export function createSaveFailureNotifier(
 /** Awaits the deletion of a document and returns its result. Shows a toast if it fails or hangs. */
 export async function warnIfDeletionFails(deleting: Promise<boolean>): Promise<boolean> {
   await withTimeout(deleting, STORAGE_TIMEOUT_MS, () =>
-    showToast(t('This browser’s storage is not responding, so what you deleted may still be saved.'), 'bad'),
+    showToast(t('This browser’s storage is not responding, so what you deleted may still be stored.'), 'bad'),
   )
   const isDeleted = await deleting
   if (!isDeleted) showToast(t('This browser could not delete your work, so it is still saved.'), 'bad')

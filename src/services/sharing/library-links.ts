@@ -18,7 +18,7 @@ export async function loadLinkedScenario(source: LinkedScenarioSource): Promise<
 }
 
 const NOT_FOUND_MESSAGE = t(
-  'There is no scenario at this address. It may have been typed or copied incorrectly.',
+  'There is no scenario at this address. Check that the address was typed or copied correctly.',
 )
 
 function openingAtStep(scenario: Scenario, stepNumber: number): Scenario {

@@ -97,7 +97,7 @@ const Disconnected = () => (
     <h1>{t('The lecture is not open')}</h1>
     <p>
       {t(
-        'This window shows notes and the next step while the lecture runs in another window of this browser.',
+        'This window shows your notes and the next step while the lecture runs in another window of this browser.',
       )}
     </p>
   </main>
@@ -162,7 +162,9 @@ function SpeakerControls({
         <MonitorOff aria-hidden="true" /> {t('Blank the screen')}
       </CommandButton>
       {hasDialog && (
-        <Button onClick={() => send({ kind: 'closeDialog' })}>{t('Close the projected dialog')}</Button>
+        <Button onClick={() => send({ kind: 'closeDialog' })}>
+          {t('Close the dialog on the projector')}
+        </Button>
       )}
       {stepCount > 0 && (
         <label htmlFor={stepMenuId}>

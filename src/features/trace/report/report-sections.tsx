@@ -25,7 +25,7 @@ export function TraceOutcome({ result, Heading }: Props) {
       </Heading>
       <p>
         {t(
-          'There may still be bugs that this run did not trigger. Try a run with crashes and lost messages too.',
+          'There may still be bugs that this run did not trigger. Also try a run with crashes and lost messages.',
         )}
       </p>
     </>
@@ -91,14 +91,16 @@ export function TraceNumberingNote({ result }: Pick<Props, 'result'>) {
     <>
       {firstIndex !== 1 && (
         <p className="trace-note">
-          {t('The replay counts entries from 1, so its entry 1 is your entry {index}.', {
+          {t('The replay numbers entries from 1, so entry 1 in the replay is entry {index} in your trace.', {
             index: firstIndex,
           })}
         </p>
       )}
       {firstTerm !== 1 && (
         <p className="trace-note">
-          {t('The replay counts terms from 1, so its term 1 is your term {term}.', { term: firstTerm })}
+          {t('The replay numbers terms from 1, so term 1 in the replay is term {term} in your trace.', {
+            term: firstTerm,
+          })}
         </p>
       )}
     </>

@@ -34,7 +34,9 @@ export async function startReferenceSimulation(
   const caveats = [
     ...(isWhole ? [] : [t('The trace is too long for a scenario, so only its beginning is used.')]),
     ...(runs > 1 ? [t('The trace has several runs, but the simulation uses one cluster throughout.')] : []),
-    ...(hasSends ? [] : [t('Without “send” lines, partitions and lost requests are not reproduced.')]),
+    ...(hasSends
+      ? []
+      : [t('The trace has no “send” lines, so partitions and lost requests are not reproduced.')]),
     ...(changesMembers
       ? [
           t(

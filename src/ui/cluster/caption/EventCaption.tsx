@@ -50,7 +50,7 @@ function CaptionText() {
           </b>
         </p>
         <p className="live-caption-technical">
-          {t('They are waiting for a leader. The first to time out will ask for votes.')}
+          {t('The servers are waiting for a leader. The first to time out will request votes.')}
         </p>
       </div>
     )

@@ -136,8 +136,8 @@ const CAPTION_ORACLES: readonly Oracle[] = [
   ],
   [/It is not committed yet/, (m) => !isCommitted(m)],
   [/It is now committed/, isCommitted],
-  [/A majority has now stored it/, (m) => majority(m, m.self, ({ disk }) => hasEntry(m, disk.log))],
-  [/It is waiting to be written/, (m) => !hasEntry(m, m.self.disk.log)],
+  [/It is now stored on a majority/, (m) => majority(m, m.self, ({ disk }) => hasEntry(m, disk.log))],
+  [/The entry is waiting to be written/, (m) => !hasEntry(m, m.self.disk.log)],
   [
     /another leader was elected after/,
     (m) =>

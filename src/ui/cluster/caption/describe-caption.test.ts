@@ -51,7 +51,7 @@ function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
 
 test('a command can be lost only until a majority has stored it', () => {
   expect(play(115, 5).caption).toContain('It can still be lost.')
-  expect(play(125, 5).caption).toContain('A majority has now stored it.')
+  expect(play(125, 5).caption).toContain('It is now stored on a majority.')
 })
 
 test('a command that half of the servers have stored cannot be lost', () => {
@@ -79,14 +79,14 @@ test('the headline of a past event leaves its reason to the technical line', () 
 
 test('an entry stays committed when the only server that knew it crashes', () => {
   const { caption, events } = play(1000, 5, scriptItemAt(135, { kind: 'Crash', server: 1 }))
-  expect(caption).toBe('Entry 1 is committed. No running server knows that.')
+  expect(caption).toBe('Entry 1 is committed. No running server knows that it is committed.')
   expect(events).not.toContain('cannot commit')
 })
 
 test('messages are reported as sent only once the disk has released them', () => {
   const slowDisk = scriptItemAt(100, { kind: 'SetDisk', server: 1, latency: 80_000 })
   const { caption, events } = play(185, 3, slowDisk)
-  expect(caption).toContain('It is waiting to be written to disk.')
+  expect(caption).toContain('The entry is waiting to be written to disk.')
   const sinceAppend = events.slice(events.indexOf('S1 appended'))
   expect(sinceAppend).toContain('S1 queued entry 1 for S2')
   expect(sinceAppend).not.toContain('S1 sent')

@@ -266,7 +266,7 @@ function currentDetail(fact: Fact, frame: Frame): string | null {
       return describeReplication(fact, frame)
     case 'CommitHeld':
       return fact.alreadyCommitted && getCommitStateAtIndex(frame, fact.index).knownBy.length === 0
-        ? t('No running server knows that.')
+        ? t('No running server knows that it is committed.')
         : null
     case 'Committed':
       if (fact.lostBy !== undefined) return null
@@ -298,13 +298,13 @@ function describeReplication(entry: { server: ServerId; index: LogIndex; term: T
     return t('But another leader was elected after {server}.', { server: formatNodeName(id) })
   if (writing !== null && writing.durableIndex < index && !frame.settings.parallelWrite)
     return stalledUntil === null
-      ? t('It is waiting to be written to disk.')
-      : t('It is waiting to be written, but the disk has stalled.')
+      ? t('The entry is waiting to be written to disk.')
+      : t('The entry is waiting to be written, but the disk has stalled.')
   // By Log Matching (§5.3), a log that ends in this term at or after the index contains the entry.
   const holders = frame.servers.filter(({ lastTerm, lastIndex }) => lastTerm === term && lastIndex >= index)
   const stores = (voter: ServerId) =>
     holders.some((holder) => holder.id === voter && getLastIndexOnDisk(holder) >= index)
-  if (hasQuorum(members, stores)) return t('A majority has now stored it.')
+  if (hasQuorum(members, stores)) return t('It is now stored on a majority.')
   // Losing it takes a leader without it (§5.4.1), which half of an even cluster cannot elect.
   const others = frame.servers.filter((server) => !holders.includes(server))
   const canBeLost = others.some(

@@ -79,7 +79,7 @@ function SteadyClient({ frame, client }: { frame: Frame; client: ClientViewModel
   return (
     <section>
       <h3>
-        {t('C2, a steady stream')} <KnownLeader client={client} />
+        {t('C2, a steady stream of commands')} <KnownLeader client={client} />
       </h3>
       <RateSlider rate={rate} />
       <Location frame={frame} client={client} />

@@ -96,7 +96,9 @@ const InFlightDetails = memo(function InFlightDetails({
       <Title flight={flight} />
       {isQueued ? (
         <p>
-          {t('It has arrived and is queued until {server} resumes.', { server: formatNodeName(message.to) })}
+          {t('The message has arrived and is queued until {server} resumes.', {
+            server: formatNodeName(message.to),
+          })}
         </p>
       ) : (
         <>
@@ -249,10 +251,10 @@ function describeSchedule({ sentAt, at, lost }: InFlightMessage): ReactNode {
     end: mono(formatTime(at)),
     remaining: mono(<Countdown at={at} />),
   }
-  if (lost === null) return tRich('Sent at {sent}, arrives at {end}, in {remaining}', times)
+  if (lost === null) return tRich('Sent at {sent}; arrives at {end} (in {remaining})', times)
   return lost === 'Cut'
-    ? tRich('Sent at {sent}, will be dropped by the cut link at {end}, in {remaining}', times)
-    : tRich('Sent at {sent}, will be lost in transit at {end}, in {remaining}', times)
+    ? tRich('Sent at {sent}; will be dropped by the cut link at {end} (in {remaining})', times)
+    : tRich('Sent at {sent}; will be lost in transit at {end} (in {remaining})', times)
 }
 
 const MessageContents = memo(function MessageContents({ message }: { message: Message }) {

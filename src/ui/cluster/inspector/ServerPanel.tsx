@@ -111,7 +111,10 @@ function ServerStatusLine({ frame, server }: { frame: Frame; server: ServerViewM
 function describeRole({ servers }: Frame, server: ServerViewModel): string {
   const { id, role } = server
   const { membership, countedBy } = getMembershipStatus(servers, server)
-  const name = role === 'pre-candidate' ? t('Pre-candidate: asks whether it could win') : ROLE_TITLES[role]
+  const name =
+    role === 'pre-candidate'
+      ? t('Pre-candidate: checking whether it could win an election')
+      : ROLE_TITLES[role]
   if (membership === 'learner' || membership === 'joining')
     return role === 'follower' ? t('Learner (non-voting)') : joinPhrases(name, t('non-voting'))
   if (membership === 'outside')

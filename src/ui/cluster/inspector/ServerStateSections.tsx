@@ -293,7 +293,7 @@ function describeConfigurationSource({ index, voters, committed }: ServerViewMod
   if (index === 0) return voters.length === 0 ? t('not known yet') : t('initial configuration')
   return committed
     ? t('set by entry {index}, committed', { index })
-    : t('set by entry {index}, not committed here', { index })
+    : t('set by entry {index}, not committed on this server', { index })
 }
 
 function describeOwnVote({ id, members }: ServerViewModel, isCatchingUp: boolean): string {
@@ -398,7 +398,7 @@ function leaderFields(leaderState: LeaderViewModel, server: ServerViewModel): [s
   if (transfer !== null) {
     const progress = transfer.told
       ? t('TimeoutNow was sent; new commands are held')
-      : t('its log must catch up first; new commands are held')
+      : t('the target’s log must catch up first; new commands are held')
     fields.push([
       t('transferring to'),
       <>

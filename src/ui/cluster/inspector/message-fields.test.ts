@@ -57,7 +57,7 @@ test('a follower’s ClientReply names the leader', () => {
     result: null,
     upTo: logIndex(0),
   }
-  expect(textOf(reply)).toBe('result none: it is not the leader, serial 4, leader S1')
+  expect(textOf(reply)).toBe('result none: the sender is not the leader, serial 4, leader S1')
 })
 
 const peer = { from: s1, to: s2, leader: s1, term: term(3) } as const

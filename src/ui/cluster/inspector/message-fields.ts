@@ -113,7 +113,7 @@ function kindSpecificFields(message: Message): MessageField[] {
         ...(message.session === null
           ? []
           : [
-              field('session', message.session, t('the entry that opened it')),
+              field('session', message.session, t('the entry that opened the session')),
               field('firstOpen', message.firstOpen, t('earlier replies are no longer needed')),
             ]),
       ]
@@ -121,7 +121,9 @@ function kindSpecificFields(message: Message): MessageField[] {
       return [
         field('result', describeResult(message)),
         field('serial', message.serial, t('the matching command')),
-        ...(message.result === null ? [] : [field('upTo', message.upTo, t('the last entry it reflects'))]),
+        ...(message.result === null
+          ? []
+          : [field('upTo', message.upTo, t('the last entry that the result reflects'))]),
       ]
     default:
       return unreachable(message)
@@ -140,9 +142,16 @@ function appendReplyFields(message: Message & { kind: 'AppendEntriesReply' }): M
   if (success) fields.push(field('lastVouchedIndex', lastVouchedIndex, t('the logs match up to here')))
   if (conflict === null) return fields
   const { conflictTerm, conflictIndex } = conflict
-  const note = conflictTerm === null ? t('its last index plus 1') : t('its first index in that term')
+  const note =
+    conflictTerm === null
+      ? t('the sender’s last index plus 1')
+      : t('the index of the sender’s first entry from that term')
   fields.push(
-    field('conflictTerm', conflictTerm ?? t('none'), t('the term it has at prevLogIndex (end of §5.3)')),
+    field(
+      'conflictTerm',
+      conflictTerm ?? t('none'),
+      t('the term of the sender’s entry at prevLogIndex (end of §5.3)'),
+    ),
   )
   fields.push(field('conflictIndex', conflictIndex, note))
   return fields
@@ -165,7 +174,9 @@ const snapshotFields = ({ store, sessions, configuration }: Snapshot): MessageFi
 
 function describeResult({ result, leader, from }: ClientReply): string {
   if (result === null)
-    return leader === from ? t('none: temporarily unavailable, retry later') : t('none: it is not the leader')
+    return leader === from
+      ? t('none: temporarily unavailable, retry later')
+      : t('none: the sender is not the leader')
   switch (result.kind) {
     case 'Done':
       return t('done')

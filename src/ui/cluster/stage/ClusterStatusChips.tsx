@@ -169,7 +169,10 @@ function describeCuts({ cuts }: Frame): string {
     return both === 0 ? '' : t('{count, plural, one {# link} other {# links}} cut', { count: both })
   return both === 0
     ? t('{count, plural, one {# link} other {# links}} cut one way', { count: oneWay })
-    : t('{count, plural, one {# link} other {# links}} cut, {oneWay} one way', { count: both, oneWay })
+    : t('{count, plural, one {# link} other {# links}} cut, {oneWay} more cut one way', {
+        count: both,
+        oneWay,
+      })
 }
 
 const MAX_RULE_NAMES = 2

@@ -15,7 +15,9 @@ export function StateMachinesTable() {
   if (source === null) return null
   const comparison = compareStateMachines(source, isRecorded)
   const { keys, rows } = comparison
-  const legend = isRecorded ? t('A trace does not record state machines.') : describeMarks(comparison)
+  const legend = isRecorded
+    ? t('A trace does not record the contents of state machines.')
+    : describeMarks(comparison)
   return (
     <StateTable label={t('State machines')} legend={legend}>
       <thead>

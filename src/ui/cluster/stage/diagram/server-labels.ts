@@ -57,8 +57,8 @@ function describeLog({ lastIndex, commitIndex, unknown = [] }: ServerViewModel):
   if (unknown.includes('log')) return t('log unknown')
   if (lastIndex === 0) return t('empty log')
   return unknown.includes('commit')
-    ? t('log to {lastIndex}, commitIndex unknown', { lastIndex })
-    : t('log to {lastIndex}, committed to {commitIndex}', { lastIndex, commitIndex })
+    ? t('log ends at {lastIndex}, commitIndex unknown', { lastIndex })
+    : t('log ends at {lastIndex}, committed to {commitIndex}', { lastIndex, commitIndex })
 }
 
 /** What a running server is. `title` starts a label, and `phrase` says the same after other text. */
