@@ -43,7 +43,7 @@ export const clientSessionExamples = defineExampleScenarioVariants(
     id: 'lost-reply',
     title: msg('Applied twice'),
     description: msg(
-      'The reply to x←1 is lost, so C1 retries the command. It is applied twice and overwrites the newer x←2 (§8).',
+      'The reply to x←1 is lost, so C1 retries the command. The command is applied twice and overwrites the newer x←2 (§8).',
     ),
     watchFor: msg('Watch the value of x.'),
     steps: [
@@ -132,7 +132,7 @@ export const staleReadExamples = defineExampleScenarioVariants(
     id: 'stale-read-read-index',
     title: msg('ReadIndex: ask before you answer'),
     description: msg(
-      'S1 may serve the read only after a majority confirms that it is still the leader. That never happens, so C1 gets its reply from S2 (Thesis §6.4).',
+      'S1 may serve the read only after a majority confirms that it is still the leader. No confirmation arrives, so C1 gets its reply from S2 (Thesis §6.4).',
     ),
     watchFor: msg('Watch whether S1 replies.'),
     steps: [

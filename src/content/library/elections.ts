@@ -75,10 +75,17 @@ export const splitVoteExample = scenarioToLibraryEntry('Leader election', splitV
   ),
   watchFor: msg('Watch the colors: each vote has the color of its candidate.'),
   steps: [
-    [152, msg('S2, S4 and S5 have become candidates within two milliseconds. Each has voted for itself.')],
+    [
+      152,
+      msg(
+        'S2, S4 and S5 have become candidates within two milliseconds of each other. Each has voted for itself.',
+      ),
+    ],
     [
       171,
-      msg('S3 has voted for S2, and S1 for S5. S4 has only its own vote. **No candidate can get three.**'),
+      msg(
+        'S3 has voted for S2, and S1 for S5. S4 has only its own vote. **No candidate can get three votes.**',
+      ),
       highlightMessage(3, 2, 1),
       highlightMessage(1, 5, 1),
     ],
@@ -117,7 +124,7 @@ export const leaderCrashExample = scenarioToLibraryEntry('Leader election', lead
   ),
   watchFor: msg('Watch how long the cluster goes without a leader.'),
   steps: [
-    [251, msg('S3 has crashed. The others don’t know yet, but its heartbeats have stopped.')],
+    [251, msg('S3 has crashed. Its heartbeats have stopped, but the others have not noticed yet.')],
     [419, msg('S1 times out. After 168 ms without a leader, it starts an election for term 2.')],
     [449, msg('S1 has three of the five votes and **is the leader of term 2**.')],
     [701, msg('S3 has restarted. It reloads its log from disk and follows the new leader.')],
@@ -138,7 +145,7 @@ export const leadershipTransferExamples = defineExampleScenarioVariants(
     watchFor: msg('Watch how long the cluster goes without a leader.'),
     steps: [
       [401, msg('S1 is shut down. The others keep waiting for its heartbeats.')],
-      [601, msg('S4 is the new leader. The cluster went 200 ms without one. §5.2')],
+      [601, msg('S4 is the new leader. The cluster had no leader for 200 ms. §5.2')],
     ],
     script: [
       scriptItemAtMs(10, expireElectionTimer(1)),
@@ -155,7 +162,7 @@ export const leadershipTransferExamples = defineExampleScenarioVariants(
     watchFor: msg('Watch the crown move from S1 to S3.'),
     steps: [
       [320, msg('S3 does not wait for its timeout, because the leader told it to start an election.')],
-      [352, msg('**S3 is the new leader.** The cluster went only 16 ms without one.')],
+      [352, msg('**S3 is the new leader.** The cluster had no leader for only 16 ms.')],
       [401, msg('S1 is shut down, and S3 remains the leader. Thesis §3.10')],
     ],
     script: [

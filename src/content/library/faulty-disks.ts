@@ -99,7 +99,7 @@ export const lostDiskExamples = defineExampleScenarioVariants(
       [207, msg('S3 has restarted and reloaded the committed entry from disk.'), highlightEntry(1, 3)],
       [
         275,
-        msg('S2 lacks that entry, so **S3 won’t vote for it**.'),
+        msg('S2 lacks that entry, so **S3 won’t vote for S2**.'),
         highlightEntry(1, 3),
         highlightMessage(3, 2, 1),
       ],

@@ -55,14 +55,14 @@ export const preVoteExamples = defineExampleScenarioVariants(
     id: 'disruptive-rejoin-pre-vote',
     title: msg('A returning server just follows'),
     description: msg(
-      'S2 only asked whether it could win, so it kept its term. When it rejoins, it simply follows the leader again (PreVote, Thesis §9.6).',
+      'S2 only asked whether it could win an election, so its term is unchanged. When it rejoins, it simply follows the leader again (PreVote, Thesis §9.6).',
     ),
     watchFor: msg('Watch S2’s term.'),
     steps: [
       [
         1008,
         msg(
-          'S2 asks whether it could win. The others say no, because they have a leader. **S2 stays in term 1.**',
+          'S2 asks whether it could win an election. The others refuse, because they have a leader. **S2 stays in term 1.**',
         ),
         highlightMessage(1, 2, 22),
         highlightMessage(3, 2, 1),
@@ -93,9 +93,9 @@ export const checkQuorumExamples = defineExampleScenarioVariants(
     id: 'lonely-leader',
     title: msg('A leader that is cut off'),
     description: msg(
-      'S1 is cut off but still believes that it is the leader. It accepts C1’s command and cannot commit it, so C1 waits (Thesis §6.2).',
+      'S1 is cut off but still believes that it is the leader. It accepts C1’s command but cannot commit it, so C1 waits (Thesis §6.2).',
     ),
-    watchFor: msg('Watch C1 wait for S1.'),
+    watchFor: msg('Watch C1 wait for S1’s reply.'),
     steps: [
       [
         712,
@@ -104,7 +104,12 @@ export const checkQuorumExamples = defineExampleScenarioVariants(
       ],
       [1901, msg('After 1,200 ms, C1 times out and tries another server.')],
       [1990, msg('By now S3 is the leader. It replies within 90 ms.')],
-      [2414, msg('The partition heals. S1 learns that it was deposed and deletes its entry. Thesis §6.2')],
+      [
+        2414,
+        msg(
+          'The partition heals. S1 learns that it was deposed and deletes its uncommitted entry. Thesis §6.2',
+        ),
+      ],
     ],
   },
   {
@@ -123,7 +128,7 @@ export const checkQuorumExamples = defineExampleScenarioVariants(
       [
         874,
         msg(
-          'C1 has found the new leader, S3. It gets its reply after 174 ms instead of 1,289 ms. Thesis §6.2',
+          'C1 has found the new leader, S3, and gets its reply after 174 ms instead of 1,289 ms. Thesis §6.2',
         ),
       ],
     ],
@@ -196,7 +201,7 @@ export const asymmetricPartitionExamples = defineExampleScenarioVariants(
     watchFor: msg('Watch S1’s term after it steps down.'),
     steps: [
       [489, msg('S1 has not heard from a majority for too long, so it steps down.')],
-      [652, msg('S4 is the leader of term 2, and the cluster can commit again.')],
+      [652, msg('S4 is the leader of term 2, and the cluster can commit entries again.')],
       [
         1491,
         msg(
@@ -220,7 +225,7 @@ export const asymmetricPartitionExamples = defineExampleScenarioVariants(
       [
         878,
         msg(
-          'C1 has received its reply. S1 only asks whether it could win, so **its term does not increase**. Thesis §9.6',
+          'C1 has received its reply. S1 only asks whether it could win an election, so **its term does not increase**. Thesis §9.6',
         ),
       ],
     ],

@@ -66,13 +66,18 @@ export const addServerExamples = defineExampleScenarioVariants(
     id: 'new-server-catch-up',
     title: msg('A new server catches up first'),
     description: msg(
-      'S4 receives the log before it can vote. Commits continue, and S4 becomes a member afterward (Thesis §4.2.1).',
+      'S4 receives the log before it can vote. Commits continue, and S4 becomes a voter afterward (Thesis §4.2.1).',
     ),
     watchFor: msg('Watch how long C1 waits for a reply.'),
     steps: [
-      [215, msg('S4 is receiving the log but cannot vote yet. Two of the three servers are still enough.')],
+      [
+        215,
+        msg(
+          'S4 is receiving the log but cannot vote yet. Two of the three voters are still enough to commit.',
+        ),
+      ],
       [323, msg('C1 gets its reply after 63 ms, while S4 is still catching up.')],
-      [695, msg('S4 has caught up. **Only now does it become a member.** Thesis §4.2.1')],
+      [695, msg('S4 has caught up. **Only now does it become a voter.** Thesis §4.2.1')],
     ],
     settings: { catchUp: true },
   },

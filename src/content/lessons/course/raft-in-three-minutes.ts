@@ -72,7 +72,7 @@ export const raftInThreeMinutesLesson: Lesson = {
       createLessonStep(
         201,
         t(
-          'S3 has a majority, so **it is now the leader**. Its regular messages refill the other rings, so nobody else starts an election.',
+          'S3 has a majority, so **it is now the leader**. Its periodic messages refill the other servers’ rings, so none of them starts an election.',
         ),
         {
           targets: highlightServers(3),
@@ -110,7 +110,7 @@ export const raftInThreeMinutesLesson: Lesson = {
             ],
             [
               t('The next leader has it'),
-              t('All four of the other servers have the entry, so it survives whichever of them wins.'),
+              t('All four of the other servers have the entry, so it survives no matter which of them wins.'),
               'right',
             ],
           ),

@@ -41,17 +41,17 @@ export const jointConsensusLesson: Lesson = {
   chapter: 'Snapshots and membership',
   minutes: 4,
   thumbnail: 'L1 f2 L2 f1 f1 | 2 3',
-  misconception: t('Adding servers is just a change of settings.'),
+  misconception: t('Adding servers is just a matter of changing a setting.'),
   keywords: listSearchTerms(
     msg('Figure 10, membership change, reconfiguration, disjoint majorities, split brain'),
   ),
   recap: [
     t(
-      'A **configuration** is stored in the log, and each server uses the latest one that it has, committed or not.',
+      'A **configuration** is stored in the log, and each server uses the latest one that it has, whether or not it is committed.',
     ),
     t('Servers switch at different times, so a direct change can create two majorities that do not overlap.'),
     t(
-      '**Joint consensus** prevents this by requiring a majority of both the old and the new configuration during the change.',
+      '**Joint consensus** prevents this by requiring separate majorities of the old and the new configuration during the change.',
     ),
   ],
   scenes: [
@@ -79,7 +79,7 @@ export const jointConsensusLesson: Lesson = {
           shows: ['logs'],
           rules: ['membership.adopt'],
           question: pickServersQuestion(
-            t('S1 has a quorum of three out of five. Which servers could elect a second leader without it?'),
+            t('S1 has a quorum of three out of five. Which servers could elect a second leader without S1?'),
             [2, 3],
             t(
               'S2 and S3 are **two out of three**, which is a majority of the only configuration that they know about.',
@@ -122,13 +122,13 @@ export const jointConsensusLesson: Lesson = {
             [
               t('Yes'),
               t(
-                'Three of the new five meets only half of the requirement. S1 also needs S2 or S3 for a majority of the old three.',
+                'Three of the five members of the new configuration satisfy only half of the requirement. S1 also needs S2 or S3 for a majority of the old three.',
               ),
             ],
             [
               t('No'),
               t(
-                'S1, S4 and S5 are a majority of the new configuration, but they include only one of the old three.',
+                'S1, S4 and S5 are a majority of the new configuration, but they include only one of the three old members.',
               ),
               'right',
             ],
@@ -139,7 +139,7 @@ export const jointConsensusLesson: Lesson = {
       createLessonStep(
         443,
         t(
-          'S3 still has only the old configuration, so two votes are enough, and it wins again. This time, however, **x←1 is not committed**, and no client has been told that it succeeded.',
+          'S3 still has only the old configuration, so two votes are enough, and it wins again. This time, however, **x←1 is not committed**, and no client has been told that the write succeeded.',
         ),
         {
           targets: [...highlightServers(3), ...highlightEntry(4, 1, 4, 5)],

@@ -38,7 +38,7 @@ export const leaderRemovesItselfLesson: Lesson = {
       createLessonStep(
         199,
         t(
-          'S1 is the leader of a cluster of five. Its machine is being retired, so an operator asks to **remove S1** from the configuration.',
+          'S1 is the leader of a five-server cluster. Its machine is being retired, so an operator submits a request to **remove S1** from the configuration.',
         ),
         {
           targets: highlightServers(1),
@@ -103,7 +103,7 @@ export const leaderRemovesItselfLesson: Lesson = {
       createLessonStep(
         400,
         t(
-          'In this run, a follower has been removed instead. The leader stopped sending to S5 when it appended the change, so **S5 does not know that it was removed**, and its election timer is running out.',
+          'In this run, a follower has been removed instead. The leader stopped sending messages to S5 when it appended the change, so **S5 does not know that it was removed**, and its election timer is running out.',
         ),
         {
           targets: highlightServers(5),
@@ -112,7 +112,7 @@ export const leaderRemovesItselfLesson: Lesson = {
             t('S5 cannot win an election. Can it still depose S1?'),
             [
               t('Yes'),
-              t('Its RequestVote carries a higher term, and that alone makes a leader step down.'),
+              t('S5’s RequestVote carries a higher term, and that alone makes a leader step down.'),
               'right',
             ],
             [
@@ -133,7 +133,7 @@ export const leaderRemovesItselfLesson: Lesson = {
       createLessonStep(
         420,
         t(
-          'S5 started an election for term 2, and **S1 stepped down**. The members will elect a new leader, but S5 will not hear from that one either, so it will time out and disrupt the cluster again.',
+          'S5 started an election for term 2, and **S1 stepped down**. The members will elect a new leader, but S5 will not hear from that leader either, so S5 will time out and disrupt the cluster again.',
         ),
         { targets: highlightServers(1, 5), shows: ['logs'], claims: { leaders: [], terms: { 1: 2, 5: 2 } } },
       ),

@@ -106,7 +106,7 @@ export const logCompactionLesson: Lesson = {
             [
               t('Yes'),
               t(
-                'The AppendEntries for entry 7 will name the index and term of entry 6, so those two numbers are still needed.',
+                'The AppendEntries request for entry 7 will include the index and term of entry 6, so those two numbers are still needed.',
               ),
               'right',
             ],
@@ -130,7 +130,7 @@ export const logCompactionLesson: Lesson = {
       createLessonStep(
         751,
         t(
-          'The snapshot records the last entry that it covers: **lastIncludedIndex** is 6 and **lastIncludedTerm** is 1. Now S3 is back and needs entry 2, which no server has anymore.',
+          'The snapshot records the last entry that it covers: **lastIncludedIndex** is 6 and **lastIncludedTerm** is 1. Now S3 has restarted and needs entry 2, which no server has anymore.',
         ),
         {
           targets: [...highlightServers(3), ...highlightEntry(1, 3)],
@@ -147,12 +147,14 @@ export const logCompactionLesson: Lesson = {
             ],
             [
               t('S1 rebuilds the old entries'),
-              t('It cannot. The snapshot holds only the latest values, not the commands that produced them.'),
+              t(
+                'S1 cannot rebuild them. The snapshot holds only the latest values, not the commands that produced them.',
+              ),
             ],
             [
               t('S3 skips ahead to entry 7'),
               t(
-                'S3 would miss the effects of entries 2 to 6, and its state machine would differ from the others.',
+                'S3 would miss the effects of entries 2 to 6, and its state machine would diverge from those of the other servers.',
               ),
             ],
           ),

@@ -25,7 +25,7 @@ const sceneOf = (id: string) => {
 /** The lesson on why a new server catches up before it becomes a voter (Raft §6, Thesis §4.2.1). */
 export const newEmptyServerLesson: Lesson = {
   id: 'new-empty-server',
-  title: t('Does a new, empty server hold the others up?'),
+  title: t('Does a new, empty server hold up the cluster?'),
   description: t('Why a new server catches up before it votes'),
   chapter: 'Snapshots and membership',
   minutes: 3,
@@ -39,7 +39,9 @@ export const newEmptyServerLesson: Lesson = {
     t(
       'A new server therefore joins as a **non-voting member**, or learner, which receives the log but does not count toward a majority.',
     ),
-    t('The leader makes it a voter once it has caught up, and abandons the change if it never does.'),
+    t(
+      'The leader promotes the learner to a voter once it has caught up, and abandons the change if it never catches up.',
+    ),
   ],
   scenes: [
     createLessonScene(
@@ -64,18 +66,18 @@ export const newEmptyServerLesson: Lesson = {
             [
               t('Once S4 has caught up'),
               t(
-                'S4 has to supply the third copy, and it cannot accept the entry until it has all the earlier ones.',
+                'S4 has to store the third copy of the entry, and it cannot accept that entry until it has all the earlier ones.',
               ),
               'right',
             ],
             [
               t('As soon as S2 has stored it'),
-              t('S1 and S2 were a majority of three, but they are only half of four.'),
+              t('S1 and S2 were a majority of three servers, but they are only half of four.'),
             ],
 
             [
               t('Not before S3 has restarted'),
-              t('S3 is not essential. S1, S2 and S4 are also three out of four.'),
+              t('S3 is not essential. S1, S2 and S4 also form a majority of the four servers.'),
             ],
           ),
           claims: { committed: 13, down: [3], voters: { 1: [1, 2, 3, 4] }, logs: { 4: '' } },
@@ -115,7 +117,7 @@ export const newEmptyServerLesson: Lesson = {
             ],
             [
               t('No'),
-              t('A learner does not make the quorum larger, but it does not help to reach it either.'),
+              t('A learner does not increase the quorum, but it does not count toward the quorum either.'),
               'right',
             ],
           ),
@@ -125,7 +127,7 @@ export const newEmptyServerLesson: Lesson = {
       createLessonStep(
         732,
         t(
-          'The leader sends the log in rounds. When a round takes less than an election timeout, the learner is close enough to be **promoted to a voter**. Entry 15 has promoted S4. Thesis §4.2.1',
+          'The leader sends the log in rounds. When a round takes less than an election timeout, the learner is close enough to be **promoted to a voter**. Entry 15 makes S4 a voter. Thesis §4.2.1',
         ),
         {
           targets: [...highlightServers(4), ...highlightEntry(15, 1, 2, 4)],

@@ -29,7 +29,9 @@ const FORCE_WEST = forceSurvivors(4, 5)
 export const dataCenterLostOutage = defineOutage({
   id: 'data-center-lost',
   title: t('One of two data centers is lost'),
-  description: t('The majority is gone for good. Forcing a new configuration can lose committed writes.'),
+  description: t(
+    'A majority of the servers is permanently lost. Forcing a new configuration can lose committed writes.',
+  ),
   thumbnail: 'x x x c4 f4',
   misconception: t('A cluster that spans two data centers survives the loss of either.'),
   keywords: listSearchTerms(
@@ -37,7 +39,7 @@ export const dataCenterLostOutage = defineOutage({
   ),
   recap: [
     t(
-      'With two sites, at most one has a majority, so surviving the loss of any one site takes at least three sites.',
+      'With two sites, at most one has a majority, so surviving the loss of any one site requires at least three sites.',
     ),
     t('Without a majority, Raft can neither elect a leader nor change its configuration.'),
     t('A **forced configuration** restores service, but can lose committed writes.'),
@@ -55,7 +57,7 @@ export const dataCenterLostOutage = defineOutage({
     'CockroachDB’s engineers wrote in 2021 that their internal tools for **recovering from a permanent loss of quorum** were in fairly regular use. The tools rewrite the membership by force, and do not guarantee consistent data.',
   ),
   simplifications: t(
-    'The source describes a procedure, not one incident, so the two data centers are our own example. CockroachDB’s tool stops the cluster and keeps one survivor of each Raft group. We keep both survivors of our only group.',
+    'The source describes a procedure, not a specific incident, so the two data centers are our own example. CockroachDB’s tool stops the cluster and keeps one surviving member of each Raft group. We have only one group and keep both of its surviving members.',
   ),
   cluster: {
     ...cluster,
@@ -70,7 +72,7 @@ export const dataCenterLostOutage = defineOutage({
         t('Which site can the cluster afford to lose?'),
         [
           t('Either one'),
-          t('However the servers are split between two sites, at most one site has a majority.'),
+          t('No matter how the servers are split between two sites, at most one site has a majority.'),
         ],
         [
           t('Only East'),
@@ -79,7 +81,7 @@ export const dataCenterLostOutage = defineOutage({
         [
           t('Only West'),
           t(
-            'East has three of the five servers. Surviving the loss of any one site takes at least three sites.',
+            'East has three of the five servers. Surviving the loss of any one site requires at least three sites.',
           ),
           'right',
         ],
@@ -89,7 +91,7 @@ export const dataCenterLostOutage = defineOutage({
     createLessonStep(
       1600,
       t(
-        'East goes down for good. S4 and S5 have all the data, but **two of five cannot elect a leader**, so C1’s read waits. They cannot remove the dead servers either, because a membership change needs a majority too.',
+        'East goes down for good. S4 and S5 have all the data, but **two servers out of five cannot elect a leader**, so C1’s read waits. They cannot remove the failed servers either, because a membership change also needs a majority.',
       ),
       {
         targets: highlightServers(4, 5),
@@ -99,7 +101,7 @@ export const dataCenterLostOutage = defineOutage({
           [
             t('Yes'),
             t(
-              'They happen to have them all in this run, but they cannot know that. East could have committed more without them.',
+              'They happen to have every committed entry in this run, but they cannot know that. East could have committed more entries without them.',
             ),
           ],
           [
@@ -118,11 +120,13 @@ export const dataCenterLostOutage = defineOutage({
     atMs: FORCE_AT_MS,
     act: FORCE_WEST,
     text: t(
-      'Raft has no way out. As a last resort, an operator can **force a new configuration** on the survivors, without the consent of the old majority.',
+      'Raft cannot recover from this on its own. As a last resort, an operator can **force a new configuration** on the surviving servers, without the consent of the old majority.',
     ),
-    question: t('What if S4 and S5 become the cluster?'),
+    question: t('What if S4 and S5 form a cluster on their own?'),
     result: t('As a cluster of two, S4 and S5 elect a leader, and **C1 reads the value 1**.'),
-    cost: t('Raft’s guarantees no longer hold. East must never come back, or there could be two clusters.'),
+    cost: t(
+      'Raft’s guarantees no longer hold. East’s servers must never restart, or there could be two clusters.',
+    ),
     targets: highlightServers(4, 5),
     claims: { leaders: [4], voters: { 4: [4, 5], 5: [4, 5] }, replies: ['Done', '1'] },
   },

@@ -50,17 +50,17 @@ export const partialConnectivityOutage = defineOutage({
   ),
   recap: [
     t(
-      'A server that cannot hear from the leader keeps starting elections, and its higher term deposes the leader even though it cannot win.',
+      'A server that cannot hear from the leader keeps starting elections. Even though it cannot win, its higher term deposes the leader.',
     ),
-    t('Raft stays safe, but it may never keep a leader for long.'),
-    t('**PreVote** stops a server from raising its term unless a majority would vote for it.'),
+    t('Raft remains safe, but the cluster may never keep a leader for long.'),
+    t('**PreVote** stops a server from incrementing its term unless a majority would vote for it.'),
   ],
   sources: [CLOUDFLARE_POSTMORTEM, LIVENESS_ANALYSIS],
   report: t(
     'In November 2020, a switch at Cloudflare **partially failed**, and an etcd cluster could not keep a stable leader. The switch recovered within minutes, but the database failover that followed degraded the API for over six hours.',
   ),
   simplifications: t(
-    'Cloudflare’s report describes three nodes and one bad link. In our simulator, such a cluster stabilizes once the node in the middle wins. We use five servers, linked as in the later analysis, and leave out the databases.',
+    'Cloudflare’s report describes three nodes and one faulty link. In our simulator, such a cluster stabilizes once the node in the middle is elected. We use five servers, connected as in a later analysis of the outage, and leave out the databases.',
   ),
   cluster: {
     seed: 1,
@@ -89,7 +89,7 @@ export const partialConnectivityOutage = defineOutage({
           [
             t('No'),
             t(
-              'A majority lets S3 commit entries, but does not protect it from a higher term, and S4 is about to start one.',
+              'A majority lets S3 commit entries, but does not protect it from a higher term, and S4 is about to start a new term.',
             ),
           ],
         ),
@@ -99,7 +99,7 @@ export const partialConnectivityOutage = defineOutage({
     createLessonStep(
       504,
       t(
-        'S4 gets no heartbeats and starts an election. S2 adopts term 2 from it, and S2’s next reply carries that term to S3. **S3 steps down**, as any leader must on seeing a higher term. §5.1',
+        'S4 gets no heartbeats and starts an election. S2 adopts S4’s term 2, and S2’s next reply carries that term to S3. **S3 steps down**, as any leader must on seeing a higher term. §5.1',
       ),
       {
         targets: highlightServers(2, 3, 4),
@@ -107,7 +107,7 @@ export const partialConnectivityOutage = defineOutage({
           t('Which servers can still collect a majority of the votes?'),
           [
             t('S4 and S5'),
-            t('Each of them can reach only one other server, which makes two votes out of five.'),
+            t('Each of them can reach only one other server, so it can get at most two of the five votes.'),
           ],
           [
             t('None of them'),
@@ -127,7 +127,7 @@ export const partialConnectivityOutage = defineOutage({
     createLessonStep(
       1082,
       t(
-        'S2 won term 3, but S5 could not hear from it. S5’s term has now reached S2 through S3, so **S2 steps down** too. No server is connected to both S4 and S5.',
+        'S2 won the election for term 3, but its heartbeats could not reach S5. S5’s higher term has now reached S2 through S3, so **S2 steps down** too. No server is connected to both S4 and S5.',
       ),
       { targets: highlightServers(2, 3, 5), claims: { leaders: [], terms: { 2: 4, 3: 4, 5: 4 } } },
     ),
@@ -143,10 +143,12 @@ export const partialConnectivityOutage = defineOutage({
     atMs: 290,
     act: changeSettingsIntervention({ preVote: true }),
     text: t(
-      'Go back to just before the fault. With **PreVote**, a server raises its term only if a majority would vote for it, and any server that still hears from the leader refuses. Thesis §9.6',
+      'Go back to just before the fault. With **PreVote**, a server increments its term only if a majority would vote for it, and any server that still hears from the leader refuses the pre-vote. Thesis §9.6',
     ),
     question: t('What if PreVote is on?'),
-    result: t('With PreVote, S4 and S5 never raise their terms, and **S3 is still the leader of term 1**.'),
+    result: t(
+      'With PreVote, S4 and S5 never increment their terms, and **S3 is still the leader of term 1**.',
+    ),
     cost: t(
       'Every election takes an extra round trip, and PreVote alone can protect a leader that has lost its majority.',
     ),
@@ -165,16 +167,16 @@ export const leaderWithoutQuorumOutage = defineOutage({
   keywords: listSearchTerms(msg('liveness, partial partition, leader stickiness, gray failure')),
   recap: [
     t(
-      'With PreVote, a follower that still hears from the leader refuses to help replace it, even if that leader can no longer commit anything.',
+      'With PreVote, a follower that still hears from the leader refuses every pre-vote, even if that leader can no longer commit anything.',
     ),
-    t('**CheckQuorum** makes such a leader step down, so the two extensions belong together.'),
+    t('**CheckQuorum** makes such a leader step down, so the two extensions should be used together.'),
   ],
   sources: [LIVENESS_ANALYSIS, CLOUDFLARE_POSTMORTEM],
   report: t(
     'After Cloudflare’s outage, Heidi Howard and Ittai Abraham asked whether PreVote makes Raft survive partial connectivity. They found a failure that **PreVote itself introduces**. It is a constructed example, not something Cloudflare observed.',
   ),
   simplifications: t(
-    'In their example, one server has crashed and the leader reaches a single follower. Here all five servers keep running, and every link fails except those to S1. PreVote is on, and CheckQuorum is off.',
+    'In their example, one server has crashed and the leader can reach only one follower. Here all five servers keep running, and every link fails except those to S1. PreVote is on, and CheckQuorum is off.',
   ),
   cluster: {
     seed: 1,
@@ -196,7 +198,10 @@ export const leaderWithoutQuorumOutage = defineOutage({
         targets: highlightServers(1, 3),
         question: multipleChoiceQuestion(
           t('Will S1 take over?'),
-          [t('Yes'), t('S1 would first have to time out, and S3’s heartbeats keep resetting its timer.')],
+          [
+            t('Yes'),
+            t('S1 would first have to time out, and S3’s heartbeats keep resetting S1’s election timer.'),
+          ],
           [t('No'), t('S1 never times out, because S3’s heartbeats still reach it.'), 'right'],
         ),
         claims: { leaders: [3], down: [] },
@@ -217,7 +222,7 @@ export const leaderWithoutQuorumOutage = defineOutage({
           ],
           [
             t('It stays uncommitted'),
-            t('S3 can replicate it only to S1, and two out of five is not a majority.'),
+            t('S3 can replicate the write only to S1, and two out of five is not a majority.'),
             'right',
           ],
           [

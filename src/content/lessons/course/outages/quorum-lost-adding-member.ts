@@ -18,7 +18,7 @@ import { defineOutage } from './outage.ts'
 export const quorumLostAddingMemberOutage = defineOutage({
   id: 'quorum-lost-adding-member',
   title: t('Quorum lost while adding a member'),
-  description: t('A replacement server never starts, and the change cannot be undone.'),
+  description: t('A replacement server never starts, and the membership change cannot be undone.'),
   thumbnail: 'L1 f1 x x',
   misconception: t('Adding a server can only make a cluster more available.'),
   keywords: listSearchTerms(msg('non-voting member, reconfiguration, replace a server, member add')),
@@ -41,7 +41,7 @@ export const quorumLostAddingMemberOutage = defineOutage({
     },
   ],
   report: t(
-    'In 2016, a production etcd cluster lost a machine. The operator added a replacement, which **failed to join**. With one member dead and one never started, the cluster was down, and it accepted no further membership change.',
+    'In 2016, a production etcd cluster lost a machine. The operator added a replacement, which **failed to join**. With one member dead and another that never started, the cluster was down and accepted no further membership changes.',
   ),
   simplifications: t(
     'The real replacement had the wrong cluster ID, whereas ours simply crashes. We leave out the operator’s earlier, failed attempt to remove the dead member. Here, new servers become voters at once.',
@@ -65,15 +65,15 @@ export const quorumLostAddingMemberOutage = defineOutage({
     createLessonStep(
       350,
       t(
-        '**S3 has failed.** Writes still commit, because S1 and S2 are two of three. The operator decides to add S4.',
+        '**S3 has failed.** Writes still commit, because S1 and S2 are two of the three servers. The operator decides to add S4.',
       ),
       {
         targets: [...highlightServers(3), ...highlightEntry(2, 1, 2)],
         shows: ['logs'],
         question: multipleChoiceQuestion(
-          t('How many servers will a commit need after that?'),
+          t('After that, how many servers will be needed to commit an entry?'),
           [t('Two'), t('A majority is counted over all members, including those that are down.')],
-          [t('Three'), t('A majority of four is three, so S4 has to work from the start.'), 'right'],
+          [t('Three'), t('A majority of four is three, so S4 has to be running from the start.'), 'right'],
           [t('Four'), t('A commit needs more than half of the members, not all of them.')],
         ),
         claims: { down: [3], committed: 2, replies: ['Done'] },
@@ -82,7 +82,7 @@ export const quorumLostAddingMemberOutage = defineOutage({
     createLessonStep(
       700,
       t(
-        'S4 fails to start, but it already counts: a configuration takes effect as soon as it is appended. **Two of four is not a majority**, so neither the change nor the next write can commit. §6',
+        'S4 fails to start, but it already counts as a member: a configuration takes effect as soon as it is appended. **Two of four is not a majority**, so neither the change nor the next write can commit. §6',
       ),
       {
         targets: [...highlightServers(3, 4), ...highlightEntry(3, 1, 2), ...highlightEntry(4, 1, 2)],
@@ -114,7 +114,7 @@ export const quorumLostAddingMemberOutage = defineOutage({
     createLessonStep(
       3700,
       t(
-        'The operator tries to undo this by removing S4, but S1 starts no change until the previous one commits. **The cluster is stuck**, with three requests waiting, until S3 or S4 comes up.',
+        'The operator tries to undo this by removing S4, but S1 cannot start a change until the previous one commits. **The cluster is stuck**, with three requests waiting, until S3 or S4 comes up.',
       ),
       {
         targets: [...highlightServers(1), ...highlightEntry(3, 1, 2)],
@@ -137,7 +137,7 @@ export const quorumLostAddingMemberOutage = defineOutage({
     result: t(
       'As a learner, S4 never counts toward a majority. **The write commits**, and S1 eventually gives up on adding S4.',
     ),
-    cost: t('Adding a server takes longer, and until then the cluster cannot survive another failure.'),
+    cost: t('Adding a server takes longer, and in the meantime the cluster cannot survive another failure.'),
     targets: [...highlightServers(1, 2), ...highlightEntry(3, 1, 2)],
     claims: {
       voters: { 1: [1, 2, 3], 2: [1, 2, 3] },

@@ -20,11 +20,11 @@ export const snapshotLoopOutage = defineOutage({
   misconception: t('A follower that installs a snapshot has caught up.'),
   keywords: listSearchTerms(msg('InstallSnapshot, log compaction, trailing logs, lagging follower')),
   recap: [
-    t('After installing a snapshot, a follower needs the entries that come after it.'),
+    t('After installing a snapshot, a follower needs the log entries that follow the snapshot.'),
     t(
       'If the leader discards those entries during the transfer, the follower needs another snapshot and may never catch up.',
     ),
-    t('**Retaining entries** behind each snapshot breaks the loop.'),
+    t('**Retaining some entries** that each snapshot covers breaks the loop.'),
   ],
   sources: [
     {
@@ -43,10 +43,10 @@ export const snapshotLoopOutage = defineOutage({
     },
   ],
   report: t(
-    'Consul’s maintainers describe a failure that affects large, busy clusters. A restarted follower downloads and restores a full snapshot, only to find that the leader’s log has moved on. It then **starts over with a newer snapshot**, again and again.',
+    'Consul’s maintainers describe a failure that affects large, busy clusters. A restarted follower downloads and restores a full snapshot, only to find that the leader has discarded the entries that follow it. The follower then **starts over with a newer snapshot**, again and again.',
   ),
   simplifications: t(
-    'Consul kept 10,000 entries behind each snapshot, which was too few for these clusters. We keep none and take a snapshot every two entries. Tiny chunks stand in for a large snapshot that is slow to send and restore.',
+    'Consul kept the last 10,000 entries whenever it took a snapshot, which was too few for these clusters. We keep none and take a snapshot every two entries. Tiny chunks stand in for a large snapshot that is slow to send and restore.',
   ),
   cluster: {
     seed: 1,
@@ -63,7 +63,7 @@ export const snapshotLoopOutage = defineOutage({
     createLessonStep(
       775,
       t(
-        'S3 is back after a crash. S1 has discarded the entries that S3 needs, so it **sends a snapshot**. Clients keep writing. §7',
+        'S3 has restarted after a crash. S1 has discarded the entries that S3 needs, so it **sends a snapshot**. Clients keep writing. §7',
       ),
       {
         targets: highlightServers(1, 3),
@@ -81,7 +81,9 @@ export const snapshotLoopOutage = defineOutage({
           ],
           [
             t('The entries that the snapshot covers'),
-            t('The snapshot holds their result, so the entries themselves are no longer needed.'),
+            t(
+              'The snapshot holds the result of applying those entries, so the entries themselves are no longer needed.',
+            ),
           ],
         ),
         claims: { down: [], snapshots: { 1: 6, 3: 0 }, lastIndexes: { 3: 2 } },
@@ -102,7 +104,7 @@ export const snapshotLoopOutage = defineOutage({
             t('S1 and S2 are a majority, so clients notice nothing. That makes the problem easy to miss.'),
             'right',
           ],
-          [t('No'), t('The leader never waits for a slow follower if it has a majority without it.')],
+          [t('No'), t('The leader never waits for a slow follower if the other servers form a majority.')],
         ),
         claims: { snapshots: { 1: 10, 3: 4 } },
       },
@@ -110,7 +112,7 @@ export const snapshotLoopOutage = defineOutage({
     createLessonStep(
       2110,
       t(
-        'Two snapshots later, S3 is at index 12, and S1 has compacted up to 16. Writes still succeed, but **every commit depends on both S1 and S2**. If either fails, writes stop until S3 catches up.',
+        'Two snapshots later, S3 is at index 12, and S1 has compacted its log up to index 16. Writes still succeed, but **every commit depends on both S1 and S2**. If either fails, writes stop until S3 catches up.',
       ),
       {
         targets: highlightServers(1, 3),
@@ -123,12 +125,12 @@ export const snapshotLoopOutage = defineOutage({
     atMs: 1172,
     act: changeSettingsIntervention({ retainedEntries: 8 }),
     text: t(
-      'Go back to the end of the first transfer. Servers can **retain entries behind a snapshot**, enough to cover the writes that arrive during one transfer. Consul made this number configurable.',
+      'Go back to the end of the first transfer. Servers can **retain recent entries when they take a snapshot**, enough to cover the writes that arrive during one transfer. Consul made this number configurable.',
     ),
     question: t('What if servers retain eight entries?'),
     result: t('After one more snapshot, S1 still has the entries that follow it, and **S3 catches up**.'),
     cost: t(
-      'The log takes more space, and the loop returns if the snapshot or the write rate outgrows the setting.',
+      'The log takes more space, and the loop returns if the snapshot size or the write rate grows too large for the setting.',
     ),
     targets: highlightServers(1, 3),
     claims: { leaders: [1], lastIndexes: { 1: 17, 2: 17, 3: 17 } },

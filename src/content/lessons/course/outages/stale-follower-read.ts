@@ -24,10 +24,12 @@ export const staleFollowerReadOutage = defineOutage({
   misconception: t('A read from a follower is at most slightly out of date.'),
   keywords: listSearchTerms(msg('read replica, eventual consistency, linearizability, empty response')),
   recap: [
-    t('A restarted follower has its log, but cannot apply it until a leader says what is committed.'),
-    t('If it answers reads on its own, there is no limit to how stale the results can be.'),
     t(
-      'With **ReadIndex**, a follower first gets the commit index from the leader and applies its log that far.',
+      'A restarted follower still has its log, but cannot apply any entries until a leader tells it which ones are committed.',
+    ),
+    t('If a follower serves reads on its own, there is no limit to how stale the results can be.'),
+    t(
+      'With **ReadIndex**, a follower first gets the commit index from the leader and applies its log up to that index.',
     ),
   ],
   sources: [
@@ -48,10 +50,10 @@ export const staleFollowerReadOutage = defineOutage({
     },
   ],
   report: t(
-    'In 2018, an operator was copying Consul keys to other data centers, with stale reads allowed. A restarting server answered with **an empty result instead of an error**, so the copying tool deleted the keys at every destination.',
+    'In 2018, an operator was copying Consul keys to other data centers, with stale reads allowed. A restarting server returned **an empty result instead of an error**, so the copying tool deleted the keys at every destination.',
   ),
   simplifications: t(
-    'We follow the operator’s later reproduction: cut a follower off, restart it and read from it. One key stands for about 150,000, and we leave out the copying tool and the other data centers.',
+    'We follow the steps that the operator later used to reproduce the failure: cut off a follower, restart it and read from it. One key stands in for about 150,000 keys, and we leave out the copying tool and the other data centers.',
   ),
   cluster: {
     seed: 1,
@@ -71,7 +73,7 @@ export const staleFollowerReadOutage = defineOutage({
     createLessonStep(
       290,
       t(
-        'Every server has applied x←1. To take load off the leader, **followers answer reads** from their own state machines.',
+        'Every server has applied x←1. To take load off the leader, **followers serve reads** from their own state machines.',
       ),
       {
         targets: highlightEntry(2),
@@ -81,7 +83,7 @@ export const staleFollowerReadOutage = defineOutage({
           [
             t('Yes'),
             t(
-              'They match right now, but a follower learns that an entry is committed only from a later AppendEntries.',
+              'The state machines match right now, but a follower learns that an entry is committed only from a later AppendEntries.',
             ),
           ],
           [
@@ -107,7 +109,7 @@ export const staleFollowerReadOutage = defineOutage({
         [t('“No such key”'), t('commitIndex is 0 after a restart, so S3’s state machine is empty.'), 'right'],
         [
           t('A redirect to S1'),
-          t('Followers answer reads themselves here, and S3 has not heard from a leader since it restarted.'),
+          t('Followers serve reads themselves here, and S3 has not heard from a leader since it restarted.'),
         ],
       ),
       claims: { down: [], stored: { index: 2, term: 1, on: [1, 2, 3] }, data: [[3, 'x', null]] },
@@ -128,7 +130,7 @@ export const staleFollowerReadOutage = defineOutage({
     atMs: 440,
     act: changeSettingsIntervention({ followerReads: 'readIndex' }),
     text: t(
-      'Consul’s fix was to refuse stale reads until a server has heard from a leader. **ReadIndex** goes further: before each read, a follower gets the commit index from the leader and applies its log that far. Thesis §6.4',
+      'Consul’s fix was to refuse stale reads until a server has heard from a leader. **ReadIndex** goes further: before each read, a follower gets the commit index from the leader and applies its log up to that index. Thesis §6.4',
     ),
     question: t('What if followers use ReadIndex?'),
     result: t('With ReadIndex, S3 rejects the read. C1 retries at the leader and **reads the value 1**.'),

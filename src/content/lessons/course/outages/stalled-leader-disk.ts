@@ -17,7 +17,7 @@ import { defineOutage } from './outage.ts'
 export const stalledLeaderDiskOutage = defineOutage({
   id: 'stalled-leader-disk',
   title: t('A stalled leader disk'),
-  description: t('The leader can no longer write, but its heartbeats keep it in office.'),
+  description: t('The leader can no longer write to disk, but its heartbeats prevent a new election.'),
   thumbnail: 'L1 f1 f1',
   misconception: t('A leader that is sending heartbeats must be healthy.'),
   keywords: listSearchTerms(msg('gray failure, fail-slow, slow disk, hung I/O, liveness')),
@@ -64,7 +64,7 @@ export const stalledLeaderDiskOutage = defineOutage({
     createLessonStep(
       340,
       t(
-        '**S1’s disk stalls** just before a write arrives. S1 holds the entry in memory, waiting to store it before sending it on.',
+        '**S1’s disk stalls** just before a write arrives. S1 holds the entry in memory and will not replicate it until it is on disk.',
       ),
       {
         targets: [...highlightServers(1), ...highlightEntry(2, 1)],
@@ -73,7 +73,7 @@ export const stalledLeaderDiskOutage = defineOutage({
           t('Will CheckQuorum make S1 step down?'),
           [
             t('Yes'),
-            t('The followers still reply to S1’s heartbeats, and CheckQuorum asks for nothing more.'),
+            t('The followers still reply to S1’s heartbeats, which is all that CheckQuorum requires.'),
           ],
           [t('No'), t('CheckQuorum tests the network, not the disk, and S1’s network is fine.'), 'right'],
         ),
@@ -119,12 +119,12 @@ export const stalledLeaderDiskOutage = defineOutage({
     atMs: 800,
     act: crashServer(1),
     text: t(
-      'Turn the stall into a failure that Raft handles. CockroachDB ties its heartbeats to a disk write, and has a **watchdog that kills the process** if a write takes too long. Ours allows half a second.',
+      'The fix is to turn the stall into a failure that Raft handles. CockroachDB ties its heartbeats to a disk write, and has a **watchdog that kills the process** if a write takes too long. Our watchdog’s limit is half a second.',
     ),
     question: t('What if a watchdog kills S1?'),
     result: t('Once S1 is down, **the others elect a leader**, and C1’s retry commits.'),
     cost: t(
-      'Writes still stop until the watchdog fires, and too short a limit kills servers whose disks are merely busy.',
+      'Writes still stop until the watchdog fires, and a limit that is too short kills servers whose disks are merely busy.',
     ),
     targets: [...highlightServers(2, 3), ...highlightEntry(3, 2, 3)],
     claims: { down: [1], terms: { 2: 2, 3: 2 }, committed: 3, replies: ['Done'] },

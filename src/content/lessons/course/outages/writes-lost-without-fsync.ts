@@ -78,7 +78,7 @@ export const writesLostWithoutFsyncOutage = defineOutage({
     createLessonStep(
       1200,
       t(
-        'C1 has been told that x←1 is committed. Each server wrote the entry, but without **fsync**, it is only in the operating system’s page cache, which is shown with hatching.',
+        'C1 has been told that x←1 is committed. Each server wrote the entry, but without **fsync**, the entry is only in the operating system’s page cache (shown with hatching).',
       ),
       {
         targets: highlightEntry(2),
@@ -124,7 +124,7 @@ export const writesLostWithoutFsyncOutage = defineOutage({
           [
             t('No'),
             t(
-              'To refuse, a server would have to know that an entry is missing, and nothing on its disk says so.',
+              'A server would refuse only if it knew that an entry was missing, and nothing on its disk indicates that.',
             ),
           ],
         ),
@@ -134,7 +134,7 @@ export const writesLostWithoutFsyncOutage = defineOutage({
     createLessonStep(
       2500,
       t(
-        'A new leader has reused index 2. C1 reads x and is told that **it does not exist**. Raft’s guarantees assume that a server stores an entry durably before it replies, and these servers did not.',
+        'A new leader has reused index 2. C1 reads x and is told that **the key does not exist**. Raft’s guarantees assume that a server stores an entry durably before it replies, and these servers did not.',
       ),
       {
         targets: highlightEntry(2),
@@ -151,7 +151,9 @@ export const writesLostWithoutFsyncOutage = defineOutage({
     ),
     question: t('What if servers wait for fsync?'),
     result: t('With fsync, **x←1 survives** the same power failure, and C1 reads it back.'),
-    cost: t('Every write now waits for the disks of a majority. Batching lets many writes share one fsync.'),
+    cost: t(
+      'Every write now waits for a majority of the servers to flush it to disk. Batching lets many writes share one fsync.',
+    ),
     targets: highlightEntry(2),
     claims: { stored: { index: 2, term: 1, on: SERVERS }, replies: ['Done', '1'], violations: [] },
   },
