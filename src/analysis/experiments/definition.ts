@@ -72,7 +72,7 @@ export function resolveExperiment(definition: ExperimentDefinition): Experiment 
   if (idle !== undefined)
     throw new InvalidExperimentError(
       t(
-        'The series "{label}" sends no commands, which this metric needs. Turn on steady commands (clientRate).',
+        'The series "{label}" sends no commands, but this metric requires them. Turn on steady commands (clientRate).',
         { label: translateStoredName(idle.label) },
       ),
     )

@@ -55,7 +55,7 @@ const formatPeerVariable = (variable: string, peer: ServerId) => `${variable}[${
 /** Returns the servers that agreed, and their number in each set of voters, as values for a message. */
 function formatQuorum({ agreed, sets }: QuorumCount) {
   const [first = '', second] = sets.map(({ count, needed }) =>
-    t('{count} of {needed} needed', { count, needed }),
+    t('{count} so far, {needed} needed', { count, needed }),
   )
   return {
     servers: formatNodeList(agreed) || tInContext('empty list of servers', 'nobody'),
@@ -296,7 +296,7 @@ const DESCRIPTIONS: { readonly [Id in RuleId]: (values: RuleValues[Id]) => Descr
     retained === 0
       ? t('compact {entries}', { entries: formatEntryRange(first, last) })
       : t(
-          'snapshot through index {index}, and retain the last {count, plural, one {entry} other {# entries}} in the log',
+          'take a snapshot through index {index} and retain the last {count, plural, one {entry} other {# entries}} in the log',
           { index: last, count: retained },
         ),
   ],
@@ -311,7 +311,7 @@ const DESCRIPTIONS: { readonly [Id in RuleId]: (values: RuleValues[Id]) => Descr
   'installSnapshot.term': (terms) => [compareTerms(terms), { effect: t('reject the chunk') }],
   'installSnapshot.stale': ({ lastIncludedIndex, commitIndex }) => [
     compare('lastIncludedIndex', lastIncludedIndex, 'commitIndex', commitIndex),
-    { effect: t('reply without installing it'), broken: t('accept it anyway') },
+    { effect: t('reply without installing the snapshot'), broken: t('accept it anyway') },
   ],
   'installSnapshot.chunk': ({ offset, received, total }) => [
     t('offset {offset}, {received} of {total} bytes received', { offset, received, total }),
@@ -409,7 +409,10 @@ const DESCRIPTIONS: { readonly [Id in RuleId]: (values: RuleValues[Id]) => Descr
       : t('stop pipelining to {peer}', { peer: name(peer) }),
   ],
   'pipeline.limit': ({ peer, inFlight }) => [
-    t('{count} in flight to {peer}', { count: inFlight, peer: name(peer) }),
+    t('{count, plural, one {# request} other {# requests}} in flight to {peer}', {
+      count: inFlight,
+      peer: name(peer),
+    }),
     t('wait for a reply'),
   ],
 
@@ -445,7 +448,7 @@ const DESCRIPTIONS: { readonly [Id in RuleId]: (values: RuleValues[Id]) => Descr
   ],
   'membership.promoteLearner': ({ peer, matchIndex, needed, isResponsive }) => [
     isResponsive
-      ? t('matchIndex {matchIndex}, at least {needed} needed', { matchIndex, needed })
+      ? t('matchIndex is {matchIndex} and must be at least {needed}', { matchIndex, needed })
       : t('no recent reply from {peer}', { peer: name(peer) }),
     { effect: t('make {peer} a voter', { peer: name(peer) }) },
   ],

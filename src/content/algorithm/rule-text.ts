@@ -68,7 +68,7 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
   'server.apply': rule(t('Apply entries in order once they are committed.'), '§5.3', {
     without: 'apply-uncommitted',
   }),
-  'server.persist': rule(t('Wait for the disk before relying on a write.'), 'Fig. 2', {
+  'server.persist': rule(t('Flush a write to disk before relying on it.'), 'Fig. 2', {
     without: 'reply-before-fsync',
   }),
   'server.restart': rule(t('Restart with the saved term, vote and log.'), 'Fig. 2', {
@@ -82,11 +82,11 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
     t('Reset the election timer on hearing from the leader or granting a vote.'),
     '§5.2',
   ),
-  'follower.timeout': rule(t('If the timer expires, run for election.'), '§5.2'),
+  'follower.timeout': rule(t('If the timer expires, start an election.'), '§5.2'),
   'follower.redirect': rule(t('Redirect clients to the leader.'), '§8'),
 
   'candidate.start': rule(
-    t('Start a new term, vote for yourself, reset the timer and send RequestVote to all.'),
+    t('Start a new term, vote for yourself, reset the timer and send RequestVote to all other servers.'),
     '§5.2',
     {
       without: 'keep-old-votes',
@@ -96,7 +96,7 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
     without: 'count-minority',
   }),
   'candidate.yield': rule(t('On hearing from this term’s leader, follow it.'), '§5.2'),
-  'candidate.timeout': rule(t('If the timer expires again, start over.'), '§5.2'),
+  'candidate.timeout': rule(t('If the timer expires again, start a new election.'), '§5.2'),
 
   'leader.initialize': rule(t('Once elected, reset nextIndex and matchIndex.'), '§5.3'),
   'leader.noOp': rule(t('Once elected, append a no-op entry.'), '§8', { isEnabled: ({ noOp }) => noOp }),
@@ -114,7 +114,7 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
 
   'snapshot.take': rule(t('Replace the applied entries with a snapshot.'), '§7', SNAPSHOTS),
   'snapshot.send': rule(t('Send the snapshot to a follower that needs compacted entries.'), '§7', SNAPSHOTS),
-  'snapshot.resume': rule(t('Once the follower has it, resume sending entries.'), '§7', SNAPSHOTS),
+  'snapshot.resume': rule(t('Once the follower has the snapshot, resume sending entries.'), '§7', SNAPSHOTS),
 
   'installSnapshot.term': rule(t('1. Reject a snapshot from an older term.'), '§5.1', SNAPSHOTS),
   'installSnapshot.stale': rule(t('Ignore a snapshot that has nothing new.'), '§7', {
@@ -122,15 +122,23 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
     without: 'accept-stale-snapshot',
   }),
   'installSnapshot.chunk': rule(t('2–4. Store chunks until the last one arrives.'), '§7', SNAPSHOTS),
-  'installSnapshot.keepLog': rule(t('6. If the log matches, keep the later entries.'), '§7', {
-    ...SNAPSHOTS,
-    without: 'ignore-snapshot-boundary',
-  }),
+  'installSnapshot.keepLog': rule(
+    t('6. If the log matches, keep the entries that follow the snapshot.'),
+    '§7',
+    {
+      ...SNAPSHOTS,
+      without: 'ignore-snapshot-boundary',
+    },
+  ),
   'installSnapshot.discardLog': rule(t('7. Otherwise, discard the whole log.'), '§7', SNAPSHOTS),
   'installSnapshot.load': rule(t('5, 8. Save the snapshot and load its state.'), '§7', SNAPSHOTS),
 
   'preVote.start': rule(t('Ask for pre-votes before starting a new term.'), 'Thesis §9.6', PRE_VOTE),
-  'preVote.leaderContact': rule(t('Refuse while a leader is known to be active.'), 'Thesis §9.6', PRE_VOTE),
+  'preVote.leaderContact': rule(
+    t('Refuse pre-votes while a leader is known to be active.'),
+    'Thesis §9.6',
+    PRE_VOTE,
+  ),
   'preVote.grant': rule(t('Grant a pre-vote if a vote would be granted.'), 'Thesis §9.6', PRE_VOTE),
   'preVote.majority': rule(t('With pre-votes from a majority, start the election.'), 'Thesis §9.6', {
     ...PRE_VOTE,
@@ -148,7 +156,7 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
   ),
 
   'session.open': rule(
-    t('Open a session, evicting the least recently used if there is no room.'),
+    t('Open a session, evicting the least recently used one if there is no room.'),
     'Thesis §6.3',
     SESSIONS,
   ),
@@ -175,13 +183,17 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
   'read.askLeader': rule(t('As a follower, ask the leader for a readIndex.'), 'Thesis §6.4', {
     isEnabled: ({ followerReads }) => followerReads === 'readIndex',
   }),
-  'read.followerAnswer': rule(t('As a follower, answer once the readIndex is applied.'), 'Thesis §6.4', {
-    isEnabled: ({ followerReads }) => followerReads !== 'off',
-    without: 'stale-follower-reads',
-  }),
+  'read.followerAnswer': rule(
+    t('As a follower, answer once the log is applied up to the readIndex.'),
+    'Thesis §6.4',
+    {
+      isEnabled: ({ followerReads }) => followerReads !== 'off',
+      without: 'stale-follower-reads',
+    },
+  ),
 
   'batch.collect': rule(t('Collect commands for a short time.'), 'Thesis §10.2.2', BATCHING),
-  'batch.send': rule(t('Then send them together.'), 'Thesis §10.2.2', BATCHING),
+  'batch.send': rule(t('Then send the commands together.'), 'Thesis §10.2.2', BATCHING),
   'pipeline.mode': rule(
     t('Pipeline requests only while the logs are known to match.'),
     'Thesis §10.2.2',
@@ -189,20 +201,31 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
   ),
   'pipeline.limit': rule(t('Wait while the pipeline is full.'), 'Thesis §10.2.2', PIPELINING),
 
-  'membership.oneChange': rule(t('Hold a change until the previous one has finished.'), 'Thesis §4.1'),
-  'membership.ownEntry': rule(t('Hold a change until an entry from this term is committed.'), 'Thesis §4.1', {
-    without: 'change-before-own-entry',
-  }),
-  'membership.overlap': rule(t('Change one server at a time, or use joint consensus.'), '§6', {
+  'membership.oneChange': rule(
+    t('Defer a membership change until the previous one has finished.'),
+    'Thesis §4.1',
+  ),
+  'membership.ownEntry': rule(
+    t('Defer a membership change until an entry from this term is committed.'),
+    'Thesis §4.1',
+    {
+      without: 'change-before-own-entry',
+    },
+  ),
+  'membership.overlap': rule(t('Add or remove one server at a time, or use joint consensus.'), '§6', {
     without: 'jump-between-configurations',
   }),
   'membership.catchUp': rule(t('Let new servers catch up as learners first.'), 'Thesis §4.2.1', CATCH_UP),
   'membership.promote': rule(
-    t('Make them voters once a round of catch-up is fast enough.'),
+    t('Make the learners voters once a round of catch-up is fast enough.'),
     'Thesis §4.2.1',
     CATCH_UP,
   ),
-  'membership.abort': rule(t('Give up if they do not catch up.'), 'Thesis §4.2.1', CATCH_UP),
+  'membership.abort': rule(
+    t('Abort the change if the new servers do not catch up.'),
+    'Thesis §4.2.1',
+    CATCH_UP,
+  ),
   'membership.promoteLearner': rule(t('Promote a learner only if it is keeping up.'), 'Thesis §4.2.1'),
   'membership.force': rule(t('Outside Raft: let an operator replace the configuration.'), '§6', {
     isEnabled: () => false,
@@ -217,7 +240,7 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
   'transfer.rejectCommand': rule(t('Reject commands during the transfer.'), 'Thesis §3.10'),
   'transfer.timeoutNow': rule(t('Send TimeoutNow once the target has the whole log.'), 'Thesis §3.10'),
   'transfer.elect': rule(t('On TimeoutNow, start an election immediately.'), 'Thesis §3.10'),
-  'transfer.abort': rule(t('Give up after an election timeout.'), 'Thesis §3.10'),
+  'transfer.abort': rule(t('Abort the transfer after an election timeout.'), 'Thesis §3.10'),
 }
 
 /** Every rule's ID, in display order. */

@@ -41,7 +41,7 @@ export const COURSE_CHALLENGES: readonly CourseChallenge[] = [
     title: t('Elect S4'),
     task: t('S3 is about to win the first election. Make S4 the leader instead.'),
     hints: [
-      t('The first server to time out usually wins, because it requests votes before the others.'),
+      t('The first server to time out usually wins, because it requests votes before the others do.'),
       t('Select S4 and choose “Time out” before S3’s election timer expires.'),
     ],
   }),
@@ -61,7 +61,7 @@ export const COURSE_CHALLENGES: readonly CourseChallenge[] = [
     title: t('Three terms ahead'),
     task: t('Get one server three terms ahead of a leader that has not stepped down.'),
     hints: [
-      t('A server that cannot reach anyone keeps starting elections, each in a new term.'),
+      t('A server that cannot reach any other server keeps starting elections, each in a new term.'),
       t('Isolate one follower and wait.'),
     ],
   }),
@@ -86,7 +86,9 @@ export const COURSE_CHALLENGES: readonly CourseChallenge[] = [
     ),
     hints: [
       t('To commit an entry, the leader must store it on three of the five servers.'),
-      t('Partition the leader and one follower from the rest, then send the leader a command.'),
+      t(
+        'Create a partition that separates the leader and one follower from the rest, then send the leader a command.',
+      ),
     ],
     settings: LONG_CLIENT_TIMEOUTS,
   }),
@@ -118,12 +120,12 @@ export const COURSE_CHALLENGES: readonly CourseChallenge[] = [
     scenarioName: msg('Build Figure 8'),
     title: t('Build Figure 8'),
     task: t(
-      'Have a leader get an entry from an earlier term onto three of the five servers without committing it.',
+      'Have a leader replicate an entry from an earlier term until it is on three of the five servers without committing it.',
     ),
     hints: [
       t('Have the leader of term 1 append an entry that reaches only one follower.'),
       t(
-        'Get that server elected again in a later term, and let it replicate the old entry to a third server.',
+        'Get that leader elected again in a later term, and let it replicate the old entry to a third server.',
       ),
     ],
     settings: { ...LONG_CLIENT_TIMEOUTS, noOp: false },
@@ -132,7 +134,7 @@ export const COURSE_CHALLENGES: readonly CourseChallenge[] = [
     id: 'read-the-past',
     scenarioName: msg('Read the past'),
     title: t('Read the past'),
-    task: t('Get a stale read. In this cluster, a leader answers reads without contacting its followers.'),
+    task: t('Cause a stale read. In this cluster, a leader answers reads without contacting its followers.'),
     hints: [
       t('An isolated leader does not see what a newer leader commits.'),
       t(

@@ -146,7 +146,9 @@ export const DEFAULT_EXPERIMENT: BuiltInExperiment = {
   ...FAILOVER,
   id: 'random-timeouts',
   title: msg('Why are election timeouts random?'),
-  finding: t('With a narrow range, servers time out together and split the vote, often many times in a row.'),
+  finding: t(
+    'With a narrow timeout range, servers time out at nearly the same time and split the vote, often many times in a row.',
+  ),
   vary: [155, 175, 200, 300].map((max) => figure16Variation(150, max)),
 }
 
@@ -157,7 +159,9 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
     ...FAILOVER,
     id: 'figure-16',
     title: msg('Figure 16: replacing a crashed leader'),
-    finding: t('More randomness ends split votes sooner, and shorter timeouts detect the crash sooner.'),
+    finding: t(
+      'More randomness ends split votes sooner, and shorter timeouts let followers detect the crash sooner.',
+    ),
     vary: [
       ...[150, 151, 155, 175, 200, 300].map((max) => figure16Variation(150, max)),
       ...[12, 25, 50, 100].map((min) => figure16Variation(min, 2 * min)),
@@ -238,7 +242,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
     id: 'leader-placement',
     title: msg('Which region should the leader be in?'),
     finding: t(
-      'A command needs a round trip to the leader, and another from the leader to its nearest follower.',
+      'A command needs one round trip between the client and the leader, and another between the leader and its nearest follower.',
     ),
     scenario: THREE_REGIONS,
     metric: 'commit-latency',

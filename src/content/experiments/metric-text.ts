@@ -21,7 +21,7 @@ export const METRIC_TEXT: Readonly<Record<MetricId, MetricText>> = {
   elections: {
     name: t('Number of elections'),
     definition: t(
-      'The number of elections that start before the time limit. Rival candidates in one term count once.',
+      'The number of elections that start before the time limit. Competing candidacies in the same term count as one election.',
     ),
   },
   'commit-latency': {

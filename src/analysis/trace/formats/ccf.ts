@@ -15,7 +15,7 @@ export class CcfTraceReader implements TraceLineReader {
     const state = event?.inside('state')
     const node = state?.text('nodeid')
     if (event === undefined || state === undefined || node === undefined)
-      return { why: t('The line has no state.') }
+      return { why: t('The line has no server state.') }
     const packet = event.inside('packet')
     const [term, lastIndex] = [state.number('currentview'), state.number('lastidx')]
     const name = event.text('function') ?? ''

@@ -14,7 +14,9 @@ export class EtcdStateTraceReader implements TraceLineReader {
     const state = event?.inside('state')
     const node = event?.text('nid')
     if (event === undefined || state === undefined || node === undefined)
-      return line.text('tag') === 'trace' || !line.has('level') ? { why: t('The line has no state.') } : null
+      return line.text('tag') === 'trace' || !line.has('level')
+        ? { why: t('The line has no server state.') }
+        : null
     const [term, commit] = [state.number('term'), state.number('commit')]
     const [role, vote] = [event.text('role'), state.text('vote')]
     const kind = eventKindOf(event.text('name') ?? '')

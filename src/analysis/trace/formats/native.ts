@@ -37,13 +37,13 @@ export class NativeTraceReader implements TraceLineReader {
     const fields = new JsonFieldReader(object)
     const node = fields.text('node')
     const name = fields.text('event')
-    if (node === undefined) return { why: t('The line has no "node".') }
-    if (name === undefined) return { why: t('The line has no "event".') }
+    if (node === undefined) return { why: t('The line has no "node" field.') }
+    if (name === undefined) return { why: t('The line has no "event" field.') }
     const event = EVENT_KINDS.get(name.toLowerCase())
     if (event === undefined && !['term', 'role', 'commit', 'log'].some((field) => fields.has(field)))
       return { why: t('The event "{event}" is unknown.', { event: name.slice(0, 40) }) }
     if (event === 'apply' && fields.number('index') === undefined)
-      return { why: t('The line has no "index".') }
+      return { why: t('The line has no "index" field.') }
     const hasMessage = event === 'send' || event === 'recv'
     const reply = event === 'recv' ? fields.get('reply') : undefined
     return {

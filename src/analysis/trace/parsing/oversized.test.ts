@@ -21,5 +21,5 @@ test('lines that name more than 100 servers are reported as unreadable', () => {
     Array.from({ length: 101 }, (_, i) => JSON.stringify({ node: i + 1, event: 'state', term: 1 })),
   )
   expect(names).toHaveLength(100)
-  expect(unreadable).toEqual([{ line: 101, why: 'A trace can name at most 100 servers.' }])
+  expect(unreadable).toEqual([{ line: 101, why: 'A trace can include at most 100 servers.' }])
 })

@@ -90,9 +90,12 @@ async function* expandIfGzip({ open }: TraceByteSource, maxBytes: number): Async
     }
     if (size <= maxBytes) return output.splice(0)
     throw new ReadStopped(
-      t('Reading stopped because the file expands to more than {limit, number} MB. Decompress it first.', {
-        limit: maxBytes / 1e6,
-      }),
+      t(
+        'Reading stopped because the file expands to more than {limit, number} MB. Decompress the file and try again.',
+        {
+          limit: maxBytes / 1e6,
+        },
+      ),
     )
   }
   let isGzip: boolean | undefined

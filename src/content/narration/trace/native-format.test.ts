@@ -122,7 +122,7 @@ test('an unreadable line is reported, and the rest is read', () => {
   const { unreadable, events } = read([START[0], ...bad, WRONG].join('\n'))
   expect(events).toHaveLength(2)
   expect(unreadable.map(({ line }) => line)).toEqual([2, 3, 4, 5, 7])
-  expect(unreadable[2]?.why).toBe('The line has no "node".')
+  expect(unreadable[2]?.why).toBe('The line has no "node" field.')
   expect(unreadable[3]?.why).toBe('The event "sleep" is unknown.')
 })
 

@@ -94,7 +94,7 @@ test('10,000 servers get a verdict on the first 100', () => {
   )
   const report = reportOnTrace(lines)
   expect(report).toMatchObject({ servers: 100, problems: [{ rule: 'ElectionSafety', line: 2 }] })
-  expect(report.unreadable[0]).toEqual({ line: 101, why: 'A trace can name at most 100 servers.' })
+  expect(report.unreadable[0]).toEqual({ line: 101, why: 'A trace can include at most 100 servers.' })
 })
 
 test('10,000 peers get a verdict that is not an all-clear', () => {

@@ -36,7 +36,7 @@ export const staleReadLesson: Lesson = {
       '**Linearizability** requires a read to reflect every write that completed before the read began. A deposed leader that answers reads on its own can violate this guarantee.',
     ),
     t('With **ReadIndex**, the leader first confirms with a majority that it is still the leader.'),
-    t('A **lease** saves that round trip, but is safe only if clock drift is bounded.'),
+    t('A **lease** avoids the round trip to the followers, but is safe only if clock drift is bounded.'),
     t('Either way, a new leader must commit an entry from its own term before it answers any read.'),
   ],
   scenes: [
@@ -120,7 +120,7 @@ export const staleReadLesson: Lesson = {
       createLessonStep(
         993,
         t(
-          'C1 timed out and asked S2. **A majority confirmed** that S2 is the leader, and S2 had applied its log up to the read index, so it returned 2. A new leader has one more duty, which we will come to shortly.',
+          'C1 timed out and asked S2. **A majority confirmed** that S2 is the leader, and S2 had applied its log up to the read index, so S2 returned 2. A new leader has one more duty, which we will come to shortly.',
         ),
         {
           targets: highlightServers(2),
@@ -212,7 +212,7 @@ export const staleReadLesson: Lesson = {
           rules: ['leader.noOp'],
           question: multipleChoiceQuestion(
             t(
-              'If a majority confirmed S2 as the leader, could it safely answer a read from its current state?',
+              'If a majority confirmed S2 as the leader, could S2 safely answer a read from its current state?',
             ),
             [
               t('Yes'),
@@ -223,7 +223,7 @@ export const staleReadLesson: Lesson = {
             [
               t('No'),
               t(
-                'Its commitIndex is behind, so its state machine is missing a write that C1 knows has completed.',
+                'S2’s commitIndex is behind, so its state machine is missing a write that C1 knows has completed.',
               ),
               'right',
             ],

@@ -44,7 +44,7 @@ export const duplicateCommandLesson: Lesson = {
   recap: [
     t('A retry can put the same command in the log twice.'),
     t(
-      'In a **session**, each command has a **serial number**. The state machine applies each number only once and answers a duplicate with the saved reply.',
+      'In a **session**, each command has a **serial number**. The state machine applies each numbered command only once and answers a duplicate with the saved reply.',
     ),
     t(
       'Once a session has expired, its commands are rejected, because duplicates could no longer be detected.',
@@ -113,7 +113,7 @@ export const duplicateCommandLesson: Lesson = {
       createLessonStep(
         395,
         t(
-          'This time, C1 first opens a **session** with entry 1, and gives each command a unique **serial number**. The session records which numbers have been applied, along with their replies. §8',
+          'This time, C1 first opens a **session** with entry 1, and gives each command a unique **serial number**. The session records which commands have been applied, along with their replies. §8',
         ),
         {
           targets: [...highlightEntry(1), ...highlightEntry(2), ...highlightEntry(3)],
@@ -121,7 +121,7 @@ export const duplicateCommandLesson: Lesson = {
           rules: ['session.open'],
           teaches: ['session', 'serial number'],
           question: multipleChoiceQuestion(
-            t('Where does this record have to be kept?'),
+            t('Where does the session record have to be kept?'),
             [
               t('In the leader’s memory only'),
               t(
@@ -190,13 +190,13 @@ export const duplicateCommandLesson: Lesson = {
             [
               t('Yes'),
               t(
-                'It happens to be a new command, but the servers cannot know that. The record that would tell them is gone.',
+                'This happens to be a new command, but the servers cannot know that. The record that would tell them is gone.',
               ),
             ],
             [
               t('No'),
               t(
-                'Without the session, they cannot tell a new command from a retry, so they would risk applying it twice.',
+                'Without the session, the servers cannot tell a new command from a retry, so they would risk applying a command twice.',
               ),
               'right',
             ],

@@ -39,7 +39,9 @@ export const isMyRequestLostLesson: Lesson = {
   misconception: t('No reply means that nothing happened.'),
   keywords: listSearchTerms(msg('client interaction, failover, leader discovery, at-least-once, NotLeader')),
   recap: [
-    t('A command survives a leader’s crash if it was committed. Otherwise, it may or may not survive.'),
+    t(
+      'A command survives a leader’s crash if the command was committed. Otherwise, it may or may not survive.',
+    ),
     t('A client that times out cannot tell what happened, so it **retries** at another server.'),
     t('A follower **redirects** the client to the leader, if it knows of one.'),
   ],
@@ -87,9 +89,7 @@ export const isMyRequestLostLesson: Lesson = {
             ],
             [
               t('Report that the write failed'),
-              t(
-                'C1 cannot see the logs. For all it knows, the command was committed and only the reply was lost.',
-              ),
+              t('C1 cannot see the logs. The command may have been committed, with only the reply lost.'),
             ],
           ),
           claims: { leaders: [2], down: [1], data: [[2, 'x', null]], replies: ['waiting'] },
@@ -145,7 +145,7 @@ export const isMyRequestLostLesson: Lesson = {
             [
               t('No'),
               t(
-                'The followers do not need to know that it is committed. Storing it is enough to keep a candidate without it from winning.',
+                'The followers do not need to know that the entry is committed. Because they store it, a candidate that lacks it cannot win.',
               ),
             ],
           ),
@@ -178,7 +178,7 @@ export const isMyRequestLostLesson: Lesson = {
       createLessonStep(
         535,
         t(
-          'C1 finally has its reply, but x←5 is now **in the log twice**, at indexes 2 and 4. That does no harm here. The next lesson shows when it does.',
+          'C1 finally has its reply, but x←5 is now **in the log twice**, at indexes 2 and 4. That does no harm here. The next lesson shows when it causes a problem.',
         ),
         {
           targets: [...highlightEntry(2), ...highlightEntry(4)],

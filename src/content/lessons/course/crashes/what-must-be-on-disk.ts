@@ -36,7 +36,7 @@ export const whatMustBeOnDiskLesson: Lesson = {
   keywords: listSearchTerms(msg('Figure 2, persistence, durability, crash recovery, write-ahead log, WAL')),
   recap: [
     t(
-      'The **persistent state** is currentTerm, votedFor and the log. A server writes it to stable storage before it replies to an RPC.',
+      'The **persistent state** is currentTerm, votedFor and the log. A server writes this state to stable storage before it replies to an RPC.',
     ),
     t(
       'Everything else, including commitIndex and lastApplied, is **volatile state** that can be rebuilt after a restart.',
@@ -74,7 +74,7 @@ export const whatMustBeOnDiskLesson: Lesson = {
             [
               t('Grant it, since S1 is unreachable'),
               t(
-                'Losing contact with S1 does not cancel the vote. S1 is still the leader of term 1, so S2 would be a second one.',
+                'Losing contact with S1 does not cancel the vote. S1 is still the leader of term 1, so S2 would become a second leader.',
               ),
             ],
             [
@@ -136,7 +136,7 @@ export const whatMustBeOnDiskLesson: Lesson = {
       createLessonStep(
         231,
         t(
-          'In this new run, S2 has just restarted with its term, vote and log. But commitIndex and lastApplied are **volatile state**: both are back at 0, and its state machine is empty.',
+          'In this new run, S2 has just restarted with its term, vote and log intact. But commitIndex and lastApplied are **volatile state**: both are back at 0, and its state machine is empty.',
         ),
         {
           targets: highlightServers(2),
