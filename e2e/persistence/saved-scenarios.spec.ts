@@ -476,7 +476,7 @@ test.describe('a file', () => {
   const unmatched = { whitewater: 1, seed: 1, servers: 2, initial: [disk('1'), disk('2')] }
 
   const INVALID_FILES = [
-    ['binary data', Buffer.from([0x89, 0x50, 0x4e, 0x47, 0]), /not a scenario: it is not JSON/],
+    ['binary data', Buffer.from([0x89, 0x50, 0x4e, 0x47, 0]), /not a scenario: it is not valid JSON/],
     ['unrelated JSON', '{"name":"package"}', /its first field should be "whitewater": 1/],
     ['a newer version', '{"whitewater":2}', /from a newer version of Whitewater/],
     [

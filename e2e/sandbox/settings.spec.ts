@@ -22,7 +22,7 @@ test('a heartbeat slower than the election timeout shows a warning, takes effect
   const heartbeat = settings.getByRole('textbox', { name: 'Heartbeat interval' })
   const defaultValue = await heartbeat.inputValue()
   await heartbeat.fill('400')
-  const sentence = 'Heartbeats are sent every 400 ms, but election timeouts start at 150 ms'
+  const sentence = 'Heartbeats are sent every 400 ms, but the shortest election timeout is 150 ms'
   await expect(settings.getByText(sentence)).toBeVisible()
   await heartbeat.press('Enter')
   await expect(settings.getByRole('button', { name: /warning/ })).toBeVisible()

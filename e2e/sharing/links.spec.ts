@@ -35,7 +35,7 @@ for (const [what, fragment, sentence] of [
   ['from a newer version', '#w9.AAAA', VERSION_ERROR],
   ['with an unrelated fragment', '#hello', INVALID_ERROR],
   ['with invalid characters', '#w1.%20%3Cscript%3E!!', INVALID_ERROR],
-  ['of 100 kB', `#w1.${'QUJD'.repeat(25_000)}`, `${INVALID_ERROR} It is too long.`],
+  ['of 100 kB', `#w1.${'QUJD'.repeat(25_000)}`, `${INVALID_ERROR} The link is too long.`],
 ] as const) {
   test(`a link ${what} shows an error and falls back to a fresh cluster`, async ({ page }) => {
     await openApp(page, fragment)

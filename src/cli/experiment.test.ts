@@ -27,5 +27,5 @@ test('the example in the documentation runs and prints one summary per series', 
 test('an invalid file gives an error without a stack trace', () => {
   const { status, stderr } = runOnFile('{')
   expect(status).toBe(2)
-  expect(stderr.trim()).toMatch(/it is not JSON\.$/)
+  expect(stderr.trim()).toMatch(/it is not valid JSON\.$/)
 })

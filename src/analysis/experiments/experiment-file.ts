@@ -100,7 +100,7 @@ function parseJsonObject(text: string) {
   try {
     json = JSON.parse(text)
   } catch {
-    fail(t('This file is not an experiment: it is not JSON.'))
+    fail(t('This file is not an experiment: it is not valid JSON.'))
   }
   return isJsonObject(json) ? json : fail(t('This file is not an experiment: it is not a JSON object.'))
 }

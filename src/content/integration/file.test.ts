@@ -84,8 +84,8 @@ describe('a scenario file', () => {
   })
 
   it.each([
-    ['', 'This file is not a scenario: it is not JSON.'],
-    ['{"whitewater": 1,', 'This file is not a scenario: it is not JSON.'],
+    ['', 'This file is not a scenario: it is not valid JSON.'],
+    ['{"whitewater": 1,', 'This file is not a scenario: it is not valid JSON.'],
     ['[]', 'This file is not a scenario: its first field should be "whitewater": 1.'],
     ['{"seed": 1}', 'This file is not a scenario: its first field should be "whitewater": 1.'],
     [

@@ -64,7 +64,7 @@ describe('a lecture file', () => {
   })
 
   it.each([
-    ['{', 'This file is not a lecture: it is not JSON.'],
+    ['{', 'This file is not a lecture: it is not valid JSON.'],
     ['[]', 'This file is not a lecture.'],
     ['{"whitewaterLecture":3}', 'newer version'],
     ['{"whitewaterLecture":1,"parts":7}', 'parts must be a list.'],

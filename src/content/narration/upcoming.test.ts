@@ -61,15 +61,15 @@ const cases: readonly (readonly [UpcomingEventInfo, string])[] = [
   [{ kind: 'Heartbeat', server: s3, to: [s2, s5] }, 'S3 will send heartbeats to S2 and S5.'],
   [
     { kind: 'Heartbeat', server: s3, to: [s2], mayWaitForDisk: true },
-    'S3 will prepare heartbeats for S2. They may have to wait for its disk.',
+    'S3 will prepare heartbeats for S2. The heartbeats may have to wait for the disk.',
   ],
   [
     { kind: 'Retry', server: s3, peer: s5, mayWaitForDisk: true },
-    'S3 will prepare a retry for S5. It may have to wait for the disk.',
+    'S3 will prepare a retry for S5. The request may have to wait for the disk.',
   ],
   [
     { kind: 'Batch', server: s3, mayWaitForDisk: true },
-    'S3 will prepare a batch of commands. It may have to wait for the disk.',
+    'S3 will prepare a batch of commands. The batch may have to wait for the disk.',
   ],
   [{ kind: 'Retry', server: s3, peer: s5 }, 'S3 will resend its request to S5, which has not replied yet.'],
   [wait('waiting'), 'C1 will stop waiting for S2.'],

@@ -66,7 +66,7 @@ function describeOutlook(event: UpcomingEventInfo, node: string): SentencePart[]
       const values = { node, peers: formatNodeList(event.to) }
       return event.mayWaitForDisk
         ? tSentence(
-            '{node} <b>will prepare heartbeats</b> for {peers}. They may have to wait for its disk.',
+            '{node} <b>will prepare heartbeats</b> for {peers}. The heartbeats may have to wait for the disk.',
             values,
           )
         : tSentence('{node} <b>will send heartbeats</b> to {peers}.', values)
@@ -75,7 +75,7 @@ function describeOutlook(event: UpcomingEventInfo, node: string): SentencePart[]
       const values = { node, peer: formatNodeName(event.peer) }
       return event.mayWaitForDisk
         ? tSentence(
-            '{node} <b>will prepare a retry</b> for {peer}. It may have to wait for the disk.',
+            '{node} <b>will prepare a retry</b> for {peer}. The request may have to wait for the disk.',
             values,
           )
         : tSentence('{node} <b>will resend</b> its request to {peer}, which has not replied yet.', values)
@@ -90,9 +90,12 @@ function describeOutlook(event: UpcomingEventInfo, node: string): SentencePart[]
       return tSentence('{node} <b>will check</b> whether a majority is still replying.', { node })
     case 'Batch':
       return event.mayWaitForDisk
-        ? tSentence('{node} <b>will prepare a batch</b> of commands. It may have to wait for the disk.', {
-            node,
-          })
+        ? tSentence(
+            '{node} <b>will prepare a batch</b> of commands. The batch may have to wait for the disk.',
+            {
+              node,
+            },
+          )
         : tSentence('{node} <b>will send</b> the commands it has collected.', { node })
     case 'TransferEnd':
       return tSentence('{node} <b>will abandon the transfer</b> unless {target} takes over.', {

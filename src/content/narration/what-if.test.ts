@@ -45,10 +45,7 @@ test.for<readonly [string, Partial<ComparedRunOutcome>]>([
   ['S1 remains leader. S2 is in term 4.', { term: { server: S2, inThisRun: 4, inOtherRun: 1 } }],
   ['S1 remains leader. S2 is still in term 1.', { term: { server: S2, inThisRun: 1, inOtherRun: 4 } }],
   ['S1 remains leader. S2 is in term 0.', { term: { server: S2, inThisRun: 0, inOtherRun: 4 } }],
-  [
-    'S1 remains leader. S2 still believes that it is the leader too.',
-    { deposed: { server: S2, knows: false } },
-  ],
+  ['S1 remains leader. S2 still believes that it is the leader.', { deposed: { server: S2, knows: false } }],
   ['S1 remains leader. S2 knows that it is no longer the leader.', { deposed: { server: S2, knows: true } }],
   ['S1 remains leader. S2 is down.', { state: { server: S2, is: 'down' } }],
   ['S1 remains leader. There is no S2.', { state: { server: S2, is: 'missing' } }],
@@ -65,7 +62,7 @@ test.for<readonly [string, Partial<ComparedRunOutcome>]>([
     { last: { server: S2, term: 2 }, leaderLossCause: crashed, leaderlessMicros: 182_400 },
   ],
   [
-    'S2 is leader in term 2, but S1 does not know it.',
+    'S2 is leader in term 2, but S1 does not know that.',
     { last: { server: S2, term: 2 }, isOldLeaderUnaware: true },
   ],
   [

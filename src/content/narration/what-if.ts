@@ -65,8 +65,8 @@ export function describeComparedRunOutcome(outcome: ComparedRunOutcome): readonl
     const gap = describeDuration(Math.abs(lag.delay) as Micros)
     const same =
       lag.delay > 0
-        ? t('The outcome so far is the same, {gap} later.', { gap })
-        : t('The outcome so far is the same, {gap} earlier.', { gap })
+        ? t('The outcome so far is the same, but it comes {gap} later.', { gap })
+        : t('The outcome so far is the same, but it comes {gap} earlier.', { gap })
     return lag.affectsLeader || last === null ? [same, leadership] : [leadership, same]
   }
   // If there was no leader before or after, any other difference makes a better headline.
@@ -103,7 +103,7 @@ function describeMainDifference({
     const server = formatNodeName(deposed.server)
     return deposed.knows
       ? t('{server} knows that it is no longer the leader.', { server })
-      : t('{server} still believes that it is the leader too.', { server })
+      : t('{server} still believes that it is the leader.', { server })
   }
   if (term !== null) {
     const values = { server: formatNodeName(term.server), term: term.inThisRun }
@@ -185,7 +185,10 @@ function describeLeadership({
       : t('{leader} is reelected in term {term}.', values)
   const oldLeader = formatNodeName(first.server)
   if (isOldLeaderUnaware)
-    return t('{leader} is leader in term {term}, but {oldLeader} does not know it.', { ...values, oldLeader })
+    return t('{leader} is leader in term {term}, but {oldLeader} does not know that.', {
+      ...values,
+      oldLeader,
+    })
   if (
     leaderLossCause?.kind === 'TermAdopted' &&
     leaderLossCause.from === last.server &&

@@ -284,7 +284,7 @@ function explainAppend(question: AppendQuestion): PracticeExplanation {
         CONFLICT_RULE,
         passes,
         t(
-          'This is a late duplicate: {follower} already has every entry in it. Nothing conflicts, so {follower} must keep everything after index {index}, which it may have acknowledged already.',
+          'This request is a late duplicate: {follower} already has every entry in it. Nothing conflicts, so {follower} must keep all entries after index {index}, which it may have acknowledged already.',
           { follower, index: prevLogIndex + entries.length },
         ),
       )
@@ -293,7 +293,7 @@ function explainAppend(question: AppendQuestion): PracticeExplanation {
         CONFLICT_RULE,
         passes,
         t(
-          'At index {index}, its entry from term {term} conflicts with the new entry from term {newTerm}. It deletes everything from index {index} on, and then appends the request’s entries.',
+          'At index {index}, the existing entry from term {term} conflicts with the new entry from term {newTerm}. The follower deletes everything from index {index} on, and then appends the request’s entries.',
           { index: next, term: log[prevLogIndex] ?? 0, newTerm: entries[0] ?? 0 },
         ),
       )
@@ -322,7 +322,7 @@ function explainCommit(question: CommitQuestion): PracticeExplanation {
     if (index <= commitIndex)
       return [
         t(
-          'Even counting itself, {leader} knows of no majority that stores an entry at index {index}. It can count only what followers have acknowledged.',
+          'Even counting itself, {leader} does not know of a majority that stores an entry at index {index}. It can count only what followers have acknowledged.',
           { leader, index: commitIndex + 1 },
         ),
       ]
@@ -361,7 +361,7 @@ function explainWinners({ cluster, solution }: WinnersQuestion): PracticeExplana
   return {
     outcome: t('{servers} can win.', { servers: listNames(solution) }),
     rule: t(
-      'Figure 2, RequestVote rule 2: A server votes only for a candidate whose log is at least as up-to-date as its own, comparing last terms and then lengths. A candidate needs a majority of all servers, including any that are down.',
+      'Figure 2, RequestVote rule 2: A server votes only for a candidate whose log is at least as up-to-date as its own, comparing last terms and then lengths. A candidate needs votes from a majority of all servers, including any that are down.',
     ),
     section: '§5.4.1',
     reasons: predictElectionsFromLogs(cluster).map(({ server, up, wins, voters }) => {

@@ -43,7 +43,7 @@ export function parseScenarioFile(text: string): ScenarioValidationResult {
   try {
     json = JSON.parse(text)
   } catch {
-    return failure(t('This file is not a scenario: it is not JSON.'))
+    return failure(t('This file is not a scenario: it is not valid JSON.'))
   }
   return scenarioFromJson(json)
 }

@@ -114,10 +114,11 @@ const isWord = (value: string): boolean =>
   [...value].length <= MAX_WORD_LENGTH && revealInvisibleChars(value) === value
 const key = stringCodec(
   (value) => isWord(value) && value.trim() !== '',
-  (field) => t('{field} must be 1 to {maxLength} visible characters.', { field, maxLength: MAX_WORD_LENGTH }),
+  (field) =>
+    t('{field} must contain 1 to {maxLength} visible characters.', { field, maxLength: MAX_WORD_LENGTH }),
 )
 const value = stringCodec(isWord, (field) =>
-  t('{field} must be at most {maxLength} visible characters.', { field, maxLength: MAX_WORD_LENGTH }),
+  t('{field} must contain at most {maxLength} visible characters.', { field, maxLength: MAX_WORD_LENGTH }),
 )
 
 /** Validates and encodes a key-value command. Keys and values have at most 16 characters. */
@@ -134,7 +135,7 @@ const nodeIdCodec: Codec<NodeId> = {
     Number.isInteger(id) && (id as number) >= 1 && (id as number) <= 16 && id !== 10
       ? null
       : createValidationIssue((field) =>
-          t('{field} must be a server (1 to 9) or a client (11 to 16).', { field }),
+          t('{field} must be a server ID (1 to 9) or a client ID (11 to 16).', { field }),
         ),
 }
 

@@ -146,7 +146,7 @@ export function parseLectureFile(text: string): LectureValidationResult {
   try {
     json = JSON.parse(text)
   } catch {
-    return failure(t('This file is not a lecture: it is not JSON.'))
+    return failure(t('This file is not a lecture: it is not valid JSON.'))
   }
   if (!isJsonObject(json) || typeof json[VERSION_FIELD] !== 'number')
     return failure(t('This file is not a lecture.'))

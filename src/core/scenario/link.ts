@@ -30,7 +30,7 @@ export const encodeScenarioLink = (scenario: Scenario, stateHash: number | null)
 /** Decodes and validates a fragment from `encodeScenarioLink`. Errors are returned, not thrown. */
 export async function decodeScenarioLink(fragment: string): Promise<ScenarioLinkDecodeResult> {
   const payload = await decodeUrlFragment('w', fragment)
-  if (payload === 'too long') return failure('not a scenario', t('It is too long.'))
+  if (payload === 'too long') return failure('not a scenario', t('The link is too long.'))
   if (payload === 'damaged') return failure('not a scenario')
   return typeof payload === 'string' ? failure(payload) : decodePayload(payload)
 }

@@ -55,7 +55,7 @@ test.each([
   ],
   [
     script({ kind: 'Drop', message: { ...message, to: 10 } }),
-    'Script line 1: act.message.to must be a server (1 to 9) or a client (11 to 16).',
+    'Script line 1: act.message.to must be a server ID (1 to 9) or a client ID (11 to 16).',
   ],
   [
     script({ kind: 'Drop', message: { ...message, from: 8 } }),
@@ -67,11 +67,11 @@ test.each([
   ],
   [
     script({ kind: 'Command', server: null, command: { ...put, key: '' } }),
-    'Script line 1: act.command.key must be 1 to 16 visible characters.',
+    'Script line 1: act.command.key must contain 1 to 16 visible characters.',
   ],
   [
     script({ kind: 'Command', server: null, command: { ...put, key: '😀'.repeat(17) } }),
-    'Script line 1: act.command.key must be 1 to 16 visible characters.',
+    'Script line 1: act.command.key must contain 1 to 16 visible characters.',
   ],
   [
     script({ kind: 'Command', server: null, command: { kind: 'Add', key: 'x' } }),
@@ -85,7 +85,7 @@ test.each([
     script({ kind: 'SetLink', from: 1, to: 2, settings: { loss: 1 } }),
     'Script line 1: act.settings.latencyMin is missing.',
   ],
-  [{ initial: [] }, 'initial describes 0 servers, but the cluster has 5.'],
+  [{ initial: [] }, 'The "initial" field describes 0 servers, but the cluster has 5.'],
   [initial({ votedFor: 3 }), 'Initial state of S1: There is no S3 in a cluster of 2.'],
   [initial({ currentTerm: 0, votedFor: 1 }), 'Initial state of S1: There are no votes in term 0.'],
   [
@@ -116,7 +116,7 @@ test.each([' ', '\u200b', 'x\u200d', 'x\u200by', '\u3164', '\u2800', '\ufeffx', 
   'rejects the key %j, which has invisible characters',
   (key) => {
     const changed = script({ kind: 'Command', server: null, command: { ...put, key } })
-    const sentence = 'Script line 1: act.command.key must be 1 to 16 visible characters.'
+    const sentence = 'Script line 1: act.command.key must contain 1 to 16 visible characters.'
     expect(validateScenario({ ...DEFAULT_SCENARIO, ...changed })).toEqual({ ok: false, sentence })
   },
 )

@@ -52,7 +52,7 @@ function checkInitialState(initial: readonly InitialServerState[] | null, server
   if (initial === null) return null
   if (initial.length !== servers)
     return t(
-      'initial describes {count, plural, one {# server} other {# servers}}, but the cluster has {servers}.',
+      'The "initial" field describes {count, plural, one {# server} other {# servers}}, but the cluster has {servers}.',
       { count: initial.length, servers },
     )
   for (const [i, server] of initial.entries()) {
@@ -80,7 +80,7 @@ function checkVolatileState(initial: readonly InitialServerState[]): string | nu
     const term = log[commitIndex - 1]?.term
     if (term === undefined || !isMajority((other) => other.log[commitIndex - 1]?.term === term))
       return t(
-        '{server} cannot start with commitIndex {commitIndex} unless that entry is in its own log and on a majority of the servers.',
+        '{server} cannot start with commitIndex {commitIndex} unless the entry at that index is in its own log and on a majority of the servers.',
         { server: `S${i + 1}`, commitIndex },
       )
   }
@@ -188,7 +188,7 @@ function checkSiteLayout({ sites, latencies }: SiteLayout): string | null {
   const duplicate = names.find((name, i) => names.indexOf(name) !== i)
   if (duplicate !== undefined) return t('Two sites are named "{name}".', { name: duplicate })
   if (latencies.length !== names.length || latencies.some((row) => row.length !== names.length))
-    return t('latencies must have one row and one column for each site, and there are {count}.', {
+    return t('The "latencies" field must have one row and one column for each site ({count} in total).', {
       count: names.length,
     })
   for (const [i, row] of latencies.entries()) {

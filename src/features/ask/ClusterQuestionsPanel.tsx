@@ -62,7 +62,7 @@ function ClusterQuestions({ children }: { children?: ReactNode }) {
   if (frame.end !== null)
     return (
       <div className="panel">
-        <p>{t('The run ends here, so there is no future to simulate.')}</p>
+        <p>{t('The run ends here, so there is nothing more to simulate.')}</p>
       </div>
     )
   const entries = listDistinctEntries(frame)

@@ -144,7 +144,7 @@ function BrokenRuleList({ heading, names }: { heading: string; names: string }) 
     <section className="find-unsafe-rules" aria-label={heading}>
       <h3>{heading}</h3>
       {names === '' ? (
-        <p>{t('None, so this cluster should be safe. Use “Break a rule” to change that.')}</p>
+        <p>{t('None, so this cluster should be safe. Use “Break a rule” to introduce a bug.')}</p>
       ) : (
         <ul>
           {first.map((name) => (
@@ -239,7 +239,7 @@ function describeStatus({ kind, tried, found, workers }: ViolationSearchState, a
       return joinSentences(
         t('Searching with {workers, plural, one {# worker} other {# workers}}.', { workers }),
         anyBroken
-          ? t('Nothing found so far. Some rules take a while.')
+          ? t('Nothing found so far. For some rules, the search takes a while.')
           : t('No violation so far. A search cannot prove that there is none.'),
       )
     case 'shrinking':
@@ -258,9 +258,12 @@ function describeStatus({ kind, tried, found, workers }: ViolationSearchState, a
             'Nothing found in {tried}. That does not prove that the cluster is safe. Keep searching, or look for a different violation.',
             { tried: formatStats(tried) },
           )
-        : t('No violation in {tried}. This is not a proof: it covers only the scenarios that were tried.', {
-            tried: formatStats(tried),
-          })
+        : t(
+            'No violation in {tried}. This is not a proof: the result covers only the scenarios that were tried.',
+            {
+              tried: formatStats(tried),
+            },
+          )
     case 'failed':
       return t('The search stopped after {tried} because all workers failed.', { tried: formatStats(tried) })
     default:

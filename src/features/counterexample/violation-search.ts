@@ -348,5 +348,5 @@ const formatIntroduction = (
     describeSearchEffort(stats),
     t('Minimized from {from} to {to, plural, one {# intervention} other {# interventions}}.', { from, to }),
     differences === '' ? '' : t('Differences from your cluster: {differences}.', { differences }),
-    t('The next steps show how it happens.'),
+    t('The next steps show how the violation happens.'),
   )

@@ -36,7 +36,7 @@ function Outages({ done }: { done: readonly string[] }) {
     <>
       <p className="learn-about">
         {t(
-          'Each outage is a simplified model of a publicly reported incident. See what the operators saw and why Raft behaved that way, then compare the same run with and without the remedy.',
+          'Each outage is a simplified model of a publicly reported incident. See what the operators saw and why Raft behaved as it did, then compare the same run with and without the remedy.',
         )}
       </p>
       <Chapter name={t('Outages')} lessons={OUTAGES} done={done} />
@@ -49,7 +49,7 @@ function Challenges({ done, onTry }: { done: readonly string[]; onTry: Props['on
     <>
       <p className="learn-about">
         {t(
-          'Each challenge gives you a cluster and a goal. Use any tool to reach it, and ask for a hint if you get stuck.',
+          'Each challenge gives you a cluster and a goal. Use any tool to reach the goal, and ask for a hint if you get stuck.',
         )}
       </p>
       <div className="learn-cards">
@@ -79,7 +79,7 @@ function Lessons({ done }: { done: readonly string[] }) {
     <>
       <p className="learn-about">
         {t(
-          'Every lesson runs a simulated Raft cluster. Predict what it will do, watch what happens, and then open it in the simulator to experiment.',
+          'Every lesson runs a simulated Raft cluster. Predict what the cluster will do, watch what happens, and then open it in the simulator to experiment.',
         )}
       </p>
       <CourseSearch />

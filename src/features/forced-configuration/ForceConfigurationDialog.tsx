@@ -122,7 +122,7 @@ function Outcome({ frame, survivors, preview: { source, lost } }: OutcomeProps) 
       {lost === null ? (
         <p>
           {tRich(
-            '<b>No committed entry will be lost.</b> The cluster will continue from {server}’s log, which has all of them.',
+            '<b>No committed entry will be lost.</b> The cluster will continue from {server}’s log, which contains every committed entry.',
             { server },
           )}
         </p>

@@ -57,7 +57,7 @@ export function HandoutSheets({ lecture, parts, fragment, onFigureSettled }: Pro
       {questionSteps.length > 0 && (
         <section className="handout-worksheet">
           <h2>{t('Questions')}</h2>
-          <p>{t('Answer these before you read on. The numbers refer to the steps that follow.')}</p>
+          <p>{t('Answer these questions before you read on. The numbers refer to the steps that follow.')}</p>
           <ol>
             {questionSteps.map(({ number, captured }, i) => (
               <PrintedStep

@@ -125,40 +125,43 @@ export function describeTraceFinding<Rule extends TraceRuleId>(
 const addState = (name: string, field: string) =>
   [
     t('The trace does not record {name}.', { name }),
-    t('Add “{field}” to the lines on which it changes.', { field }),
+    t('Add “{field}” to each line on which the value changes.', { field }),
   ] as const
 const addField = (...names: string[]) =>
   [
     t('Some messages have no recognizable {field}.', { field: formatList(names, 'disjunction') }),
-    t('Add it to “msg”, or map your name for it under “fields”.'),
+    t('Add the field to “msg”, or map your name for it under “fields”.'),
   ] as const
 
 const MISSING_EVIDENCE_TEXT: Readonly<Record<MissingEvidence, readonly [reason: string, hint: string]>> = {
   term: addState('currentTerm', 'term'),
   vote: [
     t('The trace does not record {name}.', { name: 'votedFor' }),
-    t('Add “vote”, with the same server names as in “node”.'),
+    t('Add a “vote” field that uses the same server names as “node”.'),
   ],
   role: [
     t('The trace does not show a recognizable role.'),
-    t('Add “role”, or map your names under “roles”.'),
+    t('Add a “role” field, or map your role names under “roles”.'),
   ],
   commit: addState('commitIndex', 'commit'),
   log: [
     t('The trace does not show the log.'),
-    t('Add “log”, and add “snap” if your servers take snapshots.'),
+    t('Add a “log” field, and also a “snap” field if your servers take snapshots.'),
   ],
-  peer: [t('Some messages do not name the other server.'), t('Add “peer” to every “send” and “recv” line.')],
+  peer: [
+    t('Some messages do not name the other server.'),
+    t('Add a “peer” field to every “send” and “recv” line.'),
+  ],
   messageTerm: addField('term'),
   entryId: addField('prevLogIndex', 'lastLogIndex'),
   entries: [
     t('Some entries, or their terms, are not recognizable.'),
-    t('Give each entry a nonzero “term”, and map your name for the list under “fields”.'),
+    t('Give each entry a nonzero “term”, and map your name for the list of entries under “fields”.'),
   ],
   leaderCommit: addField('leaderCommit'),
   accepted: [
     t('The outcome of some requests is unknown.'),
-    t('Add “reply”, or map its outcome to success or voteGranted under “fields”.'),
+    t('Add a “reply” field, or map the reply’s outcome field to success or voteGranted under “fields”.'),
   ],
   isAfterHandling: [
     t('The lines show the state from before each message was handled.'),
@@ -166,28 +169,28 @@ const MISSING_EVIDENCE_TEXT: Readonly<Record<MissingEvidence, readonly [reason: 
   ],
   previousLine: [
     t('The state before some lines is unknown, because lines are missing or the trace begins there.'),
-    t('Begin with a “start” line for each server, and record every return path of every handler.'),
+    t('Begin with a “start” line for each server, and write a line on every return path of every handler.'),
   ],
   messageType: [
     t('Some messages are missing or were not understood.'),
-    t('Record every RPC, and map your names for them under “types”.'),
+    t('Record every RPC, and map your RPC names under “types”.'),
   ],
   members: [
     t('The voters are unknown or are changing.'),
-    t('Add “members” to the lines on which the configuration changes.'),
+    t('Add a “members” field to each line on which the configuration changes.'),
   ],
   otherServers: [
     t('Some servers’ votes or logs are not in the trace.'),
-    t('Include the lines of every server, with --merge if they are in several files.'),
+    t('Include the lines from every server. Use --merge if they are in several files.'),
   ],
   applies: [
     t('The trace has no “apply” lines, though entries were committed.'),
-    t('Add these lines. If your program already has code that writes them, it never applied an entry.'),
+    t('Add these lines. If your program already has code that writes them, then it never applied an entry.'),
   ],
-  order: [t('The order of lines from different servers is unknown.'), t('Add “t” to every line.')],
+  order: [t('The order of lines from different servers is unknown.'), t('Add a “t” field to every line.')],
   heartbeats: [
     t('The heartbeat interval cannot be measured.'),
-    t('Add “t” to every line, and record heartbeats too.'),
+    t('Add a “t” field to every line, and record heartbeats too.'),
   ],
 }
 

@@ -45,7 +45,7 @@ const BREAKABLE_ROWS_WITHOUT_SOURCE: readonly (Omit<BooleanSettingDefinition, 'r
     number: 35,
     label: t('Commit old entries by counting'),
     about: t(
-      'A leader commits an entry from an earlier term once a majority has it. A later leader can still erase it (Figure 8).',
+      'A leader commits an entry from an earlier term once a majority has it. A later leader can still erase that entry (Figure 8).',
     ),
   },
   {
@@ -63,7 +63,7 @@ const BREAKABLE_ROWS_WITHOUT_SOURCE: readonly (Omit<BooleanSettingDefinition, 'r
     number: 37,
     label: t('Skip the consistency check'),
     about: t(
-      'A follower appends entries without checking the one before them. Two logs can then differ in the middle.',
+      'A follower appends entries without checking the preceding entry. Two logs can then differ in the middle.',
     ),
   },
   {
@@ -72,7 +72,7 @@ const BREAKABLE_ROWS_WITHOUT_SOURCE: readonly (Omit<BooleanSettingDefinition, 'r
     number: 38,
     label: t('Count a minority as a majority'),
     about: t(
-      'One server fewer than a majority is enough. Two disjoint groups can each elect a leader and commit entries.',
+      'A quorum is one server fewer than a majority. Two disjoint groups can each elect a leader and commit entries.',
     ),
   },
   {
@@ -107,7 +107,9 @@ const BREAKABLE_ROWS_WITHOUT_SOURCE: readonly (Omit<BooleanSettingDefinition, 'r
     key: 'acceptStaleSnapshot',
     number: 42,
     label: t('Accept a stale snapshot'),
-    about: t('A delayed snapshot rolls a follower back. It loses entries that it has already acknowledged.'),
+    about: t(
+      'A delayed snapshot rolls a follower back. The follower loses entries that it has already acknowledged.',
+    ),
   },
   {
     ...broken,
@@ -346,7 +348,9 @@ export const SETTING_DEFINITIONS: readonly SettingDefinition[] = [
     step: 1,
     label: t('Snapshot threshold'),
     group: msg('Log compaction'),
-    about: t('A server replaces its applied entries with a snapshot when it has this many; 0 means never.'),
+    about: t(
+      'A server replaces its applied entries with a snapshot once it has this many of them; 0 turns snapshots off.',
+    ),
     rule: '§7',
   },
   {
@@ -409,7 +413,7 @@ export const SETTING_DEFINITIONS: readonly SettingDefinition[] = [
     number: 23,
     label: t('New servers catch up first'),
     group: msg('Membership'),
-    about: t('New servers receive the log before they can vote.'),
+    about: t('New servers catch up on the log before they can vote.'),
     rule: 'Thesis §4.2.1',
   },
   {
@@ -431,7 +435,7 @@ export const SETTING_DEFINITIONS: readonly SettingDefinition[] = [
     step: 1,
     label: t('Session limit'),
     group: msg('Sessions'),
-    about: t('Above this limit, the least recently used session expires.'),
+    about: t('When the number of sessions exceeds this limit, the least recently used one expires.'),
     rule: 'Thesis §6.3',
   },
   {
@@ -512,7 +516,7 @@ export const SETTING_DEFINITIONS: readonly SettingDefinition[] = [
     number: 30,
     label: t('Leaders write in parallel'),
     group: msg('Disks'),
-    about: t('A leader sends entries out while its own disk is still writing them.'),
+    about: t('A leader sends entries to followers while it is still writing them to its own disk.'),
     rule: 'Thesis §10.2.1',
   },
   {

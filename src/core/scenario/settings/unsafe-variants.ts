@@ -45,7 +45,7 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     key: 'changeAfterOwnEntry',
     label: t('Change members before the first commit'),
     about: t(
-      'A new leader’s change and an older one can rely on majorities that do not overlap (found in 2015).',
+      'A new leader’s membership change and an earlier one can rely on majorities that do not overlap (a bug found in 2015).',
     ),
     rule: 'Thesis §4.1',
     unsafeSettings: { membership: 'single', changeAfterOwnEntry: false },
@@ -67,7 +67,7 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     key: 'followerReads',
     label: t('Stale follower reads'),
     about: t(
-      'A follower serves reads without checking with the leader. If it is behind or cut off, the value can be stale.',
+      'A follower serves reads without checking with the leader. If the follower is behind or cut off, the value can be stale.',
     ),
     rule: 'Thesis §6.4',
     unsafeSettings: { followerReads: 'stale' },
@@ -98,7 +98,7 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     id: 'no-sessions',
     key: 'sessions',
     label: t('No client sessions'),
-    about: t('A command whose reply is lost is retried and can be applied twice.'),
+    about: t('If a reply is lost, the client retries the command, which can then be applied twice.'),
     rule: '§8',
     unsafeSettings: { sessions: false },
     safeSettings: { sessions: true },

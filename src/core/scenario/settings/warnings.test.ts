@@ -45,7 +45,7 @@ test.each([
   [{ batchDelay: 250_000 }, ['clientTimeout', 'batchDelay'], 'batched for 250 ms'],
   [{ parallelWrite: true }, ['diskLatency', 'parallelWrite'], 'writing in parallel has no effect'],
   [{ diskLatency: 55_000 }, ['electionTimeoutMin', 'diskLatency'], 'can take 150 ms'],
-  [{ diskLatency: 50_000 }, ['heartbeatInterval', 'diskLatency'], 'A write takes 50 ms'],
+  [{ diskLatency: 50_000 }, ['heartbeatInterval', 'diskLatency'], 'A disk write takes 50 ms'],
   [{ diskLatency: 41_000 }, ['rpcTimeout', 'latencyMax', 'diskLatency'], 'a reply can take 81 ms'],
   [{ loss: 300_000 }, ['loss'], '30% of all messages are lost'],
   [{ loss: 1_000_000 }, ['loss'], 'Every message is lost'],

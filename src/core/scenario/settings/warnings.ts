@@ -106,7 +106,7 @@ function rangeWarnings(settings: Settings): SettingsWarning[] {
     found.push({
       keys: ['latencyMin', 'latencyMax'],
       sentence: t(
-        'The shortest latency ({min}) is longer than the longest ({max}). Every message takes {min}.',
+        'The shortest latency ({min}) is longer than the longest ({max}). Every message takes {min} to arrive.',
         { min: ms(latencyMin), max: ms(latencyMax) },
       ),
     })
@@ -128,7 +128,7 @@ function electionWarnings(settings: Settings): SettingsWarning[] {
     found.push({
       keys: ['heartbeatInterval', 'electionTimeoutMin'],
       sentence: t(
-        'Heartbeats are sent every {interval}, but election timeouts start at {timeout}. Followers will depose a healthy leader.',
+        'Heartbeats are sent every {interval}, but the shortest election timeout is {timeout}. Followers will depose a healthy leader.',
         { interval: ms(heartbeat), timeout: ms(shortest) },
       ),
     })
@@ -136,7 +136,7 @@ function electionWarnings(settings: Settings): SettingsWarning[] {
     found.push({
       keys: ['heartbeatInterval', 'latencyMax', 'electionTimeoutMin'],
       sentence: t(
-        'Heartbeats can arrive {gap} apart, but election timeouts start at {timeout}. Sometimes a follower will depose a healthy leader.',
+        'Heartbeats can arrive {gap} apart, but the shortest election timeout is {timeout}. Sometimes a follower will depose a healthy leader.',
         { gap: ms(heartbeat + jitter), timeout: ms(shortest) },
       ),
     })
@@ -144,15 +144,18 @@ function electionWarnings(settings: Settings): SettingsWarning[] {
   if (longest - shortest < latency) {
     const cause =
       longest === shortest
-        ? t('All election timeouts are {timeout}, and a message can take {latency}.', {
+        ? t('All election timeouts are {timeout}, and a message can take {latency} to arrive.', {
             timeout: ms(shortest),
             latency: ms(latency),
           })
-        : t('All election timeouts are between {min} and {max}, and a message can take {latency}.', {
-            min: ms(shortest),
-            max: ms(longest),
-            latency: ms(latency),
-          })
+        : t(
+            'All election timeouts are between {min} and {max}, and a message can take {latency} to arrive.',
+            {
+              min: ms(shortest),
+              max: ms(longest),
+              latency: ms(latency),
+            },
+          )
     found.push({
       keys: ['electionTimeoutMin', 'electionTimeoutMax', 'latencyMax'],
       sentence: joinSentences(
@@ -166,7 +169,7 @@ function electionWarnings(settings: Settings): SettingsWarning[] {
     found.push({
       keys: ['latencyMax', 'electionTimeoutMin'],
       sentence: t(
-        'A vote can take {roundTrip} to arrive, but election timeouts start at {timeout}. Elections can time out before they are won.',
+        'A vote can take {roundTrip} to arrive, but the shortest election timeout is {timeout}. Elections can time out before they are won.',
         { roundTrip: ms(round), timeout: ms(shortest) },
       ),
     })
@@ -174,7 +177,7 @@ function electionWarnings(settings: Settings): SettingsWarning[] {
     found.push({
       keys: ['latencyMax', 'electionTimeoutMin'],
       sentence: t(
-        'A round trip can take {roundTrip}. Election timeouts start at {timeout}, but should be several times longer than a round trip (§5.6).',
+        'A round trip can take {roundTrip}. The shortest election timeout is {timeout}, but it should be several times longer than a round trip (§5.6).',
         { roundTrip: ms(round), timeout: ms(shortest) },
       ),
     })
@@ -200,7 +203,7 @@ function timeoutWarnings(settings: Settings, clientLatency: number): SettingsWar
     found.push({
       keys: ['clientTimeout', 'latencyMax'],
       sentence: joinSentences(
-        t('Clients try another server after {timeout}, but a command can take {duration}.', {
+        t('Clients try another server after {timeout}, but a command can take {duration} to complete.', {
           timeout: ms(clientTimeout),
           duration: ms(command),
         }),
@@ -256,34 +259,44 @@ export interface SettingsWarning {
 /** The warning for each injected bug: what can go wrong and how to trigger it. */
 const BROKEN_RULE_TEXT: Readonly<Record<BreakableRule, string>> = {
   voteWithoutComparing: t(
-    'Leader Completeness can be violated. Let a server miss a committed entry, then make it start an election.',
+    'Leader Completeness can be violated. To see this, let a server miss a committed entry, then make it start an election.',
   ),
-  voteTwice: t('Election Safety can be violated. Let two servers start an election at the same time.'),
-  forgetVote: t('Election Safety can be violated. Restart a voter between the requests of two candidates.'),
-  forgetTerm: t('Terms can go backward. Restart a server whose term is above 0.'),
+  voteTwice: t(
+    'Election Safety can be violated. To see this, let two servers start an election at the same time.',
+  ),
+  forgetVote: t(
+    'Election Safety can be violated. To see this, restart a voter between two candidates’ vote requests.',
+  ),
+  forgetTerm: t('Terms can go backward. To see this, restart a server whose term is above 0.'),
   commitOldTerms: t(
-    'Leader Completeness can be violated. Let a reelected leader replicate an old entry to a majority, then let a server that lacks the entry win an election.',
+    'Leader Completeness can be violated. To see this, let a reelected leader replicate an old entry to a majority, then let a server that lacks the entry win an election.',
   ),
-  truncateAlways: t('Stored entries can disappear. Delay an AppendEntries until later ones have arrived.'),
+  truncateAlways: t(
+    'Stored entries can disappear. To see this, delay an AppendEntries until later ones have arrived.',
+  ),
   skipConsistencyCheck: t(
-    'Log Matching can be violated. Give a follower entries that no other server has, then let another leader replicate to it.',
+    'Log Matching can be violated. To see this, give a follower entries that no other server has, then let another leader replicate to that follower.',
   ),
   countMinority: t(
-    'Election Safety can be violated. Partition the cluster and let both sides elect a leader.',
+    'Election Safety can be violated. To see this, partition the cluster and let each side elect a leader.',
   ),
   applyUncommitted: t(
-    'Servers apply entries that can still be lost. Send a command to a leader that is cut off.',
+    'Servers apply entries that can still be lost. To see this, send a command to a leader that is cut off.',
   ),
-  readBeforeOwnEntry: t('Reads can be stale. Ask a new leader for a value before it has committed an entry.'),
+  readBeforeOwnEntry: t(
+    'Reads can be stale. To see this, ask a new leader for a value before it has committed an entry.',
+  ),
   ignoreSnapshotBoundary: t(
-    'Leader Completeness can be violated. Let a server that lacks entries request a vote from one that has only a snapshot.',
+    'Leader Completeness can be violated. To see this, let a server that lacks entries request a vote from one that has only a snapshot.',
   ),
-  acceptStaleSnapshot: t('Commit indexes can go backward. Delay an InstallSnapshot, or let it arrive twice.'),
+  acceptStaleSnapshot: t(
+    'Commit indexes can go backward. To see this, delay an InstallSnapshot or let it arrive twice.',
+  ),
   keepOldVotes: t(
-    'Election Safety can be violated. Cause a split vote, so that a candidate carries some votes into its next election.',
+    'Election Safety can be violated. To see this, cause a split vote, so that a candidate carries some votes into its next election.',
   ),
   ignoreTermsInReplies: t(
-    'Reads that use ReadIndex or a lease can be stale. Cut a leader’s incoming links, but not its outgoing ones, until another leader is elected.',
+    'Reads that use ReadIndex or a lease can be stale. To see this, cut a leader’s incoming links, but not its outgoing ones, until another leader is elected.',
   ),
 }
 
@@ -293,7 +306,7 @@ const UNSAFE_SETTING_TEXT: Partial<Record<keyof Settings, string>> = {
     'All members change at once. The old and the new members can each elect a leader in the same term.',
   ),
   changeAfterOwnEntry: t(
-    'A new leader changes the configuration too early. Its majority might not overlap that of an older change, so committed entries can be lost.',
+    'A new leader changes the configuration too early. The majority for this change might not overlap the majority for an earlier one, so committed entries can be lost.',
   ),
   reads: t(
     'A leader serves reads without checking with the other servers. If it has been deposed or was just elected, it can return stale values.',
@@ -322,7 +335,7 @@ function noEffectNote(key: keyof Settings, { reads, followerReads, snapshotAt }:
   if (isOfReads && reads !== 'readIndex' && reads !== 'lease' && followerReads !== 'readIndex')
     return t('This has no effect unless reads use ReadIndex or a lease.')
   const isOfSnapshots = key === 'ignoreSnapshotBoundary' || key === 'acceptStaleSnapshot'
-  return isOfSnapshots && snapshotAt === 0 ? t('This has no effect while no snapshots are taken.') : ''
+  return isOfSnapshots && snapshotAt === 0 ? t('This has no effect while snapshots are off.') : ''
 }
 
 function leaseSentence(clocks: readonly number[]): string {
@@ -371,18 +384,18 @@ function clientWarnings(settings: Settings): SettingsWarning[] {
   }
   if (!noOp && (reads === 'readIndex' || reads === 'lease')) {
     const sentence = t(
-      'Without a no-op, a new leader does not know which entries are committed. Reads wait for the first command of its term.',
+      'Without a no-op, a new leader does not know which entries are committed. Reads wait until the first command of its term is committed.',
     )
     found.push({ keys: ['noOp', 'reads'], sentence })
   } else if (!noOp && settings.followerReads === 'readIndex') {
     const sentence = t(
-      'Without a no-op, a new leader cannot provide a readIndex. Follower reads wait for the first command of its term.',
+      'Without a no-op, a new leader cannot provide a readIndex. Follower reads wait until the first command of the leader’s term is committed.',
     )
     found.push({ keys: ['noOp', 'followerReads'], sentence })
   }
   if (batchDelay >= clientTimeout) {
     const sentence = t(
-      'Commands are batched for {delay}, but clients time out after {timeout}. They try another server before anything is sent.',
+      'Commands are batched for {delay}, but clients time out after {timeout}. Clients try another server before the batch is sent.',
       { delay: ms(batchDelay), timeout: ms(clientTimeout) },
     )
     found.push({ keys: ['clientTimeout', 'batchDelay'], sentence })
@@ -394,7 +407,7 @@ function diskWarnings(settings: Settings): SettingsWarning[] {
   const { diskLatency, heartbeatInterval, parallelWrite } = settings
   if (diskLatency === 0) {
     const sentence = t(
-      'Writes take no time, so writing in parallel has no effect unless a server has a slower disk.',
+      'Disk writes take no time, so writing in parallel has no effect unless a server has a slower disk.',
     )
     return parallelWrite ? [{ keys: ['diskLatency', 'parallelWrite'], sentence }] : []
   }
@@ -403,14 +416,14 @@ function diskWarnings(settings: Settings): SettingsWarning[] {
   const election = 2 * (diskLatency + Math.max(latencyMin, latencyMax))
   if (election >= electionTimeoutMin) {
     const sentence = t(
-      'Each vote waits {latency} for a disk write, so an election can take {duration}. Election timeouts start at {timeout}, so an election can time out before it is won.',
+      'Each vote waits {latency} for a disk write, so an election can take {duration}. The shortest election timeout is {timeout}, so an election can time out before it is won.',
       { latency: ms(diskLatency), duration: ms(election), timeout: ms(electionTimeoutMin) },
     )
     return [{ keys: ['electionTimeoutMin', 'diskLatency'], sentence }]
   }
   if (diskLatency < heartbeatInterval) return []
   const sentence = t(
-    'A write takes {latency}, but heartbeats are sent every {interval}. Acknowledgments wait for writes, so commits are slow.',
+    'A disk write takes {latency}, but heartbeats are sent every {interval}. Acknowledgments wait for writes, so commits are slow.',
     { latency: ms(diskLatency), interval: ms(heartbeatInterval) },
   )
   return [{ keys: ['heartbeatInterval', 'diskLatency'], sentence }]

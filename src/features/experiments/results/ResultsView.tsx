@@ -53,7 +53,9 @@ export function ResultsView({ definition, onWatch }: Props) {
         </div>
         <p>
           {findUneditedBuiltIn(definition)?.finding ?? describeMetric(definition)}{' '}
-          <span className="experiment-instructions">{t('Every point is a run that you can watch.')}</span>
+          <span className="experiment-instructions">
+            {t('Each point represents a run that you can watch.')}
+          </span>
         </p>
       </div>
       {error !== null && (
@@ -71,7 +73,7 @@ export function ResultsView({ definition, onWatch }: Props) {
       )}
       {isFigure16Setup(definition) && (
         <details className="experiment-notes">
-          <summary>{t('Why our times differ from the paper’s Figure 16')}</summary>
+          <summary>{t('Why these times differ from those in the paper’s Figure 16')}</summary>
           {FIGURE_16_NOTES.map((paragraph) => (
             <p key={paragraph}>{paragraph}</p>
           ))}

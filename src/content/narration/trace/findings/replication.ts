@@ -74,7 +74,7 @@ export const REPLICATION_FINDINGS = {
         }[trigger],
         isHarmless
           ? t(
-              'No leader needed them in this run, but the same code can delete committed entries when requests are reordered.',
+              'No leader needed those entries in this run, but the same code can delete committed entries when requests are reordered.',
             )
           : t('A leader may already have counted this copy toward a majority.'),
       ]
@@ -84,7 +84,7 @@ export const REPLICATION_FINDINGS = {
     name: t('accepted entries are stored'),
     field: 'log',
     hint: t(
-      'Compare each new entry with the log. At the first difference, truncate the log and append the rest.',
+      'Compare each new entry with the log. At the first difference, truncate the log and append the remaining new entries.',
     ),
     describe: (server, { peer, entry, fault }, f) => {
       const values = { server, leader: f.server(peer), entry: f.entry(entry) }
@@ -94,7 +94,7 @@ export const REPLICATION_FINDINGS = {
             t('{leader} will assume that {server} has stored the entry.', values),
           ]
         : [
-            t('{server} replaced a conflicting entry, but kept {entry} after it.', values),
+            t('{server} replaced a conflicting entry, but kept {entry}, which followed it.', values),
             t('All entries after a conflicting entry must be deleted too.'),
           ]
     },
@@ -132,11 +132,11 @@ export const REPLICATION_FINDINGS = {
       return [
         limit === 0
           ? t(
-              '{server} advanced its commitIndex to {index}, though {leader}’s request confirms no committed entry in its log.',
+              '{server} advanced its commitIndex to {index}, though {leader}’s request does not show that any of {server}’s entries are committed.',
               values,
             )
           : t(
-              '{server} advanced its commitIndex to {index}, though {leader}’s request allows only {limit}.',
+              '{server} advanced its commitIndex to {index}, though {leader}’s request allows at most {limit}.',
               values,
             ),
         leaderCommit !== null && leaderCommit < commit
@@ -164,7 +164,7 @@ export const REPLICATION_FINDINGS = {
         ]
       if (fault === 'keptAfterConflict')
         return [
-          t('{server} kept the entries after a snapshot that conflicts with its log.', values),
+          t('{server} kept the entries beyond the end of a snapshot that conflicts with its log.', values),
           t('The snapshot ends with {entry}, but {server}’s entry there was from term {ownTerm}.', {
             server,
             entry: f.entry({ index, term }),
@@ -202,7 +202,7 @@ export const REPLICATION_FINDINGS = {
       return fault === 'entry'
         ? [
             t(
-              '{server}’s request to {follower} refers to {entry}, which was not in its log while it was leader.',
+              '{server}’s request to {follower} refers to {entry}, which was not in {server}’s log while it was leader.',
               {
                 server,
                 follower,
@@ -247,12 +247,12 @@ export const REPLICATION_FINDINGS = {
         return [
           t('{server} committed entry {index} before a majority had acknowledged it.', values),
           t(
-            'Of the {count} servers, only {supporters} could be counted. Enough others had the entry, but their replies had not arrived.',
+            'Of the {count} servers, only {supporters} could be counted toward a majority. Enough others had the entry, but their replies had not arrived.',
             values,
           ),
         ]
       return [
-        t('{server} committed entry {index}, though no majority stored it.', values),
+        t('{server} committed entry {index}, though it was not stored on a majority.', values),
         supporters.length > 0
           ? t(
               'Of {count, plural, one {# server} other {# servers}}, only {supporters} had the entry.',

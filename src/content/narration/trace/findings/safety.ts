@@ -6,7 +6,7 @@ export const SAFETY_FINDINGS = {
   ElectionSafety: {
     name: t('Election Safety'),
     hint: t(
-      'Check how votes are granted and counted, and that a server stops sending as leader once it steps down.',
+      'Check how votes are granted and counted, and make sure that a server stops sending as leader once it steps down.',
     ),
     describe: (server, { other, term }, f) => [
       t('{server} and {other} both acted as leader in term {term}.', {
@@ -20,7 +20,7 @@ export const SAFETY_FINDINGS = {
   LeaderAppendOnly: {
     name: t('Leader Append-Only'),
     field: 'log',
-    hint: t('Check every place that shortens the log, and which of them a leader can reach.'),
+    hint: t('Check all code that shortens the log, and whether a leader can run it.'),
     describe: (server, { first, last }, f) => [
       t('{server} deleted or overwrote {entries} while it was leader.', {
         server,
@@ -39,17 +39,22 @@ export const SAFETY_FINDINGS = {
       const values = { server, other: f.server(other), entry: f.entry({ index, term }) }
       return [
         differsBefore
-          ? t('{server} has {entry}, but in {other}’s log that entry followed a different one.', values)
+          ? t(
+              '{server} has {entry}, but in {other}’s log that entry was preceded by a different entry.',
+              values,
+            )
           : t('{server} has {entry}, but in {other}’s log that entry held a different command.', values),
         t(
-          'If two logs contain an entry with the same index and term, they must be identical up to that entry.',
+          'If two logs contain an entry with the same index and term, the logs must be identical up to and including that entry.',
         ),
       ]
     },
   },
   LeaderCompleteness: {
     name: t('Leader Completeness'),
-    hint: t('Check how voters compare logs, when the leader advances commitIndex, and that logs are saved.'),
+    hint: t(
+      'Check how voters compare logs, when the leader advances commitIndex, and whether logs are saved.',
+    ),
     describe: (server, { term, index, other }, f) => [
       t('{server} became leader of term {term} without entry {index}, which {other} had committed.', {
         server,
@@ -62,7 +67,7 @@ export const SAFETY_FINDINGS = {
   },
   StateMachineSafety: {
     name: t('State Machine Safety'),
-    hint: t('Check when servers advance commitIndex, and the loop that applies entries.'),
+    hint: t('Check when servers advance commitIndex and how they apply entries.'),
     describe: (server, { other, index, commands, terms }, f) => {
       const values = { server, other: f.server(other), index: f.index(index) }
       return terms === null

@@ -7,7 +7,7 @@ export const SERVER_STATE_FINDINGS = {
     name: t('currentTerm never decreases'),
     field: 'term',
     hint: t(
-      'Check every place that sets currentTerm, and that it is saved before the server sends a message.',
+      'Check all code that sets currentTerm, and make sure that the term is saved before the server sends a message.',
     ),
     describe: (server, { term, oldTerm, isRestart }, f) => {
       const values = { server, term: f.term(term), oldTerm: f.term(oldTerm) }
@@ -24,7 +24,9 @@ export const SERVER_STATE_FINDINGS = {
   VoteIsKept: {
     name: t('votedFor is kept'),
     field: 'vote',
-    hint: t('Clear votedFor only when currentTerm increases, and save it before the server sends a message.'),
+    hint: t(
+      'Clear votedFor only when currentTerm increases, and save votedFor before the server sends a message.',
+    ),
     describe: (server, { term, candidate, isRestart }, f) => {
       const name = f.server(candidate)
       const values = { server, candidate: name, isSelf: name === server, term: f.term(term) }
@@ -46,7 +48,7 @@ export const SERVER_STATE_FINDINGS = {
     name: t('the log survives a restart'),
     field: 'log',
     hint: t(
-      'Check that the log is saved whenever it changes, before the server replies, and how it is read back.',
+      'Make sure that every change to the log is saved before the server replies, and check how the log is read back.',
     ),
     describe: (server, { first, last, isCounted }, f) => [
       t('{server} lost {entries} when it restarted.', { server, entries: f.entries(first, last) }),
@@ -87,7 +89,7 @@ export const SERVER_STATE_FINDINGS = {
   CommitIndexIncreases: {
     name: t('commitIndex never decreases'),
     field: 'commit',
-    hint: t('Set commitIndex only to a higher value. If the server restarted here, add a “start” line.'),
+    hint: t('Never decrease commitIndex. If the server restarted here, add a “start” line.'),
     describe: (server, { commit, oldCommit }, f) => [
       t('{server} lowered its commitIndex from {from} to {to}.', {
         server,
@@ -114,7 +116,7 @@ export const SERVER_STATE_FINDINGS = {
     name: t('entries are applied in order'),
     field: 'index',
     hint: t(
-      'Check how lastApplied is updated, including by snapshots, and that only one thread applies entries.',
+      'Check how lastApplied is updated, including by snapshots, and make sure that only one thread applies entries.',
     ),
     describe: (server, { index, lastIndex }, f) => {
       const values = { server, index: f.index(index), previous: f.index(lastIndex) }

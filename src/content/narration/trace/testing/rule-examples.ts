@@ -237,7 +237,7 @@ export const LOG_RULE_EXAMPLES = {
       [...ONE_ENTRY, acceptLine(2, 1, appendEntries(1, [1, 1], [1, 1]), { log: [1, 1] })],
     ],
     [
-      '4 problem: S2 replaced a conflicting entry, but kept entry 3 from term 1 after it.',
+      '4 problem: S2 replaced a conflicting entry, but kept entry 3 from term 1, which followed it.',
       [...THREE_ENTRIES, acceptLine(2, 1, appendEntries(2, [1, 1], [2]), { term: 2, log: [1, 2, 1] })],
     ],
   ],
@@ -253,7 +253,7 @@ export const LOG_RULE_EXAMPLES = {
   ],
   FollowerCommitIndex: [
     [
-      '4 problem: S2 advanced its commitIndex to 2, though S1’s request allows only 1.',
+      '4 problem: S2 advanced its commitIndex to 2, though S1’s request allows at most 1.',
       [...THREE_ENTRIES, acceptLine(2, 1, appendEntries(2, [1, 1], [], 3), { term: 2, commit: 2 })],
     ],
   ],
@@ -275,7 +275,7 @@ export const LOG_RULE_EXAMPLES = {
   ],
   RequestMatchesLeader: [
     [
-      '8 problem: S1’s request to S3 refers to entry 1 from term 2, which was not in its log while it was leader.',
+      '8 problem: S1’s request to S3 refers to entry 1 from term 2, which was not in S1’s log while it was leader.',
       [
         ...S1_LEADS_WITH_ENTRY,
         { ...S1_PROPOSES, log: [1, 2] },
@@ -299,7 +299,7 @@ export const LOG_RULE_EXAMPLES = {
   ],
   CommitsOnMajority: [
     [
-      '8 problem: S1 committed entry 1, though no majority stored it.',
+      '8 problem: S1 committed entry 1, though it was not stored on a majority.',
       [...S1_LEADS, S1_PROPOSES, stateLine(1, { commit: 1 }), S2_STORES],
     ],
   ],
@@ -325,7 +325,7 @@ export const LOG_RULE_EXAMPLES = {
       [startLine(1, { log: [[1, 'x']] }), startLine(2, { log: [[1, 'y']] })],
     ],
     [
-      '2 consequence: S2 has entry 2 from term 3, but in S1’s log that entry followed a different one.',
+      '2 consequence: S2 has entry 2 from term 3, but in S1’s log that entry was preceded by a different entry.',
       [startLine(1, { term: 3, log: [1, 3] }), startLine(2, { term: 3, log: [2, 3] })],
     ],
   ],
