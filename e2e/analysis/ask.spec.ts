@@ -22,7 +22,9 @@ test('an entry on a majority can still be lost, and the page shows how', async (
   await panel.getByRole('button', { name: 'What must happen before it is committed?' }).click()
   await expect(panel).toContainText('One way: send a new command.')
   await panel.getByRole('button', { name: 'Can this entry still be lost?' }).click()
-  await expect(panel).toContainText('Yes. S5 does not store it and could become leader if conditions change.')
+  await expect(panel).toContainText(
+    'Yes. S5 does not store the entry and could become leader if conditions change.',
+  )
   await expect(panel).toContainText('2 futures simulated')
   await expectNoAxeViolations(page, 'the answers', '.panels')
 
@@ -32,7 +34,9 @@ test('an entry on a majority can still be lost, and the page shows how', async (
   await expect(future.getByRole('button', { name: /^S5, leader, term 5/ })).toBeVisible({ timeout: 40_000 })
 
   await page.keyboard.press('Escape')
-  await expect(panel).toContainText('Yes. S5 does not store it and could become leader if conditions change.')
+  await expect(panel).toContainText(
+    'Yes. S5 does not store the entry and could become leader if conditions change.',
+  )
   // Clicking another entry makes it the subject of the question.
   await logGrid(page)
     .getByRole('gridcell', { name: /^S1, entry 1:/ })
@@ -48,7 +52,7 @@ test('in presentation mode, the questions open beside the stage', async ({ page 
   const questions = dialogByTitle(page, 'Ask about this moment')
   await questions.getByRole('button', { name: 'What must happen before it is committed?' }).click()
   await expect(questions).toContainText(
-    /One way: heal the network\..* 2 of 5 servers have it on disk, and a quorum is 3\./,
+    /One way: heal the network\..* 2 of 5 servers have it on disk; a quorum requires 3\./,
   )
   await questions.getByRole('button', { name: 'Show example' }).click()
   await expect(page.getByRole('region', { name: 'What if', exact: true })).toBeVisible()

@@ -122,7 +122,7 @@ test('choosing a leader fills in a term that suits the logs', async ({ page }) =
   const leader = page.getByRole('combobox', { name: 'Leader' })
   await leader.selectOption('S5')
   await expect(page).toHaveURL(/13t5L$/)
-  await expect(answers(page)).toContainText('S5 led terms 3 and 5.')
+  await expect(answers(page)).toContainText('S5 was the leader of terms 3 and 5.')
   await leader.selectOption('S4')
   await expect(answers(page)).toContainText('S4 cannot have won the election in term 5.')
 })

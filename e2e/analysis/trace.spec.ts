@@ -57,7 +57,7 @@ test('the example trace shows its first violation, the offending line and the se
   await expectNoAxeViolations(page, 'the start page')
   await page.getByRole('button', { name: 'Try an example' }).click()
   await expect(now(page)).toContainText(
-    'Your implementation violates a safety rule. At 344.2 ms: S1 voted for S3, though its own log is more up-to-date. §5.4.1',
+    'Your implementation violates a safety rule. At 344.2 ms: S1 voted for S3, though S1’s log is more up-to-date. §5.4.1',
   )
   await expect(lines(page).locator('mark')).toHaveText('"VoteGranted":true')
   await expect(page.getByRole('button', { name: 'S3, candidate, term 2, log ends at 1' })).toBeVisible()

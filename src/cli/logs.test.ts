@@ -18,7 +18,7 @@ test('--json prints the analysis and a link to a run that produces the logs', as
   const { link, ...rest } = JSON.parse(logs('1,1,2', '1,1', '-', '--down', '3', '--json').stdout)
   expect(rest).toEqual({
     reachable: true,
-    why: 'A correct cluster can reach this state. S2 led term 1. S1 led term 2. The run involves 2 elections and 3 new entries.',
+    why: 'A correct cluster can reach this state. S2 was the leader of term 1. S1 was the leader of term 2. The run involves 2 elections and 3 new entries.',
     electable: ['S1'],
     committed: [['maybe', 'maybe', 'no'], ['maybe', 'maybe'], []],
   })

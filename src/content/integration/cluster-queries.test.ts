@@ -73,14 +73,14 @@ test('the members are not read from a removed server', () => {
   ]
   const { state } = open('rolling-replacement', 6000, ...outage.map((act) => scriptItemAtMs(5000, act)))
   expect(formatNoQuorumWarning(summarizeCluster(state))).toBe(
-    'No leader possible: 0 of 3 members are up, and 2 are needed.',
+    'No leader possible: 0 of 3 members are up; a quorum requires 2.',
   )
 })
 
 test('a stall comes with its cause, and with remedies as examples', () => {
   const answer = askProgress(open('hub-with-prevote', 3000))
   expect(answer).toMatch(
-    /S3, cannot exchange messages with a majority\. S1 can, .*heal the network.*crash S3/,
+    /S3, cannot exchange messages with a majority\. S1 can reach a majority, .*heal the network.*crash S3/,
   )
   expect(answer).not.toContain('must')
 })

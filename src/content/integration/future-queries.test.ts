@@ -76,7 +76,7 @@ describe('Can this entry still be lost?', () => {
     const fork = new SimulationForkPoint(setup, world.snapshot())
     const answer = analyzeEntryLoss(fork, entry(1, world.hosts[0]?.server.currentTerm ?? 0))
     expect(answer).toMatchObject({ outcome: 'open', holders: [4], lossExample: null })
-    expect(explainWhetherEntryCanBeLost(answer).answer).toBe('No such future was found.')
+    expect(explainWhetherEntryCanBeLost(answer).answer).toBe('No future was found in which it is lost.')
   })
 
   test('a committed entry that no server has synced is lost in a power cut', () => {

@@ -236,7 +236,7 @@ it('lets Ask test the cluster, even if the client is cut off from the leader', (
   const analysis = analyzeClusterProgress(new SimulationForkPoint(world.setup, world.snapshot()))
   expect(analysis.recoveryPlan?.steps).toEqual([])
   expect(JSON.stringify(explainWhetherClusterCanProgress(analysis))).toContain(
-    'assumes a client next to the leader',
+    'assumes that the client is next to the leader',
   )
 })
 

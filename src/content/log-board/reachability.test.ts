@@ -52,7 +52,9 @@ test('Figure 8 (c): an entry is on a majority, but it is not committed', async (
     'maybe maybe',
     'maybe maybe no',
   ])
-  expect(describeLeaderHistory(analysis.history)).toBe('S2 led term 1. S1 led terms 2 and 4. S5 led term 3.')
+  expect(describeLeaderHistory(analysis.history)).toBe(
+    'S2 was the leader of term 1. S1 was the leader of terms 2 and 4. S5 was the leader of term 3.',
+  )
   expect(summarizeRunThatProducesLogs(analysis)).toContain('The run involves 4 elections and 5 new entries.')
   expect(buildScenarioProducingLogs(analysis.replay).script.length).toBeLessThanOrEqual(15)
   expect(buildScenarioProducingLogs(analysis.replay).stops.map(({ text }) => text)).toEqual([
@@ -68,10 +70,13 @@ test('Figure 8 (c): an entry is on a majority, but it is not committed', async (
 })
 
 test.each([
-  ['1 2 1\n-\n-', 'In S1’s log, term 1 follows term 2. Terms never decrease along a log. §5.3'],
+  [
+    '1 2 1\n-\n-',
+    'In S1’s log, term 1 follows term 2. Terms in a log never decrease from one entry to the next. §5.3',
+  ],
   [
     '1 2 term 1\n-\n-',
-    'S1 has an entry from term 2, but its current term is only 1. A server reaches a term before it stores entries from that term. §5.1',
+    'S1 has an entry from term 2, but its current term is only 1. A server must enter a term before it can store entries from that term. §5.1',
   ],
   [
     '1 3\n2 3\n-',
@@ -79,7 +84,7 @@ test.each([
   ],
   [
     '2\n1 2\n-',
-    'Term 2 begins at index 1 on S1, but at index 2 on S2. That would require two leaders, but a term has at most one. Election Safety §5.2',
+    'Term 2 begins at index 1 on S1, but at index 2 on S2. That would require two leaders in one term, but a term has at most one. Election Safety §5.2',
   ],
   [
     '1\n2\n3',
@@ -95,15 +100,15 @@ test.each([
   ],
   [
     '1 1 2\n1\n- term 2 vote S2',
-    'S3 cannot have voted for S2 in term 2. Another candidate needed its vote. §5.4.1',
+    'S3 cannot have voted for S2 in term 2. Another candidate needed its vote to win. §5.4.1',
   ],
   [
     '1 1 term 2 vote S2\n1 term 2\n1 1 term 2',
-    'S1 cannot have voted for S2 in term 2. Either its own log was more up-to-date, or another candidate needed its vote. §5.4.1',
+    'S1 cannot have voted for S2 in term 2. Either its own log was more up-to-date, or another candidate needed its vote to win. §5.4.1',
   ],
   [
     '2\n- term 2 vote S2\n- term 2 vote S3',
-    'S3 cannot have voted for itself in term 2. The leader of that term needed its vote. §5.2',
+    'S3 cannot have voted for itself in term 2. The leader of that term needed this server’s vote to win. §5.2',
   ],
   [
     '- term 1 vote none\n- term 0\n- term 0',

@@ -39,13 +39,13 @@ export function describeForcedConfigurationRisks(
       ),
     )
   if (findRunningVoterShortage(cluster) === null && !isClusterStuckWithoutLeader(cluster))
-    risks.push(t('A majority of the voters is still running, so the cluster may not need this.'))
+    risks.push(t('A majority of the voters is still running, so you may not need to force a configuration.'))
   const isReachable = (id: ServerId) =>
     canSendMessage(cluster, source, id) && canSendMessage(cluster, id, source)
   if (!hasQuorum(createConfiguration(survivors), isReachable))
     risks.push(
       t(
-        '{server} cannot reach a majority of the survivors, so it cannot be elected until the network is repaired.',
+        '{server} cannot reach a majority of the surviving servers, so it cannot be elected until the network is repaired.',
         { server: formatNodeName(source) },
       ),
     )

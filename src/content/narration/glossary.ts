@@ -69,7 +69,7 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
     t('A numbered period that begins with an election and has at most one leader.'),
     tInContext('glossary forms', 'term, terms'),
   ),
-  defineTerm('currentTerm', t('The latest term that a server has seen, which never decreases.')),
+  defineTerm('currentTerm', t('The latest term that a server has seen; it never decreases.')),
   defineTerm('votedFor', t('The candidate that a server has voted for in its current term, if any.')),
   defineTerm(
     'election timeout',
@@ -92,7 +92,7 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   ),
   defineTerm(
     'majority',
-    t('More than half of all the voting servers, so that any two such groups share at least one server.'),
+    t('More than half of all the voting servers; any two such groups share at least one server.'),
     tInContext('glossary forms', 'majority, majorities'),
   ),
   defineTerm(
@@ -117,7 +117,7 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   ),
   defineTerm(
     'split brain',
-    t('A failure in which two leaders both confirm writes, so that the data diverges.'),
+    t('A failure in which two leaders both acknowledge writes, so that the data diverges.'),
     tInContext('glossary forms', 'split brain, split-brain'),
   ),
   defineTerm(
@@ -178,7 +178,7 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   ),
   defineTerm(
     'consistency check',
-    t('A follower’s test that its log has an entry matching a request’s prevLogIndex and prevLogTerm.'),
+    t('A follower’s check that its log has an entry matching a request’s prevLogIndex and prevLogTerm.'),
     tInContext('glossary forms', 'consistency check'),
   ),
   defineTerm(
@@ -194,7 +194,7 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   defineTerm(
     'up-to-date',
     t(
-      'How voters rank logs: the one whose last entry has the later term is ahead, or the longer one if those terms are equal.',
+      'How voters compare logs: the log whose last entry has the later term is ahead; if the terms are equal, the longer log is ahead.',
     ),
     tInContext('glossary forms', 'up-to-date, up to date'),
   ),
@@ -248,7 +248,7 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   defineTerm(
     'Log Matching',
     t(
-      'The property that two logs that share an entry’s index and term are identical up to and including that entry.',
+      'The property that if two logs have an entry with the same index and term, they are identical up to and including that entry.',
     ),
     tInContext('glossary forms', 'Log Matching'),
   ),
@@ -294,13 +294,13 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   defineTerm(
     'ReadIndex',
     t(
-      'A way to serve a read without a log entry: the leader notes its commitIndex, confirms with a majority that it is still the leader, and replies once it has applied that index.',
+      'A way to serve a read without a log entry: the leader notes its commitIndex, confirms with a majority that it is still the leader, and replies once it has applied the entries up to that index.',
     ),
   ),
   defineTerm(
     'lease',
     t(
-      'A period in which the leader may answer reads on its own because followers withhold their votes, provided the clocks run at nearly the same speed.',
+      'A period in which the leader may serve reads on its own because followers will not vote for another server, provided that the clocks run at nearly the same rate.',
     ),
     tInContext('glossary forms', 'lease, leases'),
   ),
@@ -319,7 +319,7 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   ),
   defineTerm(
     'snapshot',
-    t('A saved copy of the state machine, which replaces the entries that produced it.'),
+    t('A saved copy of the state machine’s state, which replaces the entries that produced that state.'),
     tInContext('glossary forms', 'snapshot, snapshots'),
   ),
   defineTerm(
@@ -330,7 +330,7 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   defineTerm(
     'InstallSnapshot',
     t(
-      'The RPC with which the leader sends its snapshot to a follower that needs entries that the leader has already discarded.',
+      'The RPC with which the leader sends its snapshot when a follower needs entries that the leader has already discarded.',
     ),
   ),
   defineTerm('lastIncludedIndex', t('The index of the last entry that a snapshot replaces.')),
@@ -343,7 +343,7 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   defineTerm(
     'joint consensus',
     t(
-      'A transitional configuration in which elections and commits need a majority of both the old and the new servers.',
+      'A transitional configuration in which elections and commits need separate majorities of the old and the new servers.',
     ),
     tInContext('glossary forms', 'joint consensus'),
   ),

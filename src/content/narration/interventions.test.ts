@@ -49,7 +49,7 @@ it.each<[Unbranded<Intervention>, string]>([
   [{ kind: 'Crash', server: 4 }, 'S4 crashes'],
   [{ kind: 'RestartWithout', server: 4, loses: 'disk' }, 'S4 restarts with an empty disk'],
   [{ kind: 'Transfer', server: 4, to: 2 }, 'S4 transfers leadership to S2'],
-  [{ kind: 'SetDisk', server: 4, latency: 20_000 }, 'S4’s disk takes 20.0 ms to write'],
+  [{ kind: 'SetDisk', server: 4, latency: 20_000 }, 'S4’s disk takes 20.0 ms per write'],
   [{ kind: 'ChangeMembers', add: [6], remove: [1] }, 'C1 asks to add S6, remove S1'],
   [{ kind: 'Partition', groups: [[1, 2]] }, 'the network splits: S1, S2 | all others'],
   [{ kind: 'Mend', from: 1, to: 2 }, 'the link S1→S2 is repaired'],

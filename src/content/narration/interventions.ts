@@ -74,7 +74,7 @@ const FORMATTERS: {
   ],
   SetClock: ({ server, rate }) => {
     const values = { ...named(server), rate: formatClockRate(rate) }
-    return [t('{server} clock {rate}', values), t('{server}’s clock runs at {rate}', values)]
+    return [t('{server} clock {rate}', values), t('{server}’s clock runs at {rate} speed', values)]
   },
   SetDisk: ({ server, latency }) =>
     latency === null
@@ -84,7 +84,7 @@ const FORMATTERS: {
         ]
       : [
           t('{server} disk {milliseconds} ms', { ...named(server), milliseconds: latency / 1000 }),
-          t('{server}’s disk takes {duration} to write', {
+          t('{server}’s disk takes {duration} per write', {
             ...named(server),
             duration: describeDuration(latency),
           }),

@@ -96,7 +96,7 @@ export function explainUnreachableLogs(reason: UnreachableLogsReason): Explanati
       return explain(
         '§5.3',
         t('In {server}’s log, term {after} follows term {before}.', { server, before, after }),
-        t('Terms never decrease along a log.'),
+        t('Terms in a log never decrease from one entry to the next.'),
       )
     }
     case 'TermAhead': {
@@ -108,7 +108,7 @@ export function explainUnreachableLogs(reason: UnreachableLogsReason): Explanati
           term,
           currentTerm,
         }),
-        t('A server reaches a term before it stores entries from that term.'),
+        t('A server must enter a term before it can store entries from that term.'),
       )
     }
     case 'EntriesBefore': {
@@ -128,7 +128,7 @@ export function explainUnreachableLogs(reason: UnreachableLogsReason): Explanati
       const values = { term: reason.term, server, index, other, otherIndex: otherCell.index }
       const sentences = [
         t('Term {term} begins at index {index} on {server}, but at index {otherIndex} on {other}.', values),
-        t('That would require two leaders, but a term has at most one.'),
+        t('That would require two leaders in one term, but a term has at most one.'),
       ]
       return { sentences, name: t('Election Safety'), rule: '§5.2' }
     }
@@ -198,9 +198,12 @@ function explainContradictedClaim(claim: ContradictedClaim): ExplanationWithCita
       return explain(
         '§5.4.1',
         t('{server} cannot have won the election in term {term}.', { server, term: claim.term }),
-        t('The logs, terms or votes shown rule out a vote from {servers}, which leaves no majority.', {
-          servers: formatList(claim.refusing.map(formatNodeName), 'disjunction'),
-        }),
+        t(
+          'The logs, terms or votes shown rule out a vote from {servers}, and the remaining servers are not a majority.',
+          {
+            servers: formatList(claim.refusing.map(formatNodeName), 'disjunction'),
+          },
+        ),
       )
     case 'LeaderImpossible':
       return explain(
@@ -224,14 +227,16 @@ function explainContradictedClaim(claim: ContradictedClaim): ExplanationWithCita
           'The commit index is {index}, but {server}’s entry at that index is on only {count} of {total} servers.',
           values,
         ),
-        t('A committed entry is always stored on a majority.'),
+        t('A committed entry is always stored on a majority of the servers.'),
       )
     }
     case 'CommitImpossible':
       return explain(
         '§5.4.2',
         t('Entry {index} is stored on a majority, but it cannot have been committed yet.', { index }),
-        t('Neither it nor a later entry can have reached a majority during its own term.'),
+        t(
+          'Neither this entry nor any later one can have been replicated to a majority in the term in which it was created.',
+        ),
       )
     default:
       return unreachable(claim)
@@ -254,15 +259,15 @@ function explainWrongVote({
     return explain(
       '§5.2',
       t('{server} cannot have voted for itself in term {term}.', { server, term }),
-      t('The leader of that term needed its vote.'),
+      t('The leader of that term needed this server’s vote to win.'),
     )
   const candidate = formatNodeName(votedFor)
   return explain(
     '§5.4.1',
     t('{server} cannot have voted for {candidate} in term {term}.', { server, candidate, term }),
     hasEntries
-      ? t('Either its own log was more up-to-date, or another candidate needed its vote.')
-      : t('Another candidate needed its vote.'),
+      ? t('Either its own log was more up-to-date, or another candidate needed its vote to win.')
+      : t('Another candidate needed its vote to win.'),
   )
 }
 
@@ -299,13 +304,13 @@ function explainNoMajority({
   return explain(newer.length > 0 ? '§5.4.1' : '§5.2', ...sentences)
 }
 
-/** Lists which server led which terms, as in `S1 led terms 2 and 4. S5 led term 3.` */
+/** Lists which server led which terms, as in `S1 was the leader of terms 2 and 4. S5 was the leader of term 3.` */
 export function describeLeaderHistory(history: LeaderTermHistory): string {
   if (history.length === 0) return t('Every cluster starts with empty logs.')
   const leaders = [...new Set(history.map(({ leader }) => leader))]
   const sentences = leaders.map((leader) => {
     const terms = history.filter((leaderTerm) => leaderTerm.leader === leader).map(({ term }) => `${term}`)
-    return t('{server} led {count, plural, one {term} other {terms}} {terms}.', {
+    return t('{server} was the leader of {count, plural, one {term} other {terms}} {terms}.', {
       server: formatNodeName(leader),
       count: terms.length,
       terms: formatList(terms),

@@ -18,11 +18,11 @@ function cluster(states: string, countMinority = false) {
 
 test.for([
   ['uuudd', null],
-  ['uuddd', 'No leader possible: 2 of 5 servers are up, and 3 are needed.'],
-  ['upddu', 'No leader possible: 2 of 5 servers are up, and 3 are needed.'],
-  ['luddd', 'No majority: 2 of 5 servers are up, and 3 are needed.'],
-  ['ud', 'No leader possible: 1 of 2 servers is up, and 2 are needed.'],
-  ['ppd', 'No leader possible: 0 of 3 servers are up, and 2 are needed.'],
+  ['uuddd', 'No leader possible: 2 of 5 servers are up; a quorum requires 3.'],
+  ['upddu', 'No leader possible: 2 of 5 servers are up; a quorum requires 3.'],
+  ['luddd', 'No majority: 2 of 5 servers are up; a quorum requires 3.'],
+  ['ud', 'No leader possible: 1 of 2 servers is up; a quorum requires 2.'],
+  ['ppd', 'No leader possible: 0 of 3 servers are up; a quorum requires 2.'],
   ['d', 'No leader possible: every server is down.'],
 ] as const)('%s: %s', ([states, sentence]) => {
   expect(formatNoQuorumWarning(cluster(states))).toBe(sentence)

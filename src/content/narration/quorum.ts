@@ -22,15 +22,16 @@ export function formatNoQuorumWarning(cluster: ClusterSummary): string | null {
 }
 
 /**
- * Returns a sentence such as `2 of 5 servers are up, and 3 are needed.` `servers` is the total number
+ * Returns a sentence such as `2 of 5 servers are up; a quorum requires 3.` `servers` is the total number
  * of servers, including non-members.
  */
 export function describeRunningVoterShortage(running: QuorumCount, servers: number): string {
   const { count, needed } = running
-  return t(
-    '{members} {count, plural, one {is} other {are}} up, and {needed, plural, one {# is} other {# are}} needed.',
-    { members: describeQuorumCount(running, servers), count, needed },
-  )
+  return t('{members} {count, plural, one {is} other {are}} up; a quorum requires {needed}.', {
+    members: describeQuorumCount(running, servers),
+    count,
+    needed,
+  })
 }
 
 /**

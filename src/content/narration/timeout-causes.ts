@@ -56,7 +56,7 @@ export function describeTimeoutCause(timeoutCause: TimeoutCause, server: ServerI
         server: formatNodeName(timeoutCause.server),
       })
     case 'SplitVote':
-      return t('The vote was split: {voters} had already voted and refused {candidate}.', {
+      return t('The vote was split: {voters} had already voted and so rejected {candidate}’s request.', {
         voters: formatNodeList(timeoutCause.voters),
         candidate: formatNodeName(timeoutCause.candidate),
       })
@@ -138,8 +138,8 @@ export function describeOrigin(origin: Exclude<TimeoutCauseOrigin, { kind: 'even
         max: describeDuration(Math.max(latencyMin, latencyMax)),
       }
       return reorder > 0
-        ? t('A message takes {min} to {max}, or longer if it is reordered.', range)
-        : t('A message takes {min} to {max}.', range)
+        ? t('A message takes {min} to {max} to arrive, or longer if it is reordered.', range)
+        : t('A message takes {min} to {max} to arrive.', range)
     }
     case 'timing':
       return t(

@@ -92,7 +92,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
   TooManyMessages: ({ most }) => ({
     summary: [t('The run stops here.'), t('Too many messages are in flight.')],
     statement: tSentence('<b>More than {limit, number} messages are in flight</b>.', { limit: most }),
-    explanation: [t('Try slower timers, lower latency or less duplication.')],
+    explanation: [t('Try longer timers, lower latency or less message duplication.')],
   }),
   TooLong: ({ what, most }) => ({
     summary: [t('The run stops here.'), t('It has reached the simulator’s size limit.')],
@@ -134,7 +134,10 @@ const SETTINGS_FORMATTERS: FactFormatters<EnvironmentChangeFact['kind']> = {
     }
   },
   DiskStalled: ({ duration }, server) => ({
-    summary: [t('{server}’s disk has stalled.', { server }), t('No write can finish until it recovers.')],
+    summary: [
+      t('{server}’s disk has stalled.', { server }),
+      t('No write can finish until the disk recovers.'),
+    ],
     statement: tSentence('{server} <b>has a stalled disk</b>.', { server }),
     explanation: [t('No write can finish for {duration}.', { duration: describeDuration(duration) })],
   }),
@@ -246,7 +249,9 @@ function describeForcedConfiguration(
       summary: [headline, t('It kept every committed entry.')],
       statement,
       explanation: [
-        t('Its log had every entry committed until then, but this is unsafe if the removed servers return.'),
+        t(
+          'Its log had every entry committed so far, but forcing a configuration is unsafe if the removed servers return.',
+        ),
       ],
     }
   const entries = formatEntryRange(lost.first, lost.last)
@@ -302,7 +307,7 @@ function describeNoEffect(reason: InterventionNoEffectReason): readonly Sentence
         nameLinkEnds(reason),
       )
     case 'NoSuchCommand':
-      return tSentence('<b>No effect</b>: {client} is not waiting for that command.', {
+      return tSentence('<b>No effect</b>: {client} is not waiting for a reply to that command.', {
         client: formatNodeName(reason.client),
       })
     case 'EnoughCopies':

@@ -35,14 +35,14 @@ test('calls a committed entry safe, but not one for which the search merely foun
     /^No, it is committed\./,
   )
   expect(text(explainWhetherEntryCanBeLost(loss))).toMatch(
-    /^No such future was found\. .* That is not a proof\.$/,
+    /^No future was found in which it is lost\. .* That is not a proof\.$/,
   )
   expect(text(explainWhetherEntryCanBeLost({ ...loss, outcome: 'committed', rulesIntact: false }))).toMatch(
-    /^No such future/,
+    /^No future was found in which it is lost/,
   )
   const lossExample = { future, leader: serverId(5), term: term(5), needsPowerCut: false }
   expect(text(explainWhetherEntryCanBeLost({ ...loss, lossExample }))).toBe(
-    'Yes. S5 does not store it and could become leader if conditions change. The entry would then be overwritten on the other servers. §5.4.2',
+    'Yes. S5 does not store the entry and could become leader if conditions change. The entry would then be overwritten on the other servers. §5.4.2',
   )
 })
 
@@ -64,7 +64,7 @@ const commit: EntryCommitAnalysis = {
 
 test('states what must happen before explaining why', () => {
   expect(text(explainHowEntryCanCommit(commit))).toBe(
-    'It is waiting for 1 more server to store it. 2 of 5 servers have it on disk, and a quorum is 3. No intervention is needed: it is committed after 48.2 ms. §5.3',
+    'It is waiting for 1 more server to store it. 2 of 5 servers have it on disk; a quorum requires 3. No intervention is needed: the entry will be committed after 48.2 ms. §5.3',
   )
   const healed = {
     steps: [{ kind: 'Heal' }, { kind: 'Elect', server: serverId(2) }],
@@ -104,7 +104,7 @@ test('counts the running and required servers when there is no majority', () => 
     tried: 2,
   }
   expect(text(explainWhetherClusterCanProgress(progress))).toBe(
-    'Not now. 2 of 5 servers are up, and 3 are needed. One way to recover: restart S1. A new command is then committed after 48.2 ms. Alternatively, restart S2, or restart S3. §5.2',
+    'Not now. 2 of 5 servers are up; a quorum requires 3. One way to recover: restart S1. A new command is then committed after 48.2 ms. Alternatively, restart S2, or restart S3. §5.2',
   )
 })
 

@@ -29,19 +29,22 @@ export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQu
     return explained(
       t('No, it is committed.'),
       [
-        t('Every majority includes a server that stores it.'),
-        t('That server will not vote for a candidate that lacks it.'),
+        t('Every majority includes a server that stores the entry.'),
+        t('That server will not vote for a candidate that lacks the entry.'),
       ],
       '§5.4.1',
     )
   if (lossExample !== null) {
     const leader = formatNodeName(lossExample.leader)
     const reason = lossExample.needsPowerCut
-      ? t('{server} has not flushed it to disk, and could become leader without it after a power failure.', {
-          server: leader,
-        })
+      ? t(
+          '{server} has not flushed the entry to disk and could become leader without it after a power failure.',
+          {
+            server: leader,
+          },
+        )
       : t(
-          '{server} does not store it and could become leader if conditions change. The entry would then be overwritten on the other servers.',
+          '{server} does not store the entry and could become leader if conditions change. The entry would then be overwritten on the other servers.',
           { server: leader },
         )
     return outcome === 'committed'
@@ -65,16 +68,16 @@ export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQu
           '§5.4.1',
         )
       : explained(
-          t('No such future was found.'),
+          t('No future was found in which it is lost.'),
           [t('{servers, plural, one {The only server stores} other {All # servers store}} it.', { servers })],
           null,
         )
   return explained(
-    t('No such future was found.'),
+    t('No future was found in which it is lost.'),
     [
       loss.tried === 0
-        ? t('Every server has it in its log.')
-        : t('In every attempt, the servers that lack it failed to overwrite it.'),
+        ? t('Every server has the entry in its log.')
+        : t('In every attempt, the servers that lack the entry failed to overwrite it.'),
       outcome === 'committed' ? t('But a Raft rule was broken in this run.') : t('That is not a proof.'),
     ],
     null,
@@ -89,7 +92,7 @@ export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQu
       ? explained(t('Nothing: it is committed.'), [], null)
       : explained(
           t('It is committed, but no running server knows that.'),
-          [t('A leader that stores it finds out by committing an entry from its own term.')],
+          [t('A leader that stores the entry learns this by committing an entry from its own term.')],
           '§5.4.2',
         )
   if (outcome === 'replaced')
@@ -104,7 +107,10 @@ export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQu
   const reasons = [
     stored.count * 2 > stored.size
       ? t('{members} {count, plural, one {has} other {have}} it on disk, which is a majority.', copies)
-      : t('{members} {count, plural, one {has} other {have}} it on disk, and a quorum is {needed}.', copies),
+      : t(
+          '{members} {count, plural, one {has} other {have}} it on disk; a quorum requires {needed}.',
+          copies,
+        ),
     ...(isOld
       ? [
           t(
@@ -114,7 +120,7 @@ export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQu
       : []),
     ...(leader !== null && !leader.hasEntry
       ? [
-          t('{leader}, the leader of term {term}, does not have it.', {
+          t('{leader}, the leader of term {term}, does not have the entry.', {
             leader: formatNodeName(leader.id),
             term: leader.term,
           }),
@@ -129,7 +135,10 @@ export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQu
   if (recoveryPlan.steps.length === 0)
     return explained(
       describeCommitWait(commit),
-      [...reasons, t('No intervention is needed: it is committed after {duration}.', { duration })],
+      [
+        ...reasons,
+        t('No intervention is needed: the entry will be committed after {duration}.', { duration }),
+      ],
       rule,
     )
   return explained(
@@ -211,7 +220,7 @@ function describeObstacle(obstacle: CommitObstacle): string {
       return joinSentences(
         cutOff,
         t(
-          '{followers} can, but each heartbeat from {leader} resets {count, plural, one {its election timer} other {their election timers}}.',
+          '{followers} can reach a majority, but each heartbeat from {leader} resets {count, plural, one {its election timer} other {their election timers}}.',
           { followers: formatNodeList(followers), leader, count: followers.length },
         ),
       )
@@ -286,7 +295,7 @@ function describeStep(step: CommitRecoveryStep): string {
  */
 const REPLACED_UNDER_BROKEN_RULE: ClusterQuestionAnswerText = {
   answer: t('Another entry was committed at its index.'),
-  reasons: [t('A Raft rule was broken in this run, so that may not be final.')],
+  reasons: [t('A Raft rule was broken in this run, so that outcome may not be final.')],
   rule: null,
 }
 
@@ -416,5 +425,9 @@ export function formatElectionWinnersHeading(
 /** Says so if the test command could only be sent by moving the client. */
 const describeClientMove = ({ future }: CommitRecoveryPlan): string[] =>
   future.script.some(({ act }) => act.kind === 'PlaceClient')
-    ? [t('This assumes a client next to the leader, because the network keeps C1 from reaching it.')]
+    ? [
+        t(
+          'This assumes that the client is next to the leader, because C1 cannot reach the leader over the network.',
+        ),
+      ]
     : []

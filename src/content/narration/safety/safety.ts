@@ -70,7 +70,7 @@ export const SAFETY_PROPERTY_TEXT: Readonly<Record<SafetyPropertyId, SafetyPrope
   },
   LogTermsRise: {
     name: t('Monotonic Log Terms'),
-    statement: t('Terms never decrease along a log, and no entry’s term exceeds its server’s current term.'),
+    statement: t('Terms in a log never decrease, and no entry’s term exceeds its server’s current term.'),
     section: '§5.3',
   },
   StoreFollowsLog: {
@@ -90,7 +90,9 @@ export const SAFETY_PROPERTY_TEXT: Readonly<Record<SafetyPropertyId, SafetyPrope
   },
   Linearizability: {
     name: t('Linearizability'),
-    statement: t('Each command appears to take effect at a single instant between request and response.'),
+    statement: t(
+      'Each command appears to take effect at a single instant between its request and its reply.',
+    ),
     section: '§8',
   },
 }
@@ -204,7 +206,7 @@ export function describeSafetyViolation(violation: SafetyViolation): readonly [s
       const { lastApplied, commitIndex, lastLogIndex } = violation
       return [
         t(
-          '{server} has applied entries up to index {lastApplied} and committed up to {commitIndex}. Its log ends at {lastLogIndex}.',
+          '{server} has applied entries up to index {lastApplied} and committed entries up to index {commitIndex}. Its log ends at index {lastLogIndex}.',
           { server, lastApplied, commitIndex, lastLogIndex },
         ),
         t('An entry must be in the log before it is committed, and committed before it is applied.'),
@@ -234,7 +236,7 @@ export function describeSafetyViolation(violation: SafetyViolation): readonly [s
               found: formatKeyValue(key, found),
               expected: formatKeyValue(key, expected),
             }),
-        t('Servers agree only if their data comes from their logs alone.'),
+        t('Servers stay consistent only if their data comes solely from their logs.'),
       ]
     }
     case 'CommittedStays': {
@@ -244,7 +246,7 @@ export function describeSafetyViolation(violation: SafetyViolation): readonly [s
           ? t(
               'A disk lost data, which Raft assumes never happens. Now a server without the entry can be elected.',
             )
-          : t('A server without the entry can be elected, and the others would then erase it.'),
+          : t('A server without the entry can be elected, and the others would then erase the entry.'),
       ]
     }
     case 'ExactlyOnce': {

@@ -47,9 +47,12 @@ export function getSafetyPropertyStatus(
   }
   const keys = notes.flatMap((entry) => (entry.kind === 'UndecidedKey' ? [entry.key] : []))
   if (id !== 'Linearizability' || keys.length === 0) return { kind: 'holds', note }
-  const caveat = t('Undecided for {keys}: too many concurrent commands. It holds for all other keys.', {
-    keys: formatList(keys),
-  })
+  const caveat = t(
+    'Undecided for {keys}: too many concurrent commands. The property holds for all other keys.',
+    {
+      keys: formatList(keys),
+    },
+  )
   return { kind: 'unknown', note: caveat }
 }
 
@@ -64,7 +67,7 @@ function describeDiskFaultCaveat(id: SafetyPropertyId, faulty: readonly ServerId
     case 'LeaderAppendOnly':
     case 'CommitRises':
       return t(
-        'The data loss on {servers} does not itself count as a violation, because Raft assumes that disks lose nothing. Its consequences do count.',
+        'The data loss on {servers} does not itself count as a violation, because Raft assumes that disks never lose data. Its consequences do count.',
         { servers },
       )
     case 'CommittedStays':
@@ -87,7 +90,7 @@ export function formatSimulationHaltTitle(fact: Fact | null): string {
 export function describeHaltReason(fact: Fact | null, wasConfigurationForced = false): string {
   if (fact?.kind === 'TooManyMessages')
     return t('Too many messages are in flight for the simulation to continue.')
-  if (fact?.kind === 'TooLong') return t('This run is too long to record any more of it.')
+  if (fact?.kind === 'TooLong') return t('This run is too long for any more events to be recorded.')
   if (wasConfigurationForced)
     return t(
       'A configuration was forced without the old majority’s consent, so Raft’s guarantees no longer apply.',

@@ -17,7 +17,7 @@ const START = [1, 2, 3].map(
 /** S2 votes for S3, whose log is shorter. */
 const WRONG =
   '{"t":9,"node":2,"event":"recv","peer":3,"type":"RequestVote","msg":{"Term":2,"CandidateId":3,"LastLogIndex":1,"LastLogTerm":1},"reply":{"Term":2,"VoteGranted":true},"term":2,"vote":3}'
-const SENTENCE = 'S2 voted for S3, though its own log is more up-to-date.'
+const SENTENCE = 'S2 voted for S3, though S2’s log is more up-to-date.'
 
 const sentences = (...lines: readonly string[]) =>
   reportOnTrace(lines).problems.map(({ line, sentence }) => [line, sentence])
@@ -72,10 +72,10 @@ describe('a trace gives the same result', () => {
         ),
       )
     expect(renamed((node) => `${node - 1}`)).toEqual([
-      [4, 'S1 voted for S2, though its own log is more up-to-date.'],
+      [4, 'S1 voted for S2, though S1’s log is more up-to-date.'],
     ])
     expect(renamed((node) => `"${'abc'[node - 1]}-1"`)).toEqual([
-      [4, 'b-1 voted for c-1, though its own log is more up-to-date.'],
+      [4, 'b-1 voted for c-1, though b-1’s log is more up-to-date.'],
     ])
   })
 

@@ -39,7 +39,7 @@ describe('the state trace of etcd/raft', () => {
   })
 
   test.each([
-    [7, '"index":3', '"index":2', '9 problem: S2 voted for S1, though its own log is more up-to-date.'],
+    [7, '"index":3', '"index":2', '9 problem: S2 voted for S1, though S2’s log is more up-to-date.'],
     [10, 'StateFollower', 'StateLeader', '11 consequence: S1 and S2 both acted as leader in term 2.'],
     [10, '"term":2', '"term":1', '10 problem: S2 went from term 2 back to term 1.'],
     [13, '"commit":3', '"commit":2', '13 warning: S2 lowered its commitIndex from 3 to 2.'],
@@ -74,7 +74,7 @@ describe('the raft_trace of CCF', () => {
   test('reports an illegal vote at the line where the request arrived', () => {
     const older = change(trace, 6, '"last_committable_idx":2', '"last_committable_idx":1')
     expect(listTraceFindings(older)).toContain(
-      '6 problem: S1 voted for S0, though its own log is more up-to-date.',
+      '6 problem: S1 voted for S0, though S1’s log is more up-to-date.',
     )
   })
 
@@ -134,7 +134,7 @@ describe('the log of etcd/raft', () => {
   })
 
   test.each([
-    [9, 'Log:1/3', 'Log:1/2', '14 problem: S2 voted for S1, though its own log is more up-to-date.'],
+    [9, 'Log:1/3', 'Log:1/2', '14 problem: S2 voted for S1, though S2’s log is more up-to-date.'],
     [10, 'became follower', 'became leader', '17 consequence: S1 and S2 both acted as leader in term 2.'],
     [12, 'Commit:2', 'Commit:1', '12 warning: S2 lowered its commitIndex from 2 to 1.'],
   ])('reports a bug planted in line %i', (at, from, to, sentence) => {
@@ -166,7 +166,7 @@ describe('a log captured from etcd/raft 3.4 by testing/etcd-partition.go', () =>
   })
 
   test.each([
-    [174, 'Log:2/4', 'Log:1/3', 'S3 voted for S2, though its own log is more up-to-date.'],
+    [174, 'Log:2/4', 'Log:1/3', 'S3 voted for S2, though S3’s log is more up-to-date.'],
     [234, 'became follower', 'became leader', 'S1 and S2 both acted as leader in term 3.'],
   ])('shows a bug planted in line %i', (at, from, to, sentence) => {
     expect(listTraceFindings(change(trace, at, from, to))).toContainEqual(expect.stringContaining(sentence))

@@ -118,7 +118,7 @@ async function buildProgram(folder: string, language: Language): Promise<void> {
 }
 
 const LINES_PER_RUN = 13
-const WRONG_VOTE = 'S2 voted for S3, though its own log is more up-to-date.'
+const WRONG_VOTE = 'S2 voted for S3, though S2’s log is more up-to-date.'
 const BUILD_TIMEOUT_MS = 300_000
 
 const languages = process.env['WHITEWATER_LONG'] === '1' ? { ...QUICK, ...EXTERNAL } : QUICK

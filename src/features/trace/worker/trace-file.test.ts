@@ -20,7 +20,7 @@ test('the example trace has one problem, reported with its consequence', async (
   expect(problems).toHaveLength(1)
   const [first] = problems
   expect(first).toMatchObject({
-    sentence: 'S1 voted for S3, though its own log is more up-to-date.',
+    sentence: 'S1 voted for S3, though S1’s log is more up-to-date.',
     section: '§5.4.1',
   })
   expect(first?.then.map(({ section }) => section)).toEqual(['Fig. 3'])

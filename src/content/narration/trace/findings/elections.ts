@@ -30,7 +30,7 @@ export const ELECTION_FINDINGS = {
       'In the RequestVote handler, compare lastLogTerm first, and lastLogIndex only if the terms are equal.',
     ),
     describe: (server, { peer, own, theirs, isLogKnown }, f) => [
-      t('{server} voted for {candidate}, though its own log is more up-to-date.', {
+      t('{server} voted for {candidate}, though {server}’s log is more up-to-date.', {
         server,
         candidate: f.server(peer),
       }),
@@ -47,7 +47,7 @@ export const ELECTION_FINDINGS = {
     field: 'vote',
     hint: t('Check that the RequestVote handler sets votedFor before it replies.'),
     describe: (server, { peer, term }, f) => [
-      t('{server} voted for {candidate} in term {term}, but did not record it in votedFor.', {
+      t('{server} voted for {candidate} in term {term}, but did not record the vote in votedFor.', {
         server,
         candidate: f.server(peer),
         term: f.term(term),
@@ -59,7 +59,7 @@ export const ELECTION_FINDINGS = {
     name: t('votes are not refused without reason'),
     field: 'VoteGranted',
     hint: t(
-      'Clear votedFor in a new term, and grant the vote for an equally up-to-date log or a repeated request.',
+      'Clear votedFor in each new term. Also grant the vote if the candidate’s log is equally up-to-date or if the same candidate asks again.',
     ),
     describe: (server, { peer, term, staleVote }, f) => [
       t('{server} refused to vote for {candidate} in term {term}, though Figure 2 says to grant the vote.', {
@@ -81,7 +81,7 @@ export const ELECTION_FINDINGS = {
     field: 'term',
     hint: t('Increment currentTerm at every election timeout, even if the server is already a candidate.'),
     describe: (server, { term }, f) => [
-      t('{server} started an election without leaving term {term}.', { server, term: f.term(term) }),
+      t('{server} started an election without advancing beyond term {term}.', { server, term: f.term(term) }),
       t('Servers that have already voted in that term cannot vote again, so a split vote never ends.'),
     ],
   },
@@ -89,7 +89,7 @@ export const ELECTION_FINDINGS = {
     name: t('RequestVote describes the candidate’s log'),
     field: 'LastLogIndex',
     hint: t(
-      'Take lastLogIndex and lastLogTerm from the last entry in the log, or from the snapshot if there is none.',
+      'Take lastLogIndex and lastLogTerm from the last entry in the log, or from the snapshot if the log is empty.',
     ),
     describe: (server, { own, claimed }, f) => {
       const values = {
@@ -102,7 +102,7 @@ export const ELECTION_FINDINGS = {
       return [
         claimed.index > 0
           ? t(
-              '{server}’s RequestVote says that its log ends with {claimed}, but it {isEmpty, select, true {is empty} other {ends with {entry}}}.',
+              '{server}’s RequestVote says that its log ends with {claimed}, but the log {isEmpty, select, true {is empty} other {ends with {entry}}}.',
               values,
             )
           : claimed.term > 0
@@ -110,7 +110,7 @@ export const ELECTION_FINDINGS = {
                 '{server}’s RequestVote has lastLogTerm {term}, but its log {isEmpty, select, true {is empty} other {ends with {entry}}}.',
                 values,
               )
-            : t('{server}’s RequestVote says that its log is empty, but it ends with {entry}.', values),
+            : t('{server}’s RequestVote says that its log is empty, but the log ends with {entry}.', values),
         t('Voters rely on these values to decide whose log is more up-to-date.'),
       ]
     },
@@ -119,7 +119,7 @@ export const ELECTION_FINDINGS = {
     name: t('a leader needs a majority of votes'),
     field: 'role',
     hint: t(
-      'Count each server once, count only replies to this term’s requests, and step down on a higher term.',
+      'Count each server’s vote only once, count only replies to this term’s requests, and step down on seeing a higher term.',
     ),
     describe: (server, { term, supporters, servers, keptRole, isHarmless }, f) => {
       const values = { server, term: f.term(term), count: servers, supporters: f.servers(supporters) }
@@ -128,7 +128,7 @@ export const ELECTION_FINDINGS = {
           ? t('{server} remained leader when it moved to term {term}.', values)
           : isHarmless
             ? t('{server} became leader of term {term} before it had received a majority of votes.', values)
-            : t('{server} became leader of term {term} without a majority.', values),
+            : t('{server} became leader of term {term} without a majority of votes.', values),
         isHarmless
           ? t(
               'Of the {count} servers, it had votes only from {supporters}. Enough others had voted for it, but their replies had not arrived.',
@@ -144,15 +144,17 @@ export const ELECTION_FINDINGS = {
     hint: t('Count a vote only if the server is still a candidate in the term in which it sent the request.'),
     describe: (server, { term }, f) => [
       t('{server} went from follower to leader within term {term}.', { server, term: f.term(term) }),
-      t('A server that has stepped down or restarted needs a new election.'),
+      t('A server that has stepped down or restarted must win a new election to become leader.'),
     ],
   },
   CandidateStepsDown: {
     name: t('candidates step down'),
     field: 'role',
-    hint: t('Become a follower on a higher term, and on AppendEntries whose term equals currentTerm.'),
+    hint: t(
+      'Become a follower on seeing a higher term, or on receiving an AppendEntries request whose term equals currentTerm.',
+    ),
     describe: (server, { peer, term, kind }, f) => [
-      t('{server} remained a candidate after {peer}’s {message} in term {term}.', {
+      t('{server} remained a candidate after receiving {peer}’s {message} in term {term}.', {
         server,
         peer: f.server(peer),
         message: f.message(kind),

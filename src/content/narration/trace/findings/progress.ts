@@ -24,7 +24,7 @@ export const PROGRESS_FINDINGS = {
   HeartbeatResetsTimer: {
     name: t('heartbeats reset the election timer'),
     hint: t(
-      'Reset the election timer on every AppendEntries from the current leader, even one that is rejected.',
+      'Reset the election timer on every AppendEntries request from the current leader, even one that is rejected.',
     ),
     describe: (server, { peer, micros, interval }, f) => [
       t('{server} timed out {duration} after hearing from its leader, {leader}.', {
@@ -48,7 +48,7 @@ export const PROGRESS_FINDINGS = {
         { server, duration: describeDuration(micros) },
       ),
       t(
-        'Meanwhile, it refused {count, plural, one {# request} other {# requests}}, which seems to have reset its timer. Uninterrupted timeouts lasted at most {duration}.',
+        'Meanwhile, it rejected {count, plural, one {# request} other {# requests}}, which seems to have reset its timer. Uninterrupted timeouts lasted at most {duration}.',
         { count, duration: describeDuration(longest) },
       ),
     ],
@@ -56,7 +56,7 @@ export const PROGRESS_FINDINGS = {
   ElectionsSucceed: {
     name: t('elections produce a leader'),
     hint: t(
-      'Draw a new random timeout for each election, from a range much wider than a round trip, and check how votes are counted.',
+      'Choose a new random timeout for each election, from a range much wider than the round-trip time. Also check how votes are counted.',
     ),
     describe: (_, { cause, term, count }, f) => [
       t('{count} elections in a row produced no leader, starting in term {term}.', {
@@ -71,7 +71,7 @@ export const PROGRESS_FINDINGS = {
   LeaderMakesProgress: {
     name: t('leaders replicate and commit'),
     hint: t(
-      'Check which entries the leader sends, and that each reply updates matchIndex and then commitIndex.',
+      'Check which entries the leader sends, and make sure that it updates matchIndex and then commitIndex after each reply.',
     ),
     describe: (server, { cause, index, count }, f) => {
       const values = { server, index: f.index(index) }
@@ -89,7 +89,9 @@ export const PROGRESS_FINDINGS = {
   FollowerLearnsCommit: {
     name: t('followers learn the leader’s commitIndex'),
     field: 'commit',
-    hint: t('Update commitIndex from leaderCommit on every successful AppendEntries, including heartbeats.'),
+    hint: t(
+      'Update commitIndex from leaderCommit on every successful AppendEntries request, including heartbeats.',
+    ),
     describe: (server, { commit, leaderCommit, count }, f) => [
       t('{server} left its commitIndex at {index}, though leaderCommit was {leaderCommit}.', {
         server,
@@ -103,7 +105,7 @@ export const PROGRESS_FINDINGS = {
     name: t('committed entries are applied'),
     field: 'commit',
     hint: t(
-      'Wake the code that applies entries wherever commitIndex advances, and check that it is not blocked.',
+      'Whenever commitIndex advances, wake the code that applies entries. Also check that this code is not blocked.',
     ),
     describe: (server, { index, count }, f) => [
       t('{server} committed entry {index}, but never applied it.', { server, index: f.index(index) }),

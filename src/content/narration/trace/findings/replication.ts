@@ -6,14 +6,19 @@ export const REPLICATION_FINDINGS = {
   ConsistencyCheck: {
     name: t('the consistency check'),
     field: 'Success',
-    hint: t('Reject AppendEntries, including heartbeats, unless the log has prevLogTerm at prevLogIndex.'),
+    hint: t(
+      'Reject AppendEntries requests, including heartbeats, unless the log has an entry at prevLogIndex whose term is prevLogTerm.',
+    ),
     describe: (server, { peer, prev, ownTerm, length }, f) => {
       const values = { server, index: f.index(prev.index), term: f.term(prev.term) }
       return [
-        t('{server} accepted {leader}’s AppendEntries, though its log does not match at prevLogIndex.', {
-          server,
-          leader: f.server(peer),
-        }),
+        t(
+          '{server} accepted {leader}’s AppendEntries, though {server}’s log does not match at prevLogIndex.',
+          {
+            server,
+            leader: f.server(peer),
+          },
+        ),
         ownTerm !== null
           ? t('prevLogTerm is {term}, but {server}’s entry {index} is from term {ownTerm}.', {
               ...values,
@@ -32,21 +37,26 @@ export const REPLICATION_FINDINGS = {
     name: t('matching entries are accepted'),
     field: 'Success',
     hint: t(
-      'Check how prevLogIndex and prevLogTerm are tested, including at a snapshot, and that only conflicts truncate the log.',
+      'Check how prevLogIndex and prevLogTerm are tested, including at a snapshot boundary, and make sure that only conflicts truncate the log.',
     ),
     describe: (server, { peer, prev, acknowledgedIndex }, f) => {
       const values = { server, leader: f.server(peer), index: f.index(prev.index) }
       return acknowledgedIndex === null
         ? [
-            t('{server} rejected {leader}’s AppendEntries, though its log matches at prevLogIndex.', values),
+            t(
+              '{server} rejected {leader}’s AppendEntries, though {server}’s log matches at prevLogIndex.',
+              values,
+            ),
             t('The request’s term is current, and prevLogIndex is {index}.', values),
           ]
         : [
             t(
-              '{server} rejected prevLogIndex {index} after acknowledging entry {acknowledged} in the same term.',
+              '{server} rejected a request with prevLogIndex {index} after acknowledging entry {acknowledged} in the same term.',
               { ...values, acknowledged: f.index(acknowledgedIndex) },
             ),
-            t('It may have deleted entries that the leader relies on. Add “log” to the trace to find out.'),
+            t(
+              'It may have deleted entries that the leader relies on. Add the “log” field to the trace to find out.',
+            ),
           ]
     },
   },
@@ -54,7 +64,7 @@ export const REPLICATION_FINDINGS = {
     name: t('only conflicting entries are deleted'),
     field: 'log',
     hint: t(
-      'Truncate the log only at an entry whose term differs from the leader’s. Keep the entries after a snapshot.',
+      'Truncate the log only at an entry whose term differs from that of the leader’s entry. When installing a snapshot, keep the entries that follow its last index.',
     ),
     describe: (server, { first, last, trigger, peer, isHarmless }, f) => {
       const values = { server, entries: f.entries(first, last), leader: f.server(peer) }

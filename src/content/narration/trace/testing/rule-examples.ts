@@ -126,17 +126,17 @@ export const SERVER_RULE_EXAMPLES = {
   ],
   VotesForUpToDateLog: [
     [
-      '4 problem: S2 voted for S3, though its own log is more up-to-date.',
+      '4 problem: S2 voted for S3, though S2’s log is more up-to-date.',
       [...THREE_ENTRIES, acceptLine(2, 3, requestVote(2, [1, 1]), { term: 2, vote: 3 })],
     ],
     [
-      '4 problem: S1 voted for S3, though its own log is more up-to-date.',
+      '4 problem: S1 voted for S3, though S1’s log is more up-to-date.',
       [...COMPACTED, acceptLine(1, 3, requestVote(4, [9, 2]), { term: 4, vote: 3 })],
     ],
   ],
   RecordsVote: [
     [
-      '5 problem: S1 voted for S3 in term 2, but did not record it in votedFor.',
+      '5 problem: S1 voted for S3 in term 2, but did not record the vote in votedFor.',
       [...EMPTY, S2_VOTES_FOR_S3, acceptLine(1, 3, requestVote(2), { term: 2, vote: null })],
     ],
   ],
@@ -148,7 +148,7 @@ export const SERVER_RULE_EXAMPLES = {
   ],
   ElectionIncrementsTerm: [
     [
-      '5 warning: S3 started an election without leaving term 2.',
+      '5 warning: S3 started an election without advancing beyond term 2.',
       [
         ...EMPTY,
         acceptLine(3, 1, appendEntries(2), { term: 2 }),
@@ -159,13 +159,13 @@ export const SERVER_RULE_EXAMPLES = {
   ],
   RequestVoteMatchesLog: [
     [
-      '5 problem: S3’s RequestVote says that its log ends with entry 2 from term 1, but it ends with entry 1 from term 1.',
+      '5 problem: S3’s RequestVote says that its log ends with entry 2 from term 1, but the log ends with entry 1 from term 1.',
       [...ONE_ENTRY, timeoutLine(3, 2), sendLine(3, 1, requestVote(2, [2, 1]))],
     ],
   ],
   ElectedByMajority: [
     [
-      '5 problem: S1 became leader of term 2 without a majority.',
+      '5 problem: S1 became leader of term 2 without a majority of votes.',
       [...EMPTY, timeoutLine(1, 2), stateLine(1, { role: 'leader' }), stateLine(2), stateLine(3)],
     ],
     [
@@ -185,7 +185,7 @@ export const SERVER_RULE_EXAMPLES = {
   ],
   CandidateStepsDown: [
     [
-      '8 warning: S3 remained a candidate after S1’s AppendEntries in term 2.',
+      '8 warning: S3 remained a candidate after receiving S1’s AppendEntries in term 2.',
       [...S1_LEADS, timeoutLine(3, 2), acceptLine(3, 1, appendEntries(2))],
     ],
   ],
@@ -195,21 +195,21 @@ export const SERVER_RULE_EXAMPLES = {
 export const LOG_RULE_EXAMPLES = {
   ConsistencyCheck: [
     [
-      '4 problem: S2 accepted S1’s AppendEntries, though its log does not match at prevLogIndex.',
+      '4 problem: S2 accepted S1’s AppendEntries, though S2’s log does not match at prevLogIndex.',
       [...ONE_ENTRY, acceptLine(2, 1, appendEntries(2, [3, 1], [2]), { term: 2, log: [1, 2] })],
     ],
     [
-      '4 problem: S3 accepted S1’s AppendEntries, though its log does not match at prevLogIndex.',
+      '4 problem: S3 accepted S1’s AppendEntries, though S3’s log does not match at prevLogIndex.',
       [...ONE_ENTRY, acceptLine(3, 1, appendEntries(3, [1, 2], [3]), { term: 3, log: [1, 3] })],
     ],
     [
-      '4 problem: S1 accepted S2’s AppendEntries, though its log does not match at prevLogIndex.',
+      '4 problem: S1 accepted S2’s AppendEntries, though S1’s log does not match at prevLogIndex.',
       [...COMPACTED, acceptLine(1, 2, appendEntries(4, [4, 2], [4]), { term: 4, log: [4] })],
     ],
   ],
   AcceptsMatchingEntries: [
     [
-      '4 warning: S2 rejected S1’s AppendEntries, though its log matches at prevLogIndex.',
+      '4 warning: S2 rejected S1’s AppendEntries, though S2’s log matches at prevLogIndex.',
       [...ONE_ENTRY, rejectLine(2, 1, appendEntries(1, [1, 1], [1]))],
     ],
   ],
