@@ -28,15 +28,15 @@ test('the estimate finds when a stale read became unavoidable and links to that 
   await start(page)
   await expect(section(page)).toContainText(/\d futures in [\d.]+ s, each simulated up to 2.000.0 ms/)
   await waitForEstimate(page)
-  await expect(section(page)).toContainText('All 300 futures from here end in a violation (at least 98 %')
+  await expect(section(page)).toContainText('All 300 futures from here end in a violation (at least 98%')
   await expect(section(page)).toContainText(
-    /The outcome became unavoidable at 363.2 ms: its share of the futures rose from 85.% to/,
+    /The outcome became unavoidable at 363.2 ms: its share of the futures rose from 85% to/,
   )
   await button(page, 'at 363.2 ms').click()
   await expect.poll(() => readTimeMs(page)).toBeCloseTo(363.2, 0)
 
   await expect(curve(page)).toContainText('Futures that end in a violation')
-  await expect(curve(page)).toContainText(/85.% → /)
+  await expect(curve(page)).toContainText(/85% → /)
   const point = curve(page).getByRole('button', {
     name: /^363.2 ms: .* lead to a violation\. Jump to this moment$/,
   })

@@ -75,7 +75,7 @@ test('a tour fits on a phone and has no axe violations', async ({ newIsolatedPag
   })
   const story = SCENARIO_LIBRARY.find(({ id }) => id === 'remove-leader')?.scenario ?? DEFAULT_SCENARIO
   await openApp(page, await scenarioLinkAt(story, story.view.at / 1000))
-  await expect(tourBar(page)).toContainText('Watch whose copies count')
+  await expect(tourBar(page)).toContainText('Watch which servers count toward the majority')
   await expect(tourBar(page)).not.toBeFocused()
   await expect(tourBar(page).getByRole('button', { name: 'Next', exact: true })).toBeInViewport({ ratio: 1 })
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)

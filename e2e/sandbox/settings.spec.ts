@@ -55,7 +55,7 @@ test('a slider commits its value on release, and out-of-range input is rejected'
   await expect(settings.getByText('Every message is lost')).toBeVisible()
   await page.keyboard.press('Enter')
   await expect(settings.getByRole('textbox', { name: 'Loss' })).toHaveValue('100')
-  await expect(currentEventRows(page)).toContainText('loss 100 %')
+  await expect(currentEventRows(page)).toContainText('loss 100%')
   const timeout = settings.getByRole('textbox', { name: 'RPC timeout' })
   await timeout.fill('0')
   await expect(settings.getByRole('alert')).toHaveText('From 1 ms to 60,000 ms.')

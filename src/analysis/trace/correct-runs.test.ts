@@ -44,8 +44,8 @@ function expectNone(lines: readonly TraceOutputLine[], form = 'as it is'): void 
 
 /** Reformatted or incomplete variants of a trace. They require the full server state on every line. */
 const FORMS: Readonly<Record<string, (lines: Whole, seed: number) => Whole>> = {
-  'with 2 % of its lines missing': (lines, seed) => dropRandomLines(lines, 2, seed),
-  'with 20 % of its lines missing': (lines, seed) => dropRandomLines(lines, 20, seed),
+  'with 2% of its lines missing': (lines, seed) => dropRandomLines(lines, 2, seed),
+  'with 20% of its lines missing': (lines, seed) => dropRandomLines(lines, 20, seed),
   // Not combined with dropped lines, which would make restarts indistinguishable from bugs.
   // Without any message, nothing shows that state is saved late, so a lost term would be reported.
   'without restarts': (lines) =>
@@ -92,7 +92,7 @@ const ONCE_BLAMED = [
   ['a server that comes back to a cluster that restarts', 'without restarts', -482669662, '2017'],
   [
     'a slow server that answers more than the trace asks it',
-    'with 2 % of its lines missing',
+    'with 2% of its lines missing',
     1492374795,
     '3423',
   ],

@@ -62,7 +62,7 @@ test.each<[string, SearchableViolationKind, readonly RegExp[]]>([
     'LeaderCompleteness',
     [/ committed entr/, /votes for a server with a less up-to-date log/, /was elected leader/],
   ],
-  ['skip-consistency-check', 'LogMatching', [/appended/, /without checking the one before/]],
+  ['skip-consistency-check', 'LogMatching', [/appended/, /without checking the preceding entry/]],
   ['apply-uncommitted', 'StateMachineSafety', [/appended/, /appended \w+←/]],
   ['truncate-always', 'IndexOrder', [/committed/, /deletes entries that do not conflict/]],
   ['truncate-always', 'CommittedStays', [/ committed entr/, /deletes entries that do not conflict/]],

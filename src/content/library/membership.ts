@@ -103,7 +103,7 @@ export const removeLeaderExample = defineLibraryEntry(
     description: msg(
       'S1 commits a configuration that excludes it, without counting its own copy. Then it steps down, and another server takes over (§6, Thesis §4.2.2).',
     ),
-    watchFor: msg('Watch whose copies count.'),
+    watchFor: msg('Watch which servers count toward the majority.'),
     steps: [
       [
         215,
@@ -156,7 +156,7 @@ export const jointConsensusExamples = defineExampleScenarioVariants(
     id: 'replace-two-joint',
     title: msg('Joint consensus'),
     description: msg(
-      'At first, decisions need majorities of both the old and the new configuration. Then the new configuration alone decides (§6).',
+      'At first, decisions need majorities of both the old and new configurations. Then a majority of the new one is enough (§6).',
     ),
     watchFor: msg('Watch which majorities S1 needs.'),
     steps: [
@@ -167,7 +167,11 @@ export const jointConsensusExamples = defineExampleScenarioVariants(
         ),
         highlightEntry(3, 1),
       ],
-      [307, msg('Both majorities have agreed. Now the new members decide alone.'), highlightEntry(3)],
+      [
+        307,
+        msg('Both majorities have agreed. Now a majority of the new members is enough.'),
+        highlightEntry(3),
+      ],
       [
         329,
         msg('The change is complete. At no point could two groups make decisions independently. §6'),
@@ -293,14 +297,14 @@ export const singleServerChangeBugExamples = defineExampleScenarioVariants(
       [
         430,
         msg(
-          'S2 is now the leader and removes S1. S2 and S3 are two of the three remaining members, so the change is committed.',
+          'S2 is now the leader and removes S1. S2 and S3 are a majority of the three remaining members, so the change is committed.',
         ),
         highlightEntry(2, 2, 3),
       ],
       [
         553,
         msg(
-          'S1 restarts with its five-server configuration, and S4 and S5 vote for it. **It lacks the committed entry.** Thesis §4.1',
+          'S1 restarts with its five-server configuration, and S4 and S5 vote for it. **S1 lacks the committed entry.** Thesis §4.1',
         ),
         highlightEntry(2, 2, 3),
       ],
@@ -326,7 +330,7 @@ export const singleServerChangeBugExamples = defineExampleScenarioVariants(
       [
         842,
         msg(
-          'The partition heals. A new entry commits everything before it, and nothing is lost. Thesis §4.1',
+          'The partition heals. Committing a new entry commits all earlier ones, and nothing is lost. Thesis §4.1',
         ),
         highlightEntry(3),
       ],
@@ -383,7 +387,7 @@ export const removedServerExamples = defineExampleScenarioVariants(
     id: 'removed-server-pre-vote',
     title: msg('A removed server only asks'),
     description: msg(
-      'S5 first asks whether it could win. Every server says no, so S5 never increments its term (PreVote, Thesis §9.6).',
+      'S5 first asks whether it could win an election. Every server says no, so S5 never increments its term (PreVote, Thesis §9.6).',
     ),
     watchFor: msg('Watch S5’s term.'),
     steps: [

@@ -38,7 +38,7 @@ export const batchingExamples = defineExampleScenarioVariants(
     watchFor: msg('Count the messages that S1 sends.'),
     steps: [
       [201, msg('Six commands have arrived. For each one, S1 has sent a message to every follower.')],
-      [249, msg('All six commands complete in 54 to 70 ms. Thesis §10.2.2')],
+      [249, msg('Each of the six commands completes in 54 to 70 ms. Thesis §10.2.2')],
     ],
   },
   {
@@ -51,7 +51,7 @@ export const batchingExamples = defineExampleScenarioVariants(
     steps: [
       [201, msg('Six commands have arrived. S1 is still collecting them into a batch.')],
       [235, msg('One message per follower was enough. All six entries are committed at once.')],
-      [254, msg('All six commands complete in 72 to 77 ms. Thesis §10.2.2')],
+      [254, msg('Each of the six commands completes in 72 to 77 ms. Thesis §10.2.2')],
     ],
     settings: { batchDelay: millis(20) },
   },
@@ -94,7 +94,10 @@ export const pipeliningExamples = defineExampleScenarioVariants(
     watchFor: msg('Watch how many messages are in flight.'),
     steps: [
       [229, msg('S1 has sent six messages to each follower without waiting for a reply.')],
-      [261, msg('All six entries are committed. Sending one at a time took 136 ms longer. Thesis §10.2.2')],
+      [
+        261,
+        msg('All six entries are committed. Sending them one at a time took 136 ms longer. Thesis §10.2.2'),
+      ],
     ],
     settings: { pipeline: 8 },
   },
@@ -119,7 +122,7 @@ export const parallelWriteExamples = defineExampleScenarioVariants(
     id: 'slow-disks',
     title: msg('First to disk, then to the others'),
     description: msg(
-      'The leader writes an entry to its disk before sending it. The command waits for two writes in a row (Thesis §10.2.1).',
+      'The leader writes an entry to its disk before sending it. The command waits for two consecutive disk writes (Thesis §10.2.1).',
     ),
     watchFor: msg('Watch the bar under S1, which shows its disk write.'),
     steps: [
@@ -139,7 +142,7 @@ export const parallelWriteExamples = defineExampleScenarioVariants(
     id: 'slow-disks-parallel',
     title: msg('To disk and to the others at once'),
     description: msg(
-      'The leader sends an entry while its own disk is still writing it. The entry is committed sooner (Thesis §10.2.1).',
+      'The leader sends an entry while still writing it to disk. The entry is committed sooner (Thesis §10.2.1).',
     ),
     watchFor: msg('Watch the bar under S1, which shows its disk write.'),
     steps: [
@@ -178,7 +181,7 @@ export const crashBeforeWriteExample = defineLibraryEntry(
     id: 'unwritten',
     title: msg('Lost before it was written'),
     description: msg(
-      'The followers have stored an entry, so it is committed. S1 crashes before its own slow disk has written the entry, and receives it again later (Thesis §10.2.1).',
+      'The followers have stored an entry, so it is committed. S1 crashes before its own slow disk write finishes and later receives the entry again (Thesis §10.2.1).',
     ),
     watchFor: msg('Watch the dashed entry under S1.'),
     steps: [
@@ -187,7 +190,7 @@ export const crashBeforeWriteExample = defineLibraryEntry(
         msg('S2, S4 and S5 have the entry on disk. **That is a majority, even without S1.**'),
         highlightEntry(1, 2, 4, 5),
       ],
-      [301, msg('S1 crashes before its own disk has written the entry.')],
+      [301, msg('S1 crashes before it has written the entry to disk.')],
       [485, msg('S3 is the new leader, and the entry is in its log.'), highlightEntry(1, 3)],
       [1277, msg('S1 has restarted and received the entry from S3. Thesis §10.2.1'), highlightEntry(1, 1)],
     ],

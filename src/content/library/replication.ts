@@ -39,7 +39,7 @@ export const minorityLeaderExample = scenarioToLibraryEntry('Log replication', m
   id: 'minority-leader',
   title: msg('A leader in the minority'),
   description: msg(
-    'A partition leaves the leader, S1, in the minority. It cannot commit anything. Later, its extra entries are deleted.',
+    'A partition leaves the leader, S1, in the minority. S1 cannot commit anything. Later, its extra entries are deleted.',
   ),
   watchFor: msg('Watch the logs of S1 and S2.'),
   targets: [highlightEntry(2, 1, 2), highlightEntry(3, 1, 2)],
@@ -95,26 +95,26 @@ export const logRepairExample = scenarioToLibraryEntry('Log replication', figure
   description: msg(
     'Six logs differ from the leader’s in six different ways. Watch the leader find the last point at which each one matches.',
   ),
-  watchFor: msg('Watch how far back S1 has to go for S7.'),
+  watchFor: msg('Watch how far S1 has to backtrack for S7.'),
   steps: [
     [42, msg('S1 is the leader of term 8. It has to make six logs match its own.')],
     [
       62,
       msg(
-        'S1 first tried the end of its log. S2, S3, S6 and S7 reject that, because **their logs differ earlier**.',
+        'S1 starts at the end of its log. S2, S3, S6 and S7 reject the request because **their logs diverge earlier**.',
       ),
       highlightEntry(10, 1),
     ],
     [
       91,
-      msg('S1 backs up a whole term at a time. For S7, it has now backed up to entry 4.'),
+      msg('S1 backtracks a whole term at a time. For S7, it has now reached entry 4.'),
       highlightEntry(4, 7),
     ],
     [122, msg('S6 and S7 have deleted their conflicting entries and appended S1’s.')],
     [
       175,
       msg(
-        'A new entry from term 8 repairs S4 and S5 as well. It is committed, along with everything before it. §5.3',
+        'A new entry from term 8 repairs the logs of S4 and S5 as well. It is committed, along with everything before it. §5.3',
       ),
       highlightEntry(11),
     ],
@@ -186,7 +186,7 @@ export const figure8CommittedExample = scenarioToLibraryEntry('Log replication',
   id: 'figure-8',
   title: msg('An old entry on a majority (Figure 8)'),
   description: msg(
-    'Three of the five servers have an entry from term 2, but it is not committed. Committing an entry from term 4 commits it too.',
+    'Three of the five servers have an entry from term 2, but it is not committed. It is committed only along with an entry from term 4.',
   ),
   watchFor: msg('Watch entry 2 in the logs of S1, S2 and S3.'),
   targets: [highlightEntry(2, 1, 2)],
@@ -207,7 +207,7 @@ export const figure8CommittedExample = scenarioToLibraryEntry('Log replication',
     ],
     [
       475,
-      msg('S5 has restarted but can no longer win. S1 has replaced the entry that S5 had. §5.4.2'),
+      msg('S5 has restarted but can no longer win an election. S1 has overwritten S5’s entry. §5.4.2'),
       highlightEntry(2, 1, 5),
     ],
   ],
@@ -218,7 +218,7 @@ export const figure8OverwrittenExample = scenarioToLibraryEntry('Log replication
   id: 'figure-8-overwritten',
   title: msg('Why counting is not enough (Figure 8 d)'),
   description: msg(
-    'Three of the five servers have the same entry from term 2. Even so, S5 wins term 5 and overwrites it everywhere.',
+    'Three of the five servers have the same entry from term 2. Even so, S5 is elected in term 5 and overwrites that entry everywhere.',
   ),
   watchFor: msg('Watch entry 2 in the logs of S2 and S3.'),
   targets: [highlightEntry(2, 2, 3)],
@@ -293,7 +293,7 @@ export const noOpEntryExamples = defineExampleScenarioVariants(
     id: 'old-tail-no-op',
     title: msg('A no-op commits the old entry'),
     description: msg(
-      'After the same crash, the next leader appends a no-op entry. That commits the old entry at once (§8, Thesis §6.4).',
+      'After the same crash, the next leader appends a no-op entry. Committing the no-op also commits the old entry (§8, Thesis §6.4).',
     ),
     watchFor: msg('Watch the no-op entry that S2 appends.'),
     steps: [
@@ -304,7 +304,9 @@ export const noOpEntryExamples = defineExampleScenarioVariants(
       ],
       [
         339,
-        msg('Three servers have the no-op. It is from term 2, so **it commits the old entry, too**. §8'),
+        msg(
+          'Three servers have the no-op. It is from term 2, so **committing it commits the old entry too**. §8',
+        ),
         highlightEntry(3),
       ],
     ],
@@ -331,7 +333,12 @@ export const lossyNetworkExample = scenarioToLibraryEntry('Unreliable networks',
       msg('S2 is the leader. Its first entry is committed, even though some messages were lost.'),
       highlightEntry(1),
     ],
-    [709, msg('C2 got no reply and retried its command. The servers recognize it and apply it only once.')],
+    [
+      709,
+      msg(
+        'C2 got no reply and retried its command. The servers detect the duplicate and apply the command only once.',
+      ),
+    ],
     [800, msg('Lost messages have been resent, and the logs converge entry by entry. §5.3')],
   ],
 })

@@ -28,7 +28,7 @@ export const siteFailureExamples = defineExampleScenarioVariants(
     id: 'two-data-centers',
     title: msg('Two data centers'),
     description: msg(
-      'However you divide the servers between two sites, one site has at least half of them. If that site fails, the rest are not a majority (§5.2).',
+      'However you divide the servers between two sites, one site has at least half of them. If that site fails, the remaining servers are not a majority (§5.2).',
     ),
     watchFor: msg('Watch what happens when each site fails.'),
     steps: [

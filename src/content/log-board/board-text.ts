@@ -98,7 +98,11 @@ function parseBoard(text: string): LogBoardState {
   const leader = findLeader(lines, notes, names)
   const term = notes.find((note) => note.term !== null)?.term ?? null
   if (term !== null && leader < 0)
-    fail(t('A term on a line of its own is the leader’s term. Name the leader too, such as “leader: S1”.'))
+    fail(
+      t(
+        'A term on a line of its own is the leader’s term. Add a line that names the leader, such as “leader: S1”.',
+      ),
+    )
   const servers = lines.map((line, s) => {
     if (s !== leader) return parseServer(line, s, names)
     if (term !== null && line.term !== null && term !== line.term)
@@ -145,7 +149,7 @@ const countsFromOne = ({ entries }: BoardLine): boolean => entries.every((entry,
 function withoutIndexRow(lines: readonly Line[]): readonly Line[] {
   const marked = lines.filter((line, i) => line.isIndexRow && (i === 0 || /[a-z]/i.test(line.text)))
   if (!marked.every(countsFromOne))
-    fail(t('The row of indexes must count 1 2 3 and so on, as in the Raft paper.'))
+    fail(t('The indexes must be consecutive (1 2 3 and so on), as in the Raft paper.'))
   if (marked.length > 0) return lines.filter((line) => !marked.includes(line))
   const [first, ...rest] = lines
   if (first === undefined || rest.length === 0 || !isPlain(first) || !countsFromOne(first)) return lines
@@ -202,7 +206,7 @@ function withLeader(servers: LogBoardState, leader: number): LogBoardState {
     if (s !== leader) return server
     const currentTerm = server.currentTerm ?? suggestLeaderTerm(servers, serverId(s + 1))
     if (currentTerm === 0 || currentTerm > MAX_LOG_BOARD_TERM)
-      fail(t('The leader’s term must be from 1 to {limit}.', { limit: MAX_LOG_BOARD_TERM }))
+      fail(t('The leader’s term must be between 1 and {limit}.', { limit: MAX_LOG_BOARD_TERM }))
     return { ...server, currentTerm, isLeader: true }
   })
 }

@@ -87,12 +87,12 @@ describe('pasted text', () => {
     ['leader: S4\n1\n1', 'The leader is given as S4, but there is no log for S4.'],
     [
       'term 3\n1\n1',
-      'A term on a line of its own is the leader’s term. Name the leader too, such as “leader: S1”.',
+      'A term on a line of its own is the leader’s term. Add a line that names the leader, such as “leader: S1”.',
     ],
     ['term 3\n1 leader term 2', 'The leader’s term is given as both 2 and 3.'],
-    ['1 leader term 0', 'The leader’s term must be from 1 to 99.'],
+    ['1 leader term 0', 'The leader’s term must be between 1 and 99.'],
     ['1 commit x', 'The commit index must be a number from 0 to 30, such as “commit 2”.'],
-    ['index 0 1 2\n1 1 1', 'The row of indexes must count 1 2 3 and so on, as in the Raft paper.'],
+    ['index 0 1 2\n1 1 1', 'The indexes must be consecutive (1 2 3 and so on), as in the Raft paper.'],
     ['(a) 1\nA: 1', 'There are two logs for A.'],
     ['(a) 1\n(b) 1 x', '(b): “x” is not a term. Terms are numbers, such as 1 1 2.'],
   ] as const)('rejects %j', ([text, sentence]) => {

@@ -35,7 +35,7 @@ it.each<[Unbranded<Intervention>, string]>([
   [{ kind: 'Duplicate', message }, 'S1→S2 duplicated'],
   [{ kind: 'Deliver', message: { ...message, from: 11 } }, 'C1→S2 delivered'],
   [{ kind: 'ClientTimeOut', client: 11, serial: 1 }, 'C1 timed out'],
-  [{ kind: 'Change', settings: { loss: 50_000 } }, 'loss 5 %'],
+  [{ kind: 'Change', settings: { loss: 50_000 } }, 'loss 5%'],
   [{ kind: 'Change', settings: { preVote: true } }, 'PreVote on'],
   [{ kind: 'Change', settings: { membership: 'joint' } }, 'Settings'],
   [{ kind: 'Change', settings: { preVote: true, loss: 0 } }, 'Settings'],

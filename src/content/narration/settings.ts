@@ -54,7 +54,7 @@ const SETTING_NAMES: Readonly<Record<Exclude<Name, BreakableRule>, string>> = {
 const isNamed = (name: Name): name is keyof typeof SETTING_NAMES => Object.hasOwn(SETTING_NAMES, name)
 
 /**
- * Lists settings with their values, as in `loss 5 %, heartbeat interval 50.0 ms`. An empty object gives
+ * Lists settings with their values, as in `loss 5%, heartbeat interval 50.0 ms`. An empty object gives
  * "nothing".
  */
 export function describeSettingsChange(settings: Partial<Settings>): string {
@@ -99,7 +99,7 @@ function formatValue(name: Name, settings: Partial<Settings>): string {
     case 'loss':
     case 'duplicate':
     case 'reorder':
-      return `${(value as number) / 10_000} %`
+      return `${(value as number) / 10_000}%`
     case 'maxEntries':
     case 'clientRate':
     case 'retainedEntries':

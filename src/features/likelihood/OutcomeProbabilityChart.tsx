@@ -25,12 +25,12 @@ export function OutcomeProbabilityChart({ presenting }: { presenting: boolean })
     >
       <p className="likelihood-legend">
         {MONTE_CARLO_OUTCOME_TEXT[outcome].legend}
-        <span> {t('(starting from each moment; shaded: 95 % confidence interval)')}</span>
+        <span> {t('(starting from each moment; shaded: 95% confidence interval)')}</span>
       </p>
       <ol className="likelihood-scale" aria-hidden="true">
         {AXIS_TICKS.map((probability) => (
           <li key={probability} style={{ top: `${100 * (1 - probability)}%` }}>
-            {100 * probability} %
+            {100 * probability}%
           </li>
         ))}
       </ol>

@@ -100,7 +100,7 @@ export function OutcomeProbabilityPanel() {
           <EstimateTable />
           <p className="safety-explanation">
             {t(
-              'The curve above the timeline shows, for each moment, the share of simulated futures that have this outcome. The shaded band is the 95 % confidence interval. Click a point to jump to that moment.',
+              'The curve above the timeline shows, for each moment, the share of simulated futures that have this outcome. The shaded band is the 95% confidence interval. Click a point to jump to that moment.',
             )}
           </p>
         </>
@@ -264,7 +264,7 @@ function EstimateTable() {
           <tr>
             <th scope="col">{tInContext('time', 'From')}</th>
             <th scope="col">{t('Probability')}</th>
-            <th scope="col">{t('95 % confidence')}</th>
+            <th scope="col">{t('95% confidence')}</th>
             <th scope="col">{t('Futures')}</th>
           </tr>
         </thead>

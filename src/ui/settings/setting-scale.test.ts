@@ -50,7 +50,7 @@ test('values are formatted with their units', () => {
     formatSettingWithUnit(latency, 1_500),
     formatSettingWithUnit(loss, 50_000),
     formatSettingWithUnit(latency, 60_000_000),
-  ]).toEqual(['1.5 ms', '5 %', '60,000 ms'])
+  ]).toEqual(['1.5 ms', '5%', '60,000 ms'])
 })
 
 test('arrow keys stay within the bounds', () => {

@@ -11,9 +11,11 @@ const SCALES = { time: 1000, chance: 10_000, count: 1 } as const
 export const formatSettingNumber = (setting: NumericSettingDefinition, value: number): string =>
   `${value / SCALES[setting.kind]}`
 
-/** Formats a stored value with its display unit, such as "50 ms" or "10 entries". */
-export const formatSettingWithUnit = (setting: NumericSettingDefinition, value: number): string =>
-  `${Number(formatSettingNumber(setting, value)).toLocaleString('en')} ${setting.unit}`
+/** Formats a stored value with its display unit, such as "50 ms", "5%" or "10 entries". */
+export function formatSettingWithUnit(setting: NumericSettingDefinition, value: number): string {
+  const number = Number(formatSettingNumber(setting, value)).toLocaleString('en')
+  return setting.unit === '%' ? `${number}%` : `${number} ${setting.unit}`
+}
 
 /** Parses text in the display unit into a stored value. Returns `null` if it is malformed or out of range. */
 export function parseSettingInput(setting: NumericSettingDefinition, text: string): number | null {

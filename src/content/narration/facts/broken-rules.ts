@@ -24,7 +24,7 @@ const BROKEN_RULE_MESSAGES: Readonly<Record<BreakableRule, string>> = {
   ),
   truncateAlways: msg('{server} breaks a rule: it <b>deletes entries that do not conflict</b>.'),
   skipConsistencyCheck: msg(
-    '{server} breaks a rule: it <b>appends entries without checking the one before them</b>.',
+    '{server} breaks a rule: it <b>appends entries without checking the preceding entry</b>.',
   ),
   countMinority: msg('{server} breaks a rule: it <b>counts a minority as a majority</b>.'),
   applyUncommitted: msg('{server} breaks a rule: it <b>applies entries that are not committed</b>.'),
@@ -32,7 +32,7 @@ const BROKEN_RULE_MESSAGES: Readonly<Record<BreakableRule, string>> = {
     '{server} breaks a rule: it <b>starts a read before it has committed an entry from its own term</b>.',
   ),
   ignoreSnapshotBoundary: msg(
-    '{server} breaks a rule: it <b>does not compare the last entry in its snapshot</b>.',
+    '{server} breaks a rule: it <b>does not check that the last entry in its snapshot matches</b>.',
   ),
   acceptStaleSnapshot: msg(
     '{server} breaks a rule: it <b>installs a snapshot older than its committed state</b>.',
@@ -45,7 +45,7 @@ function describeImpossibility({ what }: FactOfKind<'Impossible'>, server: strin
   switch (what.kind) {
     case 'TwoLeaders':
       return {
-        statement: tSentence('{server} <b>heard from another leader of term {term}</b>, {other}.', {
+        statement: tSentence('{server} <b>heard from {other}, another leader of term {term}</b>.', {
           server,
           term: what.term,
           other: formatNodeName(what.other),
@@ -75,7 +75,7 @@ function describeImpossibility({ what }: FactOfKind<'Impossible'>, server: strin
     case 'VouchesForMore':
       return {
         statement: tSentence(
-          '{server} <b>heard that {follower} has its entries up to {index}</b>, but its own log ends at entry {lastIndex}.',
+          '{server} <b>learned that {follower} has replicated its log up to entry {index}</b>, but {server}’s log ends at entry {lastIndex}.',
           { server, follower: formatNodeName(what.follower), index: what.vouched, lastIndex: what.lastIndex },
         ),
         explanation: [
@@ -85,7 +85,7 @@ function describeImpossibility({ what }: FactOfKind<'Impossible'>, server: strin
     case 'ErasesCommitted':
       return {
         statement: tSentence(
-          '{server} <b>would delete its committed entry {index}</b>, which conflicts with {leader}’s.',
+          '{server} <b>would delete its committed entry {index}</b>, which conflicts with {leader}’s entry.',
           { server, index: what.index, leader: formatNodeName(what.leader) },
         ),
         explanation: [

@@ -157,7 +157,7 @@ function explainCandidacy({ why, term, again, waited }: FactOfKind<'BecameCandid
   switch (why) {
     case 'TimedOut':
       return again
-        ? [t('It did not win the last one.'), explainLostElection(term - 1, waited)]
+        ? [t('It did not win the previous election.'), explainLostElection(term - 1, waited)]
         : [t('It did not hear from a leader in time.'), explainElectionTimeout(waited)]
     case 'Forced':
       return simpleReason(t('It was forced to time out.'))
@@ -291,9 +291,9 @@ function explainLogBehind(
 
 /** Describes a vote count. Under joint consensus, the old and new voters are counted separately (§6). */
 function describeVoteTally({ votes, needed, joint }: VoteTally): string {
-  if (joint === null) return t('It has {votes} of the {needed} it needs.', { votes, needed })
+  if (joint === null) return t('It has {votes} of the {needed} votes it needs.', { votes, needed })
   return t(
-    'It has {votes} of the {needed} it needs from the old members, and {newVotes} of {newNeeded} from the new.',
+    'It has {votes} of the {needed} votes it needs from the old members, and {newVotes} of {newNeeded} from the new members.',
     {
       votes,
       needed,

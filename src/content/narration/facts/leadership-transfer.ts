@@ -10,7 +10,7 @@ export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<LeadershipTransferFa
   TransferStarted: ({ to, behind }, server) => {
     const values = { server, target: formatNodeName(to) }
     return {
-      summary: [t('{server} is transferring leadership to {target}.', values), t('Commands have to wait.')],
+      summary: [t('{server} is transferring leadership to {target}.', values), t('New commands must wait.')],
       statement: tSentence(
         '{server} <b>started transferring leadership to {target}</b> and stopped accepting commands.',
         values,

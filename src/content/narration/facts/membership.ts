@@ -45,7 +45,7 @@ export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> 
         t('Until then, {count, plural, one {it has} other {they have}} no vote.', { count: learners.length }),
       ],
       statement: tSentence('{server} <b>is helping {learners} catch up</b>.', values),
-      explanation: [t('{learners} must first have the log up to entry {index}.', values)],
+      explanation: [t('{learners} must first receive the log up to entry {index}.', values)],
     }
   },
   CatchUpRoundDone: ({ learners, round, took, fast }, server) => {
@@ -94,13 +94,13 @@ function summarizeNewConfiguration(
       summarizeMembers(configuration, server),
       configuration.next === null
         ? t('The change takes effect at once.')
-        : t('Both old and new members must agree.'),
+        : t('Old and new members must each agree by majority.'),
     ]
   return [
     added === id
       ? t('{server} now counts itself as a learner.', { server })
       : t('{server} now counts {learner} as a learner.', { server, learner: formatNodeName(added) }),
-    t('Learners get the log but do not vote.'),
+    t('Learners receive log entries but do not vote.'),
   ]
 }
 
@@ -110,14 +110,14 @@ function summarizeMembers({ voters, next, learners }: Configuration, server: str
   if (next !== null) return t('{server} now needs two majorities.', values)
   if (learners !== undefined)
     return t('{server}’s configuration now has {count, plural, one {# voter} other {# voters}}.', values)
-  if (voters.length === 0) return t('{server} now belongs to no cluster.', values)
+  if (voters.length === 0) return t('{server} no longer belongs to a cluster.', values)
   return t('{server}’s configuration now has {count, plural, one {# member} other {# members}}.', values)
 }
 
 function describeMembers({ voters, next, learners }: Configuration, id: ServerId): readonly SentencePart[] {
   const values = { server: formatNodeName(id), voters: formatNodeList(voters) }
   if (next !== null)
-    return tSentence('{server} <b>now needs a majority of {voters}, and another of {newVoters}</b>.', {
+    return tSentence('{server} <b>now needs both a majority of {voters} and a majority of {newVoters}</b>.', {
       ...values,
       newVoters: formatNodeList(next),
     })
@@ -139,7 +139,7 @@ function describeMembers({ voters, next, learners }: Configuration, id: ServerId
 }
 
 const POSTPONED_CHANGE_REASONS: Readonly<Record<FactOfKind<'ChangeHeld'>['why'], Reason>> = {
-  AnotherChange: simpleReason(t('It is waiting for the previous one to commit.')),
+  AnotherChange: simpleReason(t('The previous change is not committed yet.')),
   NoOwnEntry: [
     t('It must commit an entry first.'),
     t('It has not yet committed an entry from its own term.'),
@@ -151,7 +151,7 @@ export const CHANGE_REFUSAL_REASONS: Readonly<
   Record<FactOfKind<'ChangeRefused'>['why'] | 'NotCaughtUp', string>
 > = {
   NotOneAtATime: t('Only one server may join or leave at a time.'),
-  NobodyLeft: t('No member would be left.'),
+  NobodyLeft: t('The change would leave no members.'),
   AlreadyVoter: t('The server is already a voter.'),
   NotALearner: t('The server is not a learner.'),
   LearnerUnresponsive: t('The learner has not replied recently.'),

@@ -17,9 +17,9 @@ import {
 /** Formatters for heartbeats, AppendEntries, the consistency check and nextIndex backtracking (Raft §5.3). */
 export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']> = {
   NoOpAppended: ({ index }, server) => ({
-    summary: [t('{server} appends a no-op entry.', { server }), t('It helps commit older entries.')],
+    summary: [t('{server} appends a no-op entry.', { server }), t('The no-op helps commit older entries.')],
     statement: tSentence('{server} <b>appended a no-op as entry {index}</b>.', { server, index }),
-    explanation: [t('Once it is committed, so is everything before it.')],
+    explanation: [t('Once that entry is committed, so is everything before it.')],
   }),
   EntryAdded: ({ index, term, text }, server) => {
     const values = { server, command: text, index, term }
@@ -54,7 +54,7 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
       return { summary: [headline, reason], statement, explanation: [reason] }
     }
     return {
-      summary: [headline, t('The leader’s log differs there.')],
+      summary: [headline, t('The leader’s log differs at that point.')],
       statement,
       explanation: [
         t('Its entry {index} was from term {term}, but leader {leader}’s is from term {leaderTerm}.', {
@@ -202,10 +202,13 @@ function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: stri
       ],
       statement: tSentence('{server} <b>rejected {leader}’s AppendEntries</b>.', names),
       explanation: [
-        t('{leader}’s matchIndex for it is still {index}, so {leader} does not resend the lost entries.', {
-          ...names,
-          index: staleMatchIndex,
-        }),
+        t(
+          '{leader}’s matchIndex for this follower is still {index}, so {leader} does not resend the lost entries.',
+          {
+            ...names,
+            index: staleMatchIndex,
+          },
+        ),
         t('A new election would reset matchIndex.'),
         waiting,
       ],
@@ -230,7 +233,7 @@ function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: stri
       return {
         summary: [
           t('{server}’s log differs from {leader}’s.', names),
-          t('{leader} has to look further back.', names),
+          t('{leader} has to backtrack further.', names),
         ],
         statement: tSentence('{server} <b>rejected</b> entries after index {index}.', {
           server,
@@ -290,7 +293,7 @@ const IGNORED_REPLY_REASONS: Readonly<
   OldTerm: t('The request was sent in an earlier term.'),
   LaterTerm: t('The reply is from a later term.'),
   NotLeader: t('It is no longer the leader.'),
-  KnownToMatch: t('According to matchIndex, the logs match there.'),
+  KnownToMatch: t('According to matchIndex, the logs match at that index.'),
   AlreadyBackedUp: t('The reply does not refer to the current nextIndex.'),
   SnapshotUnderWay: t('A snapshot transfer has already begun.'),
 }
@@ -331,7 +334,7 @@ export const PERFORMANCE_FACT_FORMATTERS: FactFormatters<ReplicationOptimization
 }
 
 const MODE_CHANGE_REASONS: Readonly<Record<FactOfKind<'ModeChanged'>['why'], string>> = {
-  Matched: t('Their logs match, so it need not wait for replies.'),
+  Matched: t('Their logs match, so the leader need not wait for replies.'),
   Refused: t('Its last message was rejected.'),
   Unanswered: t('Its last message got no reply.'),
   TurnedOff: t('Pipelining is off.'),

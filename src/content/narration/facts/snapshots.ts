@@ -71,7 +71,11 @@ export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
       ],
       statement: tSentence('{server} <b>installed {leader}’s snapshot up to entry {index}</b>.', values),
       explanation: [
-        dropped > 0 ? t('It discarded its own log.') : kept > 0 ? t('It kept the entries that follow.') : '',
+        dropped > 0
+          ? t('It discarded its own log.')
+          : kept > 0
+            ? t('It kept the entries beyond the snapshot’s last index.')
+            : '',
       ],
     }
   },
@@ -150,7 +154,7 @@ function explainSnapshotRejection(reason: FactOfKind<'SnapshotRefused'>['why']):
     case 'StaleTerm':
       return explainStaleTerm(reason.theirs, reason.mine)
     case 'ChunkMissing':
-      return t('It has only {received} bytes, and this chunk begins at byte {first}.', {
+      return t('It has received only {received} bytes, but this chunk begins at byte {first}.', {
         received: reason.received,
         first: reason.offset + 1,
       })

@@ -23,7 +23,7 @@ export const MONTE_CARLO_OUTCOME_TEXT: Readonly<Record<MonteCarloOutcomeKind, Ou
     legend: t('Futures that end in a violation'),
     describeResult: (values) =>
       tSentence(
-        '<b>{futures}</b> from {isHere, select, true {here} other {{time}}} end in a violation ({interval}, with 95\u202f% confidence).',
+        '<b>{futures}</b> from {isHere, select, true {here} other {{time}}} end in a violation ({interval}, with 95% confidence).',
         values,
       ),
   },
@@ -35,7 +35,7 @@ export const MONTE_CARLO_OUTCOME_TEXT: Readonly<Record<MonteCarloOutcomeKind, Ou
     legend: t('Futures that have two leaders at once'),
     describeResult: (values) =>
       tSentence(
-        '<b>{futures}</b> from {isHere, select, true {here} other {{time}}} have two leaders at once ({interval}, with 95\u202f% confidence).',
+        '<b>{futures}</b> from {isHere, select, true {here} other {{time}}} have two leaders at once ({interval}, with 95% confidence).',
         values,
       ),
   },
@@ -45,21 +45,21 @@ export const MONTE_CARLO_OUTCOME_TEXT: Readonly<Record<MonteCarloOutcomeKind, Ou
     legend: t('Futures that have no leader for a second'),
     describeResult: (values) =>
       tSentence(
-        '<b>{futures}</b> from {isHere, select, true {here} other {{time}}} have no leader for a second ({interval}, with 95\u202f% confidence).',
+        '<b>{futures}</b> from {isHere, select, true {here} other {{time}}} have no leader for a second ({interval}, with 95% confidence).',
         values,
       ),
   },
 }
 
 /**
- * Formats a probability (0 to 1) as a whole percentage. Uses `<1 %` and `>99 %` rather than rounding to 0 or
+ * Formats a probability (0 to 1) as a whole percentage. Uses `<1%` and `>99%` rather than rounding to 0 or
  * 100.
  */
 export function formatProbability(probability: number): string {
-  if (probability === 0 || probability === 1) return `${100 * probability}\u202f%`
-  if (probability < 0.005) return '<1\u202f%'
-  if (probability > 0.995) return '>99\u202f%'
-  return `${Math.round(100 * probability)}\u202f%`
+  if (probability === 0 || probability === 1) return `${100 * probability}%`
+  if (probability < 0.005) return '<1%'
+  if (probability > 0.995) return '>99%'
+  return `${Math.round(100 * probability)}%`
 }
 
 interface Estimate {
@@ -70,20 +70,20 @@ interface Estimate {
   readonly high: number
 }
 
-/** Formats a confidence interval as `83–90 %`, or as a one-sided bound if the estimate is exactly 0 or 1. */
+/** Formats a confidence interval as `83–90%`, or as a one-sided bound if the estimate is exactly 0 or 1. */
 export function formatConfidenceInterval({ probability, low, high }: Estimate): string {
   if (probability === 0) return t('at most {percentage}', { percentage: ceilPercent(high) })
   if (probability === 1) return t('at least {percentage}', { percentage: floorPercent(low) })
   const [from, to] = [formatProbability(low), formatProbability(high)]
-  return from === to ? from : `${from.replace('\u202f%', '')}–${to}`
+  return from === to ? from : `${from.replace('%', '')}–${to}`
 }
 
-const ceilPercent = (probability: number): string => `${Math.ceil(100 * probability)}\u202f%`
-const floorPercent = (probability: number): string => `${Math.floor(100 * probability)}\u202f%`
+const ceilPercent = (probability: number): string => `${Math.ceil(100 * probability)}%`
+const floorPercent = (probability: number): string => `${Math.floor(100 * probability)}%`
 
 /**
  * Describes how often `outcome` occurred in random continuations of a run. For example:
- * `87 % of 300 futures from here end in a violation (83–90 %, with 95 % confidence).`
+ * `87% of 300 futures from here end in a violation (83–90%, with 95% confidence).`
  * @param time The formatted time at which the continuations start, or `null` if that is the playhead.
  */
 export function describeOutcomeProbability(

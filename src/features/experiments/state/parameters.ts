@@ -96,7 +96,7 @@ function settingParameter(setting: SettingDefinition): Parameter {
   const toVariation = (value: number | null) =>
     value === null || value < setting.min || value > setting.max
       ? null
-      : variation(formatSettingWithUnit(setting, value).replace(' %', '%'), value)
+      : variation(formatSettingWithUnit(setting, value), value)
   return {
     ...common,
     suggest({ settings }) {

@@ -48,6 +48,6 @@ describe('server actions', () => {
   })
 
   test('include a nonstandard value set by the scenario', () => {
-    expect(labels(actionsOn({ clockRate: 900 })('clock'))).toContain('90 %')
+    expect(labels(actionsOn({ clockRate: 900 })('clock'))).toContain('90%')
   })
 })

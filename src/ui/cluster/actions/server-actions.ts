@@ -123,7 +123,7 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
       label: t('Clock speed'),
       disabledReason: null,
       onSelect: withCurrentValue(CLOCK_RATE_CHOICES, server.clockRate).map((rate) => ({
-        label: `${rate / 10} %`,
+        label: `${rate / 10}%`,
         checked: rate === server.clockRate,
         onSelect: () => addIntervention(run, { kind: 'SetClock', server: id, rate }),
       })),

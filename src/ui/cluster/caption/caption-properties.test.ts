@@ -84,7 +84,7 @@ const CAPTION_ORACLES: readonly Oracle[] = [
   [/is now the leader|It is the leader|remains the leader/, (m) => isCurrentLeader(m, m.self)],
   [/S(\d) is already the leader/, (m, a) => isCurrentLeader(m, m.host(a))],
   [/steps down|It is not the leader/, (m) => m.self.server.role !== 'leader'],
-  [/knows of none/, (m) => m.self.server.leaderId === null],
+  [/does not know who is\./, (m) => m.self.server.leaderId === null],
   [/starts an(?:other)? election/, (m) => isRunning(m.self) && m.self.server.role === 'candidate'],
   [/asks whether it could win/, (m) => isRunning(m.self) && m.self.server.role === 'pre-candidate'],
   [
@@ -146,7 +146,7 @@ const CAPTION_ORACLES: readonly Oracle[] = [
   ],
   [/[Ee]ntr\w+ (?:\d+–)?(\d+) (?:is|are) committed/, (m, index) => m.committed.has(index)],
   [
-    /never lost/,
+    /never be lost/,
     (m) =>
       m.world.hosts.every(
         ({ diskFailureCount, writing }) => diskFailureCount === 0 && writing.cache === null,
@@ -155,7 +155,7 @@ const CAPTION_ORACLES: readonly Oracle[] = [
   [/has stalled/, (m) => m.self.writing.stall !== null],
   [/disk has recovered/, (m) => m.self.writing.stall === null],
   [/It retains entr\w+ (\d+)/, (m, first) => m.self.server.log.base === first - 1],
-  [/so it must wait/, (m) => !m.committed.has(entryOf(m).index)],
+  [/so it cannot be committed yet/, (m) => !m.committed.has(entryOf(m).index)],
   [
     /A majority has entry (\d+)/,
     (m, index) => majority(m, m.self, (candidate) => agree(m, candidate, m.self, index)),
@@ -166,7 +166,7 @@ const CAPTION_ORACLES: readonly Oracle[] = [
   ],
   [/does not know that yet/, (m) => m.self.server.commitIndex < entryOf(m).index],
   [
-    /does not know what is committed/,
+    /does not know which entries are committed/,
     (m) => termIn(m, m.self.server.log, m.self.server.commitIndex) < m.self.server.currentTerm,
   ],
   [/S(\d) still counts entries that S(\d) lost/, (m, a, b) => countsLost(m, m.host(a), b)],
@@ -176,7 +176,7 @@ const CAPTION_ORACLES: readonly Oracle[] = [
   ],
   [/log differs from S(\d)/, (m, a) => !agree(m, m.self, m.host(a), m.self.server.log.length)],
   [/now has the state up to entry (\d+)/, (m, index) => m.self.server.lastApplied >= index],
-  [/Commands have to wait/, (m) => m.self.server.transfer !== null],
+  [/New commands must wait/, (m) => m.self.server.transfer !== null],
 ]
 
 const isHeld = ({ self }: OracleContext, to: number) =>

@@ -97,7 +97,7 @@ export function VolatileStateSection({ frame, server }: { frame: Frame; server: 
         <Field name={t('election timer')}>
           <ElectionTimer server={server} />
         </Field>
-        <Field name={t('clock')}>{clockRate / 10} %</Field>
+        <Field name={t('clock')}>{clockRate / 10}%</Field>
         <LeaderHeardField frame={frame} server={server} />
       </dl>
     </section>
