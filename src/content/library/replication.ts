@@ -101,7 +101,7 @@ export const logRepairExample = scenarioToLibraryEntry('Log replication', figure
     [
       62,
       msg(
-        'S1 starts at the end of its log. S2, S3, S6 and S7 reject the request because **their logs diverge earlier**.',
+        'S1 starts at the end of its log. S2, S3, S6 and S7 reject that, because **their logs differ earlier**.',
       ),
       highlightEntry(10, 1),
     ],
@@ -114,7 +114,7 @@ export const logRepairExample = scenarioToLibraryEntry('Log replication', figure
     [
       175,
       msg(
-        'A new entry from term 8 repairs the logs of S4 and S5 as well. It is committed, along with everything before it. §5.3',
+        'A new entry from term 8 repairs S4 and S5 as well. It is committed, along with everything before it. §5.3',
       ),
       highlightEntry(11),
     ],
