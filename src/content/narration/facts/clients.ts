@@ -28,7 +28,7 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
   CommandRedirected: ({ client, leader }, server) => {
     const names = { server, client: formatNodeName(client) }
     if (leader === null) {
-      const reason = t('It is not the leader and does not know who is.')
+      const reason = t('It is not the leader and knows of no leader.')
       return {
         summary: [t('{server} rejects {client}’s request.', names), reason],
         statement: tSentence('{server} <b>rejected {client}’s request</b>.', names),
@@ -244,7 +244,7 @@ export const CLIENT_READ_FACT_FORMATTERS: FactFormatters<ReadOnlyQueryFact['kind
   ReadHeld: (fact, server) => ({
     summary: [
       t('{server} cannot reply to {client} yet.', { server, client: formatNodeName(fact.client) }),
-      t('It does not know which entries are committed.'),
+      t('It does not know what is committed.'),
     ],
     statement: describeWaitingRead(fact, server),
     explanation: [t('It has not yet committed an entry from its own term ({term}).', { term: fact.term })],

@@ -32,7 +32,7 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
         storedBy === 'Minority' || lostBy !== undefined
           ? t('Entry {index} is not committed yet.', { index })
           : t('A majority has entry {index}.', { index }),
-        t('It is from an earlier term, so it cannot be committed yet.'),
+        t('It is from an old term, so it must wait.'),
       ],
       statement: tSentence('{server} <b>cannot commit entry {index} yet</b>.', { server, index }),
       explanation: [
@@ -117,8 +117,8 @@ function describeCommitSafety(
     return first === last ? t('But only a minority has it.') : t('But only a minority has them.')
   if (!isCurrentTerm) return t('But counting old-term replicas is unsafe.')
   return first === last
-    ? t('Raft guarantees that it will never be lost.')
-    : t('Raft guarantees that they will never be lost.')
+    ? t('Raft guarantees it will never be lost.')
+    : t('Raft guarantees they will never be lost.')
 }
 
 function describeReplicas({ storedBy, lostBy }: FactOfKind<'CommitHeld'>): string {

@@ -94,13 +94,13 @@ function summarizeNewConfiguration(
       summarizeMembers(configuration, server),
       configuration.next === null
         ? t('The change takes effect at once.')
-        : t('Old and new members must each agree by majority.'),
+        : t('Old and new majorities must both agree.'),
     ]
   return [
     added === id
       ? t('{server} now counts itself as a learner.', { server })
       : t('{server} now counts {learner} as a learner.', { server, learner: formatNodeName(added) }),
-    t('Learners receive log entries but do not vote.'),
+    t('Learners get the log but do not vote.'),
   ]
 }
 

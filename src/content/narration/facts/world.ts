@@ -68,7 +68,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
   Partitioned: ({ groups }) => ({
     summary:
       groups.filter((group) => group.length > 0).length > 1
-        ? [t('The network is partitioned.'), t('Servers can reach only those on the same side.')]
+        ? [t('The network is partitioned.'), t('Messages cannot cross the partition.')]
         : [t('All servers can reach each other.')],
     statement: tSentence('<b>Partition</b>: {groups}.', { groups: formatPartitionGroups(groups) }),
   }),

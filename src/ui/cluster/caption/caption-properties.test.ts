@@ -84,7 +84,7 @@ const CAPTION_ORACLES: readonly Oracle[] = [
   [/is now the leader|It is the leader|remains the leader/, (m) => isCurrentLeader(m, m.self)],
   [/S(\d) is already the leader/, (m, a) => isCurrentLeader(m, m.host(a))],
   [/steps down|It is not the leader/, (m) => m.self.server.role !== 'leader'],
-  [/does not know who is\./, (m) => m.self.server.leaderId === null],
+  [/knows of no leader/, (m) => m.self.server.leaderId === null],
   [/starts an(?:other)? election/, (m) => isRunning(m.self) && m.self.server.role === 'candidate'],
   [/asks whether it could win/, (m) => isRunning(m.self) && m.self.server.role === 'pre-candidate'],
   [
@@ -155,7 +155,7 @@ const CAPTION_ORACLES: readonly Oracle[] = [
   [/has stalled/, (m) => m.self.writing.stall !== null],
   [/disk has recovered/, (m) => m.self.writing.stall === null],
   [/It retains entr\w+ (\d+)/, (m, first) => m.self.server.log.base === first - 1],
-  [/so it cannot be committed yet/, (m) => !m.committed.has(entryOf(m).index)],
+  [/so it must wait/, (m) => !m.committed.has(entryOf(m).index)],
   [
     /A majority has entry (\d+)/,
     (m, index) => majority(m, m.self, (candidate) => agree(m, candidate, m.self, index)),
@@ -166,7 +166,7 @@ const CAPTION_ORACLES: readonly Oracle[] = [
   ],
   [/does not know that yet/, (m) => m.self.server.commitIndex < entryOf(m).index],
   [
-    /does not know which entries are committed/,
+    /does not know what is committed/,
     (m) => termIn(m, m.self.server.log, m.self.server.commitIndex) < m.self.server.currentTerm,
   ],
   [/S(\d) still counts entries that S(\d) lost/, (m, a, b) => countsLost(m, m.host(a), b)],
