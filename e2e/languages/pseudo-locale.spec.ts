@@ -2,6 +2,7 @@
 
 import { isLiteralElement, type MessageFormatElement, parse } from '@formatjs/icu-messageformat-parser'
 import type { Page } from '@playwright/test'
+import { GLOSSARY } from '../../src/content/narration/glossary.ts'
 import { extractAllMessages } from '../../src/tooling/i18n/extract.ts'
 import { expect, test } from '../support/test.ts'
 import { ScreenWalker, WALKS } from './screens.ts'
@@ -16,8 +17,8 @@ const UNTRANSLATED = new RegExp(
     /[A-Za-z][a-z]*([A-Z][a-z]*)+/.source,
     'Whitewater|Raft|English',
     // Units, the notation of commands and log entries, and the fields and values of RPCs.
-    'ms|put|get|delete|cas|no-op|term|success|true|false|null|min',
-    'Ctrl|Shift|Alt|Esc|Space|Home|End|Enter|Tab',
+    'ms|put|get|delete|cas|no-op|log|term|success|true|false|null|min',
+    'Ctrl|Shift|Alt|Esc|Space|Home|End|Enter|Tab|Page',
   ].join('|')})$`,
 )
 
@@ -60,7 +61,11 @@ const readTexts = (page: Page): Promise<string[]> =>
     ])
   })
 
+/** The glossary gives each term in English too, on purpose. */
+const ENGLISH_TERMS = new Set(GLOSSARY.map(({ word }) => `(${word})`))
+
 const hasHardCodedWord = (text: string): boolean =>
+  !ENGLISH_TERMS.has(/\(.*\)$/.exec(text)?.[0] ?? '') &&
   (text.replace(/https?:\S+/g, '').match(/no-op|[A-Za-z]{2,}/g) ?? []).some(
     (word) => !UNTRANSLATED.test(word),
   )
