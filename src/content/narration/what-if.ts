@@ -223,8 +223,8 @@ function describeLeaderLoss(id: ServerId, cause: Fact | null): string {
 }
 
 const ASPECT_LABELS: Readonly<Record<ServerDiffField, string>> = {
-  presence: t('whether it exists'),
-  state: t('whether it is up'),
+  presence: t('presence in the cluster'),
+  state: t('status'),
   role: t('role'),
   term: t('term'),
   vote: tInContext('difference', 'vote'),

@@ -198,7 +198,7 @@ export function explainWhetherClusterCanProgress({
   return isRuledOut
     ? explained(t('Not now.'), [...causes, ...remedies], '§5.2')
     : explained(
-        t('Without intervention, the cluster stalled in the simulated future.'),
+        t('When the simulation was run ahead with no intervention, the cluster stalled.'),
         [...causes, ...remedies],
         null,
       )

@@ -75,7 +75,7 @@ export const REPLICATION_FINDINGS = {
             values,
           ),
           installSnapshot: t(
-            '{server} deleted {entries} when it installed a snapshot that its log already covered.',
+            '{server} deleted {entries} when it installed a snapshot whose last entry was already in its log.',
             values,
           ),
           compaction: t('{server} deleted {entries}, which its new snapshot does not cover.', values),

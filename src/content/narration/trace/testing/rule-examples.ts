@@ -219,11 +219,11 @@ export const LOG_RULE_EXAMPLES = {
       [...THREE_ENTRIES, acceptLine(2, 1, appendEntries(1, [0, 0], [1]), { log: [1] })],
     ],
     [
-      '4 problem: S2 deleted entries 2–3 when it installed a snapshot that its log already covered.',
+      '4 problem: S2 deleted entries 2–3 when it installed a snapshot whose last entry was already in its log.',
       [...COMMITTED, acceptLine(2, 1, installSnapshot(1, [1, 1]), { snap: [1, 1], log: [], commit: 1 })],
     ],
     [
-      '5 problem: S2 deleted entry 2 when it installed a snapshot that its log already covered.',
+      '5 problem: S2 deleted entry 2 when it installed a snapshot whose last entry was already in its log.',
       [
         ...clusterStartLines({ log: [1], commit: 1 }),
         acceptLine(2, 1, appendEntries(1, [1, 1], [1]), { log: [1, 1] }),
