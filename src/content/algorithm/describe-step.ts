@@ -1,7 +1,7 @@
 import { unreachable } from '../../core/base/assert.ts'
 import { formatNodeName } from '../../core/base/ids.ts'
 import { t } from '../../core/i18n/translate.ts'
-import { formatClientCommand } from '../../core/raft/model/format-command.ts'
+import { formatCommandAsInLog } from '../../core/raft/model/format-command.ts'
 import type { ServerMessage } from '../../core/raft/model/messages.ts'
 import type { RuleEvaluation, RuleId } from '../../core/raft/model/rules.ts'
 import type { ServerStep } from '../../core/simulation/notable-events.ts'
@@ -86,7 +86,7 @@ export function listStepArguments({ input }: ServerStep): readonly string[] {
     case 'TimeoutNow':
       return fields(message, 'term')
     case 'ClientRequest':
-      return [formatClientCommand(message.command)]
+      return [formatCommandAsInLog(message.command)]
     default:
       return unreachable(message)
   }

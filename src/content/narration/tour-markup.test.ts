@@ -25,3 +25,10 @@ test.for([
 ] as const)('in Chinese, %s', ([text, expected]) => {
   expect(outline(chinese.parseTourMarkup(text))).toBe(expected)
 })
+
+test('a word after bold text that ends in full-width punctuation is not bold', () => {
+  expect(parseTourMarkup('**解决办法：**Raft 对此无能为力。')).toEqual([
+    { kind: 'bold', text: '解决办法：' },
+    { kind: 'plain', text: 'Raft 对此无能为力。' },
+  ])
+})

@@ -28,7 +28,8 @@ const THESIS_CITATION = [
 
 const MARKUP_PATTERN = new RegExp(
   [
-    `(?<bold>\\*\\*[^*]+\\*\\*${ATTACHED_SUFFIX})`,
+    // No space follows full-width punctuation, so the next word would look like a suffix.
+    `(?<bold>\\*\\*[^*]+\\*\\*(?:(?<![，。；：！？]\\*\\*)${ATTACHED_SUFFIX})?)`,
     '(?<!\\w)_(?<italic>[^_]+)_(?!\\w)',
     `(?<thesis>${THESIS_CITATION})`,
     `(?<figure>${FIGURE_CITATION})`,

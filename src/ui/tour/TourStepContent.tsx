@@ -10,7 +10,7 @@ import type { GlossaryEntry } from '../../content/narration/glossary.ts'
 import { parseTourMarkup } from '../../content/narration/tour-markup.ts'
 import { formatList } from '../../core/i18n/join.ts'
 import { t, tInContext } from '../../core/i18n/translate.ts'
-import { formatClientCommand, formatCommandResult } from '../../core/raft/model/format-command.ts'
+import { formatCommandAsInLog, formatCommandResult } from '../../core/raft/model/format-command.ts'
 import { translateStepText } from '../../core/scenario/stored-text.ts'
 import { NO_SERVER_ANSWER, type TourQuestion } from '../../core/scenario/tour-step.ts'
 import { chooseTourAnswer, clearTourAnswer, getCorrectAnswerServers } from '../../services/tour/questions.ts'
@@ -52,7 +52,7 @@ function LastClientCommand() {
     const last = [...open, ...done].sort((a, b) => a.serial - b.serial).at(-1)
     if (last === undefined) return ''
     const { command, result } = last
-    return `${formatClientCommand(command)} → ${result === null ? t('no reply') : formatCommandResult(command, result)}`
+    return `${formatCommandAsInLog(command)} → ${result === null ? t('no reply') : formatCommandResult(command, result)}`
   })
   return text === '' ? null : <p className="step-client mono">C1: {text}</p>
 }
