@@ -117,6 +117,7 @@ for (const [width, height] of [
     test(`${name} in Chinese at ${width}×${height}`, async ({ page }) => {
       await page.setViewportSize({ width, height })
       const messages = compileCatalog(readFileSync('src/content/locales/zh-CN.po', 'utf8'))
-      const save = (screen: string) => shot(page, `zh-CN ${width} ${name} ${screen.replaceAll('/', ' ')}`)
+      const save = (screen: string, shown: Page) =>
+        shot(shown, `zh-CN ${width} ${name} ${screen.replaceAll('/', ' ')}`)
       await walk(new ScreenWalker(page, messages, save))
     })

@@ -179,7 +179,7 @@ test('shows the page, and text from a worker, in Chinese', async () => {
   await expectShown('.server[aria-label*="领导者"]')
   await open(`${site}?lang=zh-CN#/trace`)
   await click('试用示例')
-  await expect.poll(pageText).toContain('投票给了 S3')
+  await expect.poll(pageText).toContain('S3 的日志不如 S1 的新')
 })
 
 test('answers on the log board', async () => {

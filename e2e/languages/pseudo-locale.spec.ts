@@ -80,8 +80,8 @@ for (const [name, walk] of Object.entries(WALKS))
     )
     const screenByText = new Map<string, string>()
     await walk(
-      new ScreenWalker(page, messages, async (screen) => {
-        for (const text of new Set(await readTexts(page)))
+      new ScreenWalker(page, messages, async (screen, shown) => {
+        for (const text of new Set(await readTexts(shown)))
           if (hasHardCodedWord(text) && !screenByText.has(text)) screenByText.set(text, screen)
       }),
     )

@@ -1,6 +1,6 @@
 // Walks through the app's screens in any language, for the pseudo-locale test and for screenshots.
 
-import type { Locator, Page } from '@playwright/test'
+import type { Page } from '@playwright/test'
 import { PRACTICE_KINDS } from '../../src/analysis/practice/practice.ts'
 import { COURSE_LESSONS } from '../../src/content/lessons/course/course.ts'
 import { libraryScenarioWithoutTour, scenarioLinkAt, scenarioWithServers } from '../support/app.ts'
@@ -11,7 +11,7 @@ import { expect } from '../support/test.ts'
 export class ScreenWalker {
   readonly page: Page
   private readonly messages: Readonly<Record<string, string>>
-  private readonly onScreen: (name: string) => Promise<void>
+  private readonly onScreen: (name: string, page: Page) => Promise<void>
 
   /** @param onScreen Called whenever a new screen has settled. */
   constructor(page: Page, messages: ScreenWalker['messages'], onScreen: ScreenWalker['onScreen']) {
@@ -33,10 +33,14 @@ export class ScreenWalker {
     const hasSettled = async () => {
       const before = text
       text = await this.page.locator('body').innerText()
-      return text !== '' && text === before && (await this.page.locator('[aria-busy=true]').count()) === 0
+      return (
+        text !== '' &&
+        text === before &&
+        (await this.page.locator('[aria-busy=true], .step-loading').count()) === 0
+      )
     }
     await expect.poll(hasSettled, { intervals: [250], timeout: 60_000, message: name }).toBe(true)
-    await this.onScreen(name)
+    await this.onScreen(name, this.page)
   }
 
   async open(name: string, fragment: string): Promise<void> {
@@ -50,6 +54,13 @@ export class ScreenWalker {
       .first()
       .click()
     await this.visit(message)
+  }
+
+  /** Clicks a button that opens another window, and visits that window. */
+  async popup(message: string): Promise<void> {
+    const [popup] = await Promise.all([this.page.waitForEvent('popup'), this.click(message)])
+    await expect(popup.locator('.server').first()).toBeVisible()
+    await new ScreenWalker(popup, this.messages, this.onScreen).visit('other window')
   }
 
   async press(key: string, name: string): Promise<void> {
@@ -68,9 +79,9 @@ export class ScreenWalker {
     await this.visit(message)
   }
 
-  /** Visits every visible tab within `scope`. */
-  async tabs(name: string, scope: Page | Locator = this.page): Promise<void> {
-    const tabs = scope.getByRole('tab')
+  /** Visits every visible tab. */
+  async tabs(name: string): Promise<void> {
+    const tabs = this.page.getByRole('tab')
     for (let i = 0; i < (await tabs.count()); i++) {
       await tabs.nth(i).click()
       await this.visit(`${name} tab ${i + 1}`)
@@ -103,9 +114,10 @@ const DIALOG_COMMANDS = [
   'Edit the tour',
 ]
 
+const LESSON_ID = 'two-leaders'
 const partitioned = await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 900)
 
-/** Independent walks that together reach every route, dialog, tab and menu. */
+/** Independent walks that together reach the pages, dialogs, tabs and menus. */
 export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<void>>> = {
   async simulator(walker) {
     await walker.open('partition', partitioned)
@@ -133,7 +145,10 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
     await walker.page.keyboard.press('Escape')
     for (const command of DIALOG_COMMANDS) {
       await walker.command(command)
-      await walker.tabs(command, walker.page.getByRole('dialog'))
+      if (command === 'Open the settings') {
+        await walker.page.getByText(walker.text('Raft options')).click()
+        await walker.visit('options')
+      }
       await walker.page.keyboard.press('Escape')
     }
   },
@@ -142,20 +157,29 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
     await walker.open('handout', '#/handout/scenario/figure-7')
     await walker.open('join', '#/join/scenario/figure-7')
     await walker.open('partition', partitioned)
-    await walker.press('w', 'what if')
     await walker.open('bad link', '#w1.AAAA')
+    await walker.command('What if… (compare with a second run)')
+    await walker.page.goto('/embed.html?lang=zh-CN#/scenario/figure-7')
+    await expect(walker.page.locator('.server').first()).toBeVisible()
+    await walker.visit('embed')
   },
   async counterexample(walker) {
     await walker.open('unsafe', await scenarioLinkAt(scenarioWithServers(3, { countMinority: true }), 0))
     await walker.command('Find a violation')
     await walker.page.getByRole('button', { name: walker.text('Start'), exact: true }).click()
-    const steps = walker.page.getByRole('region', { name: walker.text('Tour') }).getByRole('listitem')
-    await steps.last().getByRole('button').click({ timeout: 60_000 })
+    const tour = walker.page.getByRole('region', { name: walker.text('Tour') })
+    await expect(tour).toBeVisible({ timeout: 60_000 })
+    await walker.visit('first step')
+    // Not a click, because a phone has no room for the steps' buttons.
+    await tour.locator('li button').last().dispatchEvent('click')
     await walker.visit('violation')
     await walker.tabs('violation')
   },
   async course(walker) {
     for (const part of ['', '/outages', '/challenges']) await walker.open(`learn${part}`, `#/learn${part}`)
+    await walker.click('Start challenge')
+    await walker.open('last step', `#/learn/${LESSON_ID}/${listLessonSteps(LESSON_ID).length}`)
+    await walker.click('Finish lesson')
     // One step for each kind of question.
     const questionSteps = new Map(
       COURSE_LESSONS.flatMap(({ id }) =>
@@ -163,12 +187,12 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
       ),
     )
     for (const [kind, path] of questionSteps) await walker.open(kind, `#/learn/${path}`)
-    await walker.open('handout', `#/handout/learn/${COURSE_LESSONS[2]?.id}`)
+    await walker.open('handout', `#/handout/learn/${LESSON_ID}`)
     for (const kind of PRACTICE_KINDS) await walker.open(`practice ${kind}`, `#/learn/practice/${kind}/1`)
   },
   async teaching(walker) {
     await walker.open('lectures', '#/lectures')
-    await walker.click('New lecture')
+    await walker.click('Start from “Raft in 45 minutes”')
     await walker.open('assignment editor', '#/homework')
     await walker.page.getByRole('textbox').first().fill('第三周')
     await walker.page.getByRole('checkbox').first().check()
@@ -184,14 +208,19 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
       .setInputFiles({ name: '1', mimeType: 'application/json', buffer: Buffer.from('{') })
     await walker.visit('damaged file')
   },
+  async 'speaker window'(walker) {
+    await walker.open('lesson', `#/learn/${LESSON_ID}/2`)
+    await walker.press('p', 'present mode')
+    await walker.popup('Open the speaker window')
+  },
   async experiments(walker) {
     await walker.open('experiments', '#/experiments')
     await walker.menus('experiments')
   },
   async 'log board'(walker) {
     await walker.open('board', '#/board')
-    await walker.tabs('board')
-    await walker.menus('board')
+    await expect(walker.page.getByText(walker.text('Analyzing the logs…'))).toBeHidden()
+    await walker.visit('answers')
   },
   async trace(walker) {
     await walker.open('start', '#/trace')

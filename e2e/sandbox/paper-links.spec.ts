@@ -18,7 +18,7 @@ test('a section reference opens its page of the paper in a new tab, without a re
     route.fulfill({ contentType: 'text/html', body: 'the paper' }),
   )
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('split-vote'), 174))
-  const name = /^§5\.2 \(Raft paper, §5\.2: electing a leader; opens in a new tab\)$/
+  const name = /^§5\.2 \(Raft paper, §5\.2: leader election; opens in a new tab\)$/
   const now = page.getByRole('region', { name: 'Now' }).getByRole('link', { name })
   const [asked, paper] = await Promise.all([
     context.waitForEvent('request', (request) => request.url().startsWith('https://raft.github.io/')),

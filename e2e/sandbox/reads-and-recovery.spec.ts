@@ -38,7 +38,7 @@ test('a stale read at an isolated follower is flagged and blamed on the option',
   await runCommand(page, 'S3: Read x from this server')
   await clickPlay(page)
   const banner = page.getByRole('alert').filter({ hasText: 'Playback stops here' })
-  await expect(banner).toContainText('S3 answered C1’s get x with “x is 1”')
+  await expect(banner).toContainText('S3 replied to C1’s get x with “x is 1”')
   await expect(banner).toContainText('Stale follower reads are on')
 })
 
@@ -83,5 +83,5 @@ test('forcing a configuration shows the loss first, and is blamed for it afterwa
   await confirm.click()
   const banner = page.getByRole('alert').filter({ hasText: 'The run stops here' })
   await expect(banner).toContainText('S3 was forced into a configuration of only S3')
-  await expect(banner).toContainText('x←2 (entry 3) was already acknowledged')
+  await expect(banner).toContainText('already acknowledged x←2 (entry 3)')
 })

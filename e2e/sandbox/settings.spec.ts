@@ -58,6 +58,6 @@ test('a slider commits its value on release, and out-of-range input is rejected'
   await expect(currentEventRows(page)).toContainText('loss 100%')
   const timeout = settings.getByRole('textbox', { name: 'RPC timeout' })
   await timeout.fill('0')
-  await expect(settings.getByRole('alert')).toHaveText('From 1 ms to 60,000 ms.')
+  await expect(settings.getByRole('alert')).toHaveText('Enter a value from 1 ms to 60,000 ms.')
   await expect(timeout).toHaveAttribute('aria-invalid', 'true')
 })
