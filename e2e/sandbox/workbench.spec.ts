@@ -204,7 +204,11 @@ test.describe('the command palette', () => {
   test('offers only the actions of the current page', async ({ page }) => {
     await page.goto('/#/learn')
     await page.getByRole('button', { name: 'Search', exact: true }).click()
-    await expect(palette(page).locator('[data-category=Action]')).toHaveText([/light and dark/])
+    await expect(palette(page).locator('[data-category=Action]')).toHaveText([
+      /light and dark/,
+      /English/,
+      /简体中文/,
+    ])
     await expect(palette(page).locator('[data-category=Server]')).toHaveCount(0)
   })
 })

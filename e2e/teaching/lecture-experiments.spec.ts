@@ -23,7 +23,7 @@ test('a lecture shows experiments and their runs with a clicker, in the speaker 
   await page.getByRole('button', { name: 'Export' }).click()
   await page.getByRole('menuitem', { name: 'New lecture' }).click()
   const add = page.getByRole('region', { name: 'Add a part' })
-  await add.getByRole('button', { name: 'Scenarios' }).click()
+  await add.getByRole('button', { name: 'Scenarios', exact: true }).click()
   await add.getByRole('button', { name: 'The leader crashes' }).click()
   await add.getByRole('button', { name: 'Experiments' }).click()
   await add.getByRole('button', { name: /PreVote/ }).click()
