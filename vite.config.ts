@@ -40,7 +40,7 @@ export default defineConfig(({ mode }) => ({
     sourcemap: false,
     assetsInlineLimit: 0, // The Content Security Policy forbids data-URL fonts.
     minify: 'oxc',
-    chunkSizeWarningLimit: 1200, // kB; the main chunk holds the whole sandbox
+    chunkSizeWarningLimit: 1400, // kB; the main chunk holds the whole sandbox
     modulePreload: { polyfill: false },
     rolldownOptions: { input: ['index.html', 'embed.html'] },
   },
