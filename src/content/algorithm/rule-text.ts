@@ -123,7 +123,7 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
   }),
   'installSnapshot.chunk': rule(t('2–4. Store chunks until the last one arrives.'), '§7', SNAPSHOTS),
   'installSnapshot.keepLog': rule(
-    t('6. If the log matches, keep the entries that follow the snapshot.'),
+    t('6. If the log has the snapshot’s last entry, keep the entries after it.'),
     '§7',
     {
       ...SNAPSHOTS,
@@ -217,7 +217,7 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
   }),
   'membership.catchUp': rule(t('Let new servers catch up as learners first.'), 'Thesis §4.2.1', CATCH_UP),
   'membership.promote': rule(
-    t('Make the learners voters once a round of catch-up is fast enough.'),
+    t('Promote the learners to voters once a round of catch-up is fast enough.'),
     'Thesis §4.2.1',
     CATCH_UP,
   ),

@@ -61,7 +61,7 @@ export const COURSE_CHALLENGES: readonly CourseChallenge[] = [
     title: t('Three terms ahead'),
     task: t('Get one server three terms ahead of a leader that has not stepped down.'),
     hints: [
-      t('A server that cannot reach any other server keeps starting elections, each in a new term.'),
+      t('A follower that is cut off from all other servers keeps starting elections, each in a new term.'),
       t('Isolate one follower and wait.'),
     ],
   }),
@@ -85,7 +85,7 @@ export const COURSE_CHALLENGES: readonly CourseChallenge[] = [
       'Keep a client waiting for half a second while there is a leader and every server is running. No crashes are allowed.',
     ),
     hints: [
-      t('To commit an entry, the leader must store it on three of the five servers.'),
+      t('The leader can commit an entry only when at least three of the five servers store it.'),
       t(
         'Create a partition that separates the leader and one follower from the rest, then send the leader a command.',
       ),
@@ -120,7 +120,7 @@ export const COURSE_CHALLENGES: readonly CourseChallenge[] = [
     scenarioName: msg('Build Figure 8'),
     title: t('Build Figure 8'),
     task: t(
-      'Have a leader replicate an entry from an earlier term until it is on three of the five servers without committing it.',
+      'Have a leader replicate an entry from an earlier term until three of the five servers store it. The entry must remain uncommitted.',
     ),
     hints: [
       t('Have the leader of term 1 append an entry that reaches only one follower.'),

@@ -195,7 +195,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
     id: 'pre-vote',
     title: msg('What does PreVote do on a flaky link?'),
     finding: t(
-      'Without PreVote, one follower that misses heartbeats deposes healthy leaders again and again.',
+      'Without PreVote, a follower that misses heartbeats but can still send messages deposes healthy leaders again and again.',
     ),
     scenario: ledByS1(msg('S5 misses most messages'), { settings: { clientRate: 10 }, script: FLAKY_LINKS }),
     metric: 'elections',
@@ -210,7 +210,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
     id: 'back-off',
     title: msg('Back off by entry or by term?'),
     finding: t(
-      'Ten conflicting entries cost a round trip each, unless the leader skips their whole term at once.',
+      'Repairing a log with ten conflicting entries takes one round trip per entry, unless the leader skips their whole term at once.',
     ),
     scenario: ledByS1(msg('Ten conflicting entries'), {}, DIVERGED_LOGS, 3),
     metric: 'repair-time',
@@ -233,7 +233,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
     id: 'pipelining',
     title: msg('How much time does pipelining save?'),
     finding: t(
-      'When messages are full, pipelining keeps commands from queuing. Batching adds a delay of its own.',
+      'Under this load, one AppendEntries per round trip is not enough. Pipelining keeps commands from queuing, while batching adds a delay of its own.',
     ),
     metric: 'commit-latency',
   },
@@ -242,7 +242,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
     id: 'leader-placement',
     title: msg('Which region should the leader be in?'),
     finding: t(
-      'A command needs one round trip between the client and the leader, and another between the leader and its nearest follower.',
+      'With three servers, a command needs one round trip between the client and the leader, and another between the leader and its nearest follower.',
     ),
     scenario: THREE_REGIONS,
     metric: 'commit-latency',

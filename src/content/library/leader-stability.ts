@@ -48,7 +48,7 @@ export const preVoteExamples = defineExampleScenarioVariants(
         highlightMessage(4, 2, 3),
         highlightMessage(5, 2, 3),
       ],
-      [1289, msg('S4 finally wins term 7. S2 has left the cluster without a leader for 240 ms. Thesis §9.6')],
+      [1289, msg('S4 finally wins term 7. Because of S2, the cluster had no leader for 240 ms. Thesis §9.6')],
     ],
   },
   {
@@ -178,7 +178,7 @@ export const asymmetricPartitionExamples = defineExampleScenarioVariants(
     id: 'one-way-cut-pre-vote',
     title: msg('One-way cut: PreVote is not enough'),
     description: msg(
-      'PreVote alone changes nothing. Every server still hears from S1, so none starts an election (Thesis §6.2, Thesis §9.6).',
+      'PreVote alone changes nothing. Every follower still hears from S1, so none starts an election (Thesis §6.2, Thesis §9.6).',
     ),
     watchFor: msg('Watch whether any server starts an election.'),
     steps: [

@@ -101,7 +101,7 @@ export const removeLeaderExample = defineLibraryEntry(
     id: 'remove-leader',
     title: msg('A leader removes itself'),
     description: msg(
-      'S1 commits a configuration that excludes it, without counting its own copy. Then it steps down, and another server takes over (§6, Thesis §4.2.2).',
+      'S1 commits its own removal without counting its own copy of the entry. Then it steps down, and another server takes over (§6, Thesis §4.2.2).',
     ),
     watchFor: msg('Watch which servers count toward the majority.'),
     steps: [

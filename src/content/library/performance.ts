@@ -181,7 +181,7 @@ export const crashBeforeWriteExample = defineLibraryEntry(
     id: 'unwritten',
     title: msg('Lost before it was written'),
     description: msg(
-      'The followers have stored an entry, so it is committed. S1 crashes before its own slow disk write finishes and later receives the entry again (Thesis §10.2.1).',
+      'Enough followers have stored an entry to commit it. S1 crashes before its own slow disk write finishes, and it later receives the entry again (Thesis §10.2.1).',
     ),
     watchFor: msg('Watch the dashed entry under S1.'),
     steps: [

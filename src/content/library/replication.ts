@@ -93,21 +93,21 @@ export const logRepairExample = scenarioToLibraryEntry('Log replication', figure
   id: 'figure-7',
   title: msg('Log repair (Figure 7)'),
   description: msg(
-    'Six logs differ from the leader’s in six different ways. Watch the leader find the last point at which each one matches.',
+    'Six logs differ from the leader’s in six different ways. Watch the leader find the last matching entry in each one.',
   ),
-  watchFor: msg('Watch how far S1 has to backtrack for S7.'),
+  watchFor: msg('Watch how far back S1 has to go to find a matching entry in S7’s log.'),
   steps: [
     [42, msg('S1 is the leader of term 8. It has to make six logs match its own.')],
     [
       62,
       msg(
-        'S1 starts at the end of its log. S2, S3, S6 and S7 reject that, because **their logs differ earlier**.',
+        'S1 checks for its last entry first. S2, S3, S6 and S7 reject the request, because **they do not have that entry**.',
       ),
       highlightEntry(10, 1),
     ],
     [
       91,
-      msg('S1 backtracks a whole term at a time. For S7, it has now reached entry 4.'),
+      msg('S1 moves nextIndex back a whole term at a time. In S7’s log, it has now reached entry 4.'),
       highlightEntry(4, 7),
     ],
     [122, msg('S6 and S7 have deleted their conflicting entries and appended S1’s.')],
@@ -207,7 +207,9 @@ export const figure8CommittedExample = scenarioToLibraryEntry('Log replication',
     ],
     [
       475,
-      msg('S5 has restarted but can no longer win an election. S1 has overwritten S5’s entry. §5.4.2'),
+      msg(
+        'S5 restarted with a log too out of date to win an election. S1 has now overwritten S5’s entry. §5.4.2',
+      ),
       highlightEntry(2, 1, 5),
     ],
   ],
@@ -263,7 +265,7 @@ export const noOpEntryExamples = defineExampleScenarioVariants(
     id: 'old-tail',
     title: msg('An old entry has to wait'),
     description: msg(
-      'C1’s write was committed, but the next leader cannot know that. The entry waits until a client writes again (§5.4.2, §8).',
+      'C1’s write was committed, but the next leader does not know that and cannot apply it until a client writes again (§5.4.2, §8).',
     ),
     watchFor: msg('Watch entry 1: it stays dashed.'),
     targets: [highlightEntry(1)],

@@ -31,7 +31,7 @@ export const snapshotExamples = defineExampleScenarioVariants(
     id: 'long-absent',
     title: msg('Catching up, entry by entry'),
     description: msg(
-      'S3 was down for a long time. The leader still has its whole log and sends a few entries at a time (§5.3, §7).',
+      'S3 was down for a long time. The leader still has the whole log and sends S3 a few entries at a time (§5.3, §7).',
     ),
     watchFor: msg('Watch S3’s log grow.'),
     steps: [

@@ -104,7 +104,7 @@ test.each([
   ],
   [
     '1 1 term 2 vote S2\n1 term 2\n1 1 term 2',
-    'S1 cannot have voted for S2 in term 2. Either its own log was more up-to-date, or another candidate needed its vote to win. §5.4.1',
+    'S1 cannot have voted for S2 in term 2. Either the voter’s log was more up-to-date, or another candidate needed that vote to win. §5.4.1',
   ],
   [
     '2\n- term 2 vote S2\n- term 2 vote S3',

@@ -33,7 +33,7 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   defineTerm(
     'consensus',
     t(
-      'Agreement among several servers on the same values, such as the contents of a log, even if some of them fail.',
+      'Agreement among several servers on the same values, such as the contents of a log, even if some servers fail.',
     ),
     tInContext('glossary forms', 'consensus'),
   ),
@@ -232,7 +232,7 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   ),
   defineTerm(
     'Byzantine',
-    t('Behaving arbitrarily or maliciously instead of just crashing, which Raft does not tolerate.'),
+    t('Behaving arbitrarily or maliciously instead of just crashing; Raft does not tolerate such behavior.'),
     tInContext('glossary forms', 'Byzantine'),
   ),
   defineTerm(
@@ -294,7 +294,7 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   defineTerm(
     'ReadIndex',
     t(
-      'A way to serve a read without a log entry: the leader notes its commitIndex, confirms with a majority that it is still the leader, and replies once it has applied the entries up to that index.',
+      'A way to serve a read without a log entry: a leader that has committed an entry from its own term notes its commitIndex, confirms its leadership with a majority, and replies once it has applied the log up to that index.',
     ),
   ),
   defineTerm(

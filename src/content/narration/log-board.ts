@@ -266,7 +266,7 @@ function explainWrongVote({
     '§5.4.1',
     t('{server} cannot have voted for {candidate} in term {term}.', { server, candidate, term }),
     hasEntries
-      ? t('Either its own log was more up-to-date, or another candidate needed its vote to win.')
+      ? t('Either the voter’s log was more up-to-date, or another candidate needed that vote to win.')
       : t('Another candidate needed its vote to win.'),
   )
 }

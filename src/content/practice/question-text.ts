@@ -301,7 +301,7 @@ function explainAppend(question: AppendQuestion): PracticeExplanation {
       return explain(
         t('Figure 2, AppendEntries rule 4: Append any new entries that are not already in the log.'),
         passes,
-        t('Its log ends there, so it appends the request’s entries, starting at index {index}.', {
+        t('The follower’s log ends there, so it appends the request’s entries, starting at index {index}.', {
           index: next,
         }),
       )

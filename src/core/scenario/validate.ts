@@ -73,9 +73,12 @@ function checkVolatileState(initial: readonly InitialServerState[]): string | nu
     const couldHaveVoted = (other: InitialServerState) =>
       other.currentTerm > currentTerm || (other.currentTerm === currentTerm && other.votedFor === i + 1)
     if (isLeader && (votedFor !== i + 1 || !isMajority(couldHaveVoted)))
-      return t('{server} cannot start as the leader without its own vote and the votes of a majority.', {
-        server: `S${i + 1}`,
-      })
+      return t(
+        '{server} cannot start as the leader unless it has the votes of a majority, including its own vote.',
+        {
+          server: `S${i + 1}`,
+        },
+      )
     if (commitIndex === undefined) continue
     const term = log[commitIndex - 1]?.term
     if (term === undefined || !isMajority((other) => other.log[commitIndex - 1]?.term === term))

@@ -75,7 +75,7 @@ export function FindViolationDialog() {
                   'Client sessions are off, so a retried command can be applied twice (§8). The search does not count that, or any other anomaly that clients see, as a violation.',
                 )
               : t(
-                  'Client sessions are off, so a retried command can be applied twice (§8). The search does not count that, or any other anomaly that clients see, as a violation unless it reveals the broken rule.',
+                  'Client sessions are off, so a retried command can be applied twice (§8). Like any other anomaly that clients see, this counts as a violation only if it reveals the broken rule.',
                 )}
           </p>
         )}

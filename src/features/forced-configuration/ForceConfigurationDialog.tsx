@@ -45,7 +45,7 @@ export function ForceConfigurationDialog() {
     <DialogFrame
       title={t('Force a new configuration')}
       description={t(
-        'This is an operator’s last resort after permanently losing a majority of the servers. It bypasses Raft’s safety guarantees.',
+        'This is an operator’s last resort when a majority of the servers are permanently lost. It bypasses Raft’s safety guarantees.',
       )}
       shape="small"
       footer={

@@ -51,7 +51,7 @@ function resolveExperimentPart({
   const builtIn = findBuiltInExperiment(source)
   // An encoded experiment, unlike an ID, contains a period.
   if (builtIn === undefined && !source.includes('.')) return null
-  const text = builtIn?.finding ?? t('Each point of the plot is one simulated run.')
+  const text = builtIn?.finding ?? t('Each point on the plot is one simulated run.')
   const step = { at: micros(0), skip: null, text, targets: [], shows: [], question: null, notes: '' }
   return {
     title: translateStoredName(builtIn?.title ?? title) || t('Experiment'),

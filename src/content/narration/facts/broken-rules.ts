@@ -32,7 +32,7 @@ const BROKEN_RULE_MESSAGES: Readonly<Record<BreakableRule, string>> = {
     '{server} breaks a rule: it <b>starts a read before it has committed an entry from its own term</b>.',
   ),
   ignoreSnapshotBoundary: msg(
-    '{server} breaks a rule: it <b>does not check that the last entry in its snapshot matches</b>.',
+    '{server} breaks a rule: it <b>ignores the snapshot’s last entry when comparing logs</b>.',
   ),
   acceptStaleSnapshot: msg(
     '{server} breaks a rule: it <b>installs a snapshot older than its committed state</b>.',
@@ -75,7 +75,7 @@ function describeImpossibility({ what }: FactOfKind<'Impossible'>, server: strin
     case 'VouchesForMore':
       return {
         statement: tSentence(
-          '{server} <b>learned that {follower} has replicated its log up to entry {index}</b>, but {server}’s log ends at entry {lastIndex}.',
+          '{server} <b>learned that {follower} has replicated the log up to entry {index}</b>, but {server}’s own log ends at entry {lastIndex}.',
           { server, follower: formatNodeName(what.follower), index: what.vouched, lastIndex: what.lastIndex },
         ),
         explanation: [

@@ -352,7 +352,7 @@ function describeReadQuorum({ askedOf, index }: FactOfKind<'ReadStarted'>): stri
       )
     case 'Minority':
       return t(
-        'A minority, which it treats as a quorum, must confirm that it is still the leader (readIndex {index}).',
+        'It treats a minority as a quorum, so only a minority must confirm that it is still the leader (readIndex {index}).',
         { index },
       )
     default:

@@ -65,9 +65,12 @@ export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> 
       summary: [t('{server} gives up on adding {learners}.', values), t('Catching up took too long.')],
       statement: tSentence('{server} <b>gave up on adding {learners}</b>.', values),
       explanation: [
-        t('Catch-up was still not confirmed after {count, plural, one {# round} other {# rounds}}.', {
-          count: rounds,
-        }),
+        t(
+          'After {count, plural, one {# round} other {# rounds}}, it still could not confirm that the logs were in sync.',
+          {
+            count: rounds,
+          },
+        ),
       ],
     }
   },

@@ -105,10 +105,13 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
       return {
         statement: tSentence('{server} ignored {follower}’s rejection.', values),
         explanation: [
-          t('Its matchIndex of {index} still counts entries that {follower} has lost.', {
-            ...values,
-            index: staleMatchIndex,
-          }),
+          t(
+            'Its matchIndex for {follower} is {index}, which still counts entries that {follower} has lost.',
+            {
+              ...values,
+              index: staleMatchIndex,
+            },
+          ),
           t('A new election would reset matchIndex.'),
         ],
       }
@@ -293,7 +296,7 @@ const IGNORED_REPLY_REASONS: Readonly<
   OldTerm: t('The request was sent in an earlier term.'),
   LaterTerm: t('The reply is from a later term.'),
   NotLeader: t('It is no longer the leader.'),
-  KnownToMatch: t('According to matchIndex, the logs match at that index.'),
+  KnownToMatch: t('According to matchIndex, the logs already match at the rejected request’s prevLogIndex.'),
   AlreadyBackedUp: t('The reply does not refer to the current nextIndex.'),
   SnapshotUnderWay: t('A snapshot transfer has already begun.'),
 }

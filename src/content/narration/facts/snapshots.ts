@@ -131,7 +131,7 @@ function describeSnapshotSent(fact: FactOfKind<'SnapshotSent'>, server: string):
         statement,
         explanation: [
           t(
-            'It compacted its log during the last transfer. Retaining more entries can end this snapshot loop.',
+            'The leader compacted its log during the last transfer. Retaining more entries can end this snapshot loop.',
           ),
         ],
       }

@@ -250,7 +250,7 @@ function describeForcedConfiguration(
       statement,
       explanation: [
         t(
-          'Its log had every entry committed so far, but forcing a configuration is unsafe if the removed servers return.',
+          'Its log had every entry committed so far, but forcing a configuration can be unsafe if the removed servers return.',
         ),
       ],
     }

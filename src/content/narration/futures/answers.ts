@@ -220,7 +220,7 @@ function describeObstacle(obstacle: CommitObstacle): string {
       return joinSentences(
         cutOff,
         t(
-          '{followers} can reach a majority, but each heartbeat from {leader} resets {count, plural, one {its election timer} other {their election timers}}.',
+          '{followers} can reach a majority, but each heartbeat from {leader} resets {count, plural, one {that follower’s election timer} other {their election timers}}.',
           { followers: formatNodeList(followers), leader, count: followers.length },
         ),
       )
@@ -361,7 +361,7 @@ export function describeElectionForecast(candidacy: ElectionForecast): string {
     return ids.length === 0 ? null : describeRefusal(kind, ids)
   }
   if (!reachesQuorum) return t('loses: it cannot exchange messages with a majority')
-  if (waitedForDisk) return t('loses: its election times out while its vote requests wait for its disk')
+  if (waitedForDisk) return t('loses: the election times out while its vote requests wait for a disk write')
   return (
     refused('LogBehind') ??
     refused('HearsLeader') ??

@@ -40,7 +40,7 @@ export const SAFETY_PROPERTY_TEXT: Readonly<Record<SafetyPropertyId, SafetyPrope
   },
   LeaderCompleteness: {
     name: t('Leader Completeness'),
-    statement: t('A committed entry is in the log of every later leader.'),
+    statement: t('A committed entry is in the log of every leader of a later term.'),
     section: 'Fig. 3',
   },
   StateMachineSafety: {
@@ -149,7 +149,7 @@ export function describeSafetyViolation(violation: SafetyViolation): readonly [s
           missing,
           t('{server} marked that entry as committed in term {term}.', { server: other, term: committedIn }),
         ),
-        t('Followers replicate the leader’s log, so they will erase the committed entry.'),
+        t('Followers replicate the leader’s log, so they may erase the committed entry.'),
       ]
     }
     case 'StateMachineSafety': {

@@ -15,7 +15,7 @@ const BREAKABLE_ROWS_WITHOUT_SOURCE: readonly (Omit<BooleanSettingDefinition, 'r
     number: 31,
     label: t('Vote without comparing logs'),
     about: t(
-      'A server votes for any candidate. A leader can then lack a committed entry and erase it everywhere.',
+      'A server votes without comparing logs. A leader can then lack a committed entry and erase it everywhere.',
     ),
   },
   {
@@ -54,7 +54,7 @@ const BREAKABLE_ROWS_WITHOUT_SOURCE: readonly (Omit<BooleanSettingDefinition, 'r
     number: 36,
     label: t('Truncate on every AppendEntries'),
     about: t(
-      'A follower deletes everything after the last entry in each message. A delayed message then erases newer entries.',
+      'A follower deletes everything after the last entry in each message. A delayed message can then erase newer entries.',
     ),
   },
   {
@@ -99,7 +99,7 @@ const BREAKABLE_ROWS_WITHOUT_SOURCE: readonly (Omit<BooleanSettingDefinition, 'r
     number: 41,
     label: t('Ignore the last entry in a snapshot'),
     about: t(
-      'The last entry in a snapshot is ignored when logs are compared. A server with only a snapshot votes for any candidate.',
+      'The last entry in a snapshot is ignored when logs are compared. A server with only a snapshot can vote for a candidate that is behind.',
     ),
   },
   {
@@ -304,7 +304,7 @@ export const SETTING_DEFINITIONS: readonly SettingDefinition[] = [
     ],
     label: t('Back up after a rejection'),
     group: msg('Performance'),
-    about: t('How far a leader backs up in its log when a follower rejects entries.'),
+    about: t('How far a leader moves a follower’s nextIndex back when that follower rejects entries.'),
     rule: '§5.3',
   },
   {
@@ -313,7 +313,9 @@ export const SETTING_DEFINITIONS: readonly SettingDefinition[] = [
     number: 16,
     label: t('No-op at the start of a term'),
     group: msg('Elections'),
-    about: t('A new leader appends an empty entry, so that older entries are committed right away.'),
+    about: t(
+      'A new leader appends an empty entry, so that it can commit older entries without waiting for a client command.',
+    ),
     rule: '§8',
   },
   {

@@ -128,7 +128,7 @@ function electionWarnings(settings: Settings): SettingsWarning[] {
     found.push({
       keys: ['heartbeatInterval', 'electionTimeoutMin'],
       sentence: t(
-        'Heartbeats are sent every {interval}, but the shortest election timeout is {timeout}. Followers will depose a healthy leader.',
+        'Heartbeats are sent every {interval}, but the shortest election timeout is {timeout}. Followers are likely to depose a healthy leader.',
         { interval: ms(heartbeat), timeout: ms(shortest) },
       ),
     })
@@ -284,7 +284,7 @@ const BROKEN_RULE_TEXT: Readonly<Record<BreakableRule, string>> = {
     'Servers apply entries that can still be lost. To see this, send a command to a leader that is cut off.',
   ),
   readBeforeOwnEntry: t(
-    'Reads can be stale. To see this, ask a new leader for a value before it has committed an entry.',
+    'Reads can be stale. To see this, ask a new leader for a value before it has committed an entry from its own term.',
   ),
   ignoreSnapshotBoundary: t(
     'Leader Completeness can be violated. To see this, let a server that lacks entries request a vote from one that has only a snapshot.',
@@ -341,7 +341,7 @@ function noEffectNote(key: keyof Settings, { reads, followerReads, snapshotAt }:
 function leaseSentence(clocks: readonly number[]): string {
   const [slowest, fastest] = [Math.min(...clocks), Math.max(...clocks)]
   return t(
-    'Clocks run at {slowest}% to {fastest}% of normal speed. On a slow clock, a lease lasts too long, so a deposed leader can return stale values.',
+    'Clocks run at {slowest}% to {fastest}% of normal speed. If the leader’s clock is slower than the others, its lease lasts too long, so a deposed leader can return stale values.',
     { slowest: slowest / 10, fastest: fastest / 10 },
   )
 }
@@ -359,7 +359,7 @@ function extensionWarnings(settings: Settings): SettingsWarning[] {
 function memberWarnings({ catchUp }: Settings): SettingsWarning[] {
   if (catchUp) return []
   const sentence = t(
-    'A new server can vote immediately, while its log is still empty. Until it catches up, the cluster tolerates fewer failures than usual.',
+    'A new server can vote immediately, while its log is still empty. Until it catches up, the cluster may tolerate fewer failures than usual.',
   )
   return [{ keys: ['catchUp'], sentence }]
 }
@@ -367,7 +367,7 @@ function memberWarnings({ catchUp }: Settings): SettingsWarning[] {
 function snapshotWarnings({ snapshotAt }: Settings): SettingsWarning[] {
   if (snapshotAt === 0 || snapshotAt >= 5) return []
   const sentence = t(
-    'With a snapshot {count, plural, one {after each entry} other {every # entries}}, a follower that misses a message or two needs a whole snapshot.',
+    'With a snapshot {count, plural, one {after each entry} other {every # entries}}, a follower that misses a message or two may need a whole snapshot.',
     { count: snapshotAt },
   )
   return [{ keys: ['snapshotAt'], sentence }]

@@ -241,7 +241,9 @@ test.each([1, 2])('one lost vote request changes only the timing (seed %i)', asy
         scriptItemAt(2, { kind: 'Drop', message: { from: 1, to, n: 1, copy: 0 } }),
       )),
     )
-  expect(shown).toContainEqual(expect.stringMatching(/same, ([\d.]+ ms) earlier.* same, \1 later/))
+  expect(shown).toContainEqual(
+    expect.stringMatching(/same, but it comes ([\d.]+ ms) earlier.* same, but it comes \1 later/),
+  )
   expect(shown.filter((text) => /entr(y|ies)|is (still )?in term/.test(text))).toEqual([])
 })
 

@@ -106,7 +106,7 @@ describe('a follower whose disk is wiped', () => {
     const { caption, events, frame } = play(2000, 3, wipe)
     expect(caption).toBe('S1 still counts entries that S3 lost. A new election would fix that.')
     expect(events).toContain(
-      'ignored S3’s rejection. Its matchIndex of 1 still counts entries that S3 has lost',
+      'ignored S3’s rejection. Its matchIndex for S3 is 1, which still counts entries that S3 has lost',
     )
     expect(frame.servers[2]?.lastIndex).toBe(0)
     expect(

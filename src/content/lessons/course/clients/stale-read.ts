@@ -135,7 +135,7 @@ export const staleReadLesson: Lesson = {
       createLessonStep(
         717,
         t(
-          'A **lease** avoids that round trip. After a majority acknowledges a heartbeat, the leader may answer on its own until the green arc runs out. During that time, those followers vote for no one else.',
+          'A **lease** avoids that round trip. After a majority acknowledges a heartbeat, the leader may answer on its own until the green arc runs out. During that time, the followers in that majority vote for no one else.',
         ),
         {
           targets: highlightServers(2),

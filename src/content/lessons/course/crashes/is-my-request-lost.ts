@@ -145,7 +145,7 @@ export const isMyRequestLostLesson: Lesson = {
             [
               t('No'),
               t(
-                'The followers do not need to know that the entry is committed. Because they store it, a candidate that lacks it cannot win.',
+                'The followers do not need to know that the entry is committed. Because a majority stores it, a candidate that lacks it cannot win.',
               ),
             ],
           ),

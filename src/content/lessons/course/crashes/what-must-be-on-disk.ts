@@ -74,7 +74,7 @@ export const whatMustBeOnDiskLesson: Lesson = {
             [
               t('Grant it, since S1 is unreachable'),
               t(
-                'Losing contact with S1 does not cancel the vote. S1 is still the leader of term 1, so S2 would become a second leader.',
+                'Losing contact with S1 does not cancel S3’s vote. S1 is still the leader of term 1, so granting the request would make S2 a second leader.',
               ),
             ],
             [

@@ -124,7 +124,9 @@ export const majorityDownLesson: Lesson = {
   ],
   recap: [
     t('Elections and commits both need a **quorum**: a majority of all the servers, running or not.'),
-    t('A cluster of 2f + 1 servers stays available with up to f of them down.'),
+    t(
+      'A cluster of 2f + 1 servers stays available with up to f of them down, as long as the rest can communicate.',
+    ),
     t('Without a quorum, the cluster stops making progress but loses no committed entries.'),
   ],
   keywords: listSearchTerms(msg('quorum loss, fault tolerance, 2f+1, odd number, cluster size, unavailable')),

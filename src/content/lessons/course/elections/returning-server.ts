@@ -152,7 +152,7 @@ export const returningServerLesson: Lesson = {
     ),
   ],
   recap: [
-    t('An isolated server keeps timing out, so its term keeps rising.'),
+    t('In basic Raft, an isolated follower keeps timing out, so its term keeps rising.'),
     t(
       'When that server rejoins, its higher term forces a healthy leader to step down, even if the server cannot win an election itself.',
     ),

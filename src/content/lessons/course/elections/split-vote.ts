@@ -156,7 +156,7 @@ export const splitVoteLesson: Lesson = {
   ],
   recap: [
     t(
-      'Allowing each server one vote per term ensures **Election Safety**: at most one leader can be elected in a term.',
+      'Each server has one vote per term, and a winner needs a majority. This ensures **Election Safety**: at most one leader can be elected in a term.',
     ),
     t(
       'After a **split vote**, a candidate times out and starts a new term. Random timeouts make another split unlikely.',

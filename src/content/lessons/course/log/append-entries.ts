@@ -59,7 +59,7 @@ export const appendEntriesLesson: Lesson = {
       createLessonStep(
         263,
         t(
-          'Besides the **entries**, the request contains S1’s **term** and ID, and its commitIndex as **leaderCommit**. It also identifies the entry just before the new ones with **prevLogIndex** and **prevLogTerm**.',
+          'Besides the **entries**, the request contains S1’s **term** and ID, and S1’s commitIndex as **leaderCommit**. Two more fields, **prevLogIndex** and **prevLogTerm**, identify the entry just before the new ones.',
         ),
         {
           targets: highlightEntry(2, 1),
@@ -152,7 +152,7 @@ export const appendEntriesLesson: Lesson = {
       createLessonStep(
         323,
         t(
-          'A heartbeat is just an AppendEntries with no entries, and this one had leaderCommit 2. S2 **raises its commitIndex** to leaderCommit, but never past the last index that the request has verified. It then applies y←2.',
+          'A heartbeat is just an AppendEntries with no entries, and this one had leaderCommit 2. S2 **raises its commitIndex** to leaderCommit, but only as far as this request proves that the two logs match. S2 then applies y←2.',
         ),
         {
           targets: highlightEntry(2, 2),

@@ -47,7 +47,7 @@ export const logInvariantsLesson: Lesson = {
       createLessonStep(
         2,
         t(
-          'Rule one: terms can be skipped, but within a log they **never decrease**. A leader appends only at the end of its log, and no entry there is from a later term than its own. S7’s terms go from 1 to 2 to 3.',
+          'Rule one: terms can be skipped, but within a log they **never decrease**. A leader appends only at the end of its log, and it never holds an entry from a term later than its current one. The terms in S7’s log go from 1 to 2 to 3.',
         ),
         {
           targets: [...highlightEntry(1, 7), ...highlightEntry(4, 7), ...highlightEntry(7, 7)],
@@ -97,7 +97,7 @@ export const logInvariantsLesson: Lesson = {
           ],
           [
             t('All of them, up to the end'),
-            t('The consistency check looks only backward. These two logs differ at index 11.'),
+            t('The consistency check says nothing about later entries. These two logs differ at index 11.'),
           ],
           [
             t('All before index 9'),

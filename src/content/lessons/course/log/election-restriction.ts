@@ -48,7 +48,7 @@ export const electionRestrictionLesson: Lesson = {
           [
             t('No'),
             t(
-              'Voters first compare the terms of the **last entries**. S7’s last entry is from term 3, the earliest of all.',
+              'Voters first compare the terms of the **last entries**. S7’s last entry is from term 3, and every other log ends in a later term.',
             ),
             'right',
           ],
@@ -58,7 +58,7 @@ export const electionRestrictionLesson: Lesson = {
       createLessonStep(
         3,
         t(
-          'The log whose last entry has the later term is more **up-to-date**. If those terms are equal, the longer log is more up-to-date. RequestVote carries both values, as **lastLogTerm** and **lastLogIndex**.',
+          'The log whose last entry has the later term is more **up-to-date**. If those terms are equal, the longer log is more up-to-date. RequestVote describes the candidate’s last entry in **lastLogTerm** and **lastLogIndex**.',
         ),
         {
           targets: [

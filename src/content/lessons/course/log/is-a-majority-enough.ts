@@ -96,7 +96,7 @@ export const oldTermCommitRuleLesson: Lesson = {
         question: electionWinnersQuestion(
           t('Who can win the next election?'),
           t(
-            'S2 or S3 can win with votes from the other one and from S4. S5 can win too: it lacks y←2, but its last entry is from **term 3**, which makes its log the most up-to-date.',
+            'S2 can win with votes from S3 and S4, and S3 with votes from S2 and S4. S5 can win too: it lacks y←2, but its last entry is from **term 3**, which makes its log the most up-to-date.',
           ),
         ),
         claims: { down: [1], winners: [2, 3, 5] },

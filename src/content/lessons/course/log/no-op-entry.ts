@@ -84,7 +84,7 @@ export const noOpEntryLesson: Lesson = {
             [
               t('Another round of heartbeats'),
               t(
-                'Heartbeats only confirm that the copies exist. Figure 8 showed that counting copies of an old entry is not enough.',
+                'Heartbeats only confirm that the copies exist. Figure 8 showed that counting copies is not enough to commit an entry from an earlier term.',
               ),
             ],
             [
@@ -108,7 +108,7 @@ export const noOpEntryLesson: Lesson = {
       createLessonStep(
         745,
         t(
-          'At last a client sends **y←2**. This entry is from term 2, so S2 commits it, and x←1 along with it.',
+          'At last a client sends **y←2**. This entry is from term 2, so once a majority stores it, S2 commits it, and x←1 along with it.',
         ),
         {
           targets: [...highlightEntry(1, 2), ...highlightEntry(2, 2)],

@@ -88,7 +88,7 @@ export const whenIsACommandSafeLesson: Lesson = {
             [
               t('Yes'),
               t(
-                'A new leader needs three votes, so one must come from a server that has x←5. That server won’t vote for a candidate whose log is behind its own.',
+                'A new leader needs three votes, so at least one must come from a server that has x←5. That server won’t vote for a candidate whose log is behind its own.',
               ),
               'right',
             ],

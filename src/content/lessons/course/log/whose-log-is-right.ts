@@ -64,7 +64,7 @@ export const logRepairLesson: Lesson = {
             t('What does S1 do next?'),
             [
               t('It tries an earlier index'),
-              t('S1 backs up until it finds the last index at which the two logs agree.'),
+              t('S1 lowers nextIndex until it finds the last index at which the two logs agree.'),
               'right',
             ],
             [
@@ -82,7 +82,7 @@ export const logRepairLesson: Lesson = {
       createLessonStep(
         97,
         t(
-          'After each rejection, S1 **lowers nextIndex and retries**. In Figure 2, a leader backs up one entry at a time; S1 skips a whole term at a time (§5.3). It has reached index 3, and up to that point the logs are identical.',
+          'After each rejection, S1 **lowers nextIndex and retries**. Figure 2 lowers it by one entry at a time, but S1 skips a whole term at a time (§5.3). Now prevLogIndex is 3, and the logs are identical up to that index.',
         ),
         {
           targets: [1, 2, 3].flatMap((index) => highlightEntry(index, 1, 7)),

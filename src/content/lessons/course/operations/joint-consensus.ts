@@ -122,7 +122,7 @@ export const jointConsensusLesson: Lesson = {
             [
               t('Yes'),
               t(
-                'Three of the five members of the new configuration satisfy only half of the requirement. S1 also needs S2 or S3 for a majority of the old three.',
+                'A majority of the new configuration is only half of the requirement. S1 also needs S2 or S3 for a majority of the old three.',
               ),
             ],
             [

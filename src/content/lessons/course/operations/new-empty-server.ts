@@ -40,7 +40,7 @@ export const newEmptyServerLesson: Lesson = {
       'A new server therefore joins as a **non-voting member**, or learner, which receives the log but does not count toward a majority.',
     ),
     t(
-      'The leader promotes the learner to a voter once it has caught up, and abandons the change if it never catches up.',
+      'Once the learner has caught up, the leader promotes it to a voter. If the learner never catches up, the leader abandons the change.',
     ),
   ],
   scenes: [

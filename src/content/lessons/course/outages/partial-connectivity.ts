@@ -50,7 +50,7 @@ export const partialConnectivityOutage = defineOutage({
   ),
   recap: [
     t(
-      'A server that cannot hear from the leader keeps starting elections. Even though it cannot win, its higher term deposes the leader.',
+      'A server that cannot hear from the leader keeps starting elections. Even if it cannot win, its higher term can spread through other servers and depose the leader.',
     ),
     t('Raft remains safe, but the cluster may never keep a leader for long.'),
     t('**PreVote** stops a server from incrementing its term unless a majority would vote for it.'),
@@ -150,7 +150,7 @@ export const partialConnectivityOutage = defineOutage({
       'With PreVote, S4 and S5 never increment their terms, and **S3 is still the leader of term 1**.',
     ),
     cost: t(
-      'Every election takes an extra round trip, and PreVote alone can protect a leader that has lost its majority.',
+      'Every election takes an extra round trip, and PreVote alone can keep a leader in place after it has lost its majority.',
     ),
     targets: highlightServers(3, 4, 5),
     claims: { leaders: [3], terms: { 1: 1, 2: 1, 3: 1, 4: 1, 5: 1 } },
@@ -161,7 +161,9 @@ export const partialConnectivityOutage = defineOutage({
 export const leaderWithoutQuorumOutage = defineOutage({
   id: 'leader-without-quorum',
   title: t('A leader that cannot be replaced'),
-  description: t('With PreVote alone, a leader that has lost its majority blocks every election.'),
+  description: t(
+    'With PreVote alone, a leader that has lost its majority but still reaches some followers can block every election.',
+  ),
   thumbnail: 'f1 f1 L1 f1 f1 | 3',
   misconception: t('PreVote is enough to keep Raft available under partial connectivity.'),
   keywords: listSearchTerms(msg('liveness, partial partition, leader stickiness, gray failure')),

@@ -24,7 +24,7 @@ export const snapshotLoopOutage = defineOutage({
     t(
       'If the leader discards those entries during the transfer, the follower needs another snapshot and may never catch up.',
     ),
-    t('**Retaining some entries** that each snapshot covers breaks the loop.'),
+    t('**Retaining enough recent entries** when taking a snapshot breaks the loop.'),
   ],
   sources: [
     {

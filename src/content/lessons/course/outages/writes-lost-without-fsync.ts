@@ -50,7 +50,7 @@ export const writesLostWithoutFsyncOutage = defineOutage({
     },
   ],
   report: t(
-    'Jepsen tested NATS JetStream, which replicates with Raft. By default, it acknowledged writes at once but synced them to disk only every two minutes. In simulated power failures, it **lost acknowledged writes**.',
+    'Jepsen tested NATS JetStream, which replicates with Raft. By default, JetStream acknowledged writes at once but synced them to disk only every two minutes. In simulated power failures, it **lost acknowledged writes**.',
   ),
   simplifications: t(
     'We use a key-value store instead of a message stream, and flush after half a second. Terms and votes are always synced. We show only a failure of all servers, although Jepsen also saw lost writes after a single crash combined with delays.',

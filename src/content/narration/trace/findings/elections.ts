@@ -59,7 +59,7 @@ export const ELECTION_FINDINGS = {
     name: t('votes are not refused without reason'),
     field: 'VoteGranted',
     hint: t(
-      'Clear votedFor in each new term. Also grant the vote if the candidate’s log is equally up-to-date or if the same candidate asks again.',
+      'Clear votedFor in each new term. Do not refuse a vote just because the logs are equally up-to-date or because the same candidate asks again.',
     ),
     describe: (server, { peer, term, staleVote }, f) => [
       t('{server} refused to vote for {candidate} in term {term}, though Figure 2 says to grant the vote.', {
@@ -82,7 +82,9 @@ export const ELECTION_FINDINGS = {
     hint: t('Increment currentTerm at every election timeout, even if the server is already a candidate.'),
     describe: (server, { term }, f) => [
       t('{server} started an election without advancing beyond term {term}.', { server, term: f.term(term) }),
-      t('Servers that have already voted in that term cannot vote again, so a split vote never ends.'),
+      t(
+        'Servers that have already voted in that term cannot change their votes, so a split vote may never end.',
+      ),
     ],
   },
   RequestVoteMatchesLog: {

@@ -14,7 +14,7 @@ export const PROGRESS_FINDINGS = {
       const values = { server, follower: f.server(follower), index: f.index(index), count }
       return [
         t(
-          '{server} never backed off below prevLogIndex {index}, though {follower} rejected {count} requests in a row.',
+          '{server} never lowered prevLogIndex below {index}, though {follower} rejected {count} requests in a row.',
           values,
         ),
         t('{follower} cannot catch up until the leader finds an entry on which their logs agree.', values),

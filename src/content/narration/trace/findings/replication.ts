@@ -64,7 +64,7 @@ export const REPLICATION_FINDINGS = {
     name: t('only conflicting entries are deleted'),
     field: 'log',
     hint: t(
-      'Truncate the log only at an entry whose term differs from that of the leader’s entry. When installing a snapshot, keep the entries that follow its last index.',
+      'Truncate the log only at an entry whose term differs from that of the leader’s entry. When installing a snapshot whose last entry matches the log, keep the entries that follow it.',
     ),
     describe: (server, { first, last, trigger, peer, isHarmless }, f) => {
       const values = { server, entries: f.entries(first, last), leader: f.server(peer) }
@@ -130,7 +130,7 @@ export const REPLICATION_FINDINGS = {
     name: t('a follower’s commitIndex'),
     field: 'commit',
     hint: t(
-      'A follower sets commitIndex to min(leaderCommit, prevLogIndex + number of entries), and only on success.',
+      'A follower advances commitIndex to min(leaderCommit, prevLogIndex + number of entries), and only if it accepts the request.',
     ),
     describe: (server, { commit, limit, peer, leaderCommit }, f) => {
       const values = { server, index: f.index(commit), leader: f.server(peer), limit: f.index(limit) }
@@ -221,7 +221,7 @@ export const REPLICATION_FINDINGS = {
             ),
             own < 0
               ? t('Its log had no entry at that index.')
-              : t('Its entry at that index was from term {term}.', { term: f.term(own) }),
+              : t('The leader’s entry at that index was from term {term}.', { term: f.term(own) }),
           ]
         : [
             t(

@@ -62,7 +62,7 @@ export const SAFETY_FINDINGS = {
         index: f.index(index),
         other: f.server(other),
       }),
-      t('It will overwrite that entry on the other servers.'),
+      t('The new leader can overwrite that entry on the other servers.'),
     ],
   },
   StateMachineSafety: {

@@ -54,7 +54,7 @@ export const SERVER_STATE_FINDINGS = {
       t('{server} lost {entries} when it restarted.', { server, entries: f.entries(first, last) }),
       isCounted
         ? t(
-            'It had acknowledged or committed entry {index}, so a leader may have counted it toward a majority.',
+            'It had acknowledged or committed entry {index}, so a leader may have counted that copy toward a majority.',
             { index: f.index(first) },
           )
         : t('This is safe only if no leader has counted that copy toward a majority.'),

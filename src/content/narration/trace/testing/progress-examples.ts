@@ -102,7 +102,7 @@ const commitNotices = (count: number, prevLogIndex: number, commit: number, ...a
 export const PROGRESS_EXAMPLES: { readonly [Rule in TraceRuleId]?: readonly ProgressExample[] } = {
   NextIndexBacksOff: [
     {
-      finding: '7 warning: S1 never backed off below prevLogIndex 8, though S3 rejected 8 requests in a row.',
+      finding: '7 warning: S1 never lowered prevLogIndex below 8, though S3 rejected 8 requests in a row.',
       lines: rejections(() => 8),
       innocent: {
         'a leader that backs off one entry at a time': rejections((round) => 8 - round),
