@@ -5,7 +5,7 @@ import { messages } from '../../content/locales/zh-CN.po'
 import { type Catalog, SOURCE_CATALOG } from '../../core/i18n/translate.ts'
 import { toFileNameStem } from '../../services/persistence/names.ts'
 
-/** Evaluates the homework modules anew, as a page load in the given language does. */
+/** Reloads the homework modules, as a page load in the given language does. */
 async function loadHomework(catalog: Catalog) {
   vi.resetModules()
   const { activateCatalog } = await import('../../core/i18n/translate.ts')

@@ -228,7 +228,9 @@ function UpcomingPreview({ frame }: { frame: Frame }) {
     (state) => state.playing && !isSlowedByAtLeast(state, READABLE_SLOWDOWN),
   )
   if (isTooFast)
-    return <li className="events-more events-hint">{t('Pause or slow down to see what comes next.')}</li>
+    return (
+      <li className="events-more events-hint">{t('Pause or slow down playback to see upcoming events.')}</li>
+    )
   // Keyed by position, because updating text is cheaper than remounting rows ten times a second.
   return frame.upcoming.slice(0, PREVIEW_ROW_COUNT).map((next, i) => {
     const upcomingEvent = getUpcomingEventInfo(next, script)

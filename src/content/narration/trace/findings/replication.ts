@@ -225,7 +225,7 @@ export const REPLICATION_FINDINGS = {
           ]
         : [
             t(
-              '{server} sent {follower} leaderCommit {index}, though its own commitIndex was at most {commitIndex}.',
+              '{server} sent {follower} a leaderCommit of {index}, though its own commitIndex was at most {commitIndex}.',
               { server, follower, index: f.index(index), commitIndex: f.index(own) },
             ),
             t('{follower} may apply entries that a later leader replaces.', { follower }),

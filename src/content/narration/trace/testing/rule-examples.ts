@@ -283,7 +283,7 @@ export const LOG_RULE_EXAMPLES = {
       ],
     ],
     [
-      '7 problem: S1 sent S3 leaderCommit 1, though its own commitIndex was at most 0.',
+      '7 problem: S1 sent S3 a leaderCommit of 1, though its own commitIndex was at most 0.',
       [...S1_LEADS_WITH_ENTRY, sendLine(1, 3, appendEntries(2, [1, 1], [], 1)), stateLine(1)],
     ],
   ],
