@@ -102,7 +102,7 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
   'leader.noOp': rule(t('Once elected, append a no-op entry.'), '§8', { isEnabled: ({ noOp }) => noOp }),
   'leader.heartbeat': rule(t('Send heartbeats to prevent elections.'), '§5.2'),
   'leader.append': rule(t('Append each client command, and reply once it is applied.'), '§5.3'),
-  'leader.send': rule(t('Send each follower the entries from nextIndex.'), '§5.3'),
+  'leader.send': rule(t('Send each follower the entries starting at nextIndex.'), '§5.3'),
   'leader.success': rule(t('On success, raise matchIndex and nextIndex.'), '§5.3'),
   'leader.backUp': rule(t('On a mismatch, lower nextIndex and retry.'), '§5.3'),
   'leader.commit': rule(t('Commit the last entry that a majority stores.'), '§5.3', {

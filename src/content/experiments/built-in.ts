@@ -170,7 +170,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
   {
     ...SHORT_RUNS,
     id: 'cluster-size',
-    title: msg('Three servers, five, seven or nine?'),
+    title: msg('Three, five, seven or nine servers?'),
     finding: t(
       'The leader waits only for a majority, so on this uniform network, adding servers barely increases command latency.',
     ),

@@ -173,7 +173,7 @@ export const staleReadExamples = defineExampleScenarioVariants(
     description: msg(
       'S1’s clock runs at a quarter of the normal speed, so S1 trusts a lease that has expired. It returns a stale value (Thesis §6.4.1).',
     ),
-    watchFor: msg('Watch the lease around S1.'),
+    watchFor: msg('Watch the lease marker around S1.'),
     steps: [
       [
         717,

@@ -378,7 +378,7 @@ export const removedServerExamples = defineExampleScenarioVariants(
     ),
     watchFor: msg('Watch how the others reply to S5.'),
     steps: [
-      [420, msg('S5 requests votes. The others have just heard from S1, so **they ignore it**.')],
+      [420, msg('S5 requests votes. The others have just heard from S1, so **they ignore S5**.')],
       [870, msg('S5 has reached term 4, but S1 is still the leader of term 1. Thesis §4.2.3')],
     ],
     settings: { checkQuorum: true },

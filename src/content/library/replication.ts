@@ -95,19 +95,19 @@ export const logRepairExample = scenarioToLibraryEntry('Log replication', figure
   description: msg(
     'Six logs differ from the leader’s in six different ways. Watch the leader find the last matching entry in each one.',
   ),
-  watchFor: msg('Watch how far back S1 has to go to find a matching entry in S7’s log.'),
+  watchFor: msg('Watch how far back S1 has to go in S7’s log.'),
   steps: [
     [42, msg('S1 is the leader of term 8. It has to make six logs match its own.')],
     [
       62,
       msg(
-        'S1 checks for its last entry first. S2, S3, S6 and S7 reject the request, because **they do not have that entry**.',
+        'S1 starts at its last entry. S2, S3, S6 and S7 reject the request, because **they lack that entry**.',
       ),
       highlightEntry(10, 1),
     ],
     [
       91,
-      msg('S1 moves nextIndex back a whole term at a time. In S7’s log, it has now reached entry 4.'),
+      msg('S1 goes back a whole term at a time. For S7, it has now reached entry 4.'),
       highlightEntry(4, 7),
     ],
     [122, msg('S6 and S7 have deleted their conflicting entries and appended S1’s.')],
@@ -265,7 +265,7 @@ export const noOpEntryExamples = defineExampleScenarioVariants(
     id: 'old-tail',
     title: msg('An old entry has to wait'),
     description: msg(
-      'C1’s write was committed, but the next leader does not know that and cannot apply it until a client writes again (§5.4.2, §8).',
+      'C1’s write was committed, but the next leader does not know that. It cannot apply the write until a client writes again (§5.4.2, §8).',
     ),
     watchFor: msg('Watch entry 1: it stays dashed.'),
     targets: [highlightEntry(1)],

@@ -314,7 +314,7 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   defineTerm(
     'CheckQuorum',
     t(
-      'An extension in which a leader steps down if it has not heard from a majority for an election timeout.',
+      'An extension in which a leader steps down if it has not heard from a majority within an election timeout.',
     ),
   ),
   defineTerm(
@@ -337,7 +337,7 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   defineTerm('lastIncludedTerm', t('The term of the last entry that a snapshot replaces.')),
   defineTerm(
     'configuration',
-    t('The set of servers that make up the cluster, which is stored as a special log entry.'),
+    t('The cluster’s set of servers, recorded in a special log entry.'),
     tInContext('glossary forms', 'configuration, configurations'),
   ),
   defineTerm(

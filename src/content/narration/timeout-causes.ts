@@ -52,7 +52,7 @@ export function describeTimeoutCause(timeoutCause: TimeoutCause, server: ServerI
     case 'FastClock':
       return t('The clock on {waiting} runs fast, so its timer expired early.', { waiting })
     case 'SlowClock':
-      return t('The clock on {server} runs slow, so it sends heartbeats less often.', {
+      return t('{server} has a slow clock, so it sends heartbeats less often.', {
         server: formatNodeName(timeoutCause.server),
       })
     case 'SplitVote':
@@ -67,8 +67,8 @@ export function describeTimeoutCause(timeoutCause: TimeoutCause, server: ServerI
       })
     case 'NoLeader':
       return timeoutCause.term === 0
-        ? t('There was no leader to send {waiting} heartbeats.', { waiting })
-        : t('There was no leader in term {term} or later to send {waiting} heartbeats.', {
+        ? t('There was no leader to send heartbeats to {waiting}.', { waiting })
+        : t('There was no leader in term {term} or later to send heartbeats to {waiting}.', {
             term: timeoutCause.term,
             waiting,
           })

@@ -58,7 +58,7 @@ function describeOutlook(event: UpcomingEventInfo, node: string): SentencePart[]
       const values = { node, message: describeMessage(event.flight.message) }
       return event.flight.lost === 'Cut'
         ? tSentence('{node} <b>will not receive</b> {message}, because the link is cut.', values)
-        : tSentence('{node} <b>will not receive</b> {message}, because it is lost in transit.', values)
+        : tSentence('{node} <b>will not receive</b> {message}, which will be lost in transit.', values)
     }
     case 'Election':
       return tSentence('{node} <b>will time out</b> unless it hears from a leader.', { node })

@@ -337,7 +337,7 @@ function explainCommit(question: CommitQuestion): PracticeExplanation {
     return [
       majority,
       t(
-        'Entry {index} is from the current term {currentTerm}, so {leader} commits it, and with it every earlier entry.',
+        'Entry {index} is from the current term, {currentTerm}, so {leader} commits it, and with it every earlier entry.',
         { index, currentTerm, leader },
       ),
     ]

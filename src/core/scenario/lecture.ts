@@ -179,7 +179,7 @@ const LINK_ERRORS: Readonly<Record<UrlFragmentDecodeFailure, string>> = {
   'cut short': t('This link is incomplete. Ask the sender to resend it, or to send a file.'),
   'newer version': t('This link is from a newer version of Whitewater. Reload the page to update.'),
   damaged: t('This link does not contain a valid lecture.'),
-  'too long': t('This link is too long to be a lecture.'),
+  'too long': t('This link is too long to be a lecture link.'),
 }
 
 /** Encodes a lecture, without its speaker notes, as URL-safe text such as `l1.…`. There is no leading `#`. */

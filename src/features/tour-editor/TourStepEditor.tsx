@@ -116,7 +116,7 @@ function StepActions({ index, count }: { index: number; count: number }) {
       </Button>
       <Button
         disabledReason={
-          isAtStep ? t('The step is already at this moment. Go to another moment first.') : null
+          isAtStep ? t('The step is already set to this moment. Go to another moment first.') : null
         }
         onClick={() => moveTourStepToPlayhead(run, index)}
       >

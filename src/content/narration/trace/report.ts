@@ -168,7 +168,7 @@ const MISSING_EVIDENCE_TEXT: Readonly<Record<MissingEvidence, readonly [reason: 
     t('Write each line after the state has changed.'),
   ],
   previousLine: [
-    t('The state before some lines is unknown, because lines are missing or the trace begins there.'),
+    t('The state before some lines is unknown, because lines are missing or the trace begins mid-run.'),
     t('Begin with a “start” line for each server, and write a line on every return path of every handler.'),
   ],
   messageType: [

@@ -88,7 +88,7 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     key: 'replyBeforeFsync',
     label: t('Reply before fsync'),
     about: t(
-      'Servers acknowledge entries that are only in the page cache. A power failure can then lose a committed write.',
+      'Servers acknowledge entries that are only in the page cache. A power failure can then erase a committed write.',
     ),
     rule: 'Fig. 2',
     unsafeSettings: { replyBeforeFsync: true },

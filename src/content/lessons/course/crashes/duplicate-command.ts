@@ -131,7 +131,7 @@ export const duplicateCommandLesson: Lesson = {
             [
               t('On the client'),
               t(
-                'The client never got the reply, so it is the one party that does not know whether the command was applied.',
+                'Without the reply, the client is the one party that does not know whether the command was applied.',
               ),
             ],
             [

@@ -44,7 +44,7 @@ export const returningServerLesson: Lesson = {
       createLessonStep(
         382,
         t(
-          'S2 doesn’t hear from a leader, so it starts **term 2**, but nobody receives its RequestVote. Meanwhile, the others commit x←1 without S2.',
+          'S2 does not hear from a leader, so it starts **term 2**, but nobody receives its RequestVote. Meanwhile, the others commit x←1 without S2.',
         ),
         {
           targets: [...highlightServers(2), ...highlightEntry(1)],

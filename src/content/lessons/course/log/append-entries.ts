@@ -106,7 +106,7 @@ export const appendEntriesLesson: Lesson = {
             [
               t('No'),
               t(
-                'Remember to count the leader’s own copy. With one follower, two of the three servers store the entry, which is a majority.',
+                'Remember to count the leader’s own copy. Add one follower’s copy, and two of the three servers store the entry, which is a majority.',
               ),
             ],
           ),

@@ -123,7 +123,7 @@ export const electionRestrictionLesson: Lesson = {
             [
               t('A committed write is lost'),
               t(
-                'Only S5 has these entries, so they were never committed, and no client was told that they had succeeded.',
+                'Only S5 has these entries, so they were never committed, and no client was told that those writes had succeeded.',
               ),
             ],
           ),

@@ -88,7 +88,7 @@ export const completedChangeLesson: Lesson = {
           shows: ['logs'],
           rules: ['membership.leaveJoint'],
           question: multipleChoiceQuestion(
-            t('Does S1 need S2 or S3 to commit entry 4?'),
+            t('To commit entry 4, does S1 need S2 or S3?'),
             [
               t('Yes'),
               t(

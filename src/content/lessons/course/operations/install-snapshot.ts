@@ -28,7 +28,7 @@ export const installSnapshotLesson: Lesson = {
       'A follower rejects an InstallSnapshot from an older term. Otherwise, it stores the chunks until the last one arrives.',
     ),
     t(
-      'If the follower’s log has an entry that matches lastIncludedIndex and lastIncludedTerm, it keeps the entries that follow that one. If not, it discards the whole log.',
+      'If the follower has an entry that matches lastIncludedIndex and lastIncludedTerm, it keeps the entries that follow that one. If not, it discards its whole log.',
     ),
     t(
       'The follower then loads the snapshot into its state machine, unless it has already committed everything that the snapshot covers.',
