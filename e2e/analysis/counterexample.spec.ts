@@ -209,7 +209,7 @@ test.describe('when the search worker fails to load', () => {
     await openApp(page)
     await page.keyboard.press('f')
     await start(page)
-    await expect(outcome(page)).toContainText('all background workers failed')
+    await expect(outcome(page)).toContainText('all workers failed')
     await expect(searchDialog(page)).toContainText('A background worker could not be started')
     await page.keyboard.press('Escape')
     await expect(serverButton(page, 1)).toBeVisible()
