@@ -1,15 +1,10 @@
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { PRACTICE_KINDS } from '../../analysis/practice/practice.ts'
 import type { Assignment } from '../../content/homework/assignment.ts'
-import { messages } from '../../content/locales/zh-CN.po'
-import { type Catalog, SOURCE_CATALOG } from '../../core/i18n/translate.ts'
+import { importInChinese } from '../../content/locales/testing/chinese.ts'
 import { toFileNameStem } from '../../services/persistence/names.ts'
 
-/** Reloads the homework modules, as a page load in the given language does. */
-async function loadHomework(catalog: Catalog) {
-  vi.resetModules()
-  const { activateCatalog } = await import('../../core/i18n/translate.ts')
-  activateCatalog(catalog)
+async function loadHomework() {
   return {
     ...(await import('../../content/challenges/challenges.ts')),
     ...(await import('../../content/homework/assignment.ts')),
@@ -26,8 +21,8 @@ async function loadHomework(catalog: Catalog) {
 
 type Homework = Awaited<ReturnType<typeof loadHomework>>
 
-const english = await loadHomework(SOURCE_CATALOG)
-const chinese = await loadHomework({ locale: 'zh-CN', messages })
+const english = await loadHomework()
+const chinese = await importInChinese(loadHomework)
 
 const link = await english.encodeAssignmentLink({
   title: '第 3 周 Raft',

@@ -1,12 +1,7 @@
 import { afterAll, expect, test, vi } from 'vitest'
-import { messages } from '../../content/locales/zh-CN.po'
-import type { Catalog } from '../../core/i18n/translate.ts'
+import { importInChinese } from '../../content/locales/testing/chinese.ts'
 
-/** Evaluates the modules under test afresh, as a page in the catalog's language does. */
-async function loadPage(catalog: Catalog) {
-  vi.resetModules()
-  const { activateCatalog } = await import('../../core/i18n/translate.ts')
-  activateCatalog(catalog)
+async function loadPage() {
   return {
     ...(await import('../../analysis/experiments/experiment-file.ts')),
     ...(await import('../../content/challenges/challenges.ts')),
@@ -22,8 +17,8 @@ async function loadPage(catalog: Catalog) {
   }
 }
 
-const english = await loadPage({ locale: 'en', messages: {} })
-const chinese = await loadPage({ locale: 'zh-CN', messages })
+const english = await loadPage()
+const chinese = await importInChinese(loadPage)
 const HAN = /\p{Script=Han}/u
 
 afterAll(() => {
