@@ -43,10 +43,8 @@ export async function loadTourForHandout(fragment: string, mainRun: Run): Promis
 }
 
 async function loadFromMainRun(mainRun: Run): Promise<HandoutSource | string> {
-  const { frame } = mainRun.state.getState()
   // After a reload, the scenario may still be loading.
-  if (frame === null || !mainRun.isCurrentFrame(frame))
-    await new Promise<void>((resolve) => mainRun.afterLastEdit(resolve))
+  await new Promise((resolve) => mainRun.withSettledFrame(resolve))
   const parts = toTourParts(mainRun.state.getState().scenario)
   return typeof parts === 'string' ? parts : { parts, fragment: (await getQrCodeTargetForRun(mainRun)).to }
 }

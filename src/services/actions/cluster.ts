@@ -7,37 +7,39 @@ import type { Frame, ServerViewModel } from '../../engine/protocol/protocol.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 import { addIntervention, addInterventions } from './edit.ts'
 
-function serverOf(run: Run, id: number): ServerViewModel | undefined {
-  return run.state.getState().frame?.servers[id - 1]
-}
-
 /** Adds an intervention that restarts server `id` if it is down, and crashes it otherwise. */
 export function crashOrRestartServer(run: Run, id: number): void {
-  const server = serverOf(run, id)
-  if (server === undefined) return
-  addIntervention(run, { kind: server.state === 'down' ? 'Restart' : 'Crash', server: server.id })
+  run.withSettledFrame(({ servers }) => {
+    const server = servers[id - 1]
+    if (server === undefined) return
+    addIntervention(run, { kind: server.state === 'down' ? 'Restart' : 'Crash', server: server.id })
+  })
 }
 
 /** Crashes every server that is up or paused at the same instant, as one undoable edit. */
 export function crashAllServers(run: Run): void {
-  const running = run.state.getState().frame?.servers.filter(({ state }) => state !== 'down') ?? []
-  if (running.length === 0) showToast(t('Every server is already down.'))
-  else
-    addInterventions(
-      run,
-      running.map(({ id }) => ({ kind: 'Crash', server: id })),
-    )
+  run.withSettledFrame(({ servers }) => {
+    const running = servers.filter(({ state }) => state !== 'down')
+    if (running.length === 0) showToast(t('Every server is already down.'))
+    else
+      addInterventions(
+        run,
+        running.map(({ id }) => ({ kind: 'Crash', server: id })),
+      )
+  })
 }
 
 /** Restarts every server that is down at the same instant, as one undoable edit. */
 export function restartAllServers(run: Run): void {
-  const crashed = run.state.getState().frame?.servers.filter(({ state }) => state === 'down') ?? []
-  if (crashed.length === 0) showToast(t('No server is down.'))
-  else
-    addInterventions(
-      run,
-      crashed.map(({ id }) => ({ kind: 'Restart', server: id })),
-    )
+  run.withSettledFrame(({ servers }) => {
+    const crashed = servers.filter(({ state }) => state === 'down')
+    if (crashed.length === 0) showToast(t('No server is down.'))
+    else
+      addInterventions(
+        run,
+        crashed.map(({ id }) => ({ kind: 'Restart', server: id })),
+      )
+  })
 }
 
 /** Returns a message explaining why a server's election timeout cannot be forced, or `null` if it can. */
@@ -56,11 +58,13 @@ function describeUnavailableServer(server: string, state: 'down' | 'paused'): st
  * cannot.
  */
 export function triggerElectionTimeout(run: Run, id: number): void {
-  const server = serverOf(run, id)
-  if (server === undefined) return
-  const reason = whyCannotTriggerElectionTimeout(server)
-  if (reason === null) addIntervention(run, { kind: 'TimeOut', server: server.id })
-  else showToast(reason)
+  run.withSettledFrame(({ servers }) => {
+    const server = servers[id - 1]
+    if (server === undefined) return
+    const reason = whyCannotTriggerElectionTimeout(server)
+    if (reason === null) addIntervention(run, { kind: 'TimeOut', server: server.id })
+    else showToast(reason)
+  })
 }
 
 /** Whether all links to and from server `id` are cut. */
@@ -71,10 +75,10 @@ export function isServerIsolated(frame: Frame, id: number): boolean {
 
 /** Cuts all links of server `id`. If it is already isolated, heals the whole network instead. */
 export function toggleServerIsolation(run: Run, id: number): void {
-  const { frame } = run.state.getState()
-  if (frame === null) return
-  if (isServerIsolated(frame, id)) healAllLinks(run)
-  else addIntervention(run, { kind: 'Isolate', server: serverId(id) })
+  run.withSettledFrame((frame) => {
+    if (isServerIsolated(frame, id)) healAllLinks(run)
+    else addIntervention(run, { kind: 'Isolate', server: serverId(id) })
+  })
 }
 
 /** Which directions of a link are cut. `forward` is from the first server of the pair to the second. */
@@ -89,29 +93,30 @@ export function getLinkCut(cuts: Frame['cuts'], [a, b]: ServerPair): LinkCut {
 
 /** Cuts and restores the two directions of a link so that exactly `wanted` is cut, as one undoable edit. */
 export function setLinkCut(run: Run, link: ServerPair, wanted: LinkCut): void {
-  const { frame } = run.state.getState()
-  if (frame === null) return
-  if (!run.isCurrentFrame(frame)) return run.afterLastEdit(() => setLinkCut(run, link, wanted))
-  const current = getLinkCut(frame.cuts, link)
-  const [a, b] = link
-  const changes = (
-    [
-      ['forward', a, b],
-      ['backward', b, a],
-    ] as const
-  ).flatMap(([direction, from, to]) => {
-    const covers = (cut: LinkCut) => cut === 'both' || cut === direction
-    return covers(wanted) === covers(current)
-      ? []
-      : [{ kind: covers(wanted) ? 'Cut' : 'Mend', from, to } as const]
+  run.withSettledFrame((frame) => {
+    const current = getLinkCut(frame.cuts, link)
+    const [a, b] = link
+    const changes = (
+      [
+        ['forward', a, b],
+        ['backward', b, a],
+      ] as const
+    ).flatMap(([direction, from, to]) => {
+      const covers = (cut: LinkCut) => cut === 'both' || cut === direction
+      return covers(wanted) === covers(current)
+        ? []
+        : [{ kind: covers(wanted) ? 'Cut' : 'Mend', from, to } as const]
+    })
+    if (changes.length > 0) addInterventions(run, changes)
   })
-  if (changes.length > 0) addInterventions(run, changes)
 }
 
 /** Adds an intervention that restores all cut links, or shows a toast if there are none. */
 export function healAllLinks(run: Run): void {
-  if (run.state.getState().frame?.cuts.length === 0) showToast(t('No link is cut.'))
-  else addIntervention(run, { kind: 'Heal' })
+  run.withSettledFrame(({ cuts }) => {
+    if (cuts.length === 0) showToast(t('No link is cut.'))
+    else addIntervention(run, { kind: 'Heal' })
+  })
 }
 
 /** Returns a message explaining why a server cannot transfer leadership, or `null` if it can. */
@@ -199,12 +204,16 @@ export function requestMembershipChange(
  * toast if the cluster is full.
  */
 export function addServerToCluster(run: Run, as: 'voter' | 'learner' = 'voter'): void {
-  const { frame } = run.state.getState()
-  const id = frame === null ? null : getNextServerId(frame)
-  if (id === null) return showToast(t('A cluster can have at most {limit} servers.', { limit: MAX_SERVERS }))
-  addIntervention(
-    run,
-    as === 'learner' ? { kind: 'AddLearner', server: id } : { kind: 'ChangeMembers', add: [id], remove: [] },
-  )
-  run.state.setState({ selection: { kind: 'server', server: id } })
+  run.withSettledFrame((frame) => {
+    const id = getNextServerId(frame)
+    if (id === null)
+      return showToast(t('A cluster can have at most {limit} servers.', { limit: MAX_SERVERS }))
+    addIntervention(
+      run,
+      as === 'learner'
+        ? { kind: 'AddLearner', server: id }
+        : { kind: 'ChangeMembers', add: [id], remove: [] },
+    )
+    run.state.setState({ selection: { kind: 'server', server: id } })
+  })
 }

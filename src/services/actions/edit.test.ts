@@ -12,8 +12,10 @@ import {
 } from '../../engine/client/run/testing/animation-frames.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
 import { InProcessSimulationWorker } from '../../engine/worker/testing/in-process-worker.ts'
+import { addTourStep } from '../tour/step-editing.ts'
+import { crashOrRestartServer, toggleServerIsolation } from './cluster.ts'
 import { addIntervention, redoEdit, renameScenario, undoEdit } from './edit.ts'
-import { pausePlayback, resumePlayback, seekToEvent, seekToTime } from './playback.ts'
+import { cancelSeekAndPause, pausePlayback, resumePlayback, seekToEvent, seekToTime } from './playback.ts'
 
 let run: Run
 
@@ -194,6 +196,84 @@ describe('interventions made faster than frames arrive', () => {
       redoable: [],
     })
     expect(frame()).toMatchObject({ time: 250_000, scriptDone: 0 })
+  })
+})
+
+describe('edits made while a seek displays earlier moments', () => {
+  const acts = () => script().map(({ at, act }) => [at / 1000, act.kind])
+
+  /** Makes the worker so slow that it reports its progress, and stops at the first such frame. */
+  async function respondUntilPartialFrame(): Promise<void> {
+    port.clockStepMs = 50
+    do await port.respond()
+    while (frame().reached || !run.isCurrentFrame(frame()))
+    expect(run.player.now).toBeLessThan(5_000_000)
+    port.clockStepMs = 0.05
+  }
+
+  beforeEach(() => show(5000))
+
+  test.each([
+    ['Crash', 'Restart', () => crashOrRestartServer(run, 4)],
+    ['Isolate', 'Heal', () => toggleServerIsolation(run, 4)],
+  ])('a toggle after %s is %s, at the same time', async (first, second, toggle) => {
+    toggle()
+    await respondUntilPartialFrame()
+    toggle()
+    await port.respondToAll()
+    expect(acts()).toEqual([
+      [5000, first],
+      [5000, second],
+    ])
+  })
+
+  test('an intervention lands at the target of a seek', async () => {
+    void run.open(DEFAULT_SCENARIO)
+    await port.respondToAll()
+    seekToTime(run, millis(5000))
+    await respondUntilPartialFrame()
+    addIntervention(run, crash(1))
+    await port.respondToAll()
+    expect(acts()).toEqual([[5000, 'Crash']])
+  })
+
+  test('an intervention lands where a seek was cancelled', async () => {
+    addIntervention(run, crash(1))
+    await respondUntilPartialFrame()
+    cancelSeekAndPause(run)
+    await port.respondToAll()
+    const cancelledAtMs = run.player.now / 1000
+    await perform(crash(2))
+    expect(cancelledAtMs).toBeLessThan(5000)
+    expect(acts()).toEqual([[cancelledAtMs, 'Crash']])
+  })
+
+  test('a later seek does not move a waiting intervention', async () => {
+    addIntervention(run, crash(1))
+    addIntervention(run, restart(1))
+    seekToEvent(run, 0)
+    await port.respondToAll()
+    expect(acts()).toEqual([
+      [5000, 'Crash'],
+      [5000, 'Restart'],
+    ])
+    expect(frame().events).toBe(0)
+  })
+
+  test('undo takes back the waiting intervention, not the one before it', async () => {
+    addIntervention(run, crash(1))
+    addIntervention(run, crash(2))
+    undoEdit(run)
+    await port.respondToAll()
+    expect(script().map(({ act }) => act)).toEqual([crash(1)])
+  })
+
+  test('a tour step is added at the position of the last edit', async () => {
+    addIntervention(run, crash(1))
+    await respondUntilPartialFrame()
+    addTourStep(run)
+    await port.respondToAll()
+    expect(run.state.getState().scenario.stops).toMatchObject([{ at: 5_000_000, skip: 1 }])
   })
 })
 

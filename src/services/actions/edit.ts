@@ -11,7 +11,7 @@ import {
   type UndoEntry,
 } from '../../engine/client/run/edit-history.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import type { Position } from '../../engine/protocol/protocol.ts'
+import type { Frame, Position } from '../../engine/protocol/protocol.ts'
 import { isPresenting, showToast } from '../ui-state/ui-store.ts'
 
 /** Whether a run's scenario can be edited. False for a recorded trace, which is read-only. */
@@ -28,9 +28,11 @@ export function addIntervention(run: Run, intervention: Intervention): void {
 
 /** Like `addIntervention`, but inserts several at the same time, which are undone together. */
 export function addInterventions(run: Run, interventions: readonly Intervention[]): void {
-  const { frame, scenario } = run.state.getState()
-  if (frame === null || !canEditRun(run)) return
-  if (!run.isCurrentFrame(frame)) return run.afterLastEdit(() => addInterventions(run, interventions))
+  if (canEditRun(run)) run.withSettledFrame((frame) => insertInterventions(run, frame, interventions))
+}
+
+function insertInterventions(run: Run, frame: Frame, interventions: readonly Intervention[]): void {
+  const { scenario } = run.state.getState()
   if (frame.end !== null) return
   if (frame.scriptDone + interventions.length > MAX_SCRIPT_LENGTH) {
     return showToast(
@@ -94,27 +96,26 @@ const showUndoToast = (run: Run, text: string): void =>
 
 /** Renames the run's scenario, as an undoable edit. */
 export function renameScenario(run: Run, name: string): void {
-  const { frame, scenario } = run.state.getState()
-  if (frame === null || name === scenario.name) return
-  if (!run.isCurrentFrame(frame)) return run.afterLastEdit(() => renameScenario(run, name))
-  const here = run.player.currentPosition(frame)
-  const recipe = (draft: Draft<Scenario>) => {
-    draft.name = name
-  }
-  // Let a pending seek continue.
-  editScenario(run, here, here, recipe, run.player.seekTarget ?? here)
+  // A name does not depend on the position, so it need not wait for a seek, which may be long.
+  run.afterQueuedActions(() => {
+    const { frame, scenario, positionAfterEdit } = run.state.getState()
+    if (frame === null || name === scenario.name) return
+    const here = run.isCurrentFrame(frame) ? run.player.currentPosition(frame) : positionAfterEdit
+    const recipe = (draft: Draft<Scenario>) => {
+      draft.name = name
+    }
+    editScenario(run, here, here, recipe, run.player.seekTarget ?? undefined)
+  })
 }
 
 /** Restores a scenario version that later edits replaced (see `listAbandonedScenarioVersions`). Undoable. */
 export function restoreScenarioVersion(run: Run, version: UndoEntry): void {
-  const { frame } = run.state.getState()
-  if (frame === null) return
-  if (!run.isCurrentFrame(frame)) return run.afterLastEdit(() => restoreScenarioVersion(run, version))
-  const { scenario, after } = version
-  const { name, script, stops } = scenario
-  editScenario(run, run.player.currentPosition(frame), after, (draft) => {
-    Object.assign(draft, { name, script, stops })
-  })
+  const { name, script, stops } = version.scenario
+  run.withSettledFrame((frame) =>
+    editScenario(run, run.player.currentPosition(frame), version.after, (draft) => {
+      Object.assign(draft, { name, script, stops })
+    }),
+  )
 }
 
 /**
@@ -140,9 +141,9 @@ export function editScenario(
 const toTimePosition = ({ at, skip }: PlaybackTimePosition): PlaybackTimePosition => ({ at, skip })
 
 /** Undoes the last scenario edit, if any, and seeks to where it was made. */
-export const undoEdit = (run: Run): void => commitOperation(run, 'undo')
+export const undoEdit = (run: Run): void => run.afterQueuedActions(() => commitOperation(run, 'undo'))
 /** Redoes the last undone scenario edit, if any, and seeks to just after it. */
-export const redoEdit = (run: Run): void => commitOperation(run, 'redo')
+export const redoEdit = (run: Run): void => run.afterQueuedActions(() => commitOperation(run, 'redo'))
 
 /** Repeats an edit, undo or redo from another run, to keep two copies of a scenario in sync. */
 export const replayEditOperation = (run: Run, operation: EditOperation): void =>

@@ -54,7 +54,7 @@ export function cancelSeekAndPause(run: Run): void {
 /** Seeks to the simulated time `at` (µs) without pausing. */
 export function seekToTime(run: Run, at: number): void {
   cancelQueuedSteps(run)
-  showTime(run, at)
+  run.afterQueuedActions(() => showTime(run, at))
 }
 
 const showTime = (run: Run, at: number): void =>
@@ -64,7 +64,7 @@ const showTime = (run: Run, at: number): void =>
 export function seekToEvent(run: Run, events: number): void {
   cancelQueuedSteps(run)
   pausePlayback(run)
-  void run.player.seek({ kind: 'events', events: Math.max(0, events) })
+  run.afterQueuedActions(() => void run.player.seek({ kind: 'events', events: Math.max(0, events) }))
 }
 
 /** Pauses and moves one event forward (1) or backward (−1). */

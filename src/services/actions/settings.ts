@@ -56,10 +56,10 @@ function pickChangedSettings(current: Settings, wanted: Partial<Settings>): Part
  * differs.
  */
 export function changeRunSettings(run: Run, wanted: Partial<Settings>): void {
-  const { frame } = run.state.getState()
-  if (frame === null) return
-  const settings = pickChangedSettings(frame.settings, wanted)
-  if (Object.keys(settings).length > 0) addIntervention(run, { kind: 'Change', settings })
+  run.withSettledFrame((frame) => {
+    const settings = pickChangedSettings(frame.settings, wanted)
+    if (Object.keys(settings).length > 0) addIntervention(run, { kind: 'Change', settings })
+  })
 }
 
 /** Counts the settings that void Raft's safety guarantees at the displayed position. */

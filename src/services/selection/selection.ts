@@ -39,8 +39,9 @@ export function selectAndOpenSidePanel(run: Run, selection: SelectedServerOrMess
 
 /** Cuts a working link in both directions, or restores one that is cut in either, and selects the link. */
 export function toggleAndSelectLink(run: Run, link: ServerPair): void {
-  const isWorking = getLinkCut(run.state.getState().frame?.cuts ?? [], link) === 'none'
-  setLinkCut(run, link, isWorking ? 'both' : 'none')
+  run.withSettledFrame(({ cuts }) =>
+    setLinkCut(run, link, getLinkCut(cuts, link) === 'none' ? 'both' : 'none'),
+  )
   setSelection(run, null)
   run.state.setState({ selectedLink: link })
 }
@@ -100,10 +101,11 @@ export function applyStageToolToSite(run: Run, name: string): void {
   const { tool, frame, selection, selectedSite } = run.state.getState()
   const site = frame?.topology.sites.find((candidate) => candidate.name === name)
   if (frame === null || site === undefined) return
-  if (tool === 'crash') {
-    const isUp = site.servers.some((id) => frame.servers[id - 1]?.state !== 'down')
-    return addIntervention(run, { kind: isUp ? 'CrashSite' : 'RestartSite', site: name })
-  }
+  if (tool === 'crash')
+    return run.withSettledFrame(({ servers }) => {
+      const isUp = site.servers.some((id) => servers[id - 1]?.state !== 'down')
+      addIntervention(run, { kind: isUp ? 'CrashSite' : 'RestartSite', site: name })
+    })
   resetStageTool(run)
   setSelection(run, null)
   if (selection !== null || selectedSite !== name) run.state.setState({ selectedSite: name })

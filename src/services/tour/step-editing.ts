@@ -22,20 +22,20 @@ export type TourStepDraft = Pick<TourStep, 'text' | 'targets'>
  * tour is full.
  */
 export function addTourStep(run: Run, content: TourStepDraft = { text: '', targets: [] }): void {
-  const { frame, scenario } = run.state.getState()
-  if (frame === null) return
-  if (!run.isCurrentFrame(frame)) return run.afterLastEdit(() => addTourStep(run, content))
-  if (scenario.stops.length >= MAX_TOUR_STEPS)
-    return showToast(
-      t('A tour can have at most {limit} steps. Delete one first.', { limit: MAX_TOUR_STEPS }),
-      'bad',
-    )
-  pausePlayback(run)
-  const position = currentPosition(run)
-  const index = scenario.stops.findLastIndex(({ at }) => at <= position.at) + 1
-  const step: TourStep = { ...position, ...content, shows: ['logs'], question: null, notes: '' }
-  editScenario(run, position, position, ({ stops }) => void stops.splice(index, 0, step as Draft<TourStep>))
-  previewTourFromStep(run, index)
+  run.withSettledFrame(() => {
+    const { scenario } = run.state.getState()
+    if (scenario.stops.length >= MAX_TOUR_STEPS)
+      return showToast(
+        t('A tour can have at most {limit} steps. Delete one first.', { limit: MAX_TOUR_STEPS }),
+        'bad',
+      )
+    pausePlayback(run)
+    const position = currentPosition(run)
+    const index = scenario.stops.findLastIndex(({ at }) => at <= position.at) + 1
+    const step: TourStep = { ...position, ...content, shows: ['logs'], question: null, notes: '' }
+    editScenario(run, position, position, ({ stops }) => void stops.splice(index, 0, step as Draft<TourStep>))
+    previewTourFromStep(run, index)
+  })
 }
 
 /**
@@ -59,19 +59,20 @@ export function updateTourStep(run: Run, index: number, changes: Partial<TourSte
 
 /** Moves the tour step at `index` to the displayed position. */
 export function moveTourStepToPlayhead(run: Run, index: number): void {
-  const { frame, scenario } = run.state.getState()
-  const step = scenario.stops[index]
-  if (frame === null || step === undefined) return
-  if (!run.isCurrentFrame(frame)) return run.afterLastEdit(() => moveTourStepToPlayhead(run, index))
-  const position = currentPosition(run)
-  const { question } = step
-  // Preserve the duration of a what-if comparison.
-  const moved =
-    question?.kind === 'what if'
-      ? { ...position, question: { ...question, until: question.until + position.at - step.at } }
-      : position
-  editScenario(run, step, position, ({ stops }) => void Object.assign(stops[index] ?? {}, moved))
-  previewTourFromStep(run, index)
+  run.withSettledFrame(() => {
+    const { scenario } = run.state.getState()
+    const step = scenario.stops[index]
+    if (step === undefined) return
+    const position = currentPosition(run)
+    const { question } = step
+    // Preserve the duration of a what-if comparison.
+    const moved =
+      question?.kind === 'what if'
+        ? { ...position, question: { ...question, until: question.until + position.at - step.at } }
+        : position
+    editScenario(run, step, position, ({ stops }) => void Object.assign(stops[index] ?? {}, moved))
+    previewTourFromStep(run, index)
+  })
 }
 
 /** Swaps the tour step at `index` with the previous (−1) or next (1) one. Both keep their simulated times. */

@@ -224,6 +224,11 @@ export class Player {
     return new Promise((resolve) => this.settleCallbacks.push(resolve))
   }
 
+  /** Whether a seek is under way. Playback and following another run's clock do not count. */
+  isSeeking(): boolean {
+    return this.externalClock === null && this.seekTarget !== null && this.seekTarget !== this.playbackTarget
+  }
+
   /** Slows playback enough for the user to click a moving message. `null` restores the speed. */
   slowDownFor(message: InFlightMessage | null): void {
     this.pointedMessage = message

@@ -38,16 +38,17 @@ export class Run {
   private makePort: (() => FrameSourcePort) | null = null
   /** The scenario's revision number, incremented on every load or edit to recognize outdated frames. */
   private epoch = 0
-  /**
-   * Counts how often a scenario has been opened, so that an edit queued for the previous scenario can be
-   * dropped.
-   */
-  private openCount = 0
+  /** The actions that wait for an edit or a seek to finish, oldest first. */
+  private queuedActions: ((frame: Frame) => void)[] = []
 
   constructor(scenario: Scenario = DEFAULT_SCENARIO, isRecorded = false) {
     this.isRecorded = isRecorded
     this.state = createErrorIsolatingStore(createInitialRunState(scenario))
     this.player = new Player(this.state, this.records)
+    this.state.subscribe(() => {
+      // The player finishes a seek just after it publishes the frame.
+      if (this.queuedActions.length > 0) queueMicrotask(() => this.runQueuedActions())
+    })
   }
 
   /** Starts the simulation. `makePort` creates the worker, and is called again on `restart`. */
@@ -85,7 +86,7 @@ export class Run {
    * position is displayed.
    */
   open(scenario: Scenario, edits: EditHistory | null = null): Promise<void> {
-    this.openCount++
+    this.queuedActions = []
     const { slowdown } = this.state.getState()
     this.state.setState({
       ...(edits ?? createEditHistory(scenario)),
@@ -118,16 +119,38 @@ export class Run {
     return frame.epoch === this.epoch
   }
 
-  /** Calls `callback` once the latest edit is displayed, unless another scenario is opened first. */
-  afterLastEdit(callback: () => void): void {
-    const { openCount } = this
-    const unsubscribe = this.state.subscribe(({ frame }) => {
-      if (frame === null || !this.isCurrentFrame(frame)) return
-      unsubscribe()
-      queueMicrotask(() => {
-        if (this.openCount === openCount) callback()
-      })
-    })
+  /**
+   * Calls `action` with the displayed frame, once that frame reflects every earlier edit and seek. This is usually
+   * immediate. Edits must go through it, because a seek displays earlier moments on its way, and an intervention
+   * inserted at one of those would discard the rest of the script. Waiting actions run in order, and are dropped
+   * if another scenario is opened first.
+   */
+  withSettledFrame(action: (frame: Frame) => void): void {
+    const frame = this.getSettledFrame()
+    if (frame === null) this.queuedActions.push(action)
+    else action(frame)
+  }
+
+  /**
+   * Calls `action` after those that wait in `withSettledFrame`, or immediately if there are none. It keeps a seek
+   * or an undo from overtaking an edit that the user made first.
+   */
+  afterQueuedActions(action: () => void): void {
+    if (this.queuedActions.length === 0) action()
+    else this.queuedActions.push(action)
+  }
+
+  private getSettledFrame(): Frame | null {
+    const { frame } = this.state.getState()
+    return frame !== null && this.isCurrentFrame(frame) && !this.player.isSeeking() ? frame : null
+  }
+
+  private runQueuedActions(): void {
+    while (this.queuedActions.length > 0) {
+      const frame = this.getSettledFrame()
+      if (frame === null) return
+      this.queuedActions.shift()?.(frame)
+    }
   }
 
   /** Sends a request to the worker. Resolves to `null` if it fails or is unsupported. */

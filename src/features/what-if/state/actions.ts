@@ -70,7 +70,9 @@ export function seekToDifference({ original }: RunComparison, at: number): void 
 export function rescheduleIntervention(run: Run, item: ScriptItem, at: Micros, coalesce: boolean): void {
   const { scenario, frame } = run.state.getState()
   if (frame === null || at === item.at || !scenario.script.includes(item)) return
-  const position = run.player.currentPosition(frame)
+  const { seekTarget } = run.player
+  // While the user drags, the previous move may still be on its way back to the playhead's position.
+  const position = seekTarget?.kind === 'time' ? seekTarget : run.player.currentPosition(frame)
   const script = rescheduleScriptItem(scenario.script, item, at)
   editScenario(
     run,
