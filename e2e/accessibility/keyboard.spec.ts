@@ -89,7 +89,8 @@ test('the main workflow needs only a keyboard', async ({ page }) => {
     await press(page, 'Escape')
     await expect(clusterStage(page).getByRole('textbox', { name: 'Command' })).toBeHidden()
     await press(page, ' ')
-    await expect(serverButton(page, first, 'committed to 1')).toBeVisible()
+    // Index 1 is the leader's no-op.
+    await expect(serverButton(page, first, 'committed to 2')).toBeVisible()
     await press(page, ' ')
     await expectPaused(page)
   })
