@@ -109,7 +109,7 @@ test('a search of a correct cluster reports its progress and can be stopped and 
   await expect(searchDialog(page)).toContainText('None, so this cluster should be safe.')
   await expect(searchDialog(page)).not.toContainText('Client sessions are off')
   await start(page)
-  await expect(outcome(page)).toContainText('cannot prove that there is none')
+  await expect(outcome(page)).toContainText('cannot prove that none exists')
   const tried = searchDialog(page).locator('dl > div').filter({ hasText: 'scenarios' })
   const count = async () =>
     Number(/[\d,]+/.exec((await tried.textContent())?.replace('scenarios', '') ?? '')?.[0].replace(/,/g, ''))

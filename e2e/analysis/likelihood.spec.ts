@@ -21,7 +21,9 @@ async function start(page: Page): Promise<void> {
 const waitForEstimate = (page: Page) =>
   expect(section(page).getByText('The estimate is complete.')).toBeAttached({ timeout: 60_000 })
 
-test('the estimate finds when a stale read became unavoidable and links to that time', async ({ page }) => {
+test('the estimate finds when a stale read became almost certain and links to that time', async ({
+  page,
+}) => {
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('stale-read'), 600))
   await expectPaused(page)
   await openPanelTab(page, 'Safety')
@@ -30,7 +32,7 @@ test('the estimate finds when a stale read became unavoidable and links to that 
   await waitForEstimate(page)
   await expect(section(page)).toContainText('All 300 futures from here end in a violation (at least 98%')
   await expect(section(page)).toContainText(
-    /The outcome became unavoidable at 363.2 ms: its share of the futures rose from 85% to/,
+    /The outcome became almost certain at 363.2 ms: its estimated probability rose from 85% to/,
   )
   await button(page, 'at 363.2 ms').click()
   await expect.poll(() => readTimeMs(page)).toBeCloseTo(363.2, 0)
@@ -71,7 +73,7 @@ test('a correct cluster has no violations, and choosing another outcome restarts
   await section(page).getByRole('combobox').selectOption({ label: 'two leaders at once' })
   await expect(curve(page)).toContainText('Futures that have two leaders at once')
   await waitForEstimate(page)
-  await expect(section(page)).toContainText('The outcome became unavoidable at 192.0 ms')
+  await expect(section(page)).toContainText('The outcome became almost certain at 192.0 ms')
 })
 
 test('the estimate can be stopped, and an edit discards its results', async ({ page }) => {

@@ -159,7 +159,7 @@ test('two library scenarios play side by side, and a link opens both', async ({
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await openApp(page)
   await page.getByRole('button', { name: 'Scenarios' }).click()
-  await page.getByRole('button', { name: /side by side: “A returning server causes trouble”/ }).click()
+  await page.getByRole('button', { name: /side by side: “A rejoining server disrupts the cluster”/ }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('What if PreVote is on?')
   await page.getByRole('button', { name: 'Pause' }).click()
   await page.keyboard.press('Home')

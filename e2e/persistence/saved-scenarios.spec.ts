@@ -489,7 +489,7 @@ test.describe('a file', () => {
       JSON.stringify(unmatched),
       /S1 and S2 both have an entry from term 1 at index 1/,
     ],
-    ['5 MB of data', `"${'x'.repeat(5_000_000)}"`, /too large for a scenario: it is 5.0 MB/],
+    ['5 MB of data', `"${'x'.repeat(5_000_000)}"`, /too large to be a scenario: it is 5.0 MB/],
   ] as const
 
   test('without a valid scenario is rejected with a readable error', async ({ page }) => {

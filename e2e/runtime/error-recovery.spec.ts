@@ -257,7 +257,7 @@ test('a violation stops the run, names the property, and clears on rewind', asyn
   await openApp(page)
   await setSlowdown(page, 1)
   const banner = clusterStage(page).page().getByRole('alert').filter({ hasText: 'The run stops here.' })
-  await expect(banner).toContainText('S3 and S4 were both leader in term 1.')
+  await expect(banner).toContainText('S3 and S4 were both leaders in term 1.')
   await expectPaused(page)
   await expect(playbackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeDisabled()
   await expect(playbackControls(page).getByRole('button', { name: 'Next event' })).toBeDisabled()

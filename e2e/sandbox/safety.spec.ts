@@ -89,7 +89,7 @@ test('losing a committed entry ends the run and highlights the entry', async ({ 
     'none',
   )
   await openTimeline(page)
-  await expect(page.getByRole('button', { name: 'Leader Completeness violated: go there' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Go to the violation of Leader Completeness' })).toBeVisible()
   const chain = panel(page).getByRole('list', { name: 'How it happened' })
   await panel(page)
     .getByRole('button', { name: /^Show all \d+ steps$/ })

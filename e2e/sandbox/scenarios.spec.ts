@@ -60,7 +60,7 @@ test('the last step offers the next scenario', async ({ page }) => {
     ['S4 times out first', 'Next'],
     ['one vote per term', 'Next'],
     ['S4 has three of the five votes', 'Next: A split vote'],
-    ['each vote has the color', 'Next'],
+    ['each has the color', 'Next'],
   ] as const) {
     await expect(tourBar(page)).toContainText(text, { timeout: 10_000 })
     await tourBar(page).getByRole('button', { name: button, exact: true }).click()

@@ -38,7 +38,7 @@ test('two data centers take three clicks, and can then be edited and shared', as
   await expect(settings.getByRole('alert')).toContainText('Enter a latency from')
   await latency.fill('90')
   await latency.press('Enter')
-  await expect(settings.getByText(/East and West is 90 ms.*Elections can time out before/)).toBeVisible()
+  await expect(settings.getByText(/East and West is 90 ms.*An election can time out before/)).toBeVisible()
   await expectNoAxeViolations(page, 'the Sites page')
 
   await page.keyboard.press('Escape')
@@ -87,5 +87,7 @@ test('a client next to an isolated server loses its requests to the others', asy
   await page.keyboard.press('Enter')
   await setSlowdown(page, 10)
   await clickPlay(page)
-  await expect(eventList(page)).toContainText(/C1’s .* to S4, because the network is cut between them/)
+  await expect(eventList(page)).toContainText(
+    /C1’s .* to S4, because the network is cut between sender and recipient/,
+  )
 })

@@ -194,10 +194,10 @@ test.describe('the command palette', () => {
     const crashed = page.getByRole('button', { name: /^S2, crashed/ })
     await expect(crashed.first()).toBeVisible()
     await runCommand(page, 'Log repair (Figure 7)')
-    await expect(page.getByText('close the comparison first')).toBeVisible()
+    await expect(page.getByText('or close the comparison')).toBeVisible()
     await page.getByRole('button', { name: 'Close', exact: true }).click()
     await page.getByRole('link', { name: 'Learn' }).click()
-    await expect(page.getByText('close the comparison first')).toBeVisible()
+    await expect(page.getByText('or close the comparison')).toBeVisible()
     await expect(crashed.first()).toBeVisible()
   })
 

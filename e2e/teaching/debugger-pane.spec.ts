@@ -50,7 +50,7 @@ test('in a lesson, the pane closes for a question and returns with the answer', 
 
   await pane(page).getByRole('button', { name: 'Previous event' }).click()
   await stop.getByRole('button', { name: 'Return to this step' }).click()
-  await expect(stop).not.toContainText('no longer at this step')
+  await expect(stop).not.toContainText('moved away from this step')
 
   await stop.getByRole('button', { name: 'Step 5' }).click()
   await expect(stop).toContainText(getStepText('whose-log-is-right', 5))

@@ -63,9 +63,12 @@ export function resolveExperiment(definition: ExperimentDefinition): Experiment 
   const lastAt = scenario.script.at(-1)?.at ?? 0
   if (lastAt > limit)
     throw new InvalidExperimentError(
-      t('The time limit is earlier than the last intervention, which is at {lastAt} ms. Raise the limit.', {
-        lastAt: lastAt / 1000,
-      }),
+      t(
+        'The time limit is reached before the last intervention, which occurs at {lastAt} ms. Raise the limit.',
+        {
+          lastAt: lastAt / 1000,
+        },
+      ),
     )
   const series = vary.map((variation) => buildSeries(scenario, variation))
   const idle = series.find((each) => METRICS[metric].needsCommands && !sendsCommands(each.scenario))

@@ -74,7 +74,7 @@ export function parseExperimentFile(
   const given = options as Partial<Decoded<typeof OPTION_CODECS>> & { metric: MetricId }
   const { title = '', metric, runs = 1000, limitMs = 10_000, randomizeLastIntervention = false } = given
   if (!Array.isArray(vary) || vary.length === 0 || vary.length > MAX_SERIES)
-    fail(t('"vary" must list from 1 to {limit} series.', { limit: MAX_SERIES }))
+    fail(t('"vary" must list 1 to {limit} series.', { limit: MAX_SERIES }))
   const scenario = readScenario(source, findScenario)
   if (
     !isJsonObject(originalSettings) ||

@@ -198,30 +198,30 @@ export interface ProbabilityCurveJump {
   readonly before: ProbabilityCurvePoint
   readonly after: ProbabilityCurvePoint
   /** True if the outcome's estimated probability stays at 99% or more from this rise onward. */
-  readonly unavoidable: boolean
+  readonly isAlmostCertain: boolean
 }
 
 /** The smallest rise in probability that is reported as a turning point. */
 const MIN_TURNING_STEP = 0.1
-const UNAVOIDABLE_PROBABILITY = 0.99
+const ALMOST_CERTAIN_PROBABILITY = 0.99
 
 /**
- * Finds where the outcome became unavoidable, or else where its probability rose the most. Returns `null` if
+ * Finds where the outcome became almost certain, or else where its probability rose the most. Returns `null` if
  * there is no notable rise. `points` must be in event order.
  */
 export function findProbabilityCurveJump(
   points: readonly ProbabilityCurvePoint[],
 ): ProbabilityCurveJump | null {
-  const last = points.findLastIndex(({ probability }) => probability < UNAVOIDABLE_PROBABILITY)
+  const last = points.findLastIndex(({ probability }) => probability < ALMOST_CERTAIN_PROBABILITY)
   const [before, after] = [points[last], points[last + 1]]
   if (before !== undefined && after !== undefined && isSignificantStep(before, after))
-    return { before, after, unavoidable: true }
+    return { before, after, isAlmostCertain: true }
   let best: ProbabilityCurveJump | null = null
   for (const [i, next] of points.slice(1).entries()) {
     const current = points[i] as ProbabilityCurvePoint
     const step = next.probability - current.probability
     if (step >= (best === null ? MIN_TURNING_STEP : best.after.probability - best.before.probability))
-      best = { before: current, after: next, unavoidable: false }
+      best = { before: current, after: next, isAlmostCertain: false }
   }
   return best
 }

@@ -113,7 +113,11 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
   }),
 
   'snapshot.take': rule(t('Replace the applied entries with a snapshot.'), '§7', SNAPSHOTS),
-  'snapshot.send': rule(t('Send the snapshot to a follower that needs compacted entries.'), '§7', SNAPSHOTS),
+  'snapshot.send': rule(
+    t('Send the snapshot if a follower needs entries that were compacted.'),
+    '§7',
+    SNAPSHOTS,
+  ),
   'snapshot.resume': rule(t('Once the follower has the snapshot, resume sending entries.'), '§7', SNAPSHOTS),
 
   'installSnapshot.term': rule(t('1. Reject a snapshot from an older term.'), '§5.1', SNAPSHOTS),
@@ -217,7 +221,7 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
   }),
   'membership.catchUp': rule(t('Let new servers catch up as learners first.'), 'Thesis §4.2.1', CATCH_UP),
   'membership.promote': rule(
-    t('Promote the learners to voters once a round of catch-up is fast enough.'),
+    t('Promote the learners to voters once a catch-up round finishes quickly enough.'),
     'Thesis §4.2.1',
     CATCH_UP,
   ),
@@ -240,7 +244,7 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
   'transfer.rejectCommand': rule(t('Reject commands during the transfer.'), 'Thesis §3.10'),
   'transfer.timeoutNow': rule(t('Send TimeoutNow once the target has the whole log.'), 'Thesis §3.10'),
   'transfer.elect': rule(t('On TimeoutNow, start an election immediately.'), 'Thesis §3.10'),
-  'transfer.abort': rule(t('Abort the transfer after an election timeout.'), 'Thesis §3.10'),
+  'transfer.abort': rule(t('Abort the transfer if it exceeds an election timeout.'), 'Thesis §3.10'),
 }
 
 /** Every rule's ID, in display order. */

@@ -160,7 +160,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
     id: 'figure-16',
     title: msg('Figure 16: replacing a crashed leader'),
     finding: t(
-      'More randomness ends split votes sooner, and shorter timeouts let followers detect the crash sooner.',
+      'More randomness resolves split votes sooner, and shorter timeouts let followers detect the crash sooner.',
     ),
     vary: [
       ...[150, 151, 155, 175, 200, 300].map((max) => figure16Variation(150, max)),
@@ -210,7 +210,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
     id: 'back-off',
     title: msg('Back off by entry or by term?'),
     finding: t(
-      'Repairing a log with ten conflicting entries takes one round trip per entry, unless the leader skips their whole term at once.',
+      'Repairing a log with ten conflicting entries takes one round trip per entry, unless the leader skips all of a term’s entries at once.',
     ),
     scenario: ledByS1(msg('Ten conflicting entries'), {}, DIVERGED_LOGS, 3),
     metric: 'repair-time',

@@ -29,9 +29,9 @@ export const FIGURE_16_NOTES: readonly string[] = [
     'As in §9.3 of the paper, the leader of a five-server cluster sends a round of heartbeats and crashes at a random time before the next round. The heartbeat interval is half of the shortest election timeout, and the followers’ logs differ in length.',
   ),
   t(
-    'Two of the four followers have logs that are too short to win an election. In the paper, the broadcast time was about 15 ms, including a disk write. The paper does not break that time down, so we attribute all of it to the network: 7–8 ms each way.',
+    'Two of the four followers cannot win an election because their logs are too short. In the paper, the broadcast time was about 15 ms, including a disk write. The paper does not break that time down, so we attribute all of it to the network: 7–8 ms each way.',
   ),
   t(
-    'That assumption is the main reason our times are longer than the paper’s. Any server that times out before the first RequestVote reaches it becomes a rival candidate, and 7–8 ms exceeds the entire spread of the 150–155 ms range. Lower the latency to 2–3 or 3–4 ms, and the results come close to the paper’s. The authors’ cluster had gigabit Ethernet and SSDs, so votes may well have been that fast, but the paper does not report enough detail to confirm this.',
+    'That assumption is the main reason our times are longer than the paper’s. Any server that times out before the first RequestVote reaches it becomes a rival candidate, and 7–8 ms exceeds the entire spread of the 150–155 ms range. Lower the latency to 2–3 or 3–4 ms, and the results come close to the paper’s. The authors’ cluster had gigabit Ethernet and SSDs, so voting may well have been that fast, but the paper does not report enough detail to confirm this.',
   ),
 ]

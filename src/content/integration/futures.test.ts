@@ -49,7 +49,7 @@ describe('sampling futures', { timeout: 60_000 }, () => {
     const { plan, points } = sampleCurve(figure8Broken, 'violation')
     expect(plan.outcomePosition?.at).toBe(451_828)
     const turn = findProbabilityCurveJump(points)
-    expect(turn).toMatchObject({ unavoidable: true, before: { events: 75 }, after: { events: 76 } })
+    expect(turn).toMatchObject({ isAlmostCertain: true, before: { events: 75 }, after: { events: 76 } })
     expect(turn?.before.probability).toBeLessThan(0.95)
     expect(points[0]?.probability).toBeGreaterThan(0.8)
     expect(points[0]?.probability).toBeLessThan(1)
@@ -93,17 +93,17 @@ describe('sampling futures', { timeout: 60_000 }, () => {
   it('narrows the turning point of a stale read down to one event', () => {
     const { points, trialCount } = sampleCurve(fromLibrary('stale-read'), 'violation')
     const turn = findProbabilityCurveJump(points)
-    expect(turn).toMatchObject({ unavoidable: true, after: { events: 50, at: 363_188 } })
+    expect(turn).toMatchObject({ isAlmostCertain: true, after: { events: 50, at: 363_188 } })
     expect(turn?.before.events).toBe(49)
     expect(turn?.before.probability).toBeLessThan(0.95)
     expect(points.length).toBeGreaterThan(12)
     expect(trialCount).toBe((points.length - 1) * MAX_SAMPLES_PER_PROBABILITY_ESTIMATE)
   })
 
-  it('finds that two leaders are unavoidable from just before a partition', () => {
+  it('finds that two leaders are almost certain from just before a partition', () => {
     const { points } = sampleCurve(fromLibrary('minority-leader'), 'two leaders')
     expect(findProbabilityCurveJump(points)).toMatchObject({
-      unavoidable: true,
+      isAlmostCertain: true,
       before: { events: 41 },
       after: { events: 42 },
     })

@@ -63,5 +63,5 @@ export const RAFT_FAQ: readonly FaqEntry[] = [
   faq(t('Can adding a server take a cluster down?'), 'quorum-lost-adding-member', 3),
   faq(t('How stale can a read from a follower be?'), 'stale-follower-read', 4),
   faq(t('Are two data centers enough?'), 'data-center-lost', 3),
-  faq(t('What can a forced reconfiguration lose?'), 'data-center-lost', 7),
+  faq(t('What can be lost in a forced reconfiguration?'), 'data-center-lost', 7),
 ]

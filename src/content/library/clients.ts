@@ -130,7 +130,7 @@ export const staleReadExamples = defineExampleScenarioVariants(
   },
   {
     id: 'stale-read-read-index',
-    title: msg('ReadIndex: ask before you answer'),
+    title: msg('ReadIndex: confirm leadership first'),
     description: msg(
       'S1 may serve the read only after a majority confirms that it is still the leader. No confirmation arrives, so C1 gets its reply from S2 (Thesis §6.4).',
     ),
@@ -152,7 +152,7 @@ export const staleReadExamples = defineExampleScenarioVariants(
   },
   {
     id: 'stale-read-lease',
-    title: msg('A lease that has expired'),
+    title: msg('An expired lease'),
     description: msg(
       'S1 may serve reads locally only while its lease is valid. The lease has expired and S1 has stepped down, so S2 serves the read (Thesis §6.4.1).',
     ),

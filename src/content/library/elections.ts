@@ -41,7 +41,7 @@ export const firstElectionExample = scenarioToLibraryEntry('Leader election', fi
     ],
     [
       193,
-      msg('Each server has **one vote** per term. S4 was the first to ask, so it gets every vote.'),
+      msg('Each server has **one vote** per term. S4 was the first to ask, so the others all vote for it.'),
       highlightMessage(1, 4, 1),
       highlightMessage(2, 4, 1),
       highlightMessage(3, 4, 1),
@@ -73,7 +73,7 @@ export const splitVoteExample = scenarioToLibraryEntry('Leader election', splitV
   description: msg(
     'Three servers start an election at almost the same time, and none gets three votes. New random timeouts break the tie.',
   ),
-  watchFor: msg('Watch the colors: each vote has the color of its candidate.'),
+  watchFor: msg('Watch the votes: each has the color of the candidate that receives it.'),
   steps: [
     [
       152,
@@ -125,7 +125,7 @@ export const leaderCrashExample = scenarioToLibraryEntry('Leader election', lead
   watchFor: msg('Watch how long the cluster goes without a leader.'),
   steps: [
     [251, msg('S3 has crashed. Its heartbeats have stopped, but the others have not noticed yet.')],
-    [419, msg('S1 times out. After 168 ms without a leader, it starts an election for term 2.')],
+    [419, msg('After 168 ms without a leader, S1 times out and starts an election for term 2.')],
     [449, msg('S1 has three of the five votes and **is the leader of term 2**.')],
     [701, msg('S3 has restarted. It reloads its log from disk and follows the new leader.')],
     [875, msg('A new command is committed, as if nothing had happened. §5.2'), highlightEntry(2)],
@@ -138,7 +138,7 @@ export const leadershipTransferExamples = defineExampleScenarioVariants(
   { seed: 16, view: buildScenarioViewState(295, 1) },
   {
     id: 'maintenance',
-    title: msg('A leader is switched off'),
+    title: msg('Shutdown without a leadership transfer'),
     description: msg(
       'S1 is shut down without warning. There is no leader until another server times out and wins an election (§5.2, Thesis §3.10).',
     ),
@@ -155,7 +155,7 @@ export const leadershipTransferExamples = defineExampleScenarioVariants(
   },
   {
     id: 'maintenance-transfer',
-    title: msg('A leader hands over first'),
+    title: msg('Shutdown after a leadership transfer'),
     description: msg(
       'Before it shuts down, S1 tells S3 to start an election. S3 takes over without waiting for a timeout (TimeoutNow, Thesis §3.10).',
     ),

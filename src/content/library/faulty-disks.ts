@@ -36,9 +36,9 @@ export const lostVoteExamples = defineExampleScenarioVariants(
   { seed: 18, servers: 3, view: buildScenarioViewState(72, 3) },
   {
     id: 'kept-vote',
-    title: msg('A vote that is remembered'),
+    title: msg('A remembered vote'),
     description: msg(
-      'S3 voted for S1, crashed and restarted. Its vote is on disk, so it won’t vote for S2 in the same term (§5.1, §5.2).',
+      'S3 voted for S1, crashed and restarted. S3’s vote is on disk, so it won’t vote for S2 in the same term (§5.1, §5.2).',
     ),
     watchFor: msg('Watch how S3 replies to S2.'),
     steps: [
@@ -53,9 +53,9 @@ export const lostVoteExamples = defineExampleScenarioVariants(
   },
   {
     id: 'lost-vote',
-    title: msg('A vote that is forgotten'),
+    title: msg('A forgotten vote'),
     description: msg(
-      'S3’s disk loses its vote, which Raft assumes never happens. S3 votes again, and term 1 gets two leaders (§5.2).',
+      'Raft assumes that disks never lose data, but S3’s disk loses its vote. S3 votes again, and term 1 has two leaders (§5.2).',
     ),
     watchFor: msg('Watch how S3 replies to S2.'),
     steps: [
@@ -111,7 +111,7 @@ export const lostDiskExamples = defineExampleScenarioVariants(
     id: 'lost-disk',
     title: msg('A committed entry is lost'),
     description: msg(
-      'S3 restarts with an empty disk, which Raft assumes never happens. S3 then helps elect S2, which lacks a committed entry (§5.4.1).',
+      'Raft assumes that disks never lose data, but S3 restarts with an empty disk. S3 then helps elect S2, which lacks a committed entry (§5.4.1).',
     ),
     watchFor: msg('Watch whether S2 gets S3’s vote.'),
     steps: [

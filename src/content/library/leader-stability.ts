@@ -32,14 +32,14 @@ export const preVoteExamples = defineExampleScenarioVariants(
   },
   {
     id: 'disruptive-rejoin',
-    title: msg('A returning server causes trouble'),
+    title: msg('A rejoining server disrupts the cluster'),
     description: msg(
       'While S2 was cut off, it started one election after another. When it rejoins, its higher term deposes a healthy leader (Thesis §9.6).',
     ),
     watchFor: msg('Watch S2’s term.'),
     steps: [
       [981, msg('S2 is reconnected. It has reached term 4, while all the others are in term 1.')],
-      [1049, msg('S1 sees term 4 and **steps down**, although nothing was wrong with it.')],
+      [1049, msg('S1 is working normally, but it sees term 4 and **steps down**.')],
       [
         1237,
         msg('S2 requests votes but gets none, because its log is empty. Now there is no leader at all.'),
@@ -53,7 +53,7 @@ export const preVoteExamples = defineExampleScenarioVariants(
   },
   {
     id: 'disruptive-rejoin-pre-vote',
-    title: msg('A returning server just follows'),
+    title: msg('A server rejoins without disruption'),
     description: msg(
       'S2 only asked whether it could win an election, so its term is unchanged. When it rejoins, it simply follows the leader again (PreVote, Thesis §9.6).',
     ),
@@ -91,7 +91,7 @@ export const checkQuorumExamples = defineExampleScenarioVariants(
   },
   {
     id: 'lonely-leader',
-    title: msg('A leader that is cut off'),
+    title: msg('An isolated leader'),
     description: msg(
       'S1 is cut off but still believes that it is the leader. It accepts C1’s command but cannot commit it, so C1 waits (Thesis §6.2).',
     ),
@@ -114,7 +114,7 @@ export const checkQuorumExamples = defineExampleScenarioVariants(
   },
   {
     id: 'lonely-leader-check-quorum',
-    title: msg('A leader that notices the cut'),
+    title: msg('An isolated leader steps down'),
     description: msg(
       'S1 does not hear from a majority, so it steps down. It rejects C1’s command at once, and the new leader handles it instead (CheckQuorum, Thesis §6.2).',
     ),
@@ -155,7 +155,7 @@ export const asymmetricPartitionExamples = defineExampleScenarioVariants(
   },
   {
     id: 'one-way-cut',
-    title: msg('A leader that can send, but not receive'),
+    title: msg('A leader that can send but not receive'),
     description: msg(
       'S1’s heartbeats prevent elections, but no reply reaches S1. Nothing is committed until the links are restored (Thesis §6.2).',
     ),
@@ -188,7 +188,10 @@ export const asymmetricPartitionExamples = defineExampleScenarioVariants(
         msg('S1’s heartbeats keep arriving, so no server starts an election. **Nothing is committed.**'),
         highlightEntry(1, 1),
       ],
-      [1830, msg('Only restoring the links helps. C1 gets its reply after 1,130 ms. Thesis §6.2')],
+      [
+        1830,
+        msg('The stall ends only when the links are restored. C1 gets its reply after 1,130 ms. Thesis §6.2'),
+      ],
     ],
     settings: { preVote: true },
   },
@@ -200,7 +203,7 @@ export const asymmetricPartitionExamples = defineExampleScenarioVariants(
     ),
     watchFor: msg('Watch S1’s term after it steps down.'),
     steps: [
-      [489, msg('S1 has not heard from a majority for too long, so it steps down.')],
+      [489, msg('S1 has gone too long without hearing from a majority, so it steps down.')],
       [652, msg('S4 is the leader of term 2, and the cluster can commit entries again.')],
       [
         1491,
@@ -220,7 +223,7 @@ export const asymmetricPartitionExamples = defineExampleScenarioVariants(
     ),
     watchFor: msg('Watch S1’s term after it steps down.'),
     steps: [
-      [518, msg('S1 has not heard from a majority for too long, so it steps down.')],
+      [518, msg('S1 has gone too long without hearing from a majority, so it steps down.')],
       [713, msg('S4 is the leader of term 2.')],
       [
         878,

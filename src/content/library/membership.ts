@@ -43,14 +43,14 @@ export const addServerExamples = defineExampleScenarioVariants(
     id: 'new-server',
     title: msg('A new server stops all commits'),
     description: msg(
-      'S4 joins with an empty log but can vote at once. With S3 down, nothing is committed until S4 has the whole log (Thesis §4.2.1).',
+      'S4 joins with an empty log but becomes a voter at once. With S3 down, nothing is committed until S4 has the whole log (Thesis §4.2.1).',
     ),
     watchFor: msg('Watch how long C1 waits for a reply.'),
     steps: [
       [
         215,
         msg(
-          'S4 is already a voting member, so a majority is three of four. But S3 is down, and S4’s log is empty.',
+          'S4 is already a voter, so a majority is now three of four servers. But S3 is down, and S4’s log is empty.',
         ),
       ],
       [
@@ -66,7 +66,7 @@ export const addServerExamples = defineExampleScenarioVariants(
     id: 'new-server-catch-up',
     title: msg('A new server catches up first'),
     description: msg(
-      'S4 receives the log before it can vote. Commits continue, and S4 becomes a voter afterward (Thesis §4.2.1).',
+      'S4 receives the log before it can vote. The cluster keeps committing entries, and S4 becomes a voter afterward (Thesis §4.2.1).',
     ),
     watchFor: msg('Watch how long C1 waits for a reply.'),
     steps: [
@@ -137,9 +137,9 @@ export const jointConsensusExamples = defineExampleScenarioVariants(
   },
   {
     id: 'replace-two',
-    title: msg('Two servers at once are refused'),
+    title: msg('A multi-server change is rejected'),
     description: msg(
-      'An operator tries to replace S2 and S3 with S4 and S5. With single-server changes, the leader refuses (Thesis §4.1).',
+      'An operator tries to replace S2 and S3 with S4 and S5. The leader refuses, because only single-server changes are allowed (Thesis §4.1).',
     ),
     watchFor: msg('Watch how S1 replies.'),
     steps: [
@@ -204,7 +204,7 @@ export const disjointMajoritiesExamples = defineExampleScenarioVariants(
   },
   {
     id: 'disjoint-majorities',
-    title: msg('Two majorities without overlap (Figure 10)'),
+    title: msg('Two disjoint majorities (Figure 10)'),
     description: msg(
       'The configuration changes in a single step. Two leaders act independently, and a committed entry is lost (§6).',
     ),
@@ -213,7 +213,7 @@ export const disjointMajoritiesExamples = defineExampleScenarioVariants(
       [
         273,
         msg(
-          'S1’s configuration is S1, S4 and S5. S2 and S3 have not received it, so theirs is still S1, S2 and S3.',
+          'S1’s configuration is S1, S4 and S5. The change has not reached S2 or S3, so their configuration is still S1, S2 and S3.',
         ),
         highlightEntry(3, 1),
       ],
@@ -243,7 +243,7 @@ export const disjointMajoritiesExamples = defineExampleScenarioVariants(
     steps: [
       [
         273,
-        msg('S1 also needs a majority of the old members, and it cannot reach enough of them.'),
+        msg('S1 also needs a majority of the old members, but it cannot reach enough of them.'),
         highlightEntry(3, 1),
       ],
       [443, msg('S2 and S3 elect S3. **Now only one group can commit.**')],
@@ -283,7 +283,7 @@ export const singleServerChangeBugExamples = defineExampleScenarioVariants(
   },
   {
     id: 'bug-of-2015',
-    title: msg('The bug of 2015'),
+    title: msg('The 2015 membership bug'),
     description: msg(
       'S2 changes the configuration before it has committed an entry from its own term. An older change resurfaces, and a committed entry is lost (Thesis §4.1).',
     ),
@@ -291,7 +291,7 @@ export const singleServerChangeBugExamples = defineExampleScenarioVariants(
     steps: [
       [
         321,
-        msg('S1 added S5, but only those two servers stored the change. Then S1 crashed.'),
+        msg('S1 added S5, but only S1 and S5 stored the change. Then S1 crashed.'),
         highlightEntry(2, 1, 5),
       ],
       [
@@ -314,7 +314,7 @@ export const singleServerChangeBugExamples = defineExampleScenarioVariants(
   },
   {
     id: 'bug-of-2015-mended',
-    title: msg('The bug of 2015, fixed'),
+    title: msg('The 2015 membership bug, fixed'),
     description: msg(
       'S2 must first commit an entry from its own term, so it postpones its change. The two changes no longer conflict (Thesis §4.1).',
     ),
@@ -358,7 +358,7 @@ export const removedServerExamples = defineExampleScenarioVariants(
   },
   {
     id: 'removed-server',
-    title: msg('A removed server causes trouble'),
+    title: msg('A removed server disrupts the cluster'),
     description: msg(
       'S5 has been removed but does not know it. It starts one election after another, deposing each leader (Thesis §4.2.3).',
     ),
@@ -367,7 +367,7 @@ export const removedServerExamples = defineExampleScenarioVariants(
       [405, msg('S5 gets no heartbeats, because it is not a member. It starts an election for term 2.')],
       [418, msg('S1 sees the higher term and **steps down**.')],
       [584, msg('S4 is now the leader.')],
-      [865, msg('S5 tries again and deposes S4 as well. This will not stop by itself. Thesis §4.2.3')],
+      [865, msg('S5 tries again and deposes S4 as well. The cycle will not stop on its own. Thesis §4.2.3')],
     ],
   },
   {
@@ -385,7 +385,7 @@ export const removedServerExamples = defineExampleScenarioVariants(
   },
   {
     id: 'removed-server-pre-vote',
-    title: msg('A removed server only asks'),
+    title: msg('A removed server fails its pre-vote'),
     description: msg(
       'S5 first asks whether it could win an election. Every server says no, so S5 never increments its term (PreVote, Thesis §9.6).',
     ),

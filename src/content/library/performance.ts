@@ -31,7 +31,7 @@ export const batchingExamples = defineExampleScenarioVariants(
   },
   {
     id: 'burst',
-    title: msg('A message for each command'),
+    title: msg('One message per command'),
     description: msg(
       'Six commands arrive within a few milliseconds. The leader sends each one in a separate AppendEntries (Thesis §10.2.2).',
     ),
@@ -45,7 +45,7 @@ export const batchingExamples = defineExampleScenarioVariants(
     id: 'burst-batched',
     title: msg('One message for many commands'),
     description: msg(
-      'The leader collects commands for 20 ms and then sends them together. That takes far fewer messages but a little more time (Thesis §10.2.2).',
+      'The leader collects commands for 20 ms and then sends them together. Batching takes far fewer messages but slightly more time (Thesis §10.2.2).',
     ),
     watchFor: msg('Count the messages that S1 sends.'),
     steps: [
@@ -71,7 +71,7 @@ export const pipeliningExamples = defineExampleScenarioVariants(
     id: 'pipeline',
     title: msg('One request at a time'),
     description: msg(
-      'Each AppendEntries waits for the reply to the previous one. Six entries take six round trips (Thesis §10.2.2).',
+      'The leader waits for a reply to each AppendEntries before sending the next. Six entries take six round trips (Thesis §10.2.2).',
     ),
     watchFor: msg('Watch how S1 waits for each reply.'),
     steps: [
@@ -120,7 +120,7 @@ export const parallelWriteExamples = defineExampleScenarioVariants(
   },
   {
     id: 'slow-disks',
-    title: msg('First to disk, then to the others'),
+    title: msg('Write to disk, then replicate'),
     description: msg(
       'The leader writes an entry to its disk before sending it. The command waits for two consecutive disk writes (Thesis §10.2.1).',
     ),
@@ -140,7 +140,7 @@ export const parallelWriteExamples = defineExampleScenarioVariants(
   },
   {
     id: 'slow-disks-parallel',
-    title: msg('To disk and to the others at once'),
+    title: msg('Write and replicate in parallel'),
     description: msg(
       'The leader sends an entry while still writing it to disk. The entry is committed sooner (Thesis §10.2.1).',
     ),
@@ -181,7 +181,7 @@ export const crashBeforeWriteExample = defineLibraryEntry(
     id: 'unwritten',
     title: msg('Lost before it was written'),
     description: msg(
-      'Enough followers have stored an entry to commit it. S1 crashes before its own slow disk write finishes, and it later receives the entry again (Thesis §10.2.1).',
+      'An entry is committed because enough followers have stored it. S1 crashes before its own slow disk write finishes, but later receives the entry from the new leader (Thesis §10.2.1).',
     ),
     watchFor: msg('Watch the dashed entry under S1.'),
     steps: [

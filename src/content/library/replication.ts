@@ -61,7 +61,7 @@ export const minorityLeaderExample = scenarioToLibraryEntry('Log replication', m
     [
       760,
       msg(
-        'No guarantee is broken: the entries were never committed, and no client was told that they succeeded. §5.3',
+        'No guarantee is broken: the entries were never committed, and no client was told that its write had succeeded. §5.3',
       ),
     ],
   ],
@@ -101,20 +101,20 @@ export const logRepairExample = scenarioToLibraryEntry('Log replication', figure
     [
       62,
       msg(
-        'S1 starts at its last entry. S2, S3, S6 and S7 reject the request, because **they lack that entry**.',
+        'S1 first checks whether each follower has S1’s last entry. S2, S3, S6 and S7 reject the request, because **they lack that entry**.',
       ),
       highlightEntry(10, 1),
     ],
     [
       91,
-      msg('S1 goes back a whole term at a time. For S7, it has now reached entry 4.'),
+      msg('S1 moves nextIndex back a whole term at a time. For S7, nextIndex is now 4.'),
       highlightEntry(4, 7),
     ],
     [122, msg('S6 and S7 have deleted their conflicting entries and appended S1’s.')],
     [
       175,
       msg(
-        'A new entry from term 8 repairs S4 and S5 as well. It is committed, along with everything before it. §5.3',
+        'A new entry from term 8 repairs the logs of S4 and S5 too. It is committed, along with everything before it. §5.3',
       ),
       highlightEntry(11),
     ],
@@ -186,7 +186,7 @@ export const figure8CommittedExample = scenarioToLibraryEntry('Log replication',
   id: 'figure-8',
   title: msg('An old entry on a majority (Figure 8)'),
   description: msg(
-    'Three of the five servers have an entry from term 2, but it is not committed. It is committed only along with an entry from term 4.',
+    'Three of the five servers have an entry from term 2, but it is not committed. S1 can commit it only by committing an entry from term 4.',
   ),
   watchFor: msg('Watch entry 2 in the logs of S1, S2 and S3.'),
   targets: [highlightEntry(2, 1, 2)],
@@ -208,7 +208,7 @@ export const figure8CommittedExample = scenarioToLibraryEntry('Log replication',
     [
       475,
       msg(
-        'S5 restarted with a log too out of date to win an election. S1 has now overwritten S5’s entry. §5.4.2',
+        'S5 has restarted, but it cannot win an election because its log is out of date. S1 has overwritten S5’s entry. §5.4.2',
       ),
       highlightEntry(2, 1, 5),
     ],
@@ -232,7 +232,9 @@ export const figure8OverwrittenExample = scenarioToLibraryEntry('Log replication
     ],
     [
       549,
-      msg('S1 loses the entry too. It was never committed, so no client was told that it succeeded.'),
+      msg(
+        'S1 loses the entry too. It was never committed, so no client was told that the write had succeeded.',
+      ),
       highlightEntry(2, 1),
     ],
     [
@@ -328,7 +330,7 @@ export const lossyNetworkExample = scenarioToLibraryEntry('Unreliable networks',
   id: 'lossy-network',
   title: msg('A lossy network'),
   description: msg('One message in ten is lost, and others arrive twice or late. The logs still converge.'),
-  watchFor: msg('Watch for messages that burst in flight: those are lost.'),
+  watchFor: msg('Watch the messages in flight: the ones that burst are lost.'),
   steps: [
     [
       370,

@@ -43,13 +43,16 @@ export const siteFailureExamples = defineExampleScenarioVariants(
     id: 'three-zones',
     title: msg('Three availability zones'),
     description: msg(
-      'With three sites, no site needs to have more than two of the five servers. Whichever site fails, a majority remains (§5.2).',
+      'With three sites, you can put at most two of the five servers in each. Whichever site fails, a majority remains (§5.2).',
     ),
-    watchFor: msg('Watch what happens when two sites fail in turn.'),
+    watchFor: msg('Watch what happens when one site fails and then another.'),
     steps: [
       [160, msg('Zone B is down, but three of the five servers are up, so S1 **can still commit**.')],
-      [351, msg('Zone B has recovered. Now Zone A fails, and the leader with it.')],
-      [1000, msg('The other two zones have three servers, so they have **elected a new leader**. §5.2')],
+      [351, msg('Zone B has recovered. Now Zone A fails, taking the leader down with it.')],
+      [
+        1000,
+        msg('The other two zones have three servers between them, enough to **elect a new leader**. §5.2'),
+      ],
     ],
     script: loseEachSite(SITE_PRESETS.threeZones, 'Zone A', 'Zone B'),
   },

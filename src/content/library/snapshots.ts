@@ -69,7 +69,7 @@ export const snapshotExamples = defineExampleScenarioVariants(
   },
   {
     id: 'long-absent-chunks',
-    title: msg('A snapshot in parts'),
+    title: msg('A snapshot in chunks'),
     description: msg(
       'The same snapshot arrives in chunks of 16 bytes. S3 installs it only after the last chunk (§7, Figure 13).',
     ),

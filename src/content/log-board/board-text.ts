@@ -100,7 +100,7 @@ function parseBoard(text: string): LogBoardState {
   if (term !== null && leader < 0)
     fail(
       t(
-        'A term on a line of its own is the leader’s term. Add a line that names the leader, such as “leader: S1”.',
+        'A term on a line by itself is read as the leader’s term. Add a line that names the leader, such as “leader: S1”.',
       ),
     )
   const servers = lines.map((line, s) => {
@@ -267,7 +267,7 @@ function parseServer(line: BoardLine, s: number, names: readonly string[]): LogB
       ? null
       : (parseVote(line.vote, names) ?? failWith(t('After “vote”, enter a server such as S2, or “none”.')))
   if (vote !== null && currentTerm === null)
-    failWith(t('A vote belongs to a term. Add the term too, such as “term 4”.'))
+    failWith(t('Each vote is cast in a term. Add the term too, such as “term 4”.'))
   if (currentTerm === 0 && vote !== null && vote !== 'nobody') failWith(t('There are no votes in term 0.'))
   const votedFor = currentTerm === 0 ? null : vote
   return { log, currentTerm, votedFor, up: !line.isDown, ...(name !== `S${s + 1}` && { label: name }) }

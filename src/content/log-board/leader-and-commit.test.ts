@@ -87,7 +87,7 @@ describe('pasted text', () => {
     ['leader: S4\n1\n1', 'The leader is given as S4, but there is no log for S4.'],
     [
       'term 3\n1\n1',
-      'A term on a line of its own is the leader’s term. Add a line that names the leader, such as “leader: S1”.',
+      'A term on a line by itself is read as the leader’s term. Add a line that names the leader, such as “leader: S1”.',
     ],
     ['term 3\n1 leader term 2', 'The leader’s term is given as both 2 and 3.'],
     ['1 leader term 0', 'The leader’s term must be between 1 and 99.'],

@@ -199,7 +199,7 @@ function explainContradictedClaim(claim: ContradictedClaim): ExplanationWithCita
         '§5.4.1',
         t('{server} cannot have won the election in term {term}.', { server, term: claim.term }),
         t(
-          'The logs, terms or votes shown rule out a vote from {servers}, and the remaining servers are not a majority.',
+          'Given the logs, terms and votes shown, {servers} cannot have voted for it, and the remaining servers are not a majority.',
           {
             servers: formatList(claim.refusing.map(formatNodeName), 'disjunction'),
           },
@@ -267,7 +267,7 @@ function explainWrongVote({
     t('{server} cannot have voted for {candidate} in term {term}.', { server, candidate, term }),
     hasEntries
       ? t('Either the voter’s log was more up-to-date, or another candidate needed that vote to win.')
-      : t('Another candidate needed its vote to win.'),
+      : t('Another candidate needed that vote to win.'),
   )
 }
 

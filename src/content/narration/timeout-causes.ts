@@ -116,7 +116,7 @@ function describeMessageFate({ kind, message, count, from, to }: MessageFate): s
   if (isHeartbeat || count === 1) return sentence
   return joinSentences(
     sentence,
-    t('The same happened with {count, plural, one {# other server} other {# other servers}}.', {
+    t('The same thing happened with {count, plural, one {# other server} other {# other servers}}.', {
       count: count - 1,
     }),
   )

@@ -66,7 +66,7 @@ function describeOutlook(event: UpcomingEventInfo, node: string): SentencePart[]
       const values = { node, peers: formatNodeList(event.to) }
       return event.mayWaitForDisk
         ? tSentence(
-            '{node} <b>will prepare heartbeats</b> for {peers}. The heartbeats may have to wait for the disk.',
+            '{node} <b>will prepare heartbeats</b> for {peers}. The heartbeats may have to wait for a disk write.',
             values,
           )
         : tSentence('{node} <b>will send heartbeats</b> to {peers}.', values)
@@ -75,7 +75,7 @@ function describeOutlook(event: UpcomingEventInfo, node: string): SentencePart[]
       const values = { node, peer: formatNodeName(event.peer) }
       return event.mayWaitForDisk
         ? tSentence(
-            '{node} <b>will prepare a retry</b> for {peer}. The request may have to wait for the disk.',
+            '{node} <b>will prepare a retry</b> for {peer}. The request may have to wait for a disk write.',
             values,
           )
         : tSentence('{node} <b>will resend</b> its request to {peer}, which has not replied yet.', values)
@@ -85,13 +85,15 @@ function describeOutlook(event: UpcomingEventInfo, node: string): SentencePart[]
     case 'DiskRecovery':
       return tSentence('{node} <b>will recover from its disk stall</b>.', { node })
     case 'Snapshot':
-      return tSentence('{node} <b>will take a snapshot</b>, because its log is long enough.', { node })
+      return tSentence('{node} <b>will take a snapshot</b>, because its log has reached the threshold.', {
+        node,
+      })
     case 'QuorumCheck':
       return tSentence('{node} <b>will check</b> whether a majority is still replying.', { node })
     case 'Batch':
       return event.mayWaitForDisk
         ? tSentence(
-            '{node} <b>will prepare a batch</b> of commands. The batch may have to wait for the disk.',
+            '{node} <b>will prepare a batch</b> of commands. The batch may have to wait for a disk write.',
             {
               node,
             },
@@ -110,7 +112,7 @@ function describeOutlook(event: UpcomingEventInfo, node: string): SentencePart[]
     case 'ClientWait': {
       const { server, state } = event.operation
       if (state === 'backing off')
-        return tSentence('{node} <b>will try again</b> after being told to wait.', { node })
+        return tSentence('{node} was told to wait and <b>will try again</b>.', { node })
       return state === 'no session'
         ? tSentence('{node} <b>will stop waiting</b> for a session.', { node })
         : tSentence('{node} <b>will stop waiting</b> for {server}.', { node, server: formatNodeName(server) })

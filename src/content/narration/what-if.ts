@@ -185,7 +185,7 @@ function describeLeadership({
       : t('{leader} is reelected in term {term}.', values)
   const oldLeader = formatNodeName(first.server)
   if (isOldLeaderUnaware)
-    return t('{leader} is leader in term {term}, but {oldLeader} does not know that.', {
+    return t('{leader} is leader in term {term}, but {oldLeader} does not know it yet.', {
       ...values,
       oldLeader,
     })

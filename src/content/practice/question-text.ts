@@ -70,7 +70,7 @@ export function describePracticeQuestion(question: PracticeQuestion): PracticePr
       const [follower, leader] = [formatNodeName(question.follower), formatNodeName(question.leader)]
       const { currentTerm } = getPracticeServer(question.cluster, question.leader)
       return {
-        title: t('How far may {leader} commit?', { leader }),
+        title: t('Up to which index can {leader} commit?', { leader }),
         context: t(
           '{leader} is the leader of term {term}, and its commitIndex is {commitIndex}. A reply from {follower} has just raised {follower}’s matchIndex to {matchIndex}.',
           {
@@ -187,23 +187,26 @@ function explainVote({ cluster, situation, solution, ...ids }: VoteQuestion): Pr
     case 'longerButOlder':
       return byLog(
         t(
-          '{candidate}’s log is longer, but it ends in term {candidateTerm}, while {voter}’s ends in term {voterTerm}. The log with the later last term is more up-to-date.',
+          '{candidate}’s log is longer, but it ends in term {candidateTerm}, while {voter}’s ends in term {voterTerm}. The log that ends in the later term is more up-to-date.',
           lastTerms,
         ),
       )
     case 'shorterButNewer':
       return byLog(
         t(
-          '{candidate}’s log is shorter, but it ends in term {candidateTerm}, while {voter}’s ends in term {voterTerm}. The log with the later last term is more up-to-date.',
+          '{candidate}’s log is shorter, but it ends in term {candidateTerm}, while {voter}’s ends in term {voterTerm}. The log that ends in the later term is more up-to-date.',
           lastTerms,
         ),
       )
     case 'equal':
       return byLog(
-        t('Both logs end at index {index} in term {term}. An equally up-to-date log is enough.', {
-          index: own.index,
-          term: own.term,
-        }),
+        t(
+          'Both logs end at index {index} in term {term}. An equally up-to-date log is enough to get the vote.',
+          {
+            index: own.index,
+            term: own.term,
+          },
+        ),
       )
     case 'longer':
     case 'shorter':
@@ -301,9 +304,12 @@ function explainAppend(question: AppendQuestion): PracticeExplanation {
       return explain(
         t('Figure 2, AppendEntries rule 4: Append any new entries that are not already in the log.'),
         passes,
-        t('The follower’s log ends there, so it appends the request’s entries, starting at index {index}.', {
-          index: next,
-        }),
+        t(
+          'The follower has no later entries, so it appends the request’s entries, starting at index {index}.',
+          {
+            index: next,
+          },
+        ),
       )
   }
 }
@@ -322,7 +328,7 @@ function explainCommit(question: CommitQuestion): PracticeExplanation {
     if (index <= commitIndex)
       return [
         t(
-          'Even counting itself, {leader} does not know of a majority that stores an entry at index {index}. It can count only what followers have acknowledged.',
+          '{leader} cannot confirm that a majority, counting itself, stores the entry at index {index}. A follower counts only once it has acknowledged the entry.',
           { leader, index: commitIndex + 1 },
         ),
       ]
@@ -361,7 +367,7 @@ function explainWinners({ cluster, solution }: WinnersQuestion): PracticeExplana
   return {
     outcome: t('{servers} can win.', { servers: listNames(solution) }),
     rule: t(
-      'Figure 2, RequestVote rule 2: A server votes only for a candidate whose log is at least as up-to-date as its own, comparing last terms and then lengths. A candidate needs votes from a majority of all servers, including any that are down.',
+      'Figure 2, RequestVote rule 2: A server votes only for a candidate whose log is at least as up-to-date as its own, comparing last terms and then lengths. A candidate needs votes from a majority of the whole cluster, even if some servers are down.',
     ),
     section: '§5.4.1',
     reasons: predictElectionsFromLogs(cluster).map(({ server, up, wins, voters }) => {
@@ -374,7 +380,7 @@ function explainWinners({ cluster, solution }: WinnersQuestion): PracticeExplana
         t('{server}’s log ends at index {index} in term {term}.', { server: name, index, term }),
         wins
           ? t('It wins with {count} of {total} votes ({voters}).', votes)
-          : t('It loses with {count} of {total} votes ({voters}).', votes),
+          : t('It gets only {count} of {total} votes ({voters}) and loses.', votes),
       )
     }),
   }

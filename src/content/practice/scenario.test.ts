@@ -153,7 +153,7 @@ test('explanations name the rule and the values', () => {
           "S4’s log ends at index 6 in term 4. It wins with 5 of 5 votes (S1, S2, S3, S4 and S5).",
           "S5’s log ends at index 2 in term 1. It loses with 1 of 5 votes (S5).",
         ],
-        "rule": "Figure 2, RequestVote rule 2: A server votes only for a candidate whose log is at least as up-to-date as its own, comparing last terms and then lengths. A candidate needs votes from a majority of all servers, including any that are down.",
+        "rule": "Figure 2, RequestVote rule 2: A server votes only for a candidate whose log is at least as up-to-date as its own, comparing last terms and then lengths. A candidate needs votes from a majority of the whole cluster, even if some servers are down.",
         "section": "§5.4.1",
       },
     ]

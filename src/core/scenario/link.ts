@@ -62,6 +62,6 @@ const failure = (problem: LinkProblem, detail = ''): ScenarioLinkDecodeResult =>
 /** Returns the warning shown when the replayed state at time `at` does not match the hash in the link. */
 export const describeSharedReplayMismatch = (at: Micros): string =>
   t(
-    'This scenario replays differently here: by {time} ms, its history differs from the one that was shared.',
+    'This scenario replays differently here: by {time} ms, the run has diverged from the one that was shared.',
     { time: at / 1000 },
   )

@@ -73,12 +73,9 @@ function checkVolatileState(initial: readonly InitialServerState[]): string | nu
     const couldHaveVoted = (other: InitialServerState) =>
       other.currentTerm > currentTerm || (other.currentTerm === currentTerm && other.votedFor === i + 1)
     if (isLeader && (votedFor !== i + 1 || !isMajority(couldHaveVoted)))
-      return t(
-        '{server} cannot start as the leader unless it has the votes of a majority, including its own vote.',
-        {
-          server: `S${i + 1}`,
-        },
-      )
+      return t('{server} cannot start as the leader unless it has votes from a majority, including itself.', {
+        server: `S${i + 1}`,
+      })
     if (commitIndex === undefined) continue
     const term = log[commitIndex - 1]?.term
     if (term === undefined || !isMajority((other) => other.log[commitIndex - 1]?.term === term))
@@ -113,11 +110,14 @@ function checkInitialServer(
   let last = 0
   for (const [i, { term }] of log.entries()) {
     if (term < last)
-      return t('Entry {index} has term {term}, but the entry before it has term {previousTerm}.', {
-        index: i + 1,
-        term,
-        previousTerm: last,
-      })
+      return t(
+        'Entry {index} has term {term}, which is lower than the previous entry’s term, {previousTerm}.',
+        {
+          index: i + 1,
+          term,
+          previousTerm: last,
+        },
+      )
     if (term > currentTerm)
       return t('Entry {index} has term {term}, which is higher than currentTerm {currentTerm}.', {
         index: i + 1,
@@ -164,7 +164,7 @@ function checkScript(script: readonly ScriptItem[], servers: number): string | n
     known = Math.max(known, ...listServersAddedBy(act))
     const problem =
       at < last
-        ? t('Its time is earlier than that of the previous line.')
+        ? t('This line’s time is earlier than the previous line’s.')
         : (checkIntervention(act, known) ?? checkSiteNames(act, sites))
     if (problem !== null) return withErrorLocation(t('Script line {number}', { number: i + 1 }), problem)
     last = at
@@ -174,7 +174,7 @@ function checkScript(script: readonly ScriptItem[], servers: number): string | n
 
 function checkIntervention(intervention: Intervention, servers: number): string | null {
   if (intervention.kind === 'ChangeMembers' && intervention.add.length + intervention.remove.length === 0)
-    return t('It does not add or remove any server.')
+    return t('This line does not add or remove any server.')
   const layoutProblem = intervention.kind === 'SetSites' ? checkSiteLayout(intervention) : null
   if (layoutProblem !== null) return layoutProblem
   if (intervention.kind === 'ForceConfiguration' && intervention.survivors.length === 0)
@@ -183,7 +183,7 @@ function checkIntervention(intervention: Intervention, servers: number): string 
   const duplicate = named.find((id, i) => named.indexOf(id) !== i)
   return duplicate === undefined
     ? checkServersExist(named, servers)
-    : t('It names {server} twice.', { server: `S${duplicate}` })
+    : t('{server} is listed twice.', { server: `S${duplicate}` })
 }
 
 function checkSiteLayout({ sites, latencies }: SiteLayout): string | null {

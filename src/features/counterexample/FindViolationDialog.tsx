@@ -240,7 +240,7 @@ function describeStatus({ kind, tried, found, workers }: ViolationSearchState, a
         t('Searching with {workers, plural, one {# worker} other {# workers}}.', { workers }),
         anyBroken
           ? t('Nothing found so far. For some rules, the search takes a while.')
-          : t('No violation so far. A search cannot prove that there is none.'),
+          : t('No violation so far. A search cannot prove that none exists.'),
       )
     case 'shrinking':
       return joinSentences(

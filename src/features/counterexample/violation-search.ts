@@ -334,7 +334,7 @@ function openCounterexample(
 
 /** Returns a sentence on how many scenarios and how much time it took to find a counterexample. */
 export const describeSearchEffort = ({ scenarios, seconds }: ViolationSearchStats): string =>
-  t('Found after {scenarios, plural, one {# scenario} other {# scenarios}} in {seconds} s.', {
+  t('Found after trying {scenarios, plural, one {# scenario} other {# scenarios}} in {seconds} s.', {
     scenarios,
     seconds: seconds.toFixed(1),
   })

@@ -79,7 +79,7 @@ function Lessons({ done }: { done: readonly string[] }) {
     <>
       <p className="learn-about">
         {t(
-          'Every lesson runs a simulated Raft cluster. Predict what the cluster will do, watch what happens, and then open it in the simulator to experiment.',
+          'Every lesson runs a simulated Raft cluster. Predict what the cluster will do, watch what happens, and then experiment with the cluster in the simulator.',
         )}
       </p>
       <CourseSearch />

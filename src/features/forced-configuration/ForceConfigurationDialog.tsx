@@ -136,7 +136,7 @@ function Outcome({ frame, survivors, preview: { source, lost } }: OutcomeProps) 
           </p>
           {lost.writes.length > 0 && (
             <>
-              <p>{t('For each key, this is the latest lost write that was acknowledged to a client:')}</p>
+              <p>{t('These writes were acknowledged to clients but will be lost (latest per key):')}</p>
               <ul>
                 {lost.writes.map((write) => (
                   <li key={write.key}>{describeLostWrite(write)}</li>

@@ -51,7 +51,7 @@ async function loadFromMainRun(mainRun: Run): Promise<HandoutSource | string> {
 
 const toTourParts = (scenario: Scenario): readonly TourPartWithScenarios[] | string =>
   scenario.stops.length === 0
-    ? t('This scenario has no tour steps. Add some, then print it.')
+    ? t('This scenario has no tour steps. Add some before you print it.')
     : [{ title: formatScenarioTitle(scenario.name), notes: '', fragment: null, scenes: [scenario] }]
 
 /** A tour step with the simulation results needed to print it. */

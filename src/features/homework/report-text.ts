@@ -21,7 +21,7 @@ function describeDuplicate({ file, counted, isIdentical }: DuplicateFile): strin
   return isIdentical
     ? t('This file is identical to {fileName}.', { fileName })
     : t(
-        'This student also handed in {fileName}, which counts instead. This file would score {score} out of {total}.',
+        'This student also handed in {fileName}, which is counted instead. This file would score {score} out of {total}.',
         { fileName, score: file.grade.score, total: file.grade.total },
       )
 }

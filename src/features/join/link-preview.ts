@@ -86,7 +86,7 @@ function previewScenario(
   const summary =
     first === undefined
       ? t(
-          'This is a simulated cluster of {servers, plural, one {# server} other {# servers}}. You can watch it run and break things.',
+          'This is a simulated cluster of {servers, plural, one {# server} other {# servers}}. You can watch it run and inject faults.',
           { servers },
         )
       : excerpt(translateStepText(first.text))

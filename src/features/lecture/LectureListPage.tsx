@@ -37,7 +37,7 @@ export function LectureListPage() {
     <CourseLayout title={t('Give a lecture')}>
       <p className="learn-about">
         {t(
-          'Combine lessons and your own scenarios into a lecture. Then present it on a projector, with a clicker or the space bar. You can pause any scenario and experiment with it live.',
+          'Combine lessons and your own scenarios into a lecture. Then present it on a projector, using a clicker or the space bar. You can pause any scenario and experiment with it live.',
         )}
       </p>
       <div className="lectures-actions">
@@ -126,7 +126,7 @@ const RAFT_IN_45_MINUTES: Lecture = {
     ),
     lessonPart('who-decides-who-leads'),
     lessonPart('two-ask-at-once'),
-    lessonPart('two-leaders', t('Ask the audience for a show of hands before you show the answer.')),
+    lessonPart('two-leaders', t('Ask the audience for a show of hands before you reveal the answer.')),
     lessonPart('when-is-a-command-safe'),
     lessonPart('which-can-win', t('Give students two minutes to agree on an answer with a neighbor.')),
     lessonPart('whose-log-is-right'),

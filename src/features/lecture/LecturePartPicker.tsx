@@ -89,7 +89,7 @@ function ExperimentLinkForm({ lectureId }: { lectureId: string }) {
     const route = parseRoute(link.trim().replace(/^[^#]*/, ''))
     if (route.kind !== 'experiments' || route.source === null)
       return setError(
-        t('This is not a link to an experiment. Choose Share on the Experiments page to copy one.'),
+        t('This is not a link to an experiment. To get one, choose Share on the Experiments page.'),
       )
     try {
       addLecturePart(lectureId, await createExperimentPart(route.source))

@@ -34,7 +34,9 @@ export function LectureStorageWarning() {
   if (isPartial)
     return (
       <p className="learn-about">
-        {t('This browser’s storage is not responding. Saved lectures will appear once it responds.')}
+        {t(
+          'This browser’s storage is not responding. Saved lectures will appear once it is available again.',
+        )}
       </p>
     )
   if (unreadable.length === 0) return null

@@ -107,7 +107,7 @@ export function OutcomeProbabilityPanel() {
       )}
       <p className="safety-explanation">
         {t(
-          'Starting from several moments in the run, the simulator continues the scenario a few hundred times, each time with a different seed. It keeps the random values already drawn, such as those for running timers and messages in flight, and draws all later values afresh. The scenario’s own interventions still apply.',
+          'The simulator continues the scenario a few hundred times from each of several moments in the run, with a different seed each time. It keeps the random values already drawn, such as those for running timers and messages in flight, and draws new ones from then on. The scenario’s own interventions still apply.',
         )}
       </p>
     </section>
@@ -183,13 +183,15 @@ function CurrentEstimate() {
   return (
     <p className="likelihood-here">
       <NarrationSentenceText parts={parts} />
-      {isBeyond && <> {t('The estimate ends there. Run it again to extend it to the current time.')}</>}
+      {isBeyond && (
+        <> {t('The estimate ends at that moment. Run it again to extend it to the current time.')}</>
+      )}
     </p>
   )
 }
 
 /**
- * Reports where the outcome became unavoidable, or where its probability rose most, and what happened there.
+ * Reports where the outcome became almost certain, or where its probability rose most, and what happened there.
  */
 function TurningPointSummary() {
   const run = useRun()
@@ -202,11 +204,11 @@ function TurningPointSummary() {
     return isDone ? (
       <p>
         {isCertain
-          ? t('The outcome occurred in every simulated future, from the very start.')
+          ? t('The outcome occurred in every future simulated from the start of the run.')
           : t('The probability does not rise sharply at any point.')}
       </p>
     ) : null
-  const { before, after, unavoidable } = turningPoint
+  const { before, after, isAlmostCertain } = turningPoint
   const isExact = after.events === before.events + 1
   const values = {
     isExact,
@@ -223,9 +225,9 @@ function TurningPointSummary() {
   return (
     <div className="likelihood-turning-point">
       <p>
-        {unavoidable
+        {isAlmostCertain
           ? tRich(
-              'The outcome became unavoidable {isExact, select, true {<link>at {end} ms</link>} other {between {start} ms and <link>{end} ms</link>}}: its share of the futures rose from <b>{before}</b> to <b>{after}</b>.',
+              'The outcome became almost certain {isExact, select, true {<link>at {end} ms</link>} other {between {start} ms and <link>{end} ms</link>}}: its estimated probability rose from <b>{before}</b> to <b>{after}</b>.',
               values,
             )
           : tRich(

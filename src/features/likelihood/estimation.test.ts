@@ -90,7 +90,7 @@ test('the worker pool runs trials until every point has enough', () => {
   expect(horizon).toBe(2_000_000)
   for (const point of points) expect(point.trialCount).toBe(point.hasOccurred ? 0 : 300)
   expect(trialCount).toBe(300 * points.filter(({ hasOccurred }) => !hasOccurred).length)
-  expect(turningPoint).toMatchObject({ unavoidable: true, after: { events: 42 } })
+  expect(turningPoint).toMatchObject({ isAlmostCertain: true, after: { events: 42 } })
   expect(turningPoint?.after.facts).not.toEqual([])
 })
 

@@ -194,7 +194,7 @@ export function LogTextEditor({
       />
       <p className="board-text-help">
         {tRich(
-          'Lines can start with any label and include <code>leader</code>, <code>term 4</code>, <code>commit 2</code>, <code>vote S2</code> or <code>down</code>. A row like <code>index 1 2 3</code> is skipped.',
+          'Each line can start with any label and can include <code>leader</code>, <code>term 4</code>, <code>commit 2</code>, <code>vote S2</code> or <code>down</code>. A line like <code>index 1 2 3</code> is ignored.',
         )}
       </p>
       <p id={`${id}-problem`} className="board-error" aria-live="polite">

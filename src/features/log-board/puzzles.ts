@@ -100,7 +100,7 @@ function explainCommitStatus(
     })
   if (status === 'maybe')
     return t(
-      'Entry {index} may or may not be committed. It is stored on a majority, but the logs do not show in which term it reached that majority.',
+      'Entry {index} may or may not be committed. It is stored on a majority, but the logs do not show the term in which it reached that majority.',
       { index },
     )
   const holders = findServersWithEntry(board, cell).length

@@ -45,7 +45,7 @@ export function SavedScenarioList() {
       {unreadable.length > 0 && <UnreadableRow unreadable={unreadable} />}
       {isPartial && (
         <p className="saved-unreadable">
-          {t('This browser’s storage is not responding. Saved work will appear once it responds.')}
+          {t('This browser’s storage is not responding. Saved work will appear once it is available again.')}
         </p>
       )}
     </section>
@@ -105,7 +105,7 @@ function UnreadableRow({ unreadable }: { unreadable: readonly UnreadableStoredRe
     <div className="saved-unreadable">
       <p>
         {t(
-          'This browser also has {count, plural, one {# saved scenario} other {# saved scenarios}} that the page cannot read.',
+          'This browser also has {count, plural, one {# saved scenario} other {# saved scenarios}} that could not be read.',
           { count: unreadable.length },
         )}
       </p>

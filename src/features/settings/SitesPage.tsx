@@ -55,7 +55,7 @@ export function SitesPage({ warnings }: { warnings: readonly SettingsWarning[] }
         <h3>{t('Clients')}</h3>
         <p className="setting-description">
           {t(
-            'C1 sends your commands, and C2 sends the automatic ones. A client outside the network reaches every server, even during a partition. A client next to a server shares that server’s links.',
+            'C1 sends your commands, and C2 sends commands automatically. A client outside the network can reach every server, even during a partition. A client next to a server shares that server’s links.',
           )}
         </p>
         <div className="sites-places clients">

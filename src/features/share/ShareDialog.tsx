@@ -211,7 +211,11 @@ function EmbedPreview({ url }: { url: string }) {
   const copy = async () => {
     const isDone = await copyTextToClipboard(Promise.resolve(code))
     setCopied(isDone)
-    if (!isDone) showToast(t('The browser blocked copying. Select the code and copy it manually.'), 'bad')
+    if (!isDone)
+      showToast(
+        t('The browser blocked access to the clipboard. Select the code and copy it manually.'),
+        'bad',
+      )
   }
   return (
     <>

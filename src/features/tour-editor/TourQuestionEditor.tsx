@@ -88,7 +88,7 @@ export function TourQuestionEditor({ index, step: { at, question } }: { index: n
       {question?.kind === 'winners' && (
         <p>
           {t(
-            'The answer comes from a simulation in which each server tries to become leader in a separate copy of the cluster as it is now.',
+            'The answer is found by simulation: each server tries to become leader in its own copy of the cluster’s current state.',
           )}
         </p>
       )}

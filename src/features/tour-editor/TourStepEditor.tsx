@@ -46,7 +46,7 @@ export function TourStepEditor({ index, step, count }: Props) {
         value={translateStepText(step.text)}
         maxLength={MAX_TOUR_STEP_TEXT_LENGTH}
         rows={3}
-        help={t('Put ** around words to make them bold.')}
+        help={t('Surround text with ** to make it bold.')}
         onSave={write('text')}
       />
       <StepTargetsField step={step} />

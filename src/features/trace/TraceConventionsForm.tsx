@@ -43,7 +43,7 @@ export function TraceConventionsForm({ trace, result }: { trace: LoadedTrace; re
       </p>
       {runStarts.length > 1 && (
         <p>
-          {t('The trace contains {count} runs, which begin here: {lines}.', {
+          {t('The trace contains {count} runs. They begin at: {lines}.', {
             count: runStarts.length,
             lines: formatTraceLines(result, runStarts),
           })}

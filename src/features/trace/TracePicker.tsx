@@ -16,7 +16,7 @@ export function TracePicker({ isFirst }: { isFirst: boolean }) {
       {isFirst && (
         <p>
           {tRich(
-            '<b>Drop a trace from your Raft implementation here.</b> See which rule it violates first, and on which line. You can also drop one file per server, or gzipped files.',
+            '<b>Drop a trace from your Raft implementation here.</b> See which rule is violated first, and on which line. You can also drop one file per server, or gzipped files.',
           )}
         </p>
       )}

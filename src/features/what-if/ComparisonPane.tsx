@@ -160,7 +160,7 @@ const longestLog = ({ frame }: RunState): number =>
  */
 const PLACEHOLDERS = [
   [t('This side stays unchanged.'), ''],
-  [t('Try something here.'), t('Click a server, a message, or a tool above.')],
+  [t('Try a change here.'), t('Click a server, a message, or a tool above.')],
 ] as const
 
 function OutcomeCaption({ side }: { side: 0 | 1 }) {

@@ -62,7 +62,7 @@ function insertInterventions(run: Run, frame: Frame, interventions: readonly Int
   if (scenario.stops.length > 0 && isPresenting()) return
   if (replaced > 0) notifyReplaced(run, replaced)
   else if (run.state.getState().scenario.stops.length < scenario.stops.length)
-    showUndoToast(run, t('Your change ended the tour here.'))
+    showUndoToast(run, t('Your change cut the tour short here.'))
 }
 
 /** Delays the interventions scheduled for the given time by `count` events, so that new ones fit before them. */

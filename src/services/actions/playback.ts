@@ -141,7 +141,7 @@ export function seekToRuleEffect(run: Run, rule: RuleId, direction: 1 | -1): Pro
     } else if (direction === -1) showToast(t('This rule did not take effect earlier in this run.'))
     else
       showToast(
-        t('Nothing triggers this rule between now and {time} ms, where the search stopped.', {
+        t('The search stopped at {time} ms without finding an event that triggers this rule.', {
           time: (searchedTo / 1000).toFixed(0),
         }),
       )

@@ -56,7 +56,7 @@ export async function copyLinkToClipboard(url: Promise<string>): Promise<boolean
     showToast(t('Link copied'))
   } else {
     openDialog('share')
-    showToast(t('The browser blocked copying. Select the link and copy it manually.'), 'bad')
+    showToast(t('The browser blocked access to the clipboard. Select the link and copy it manually.'), 'bad')
   }
   return copied
 }

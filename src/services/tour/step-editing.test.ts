@@ -143,7 +143,7 @@ test('an intervention keeps earlier steps and removes later ones', async () => {
   addIntervention(run, { kind: 'Crash', server: serverId(1) })
   await port.respondToAll()
   expect(texts()).toEqual(['before', 'here'])
-  expect(uiStore.getState().toast?.text).toBe('Your change ended the tour here.')
+  expect(uiStore.getState().toast?.text).toBe('Your change cut the tour short here.')
   // The step is positioned before the crash.
   expect(isAtTourStep(run, getTourStore(run).getState())).toBe(false)
   goToAdjacentTourStep(run, -1)

@@ -155,7 +155,7 @@ export function openDialog(dialog: DialogId, focusedSetting: SettingKey | null =
 
 /** Explains that an action is unavailable during a comparison. */
 export const notifyComparisonOpen = (): void =>
-  showToast(t('Choose which run to keep, or close the comparison first.'))
+  showToast(t('First choose which run to keep, or close the comparison.'))
 
 /** Whether a dialog is allowed in the current mode. */
 export const canOpenDialog = (dialog: DialogId): boolean => allowsDialog(store.getState().mode, dialog)

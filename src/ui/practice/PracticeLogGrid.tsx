@@ -102,7 +102,7 @@ export function PracticeLogGrid({ question, extraRows = [] }: Props) {
           </tbody>
         </table>
       </div>
-      <p>{t('Each box is a log entry and shows the entry’s term.')}</p>
+      <p>{t('Each box is a log entry, labeled with its term.')}</p>
     </div>
   )
 }

@@ -86,7 +86,7 @@ async function* expandIfGzip({ open }: TraceByteSource, maxBytes: number): Async
     try {
       gunzip.push(bytes, isLast)
     } catch {
-      throw new ReadStopped(t('The gzip data is cut off or damaged here, so the rest was not read.'))
+      throw new ReadStopped(t('The gzip data is truncated or corrupted here, so the rest was not read.'))
     }
     if (size <= maxBytes) return output.splice(0)
     throw new ReadStopped(

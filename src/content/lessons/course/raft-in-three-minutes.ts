@@ -44,7 +44,7 @@ export const raftInThreeMinutesLesson: Lesson = {
       createLessonStep(
         151,
         t(
-          'First they need a **leader**. Each ring shows how much longer a server will wait to hear from one. S3’s ring is about to run out.',
+          'First they need a **leader**. Each ring shows how much longer a server will wait to hear from a leader. S3’s time is about to run out.',
         ),
         {
           targets: highlightServers(3),

@@ -192,7 +192,7 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
       result: formatCommandResult(fact.command, fact.result),
     }),
     explanation: fact.stale
-      ? [t('The result is stale: a later write was acknowledged before the request was sent.')]
+      ? [t('The result is stale: a newer write was acknowledged before the request was sent.')]
       : [],
   }),
   ClientReplyIgnored: ({ server }, client) => ({
@@ -278,7 +278,7 @@ export const CLIENT_READ_FACT_FORMATTERS: FactFormatters<ReadOnlyQueryFact['kind
   ReadIndexRequested: ({ client, key, leader }, server) => {
     const values = { server, leader: formatNodeName(leader), client: formatNodeName(client), key }
     return {
-      summary: [t('{server} asks {leader} for a readIndex.', values), t('The read waits for the reply.')],
+      summary: [t('{server} asks {leader} for a readIndex.', values), t('The read must wait for the reply.')],
       statement: tSentence(
         '{server} <b>asked {leader} for a readIndex</b> to serve {client}’s get {key}.',
         values,
@@ -291,7 +291,9 @@ export const CLIENT_READ_FACT_FORMATTERS: FactFormatters<ReadOnlyQueryFact['kind
       index,
       follower: formatNodeName(follower),
     }),
-    explanation: [byLease ? t('Its lease is still valid.') : t('It has finished its leadership check.')],
+    explanation: [
+      byLease ? t('Its lease is still valid.') : t('It has confirmed that it is still the leader.'),
+    ],
   }),
   ReadIndexRefused: ({ follower, why }, server) => ({
     statement: tSentence('{server} <b>refused {follower}’s ReadIndex request</b>.', {
@@ -379,7 +381,7 @@ function explainRead(method: FactOfKind<'ReadAnswered'>['way']): Reason {
     }
     case 'lease':
       return [
-        t('Its lease lets it reply on its own.'),
+        t('It holds a lease, so it can reply directly.'),
         t('Its lease is valid for another {duration}.', { duration: describeDuration(method.left) }),
       ]
     case 'follower':

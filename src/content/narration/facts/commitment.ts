@@ -32,12 +32,12 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
         storedBy === 'Minority' || lostBy !== undefined
           ? t('Entry {index} is not committed yet.', { index })
           : t('A majority has entry {index}.', { index }),
-        t('It is from an old term, so it must wait.'),
+        t('An entry from an earlier term must wait.'),
       ],
       statement: tSentence('{server} <b>cannot commit entry {index} yet</b>.', { server, index }),
       explanation: [
         describeReplicas(fact),
-        t('But it is from term {entryTerm}, not the current term {term}.', { entryTerm, term }),
+        t('But the entry is from term {entryTerm}, not the current term ({term}).', { entryTerm, term }),
       ],
     }
   },
@@ -70,7 +70,7 @@ function describeCommit(fact: FactOfKind<'Committed'>, server: string): FactDesc
     return {
       summary: [
         t('{server} commits {entries}.', { server, entries }),
-        t('It counted a replica that was lost.'),
+        t('It counted a replica that had been lost.'),
       ],
       statement,
       explanation: [
@@ -115,7 +115,7 @@ function describeCommitSafety(
 ): string {
   if (onMinority)
     return first === last ? t('But only a minority has it.') : t('But only a minority has them.')
-  if (!isCurrentTerm) return t('But counting old-term replicas is unsafe.')
+  if (!isCurrentTerm) return t('But counting replicas of an old entry is unsafe.')
   return first === last
     ? t('Raft guarantees it will never be lost.')
     : t('Raft guarantees they will never be lost.')

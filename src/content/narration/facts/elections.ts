@@ -162,7 +162,7 @@ function explainCandidacy({ why, term, again, waited }: FactOfKind<'BecameCandid
     case 'Forced':
       return simpleReason(t('It was forced to time out.'))
     case 'PreVotes':
-      return [t('It won the pre-vote.'), t('A majority granted its pre-vote.')]
+      return [t('It won the pre-vote.'), t('A majority granted its pre-vote request.')]
     case 'FewPreVotes':
       return [
         t('It treats a minority as a quorum.'),
@@ -411,7 +411,7 @@ const NO_ELECTION_REASONS: Readonly<Record<FactOfKind<'NotStanding'>['why'], str
   NoConfiguration: t('It does not belong to a cluster yet.'),
   NotAMember: t('It is not a member of its latest configuration.'),
   Learner: t('It is a learner.'),
-  Lends: t('The leader’s lease may still depend on this server not voting.'),
+  Lends: t('The leader may still hold a lease that depends on this server not voting.'),
 }
 
 function explainPreVote({ again, waited, forced }: FactOfKind<'PreVoteStarted'>): string {
@@ -429,7 +429,7 @@ function explainStepDown(reason: FactOfKind<'SteppedDown'>['why']): Reason {
         t('It heard from too few servers.'),
         reason.heard.length === 0
           ? t('It did not hear from any server within an election timeout.')
-          : t('It heard from only {servers} within an election timeout.', {
+          : t('It heard only from {servers} within an election timeout.', {
               servers: formatNodeList(reason.heard),
             }),
       ]

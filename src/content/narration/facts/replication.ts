@@ -86,7 +86,7 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
       statement:
         lostBy === undefined
           ? tSentence(
-              '{server} knows that {follower} has all entries up to {to}: matchIndex <b>{from} → {to}</b>.',
+              '{server} knows that {follower} has all entries up to index {to}: matchIndex <b>{from} → {to}</b>.',
               values,
             )
           : tSentence(
@@ -200,7 +200,7 @@ function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: stri
   if (staleMatchIndex !== undefined && why.kind !== 'StaleTerm')
     return {
       summary: [
-        t('{leader} still counts entries that {server} lost.', names),
+        t('{leader} believes that {server} still has the lost entries.', names),
         t('A new election would fix that.'),
       ],
       statement: tSentence('{server} <b>rejected {leader}’s AppendEntries</b>.', names),
@@ -225,7 +225,7 @@ function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: stri
       }
     case 'LogTooShort':
       return {
-        summary: [t('{server} is missing earlier entries.', names), t('It needs them to accept new ones.')],
+        summary: [t('{server} is missing earlier entries.', names), t('It cannot accept new entries yet.')],
         statement: tSentence('{server} <b>rejected</b> entries after index {index}.', {
           server,
           index: why.prevLogIndex,
@@ -261,28 +261,28 @@ function describeNextIndexChange(fact: FactOfKind<'NextBackedUp'>, server: strin
   const values = { server, follower: formatNodeName(fact.follower), from, to, term: `${conflictTerm}` }
   if (fact.staleMatchIndex !== undefined)
     return tSentence(
-      '{server} moved {follower}’s nextIndex back <b>{from} → {to}</b>, but no further, because matchIndex still counts lost entries.',
+      '{server} moved {follower}’s nextIndex back (<b>{from} → {to}</b>), but no further, because matchIndex still counts lost entries.',
       values,
     )
   switch (why) {
     case 'PastTerm':
       return tSentence(
-        '{server} moved {follower}’s nextIndex back <b>{from} → {to}</b>, past all of {follower}’s entries from term {term}.',
+        '{server} moved {follower}’s nextIndex back (<b>{from} → {to}</b>), past all of {follower}’s entries from term {term}.',
         values,
       )
     case 'ToOwnTerm':
       return tSentence(
-        '{server} moved {follower}’s nextIndex back <b>{from} → {to}</b>, to just after its own last entry from term {term}.',
+        '{server} moved {follower}’s nextIndex back (<b>{from} → {to}</b>), to just after its own last entry from term {term}.',
         values,
       )
     case 'LogEnds':
       return tSentence(
-        '{server} moved {follower}’s nextIndex back <b>{from} → {to}</b>, to where {follower}’s log ends.',
+        '{server} moved {follower}’s nextIndex back (<b>{from} → {to}</b>), to where {follower}’s log ends.',
         values,
       )
     case 'OneByOne':
       return tSentence(
-        '{server} moved {follower}’s nextIndex back <b>{from} → {to}</b>, one entry at a time.',
+        '{server} moved {follower}’s nextIndex back by one entry (<b>{from} → {to}</b>).',
         values,
       )
     default:

@@ -54,7 +54,7 @@ export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
     explanation: [explainSnapshotRejection(fact.why), describeReplyWaitingForDisk(fact)],
   }),
   SnapshotIgnored: ({ leader, lastIncludedIndex, commitIndex }, server) => ({
-    summary: [t('{server} ignores an old snapshot.', { server }), t('It already has all of that state.')],
+    summary: [t('{server} ignores an old snapshot.', { server }), t('Its own state is at least as recent.')],
     statement: tSentence('{server} <b>ignored {leader}’s snapshot up to entry {index}</b>.', {
       server,
       leader: formatNodeName(leader),
@@ -126,7 +126,7 @@ function describeSnapshotSent(fact: FactOfKind<'SnapshotSent'>, server: string):
       return {
         summary: [
           t('{server} sends {follower} another snapshot.', values),
-          t('This can become a snapshot loop.'),
+          t('This cycle can repeat indefinitely.'),
         ],
         statement,
         explanation: [

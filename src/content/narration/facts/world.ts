@@ -95,7 +95,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
     explanation: [t('Try longer timers, lower latency or less message duplication.')],
   }),
   TooLong: ({ what, most }) => ({
-    summary: [t('The run stops here.'), t('It has reached the simulator’s size limit.')],
+    summary: [t('The run stops here.'), t('The simulator’s size limit has been reached.')],
     statement: tSentence(RUN_LIMIT_MESSAGES[what], { limit: most }),
   }),
 }
@@ -246,7 +246,7 @@ function describeForcedConfiguration(
   )
   if (lost === null)
     return {
-      summary: [headline, t('It kept every committed entry.')],
+      summary: [headline, t('No committed entry was lost.')],
       statement,
       explanation: [
         t(
@@ -257,7 +257,7 @@ function describeForcedConfiguration(
   const entries = formatEntryRange(lost.first, lost.last)
   const writes = { writes: formatList(lost.writes.map(describeLostWrite)) }
   return {
-    summary: [headline, t('It lost committed {entries}.', { entries })],
+    summary: [headline, t('The cluster lost committed {entries}.', { entries })],
     statement,
     explanation: [
       t('Its log lacks committed {entries}.', { entries }),
@@ -350,7 +350,7 @@ function describeMessageLoss(fact: FactOfKind<'MessageLost'>): FactDescription {
   const values = identifyMessage(fact)
   switch (fact.why) {
     case 'Loss':
-      return { statement: tSentence('<b>Lost</b>: {message} to {recipient}, in transit.', values) }
+      return { statement: tSentence('<b>Lost in transit</b>: {message} to {recipient}.', values) }
     case 'Cut':
       if (isServer(fact.from) && isServer(fact.to))
         return {
@@ -362,7 +362,7 @@ function describeMessageLoss(fact: FactOfKind<'MessageLost'>): FactDescription {
           t('The network was cut between {sender} and {recipient}.', nameLinkEnds(fact)),
         ],
         statement: tSentence(
-          '<b>Lost</b>: {message} to {recipient}, because the network is cut between them.',
+          '<b>Lost</b>: {message} to {recipient}, because the network is cut between sender and recipient.',
           values,
         ),
       }

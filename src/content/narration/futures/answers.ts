@@ -24,7 +24,11 @@ export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQu
   const { outcome, rulesIntact, holders, servers, isStoredOnAllServers, lossExample } = loss
   if (outcome === 'replaced' && !rulesIntact) return REPLACED_UNDER_BROKEN_RULE
   if (outcome === 'replaced')
-    return explained(t('It has already been lost.'), [t('Another entry is committed in its place.')], '§5.3')
+    return explained(
+      t('It has already been lost.'),
+      [t('Another entry has been committed in its place.')],
+      '§5.3',
+    )
   if (outcome === 'committed' && rulesIntact)
     return explained(
       t('No, it is committed.'),
@@ -49,7 +53,7 @@ export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQu
         )
     return outcome === 'committed'
       ? explained(
-          t('Yes, although it is committed.'),
+          t('Yes, even though it is committed.'),
           [t('A Raft rule was broken in this run.'), reason],
           null,
         )
@@ -92,12 +96,16 @@ export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQu
       ? explained(t('Nothing: it is committed.'), [], null)
       : explained(
           t('It is committed, but no running server knows that.'),
-          [t('A leader that stores the entry learns this by committing an entry from its own term.')],
+          [t('A leader that stores the entry finds out by committing an entry from its own term.')],
           '§5.4.2',
         )
   if (outcome === 'replaced')
     return rulesIntact
-      ? explained(t('It can never be committed.'), [t('Another entry is committed in its place.')], '§5.3')
+      ? explained(
+          t('It can never be committed.'),
+          [t('Another entry has been committed in its place.')],
+          '§5.3',
+        )
       : REPLACED_UNDER_BROKEN_RULE
   const copies = { members: describeQuorumCount(stored, servers), count: stored.count, needed: stored.needed }
   const isOld =
@@ -106,7 +114,7 @@ export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQu
       : recoveryPlan?.steps.some(({ kind }) => kind === 'Command') === true
   const reasons = [
     stored.count * 2 > stored.size
-      ? t('{members} {count, plural, one {has} other {have}} it on disk, which is a majority.', copies)
+      ? t('{members} (a majority) {count, plural, one {has} other {have}} it on disk.', copies)
       : t(
           '{members} {count, plural, one {has} other {have}} it on disk; a quorum requires {needed}.',
           copies,
@@ -158,9 +166,9 @@ export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQu
  */
 function describeCommitWait({ entry, stored, leader }: EntryCommitAnalysis): string {
   const missing = stored.needed - stored.count
-  if (leader === null || !leader.hasEntry) return t('It is waiting for a leader that stores it.')
+  if (leader === null || !leader.hasEntry) return t('The entry is waiting for a leader that stores it.')
   if (entry.term < leader.term) return t('It is waiting for a leader to commit an entry from its own term.')
-  if (missing <= 0) return t('It is waiting for a leader to learn that a quorum stores it.')
+  if (missing <= 0) return t('The entry is waiting for a leader to learn that a quorum stores it.')
   return stored.set === 'only'
     ? t('It is waiting for {missing, plural, one {# more server} other {# more servers}} to store it.', {
         missing,
@@ -198,7 +206,7 @@ export function explainWhetherClusterCanProgress({
   return isRuledOut
     ? explained(t('Not now.'), [...causes, ...remedies], '§5.2')
     : explained(
-        t('When the simulation was run ahead with no intervention, the cluster stalled.'),
+        t('In a simulated future with no intervention, the cluster stalled.'),
         [...causes, ...remedies],
         null,
       )
@@ -427,7 +435,7 @@ const describeClientMove = ({ future }: CommitRecoveryPlan): string[] =>
   future.script.some(({ act }) => act.kind === 'PlaceClient')
     ? [
         t(
-          'This assumes that the client is next to the leader, because C1 cannot reach the leader over the network.',
+          'C1 cannot reach the leader over the network, so this result assumes that C1 is next to the leader.',
         ),
       ]
     : []

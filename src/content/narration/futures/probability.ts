@@ -41,7 +41,7 @@ export const MONTE_CARLO_OUTCOME_TEXT: Readonly<Record<MonteCarloOutcomeKind, Ou
   },
   'no leader': {
     label: t('no leader for a second'),
-    description: t('No running server is leader for a full second of simulated time.'),
+    description: t('For a full second of simulated time, no running server is leader.'),
     legend: t('Futures that have no leader for a second'),
     describeResult: (values) =>
       tSentence(

@@ -75,7 +75,7 @@ export const SAFETY_PROPERTY_TEXT: Readonly<Record<SafetyPropertyId, SafetyPrope
   },
   StoreFollowsLog: {
     name: t('State Matches Log'),
-    statement: t('A server’s data is exactly what its applied commands produce.'),
+    statement: t('A server’s data is exactly the result of the commands it has applied.'),
     section: '§5.3',
   },
   CommittedStays: {
@@ -105,7 +105,7 @@ export function describeSafetyViolation(violation: SafetyViolation): readonly [s
   switch (violation.kind) {
     case 'ElectionSafety':
       return [
-        t('{server} and {other} were both leader in term {term}.', { server, other, term: violation.term }),
+        t('{server} and {other} were both leaders in term {term}.', { server, other, term: violation.term }),
         t('Two leaders in the same term can commit different entries at the same index.'),
       ]
     case 'LeaderAppendOnly':
@@ -289,7 +289,7 @@ function describeHolders({
   if (holders.length === 0)
     return t('None of {members} stores committed entry {index} from term {term} on disk.', values)
   return t(
-    'Of {members}, only {holders} {count, plural, one {stores} other {store}} committed entry {index} from term {term} on disk, which is not a majority.',
+    'Of {members}, only {holders} {count, plural, one {stores} other {store}} committed entry {index} from term {term} on disk. That is not a majority.',
     { ...values, holders: formatNodeList(holders), count: holders.length },
   )
 }

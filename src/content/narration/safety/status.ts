@@ -67,7 +67,7 @@ function describeDiskFaultCaveat(id: SafetyPropertyId, faulty: readonly ServerId
     case 'LeaderAppendOnly':
     case 'CommitRises':
       return t(
-        'The data loss on {servers} does not itself count as a violation, because Raft assumes that disks never lose data. Its consequences do count.',
+        'The data loss on {servers} does not itself count as a violation, because Raft assumes that disks never lose data. Any violations that it causes do count.',
         { servers },
       )
     case 'CommittedStays':

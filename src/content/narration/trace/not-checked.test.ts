@@ -64,7 +64,7 @@ test('the report names the suspended rules, their lines and the field to add', (
       count: 1,
       sentence:
         'Some messages have no recognizable prevLogIndex or lastLogIndex. Not checked: “RequestVote describes the candidate’s log”.',
-      hint: 'Add the field to “msg”, or map your name for it under “fields”.',
+      hint: 'Add the field to “msg”, or map your own field name to it under “fields”.',
     },
   ])
 })

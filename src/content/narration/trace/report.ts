@@ -130,7 +130,7 @@ const addState = (name: string, field: string) =>
 const addField = (...names: string[]) =>
   [
     t('Some messages have no recognizable {field}.', { field: formatList(names, 'disjunction') }),
-    t('Add the field to “msg”, or map your name for it under “fields”.'),
+    t('Add the field to “msg”, or map your own field name to it under “fields”.'),
   ] as const
 
 const MISSING_EVIDENCE_TEXT: Readonly<Record<MissingEvidence, readonly [reason: string, hint: string]>> = {
@@ -149,14 +149,14 @@ const MISSING_EVIDENCE_TEXT: Readonly<Record<MissingEvidence, readonly [reason: 
     t('Add a “log” field, and also a “snap” field if your servers take snapshots.'),
   ],
   peer: [
-    t('Some messages do not name the other server.'),
+    t('Some messages do not name their sender or recipient.'),
     t('Add a “peer” field to every “send” and “recv” line.'),
   ],
   messageTerm: addField('term'),
   entryId: addField('prevLogIndex', 'lastLogIndex'),
   entries: [
     t('Some entries, or their terms, are not recognizable.'),
-    t('Give each entry a nonzero “term”, and map your name for the list of entries under “fields”.'),
+    t('Give each entry a nonzero “term”, and under “fields”, map the field that holds the list of entries.'),
   ],
   leaderCommit: addField('leaderCommit'),
   accepted: [
@@ -185,7 +185,9 @@ const MISSING_EVIDENCE_TEXT: Readonly<Record<MissingEvidence, readonly [reason: 
   ],
   applies: [
     t('The trace has no “apply” lines, though entries were committed.'),
-    t('Add these lines. If your program already has code that writes them, then it never applied an entry.'),
+    t(
+      'Add these lines. If your program already has code to write them, then the program never applied an entry.',
+    ),
   ],
   order: [t('The order of lines from different servers is unknown.'), t('Add a “t” field to every line.')],
   heartbeats: [

@@ -15,7 +15,7 @@ const BREAKABLE_ROWS_WITHOUT_SOURCE: readonly (Omit<BooleanSettingDefinition, 'r
     number: 31,
     label: t('Vote without comparing logs'),
     about: t(
-      'A server votes without comparing logs. A leader can then lack a committed entry and erase it everywhere.',
+      'A server votes without comparing logs. A leader can then lack a committed entry and erase it from other servers.',
     ),
   },
   {
@@ -63,7 +63,7 @@ const BREAKABLE_ROWS_WITHOUT_SOURCE: readonly (Omit<BooleanSettingDefinition, 'r
     number: 37,
     label: t('Skip the consistency check'),
     about: t(
-      'A follower appends entries without checking the preceding entry. Two logs can then differ in the middle.',
+      'A follower appends entries without checking the preceding entry. Two logs can then share an entry but differ before it.',
     ),
   },
   {
@@ -72,7 +72,7 @@ const BREAKABLE_ROWS_WITHOUT_SOURCE: readonly (Omit<BooleanSettingDefinition, 'r
     number: 38,
     label: t('Count a minority as a majority'),
     about: t(
-      'A quorum is one server fewer than a majority. Two disjoint groups can each elect a leader and commit entries.',
+      'A quorum is one server smaller than a majority. Two disjoint groups can then each elect a leader and commit entries.',
     ),
   },
   {
@@ -266,7 +266,9 @@ export const SETTING_DEFINITIONS: readonly SettingDefinition[] = [
     step: 10 * MS,
     label: t('Client backoff'),
     group: msg('Clients'),
-    about: t('How long a client waits before retrying when the server does not know of a leader.'),
+    about: t(
+      'How long a client waits before retrying when the server it contacted does not know of a leader.',
+    ),
     rule: '§8',
   },
   {

@@ -45,7 +45,7 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     key: 'changeAfterOwnEntry',
     label: t('Change members before the first commit'),
     about: t(
-      'A new leader’s membership change and an earlier one can rely on majorities that do not overlap (a bug found in 2015).',
+      'A new leader’s membership change can be committed by a majority that does not overlap that of an earlier change (a bug found in 2015).',
     ),
     rule: 'Thesis §4.1',
     unsafeSettings: { membership: 'single', changeAfterOwnEntry: false },
@@ -77,7 +77,9 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     id: 'drifting-clocks',
     key: 'reads',
     label: t('Lease with drifting clocks'),
-    about: t('On a slow clock, a lease lasts too long. To see this, change the speed of one server’s clock.'),
+    about: t(
+      'If the leader’s clock is slow, its lease lasts too long. To see this, change the speed of a server’s clock.',
+    ),
     rule: 'Thesis §6.4.1',
     unsafeSettings: { reads: 'lease' },
     safeSettings: { reads: 'log' },

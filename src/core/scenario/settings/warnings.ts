@@ -169,7 +169,7 @@ function electionWarnings(settings: Settings): SettingsWarning[] {
     found.push({
       keys: ['latencyMax', 'electionTimeoutMin'],
       sentence: t(
-        'A vote can take {roundTrip} to arrive, but the shortest election timeout is {timeout}. Elections can time out before they are won.',
+        'A vote can take {roundTrip} to arrive, but the shortest election timeout is {timeout}. An election can time out before any candidate wins.',
         { roundTrip: ms(round), timeout: ms(shortest) },
       ),
     })
@@ -177,7 +177,7 @@ function electionWarnings(settings: Settings): SettingsWarning[] {
     found.push({
       keys: ['latencyMax', 'electionTimeoutMin'],
       sentence: t(
-        'A round trip can take {roundTrip}. The shortest election timeout is {timeout}, but it should be several times longer than a round trip (§5.6).',
+        'A round trip can take {roundTrip}. The shortest election timeout is {timeout}, but it should be several times the round-trip time (§5.6).',
         { roundTrip: ms(round), timeout: ms(shortest) },
       ),
     })
@@ -215,7 +215,7 @@ function timeoutWarnings(settings: Settings, clientLatency: number): SettingsWar
     found.push({
       keys: ['clientPatience', 'clientTimeout'],
       sentence: t(
-        'Clients give up on a command after {patience}, before their first timeout of {timeout}. They try each server at most once.',
+        'Clients give up on a command after {patience}, before the {timeout} client timeout expires. They never retry a request that gets no reply.',
         { patience: ms(clientPatience), timeout: ms(clientTimeout) },
       ),
     })
@@ -416,7 +416,7 @@ function diskWarnings(settings: Settings): SettingsWarning[] {
   const election = 2 * (diskLatency + Math.max(latencyMin, latencyMax))
   if (election >= electionTimeoutMin) {
     const sentence = t(
-      'Each vote waits {latency} for a disk write, so an election can take {duration}. The shortest election timeout is {timeout}, so an election can time out before it is won.',
+      'Writing a vote to disk takes {latency}, so an election can take {duration}. The shortest election timeout is {timeout}, so an election can time out before any candidate wins.',
       { latency: ms(diskLatency), duration: ms(election), timeout: ms(electionTimeoutMin) },
     )
     return [{ keys: ['electionTimeoutMin', 'diskLatency'], sentence }]

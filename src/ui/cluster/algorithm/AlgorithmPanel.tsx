@@ -96,7 +96,7 @@ function EventHeading({ event, step }: { event: ShownEvent; step: ServerStep | u
     return (
       <>
         <h2>{t('The rules of Raft')}</h2>
-        <p>{t('As servers handle messages and timers, the rules that they evaluate are marked here.')}</p>
+        <p>{t('As servers handle messages and timeouts, the rules that they evaluate are marked here.')}</p>
       </>
     )
   const time = t('at {time}', { time: describeDuration(event.at) })

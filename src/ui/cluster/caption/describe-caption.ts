@@ -266,7 +266,7 @@ function currentDetail(fact: Fact, frame: Frame): string | null {
       return describeReplication(fact, frame)
     case 'CommitHeld':
       return fact.alreadyCommitted && getCommitStateAtIndex(frame, fact.index).knownBy.length === 0
-        ? t('No running server knows that it is committed.')
+        ? t('No running server knows that the entry is committed.')
         : null
     case 'Committed':
       if (fact.lostBy !== undefined) return null

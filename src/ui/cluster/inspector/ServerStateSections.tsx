@@ -83,7 +83,7 @@ export function PersistentStateSection({ frame, server }: { frame: Frame; server
 export function VolatileStateSection({ frame, server }: { frame: Frame; server: ServerViewModel }) {
   const { role, leaderId, commitIndex, lastApplied, clockRate, state } = server
   const lost =
-    state === 'down' ? t('lost in the crash; these are its values on restart') : t('lost in a crash')
+    state === 'down' ? t('lost in the crash; shown with the values used on restart') : t('lost in a crash')
   return (
     <section>
       <h3>
@@ -424,9 +424,9 @@ function LeaderHeardField({ frame, server }: { frame: Frame; server: ServerViewM
   if (!isRelevant || role === 'leader' || state === 'down' || heardAt < 0) return null
   return (
     <Field name={t('last leader contact')}>
-      <ElapsedTime at={heardAt} />
+      {tRich('{duration} ago', { duration: <ElapsedTime at={heardAt} /> })}
       <small>
-        {t('ago; it refuses other candidates for {duration} after each contact', {
+        {t('It refuses other candidates for {duration} after each contact.', {
           duration: formatDurationMs(frame.settings.electionTimeoutMin),
         })}
       </small>

@@ -213,7 +213,7 @@ function ViolationMarkers({ height, lanes, presenting }: ViolationMarkersProps) 
             data-guaranteed={note.kind !== 'ExactlyOnce' || note.promised}
             hidden
             style={{ height: layout.bandTop }}
-            aria-label={t('{property} violated: go there', { property: name })}
+            aria-label={t('Go to the violation of {property}', { property: name })}
             title={t('{property} is violated here', { property: name })}
             onPointerDown={(event) => event.stopPropagation()}
             onClick={() => {

@@ -147,7 +147,7 @@ export const staleReadLesson: Lesson = {
       createLessonStep(
         795,
         t(
-          'S2 holds a valid lease, so it **replies at once**. S1’s lease expired, so it rejected C1’s read. S1 has also stepped down under **CheckQuorum**, an extra rule for leaders that stop hearing from a majority.',
+          'S2 holds a valid lease, so it **replies at once**. S1’s lease expired, so it rejected C1’s read. S1 has also stepped down, as the **CheckQuorum** extension requires when a leader stops hearing from a majority.',
         ),
         {
           targets: highlightServers(1, 2),

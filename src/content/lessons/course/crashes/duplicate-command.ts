@@ -113,7 +113,7 @@ export const duplicateCommandLesson: Lesson = {
       createLessonStep(
         395,
         t(
-          'This time, C1 first opens a **session** with entry 1, and gives each command a unique **serial number**. The session records which commands have been applied, along with their replies. §8',
+          'This time, C1 first opens a **session** (entry 1) and then gives each command a unique **serial number**. The session records which commands have been applied, along with their replies. §8',
         ),
         {
           targets: [...highlightEntry(1), ...highlightEntry(2), ...highlightEntry(3)],
@@ -125,14 +125,12 @@ export const duplicateCommandLesson: Lesson = {
             [
               t('In the leader’s memory only'),
               t(
-                'A retry often follows a leader’s crash, and the new leader would then know nothing about the first attempt.',
+                'Clients often retry after a leader crashes, and the new leader would know nothing about the first attempt.',
               ),
             ],
             [
               t('On the client'),
-              t(
-                'Without the reply, the client is the one party that does not know whether the command was applied.',
-              ),
+              t('Without a reply, the client has no way of knowing whether the command was applied.'),
             ],
             [
               t('In every server’s state machine'),
@@ -207,7 +205,7 @@ export const duplicateCommandLesson: Lesson = {
       createLessonStep(
         760,
         t(
-          'The state machine **rejects a command whose session has expired**, so x is still 1. C1 gets an error instead of a possible duplicate. Thesis §6.3',
+          'The state machine **rejects a command whose session has expired**, so x is still 1. C1 gets an error, but nothing is applied twice. Thesis §6.3',
         ),
         {
           targets: highlightEntry(5),

@@ -39,9 +39,7 @@ export const isMyRequestLostLesson: Lesson = {
   misconception: t('No reply means that nothing happened.'),
   keywords: listSearchTerms(msg('client interaction, failover, leader discovery, at-least-once, NotLeader')),
   recap: [
-    t(
-      'A command survives a leader’s crash if the command was committed. Otherwise, it may or may not survive.',
-    ),
+    t('A committed command survives a leader’s crash. An uncommitted command may or may not survive.'),
     t('A client that times out cannot tell what happened, so it **retries** at another server.'),
     t('A follower **redirects** the client to the leader, if it knows of one.'),
   ],
@@ -89,7 +87,7 @@ export const isMyRequestLostLesson: Lesson = {
             ],
             [
               t('Report that the write failed'),
-              t('C1 cannot see the logs. The command may have been committed, with only the reply lost.'),
+              t('C1 cannot see the logs. The command may have been committed even though no reply arrived.'),
             ],
           ),
           claims: { leaders: [2], down: [1], data: [[2, 'x', null]], replies: ['waiting'] },
@@ -138,7 +136,7 @@ export const isMyRequestLostLesson: Lesson = {
             [
               t('Yes'),
               t(
-                'A majority stores the entry, and none of those servers will vote for a candidate whose log is less up-to-date than its own.',
+                'A majority stores the entry, and no server in that majority will vote for a candidate whose log is less up-to-date than its own.',
               ),
               'right',
             ],
@@ -178,7 +176,7 @@ export const isMyRequestLostLesson: Lesson = {
       createLessonStep(
         535,
         t(
-          'C1 finally has its reply, but x←5 is now **in the log twice**, at indexes 2 and 4. That does no harm here. The next lesson shows when it causes a problem.',
+          'C1 finally has its reply, but x←5 is now **in the log twice**, at indexes 2 and 4. That does no harm here. The next lesson shows when a duplicate causes a problem.',
         ),
         {
           targets: [...highlightEntry(2), ...highlightEntry(4)],

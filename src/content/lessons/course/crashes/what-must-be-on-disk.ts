@@ -136,7 +136,7 @@ export const whatMustBeOnDiskLesson: Lesson = {
       createLessonStep(
         231,
         t(
-          'In this new run, S2 has just restarted with its term, vote and log intact. But commitIndex and lastApplied are **volatile state**: both are back at 0, and its state machine is empty.',
+          'In this new run, S2 has just restarted with its term, vote and log intact. But commitIndex and lastApplied are **volatile state**: both are back at 0, and S2’s state machine is empty.',
         ),
         {
           targets: highlightServers(2),
@@ -155,7 +155,7 @@ export const whatMustBeOnDiskLesson: Lesson = {
             [
               t('No'),
               t(
-                'An entry stays committed whether or not S2 knows it. S2 just won’t apply the entry until a leader reports it as committed again.',
+                'An entry stays committed whether or not S2 knows it. S2 just won’t apply the entry until a leader tells it again that the entry is committed.',
               ),
             ],
           ),

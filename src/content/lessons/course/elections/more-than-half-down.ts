@@ -40,11 +40,7 @@ export const majorityDownLesson: Lesson = {
           targets: highlightServers(3, 4, 5),
           question: multipleChoiceQuestion(
             t('Can these three still commit a command?'),
-            [
-              t('Yes'),
-              t('Three of five is still a majority, although every one of the three is now needed.'),
-              'right',
-            ],
+            [t('Yes'), t('Three of five is still a majority, although all three are now needed.'), 'right'],
             [t('No'), t('A leader does not wait for every server. Three of five is still a majority.')],
           ),
           claims: { down: [1, 2], leaders: [3] },
@@ -70,7 +66,7 @@ export const majorityDownLesson: Lesson = {
           [
             t('Yes'),
             t(
-              'S4 and S5 cannot tell crashes from a partition. If two votes were enough, the other three servers could elect a second leader in the same term.',
+              'S4 and S5 cannot distinguish crashes from a partition. If two votes were enough, the other three servers could elect a second leader in the same term.',
             ),
           ],
           [
@@ -100,7 +96,7 @@ export const majorityDownLesson: Lesson = {
           shows: ['logs'],
           question: multipleChoiceQuestion(
             t(
-              'A cluster of five stays available with two servers down. How many failures can a cluster of six tolerate?',
+              'A five-server cluster stays available with two servers down. How many failures can a six-server cluster tolerate?',
             ),
             [
               '2',

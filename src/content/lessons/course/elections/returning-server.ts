@@ -141,7 +141,7 @@ export const returningServerLesson: Lesson = {
       createLessonStep(
         760,
         t(
-          'S2 is back, and **S1 is still the leader**. S2 follows S1 and receives x←1. Another pre-vote request would have been refused: a server that has recently heard from a leader grants no pre-votes.',
+          'S2 is back, and **S1 is still the leader**. S2 follows S1 and receives x←1. Had S2 asked again, it would have been refused: a server that has recently heard from a leader grants no pre-votes.',
         ),
         {
           targets: [...highlightServers(1, 2), ...highlightEntry(1, 2)],

@@ -41,14 +41,18 @@ export const splitVoteLesson: Lesson = {
         {
           targets: highlightServers(2, 4, 5),
           question: multipleChoiceQuestion(
-            t('How many of them can win term 1?'),
+            t('How many of them can win in term 1?'),
             [
               t('Exactly one'),
-              t('Nothing guarantees a winner. The five votes can be divided so that nobody gets three.'),
+              t(
+                'There is no guarantee of a winner. The five votes can be divided so that nobody gets three.',
+              ),
             ],
             [
               t('At most one'),
-              t('A winner needs three of the five votes, so there cannot be two winners. There may be none.'),
+              t(
+                'A winner needs three of the five votes, so there cannot be two winners. There may be no winner at all.',
+              ),
               'right',
             ],
             [
@@ -101,7 +105,7 @@ export const splitVoteLesson: Lesson = {
       createLessonStep(
         335,
         t(
-          'S5 wins. With equal timeouts, the same candidates could collide again and again. **Random timeouts** usually give one of them enough of a head start.',
+          'S5 wins. With equal timeouts, the same candidates could split the vote again and again. **Random timeouts** usually give one of them enough of a head start.',
         ),
         {
           targets: highlightServers(5),

@@ -99,7 +99,7 @@ export const timeoutTooShortLesson: Lesson = {
       createLessonStep(
         410,
         t(
-          'This time the votes arrived before anyone timed out again, and **S4 is the leader**. A much longer timeout has a cost too: if the leader crashed, the others would be slow to notice.',
+          'This time the votes arrived before anyone timed out again, and **S4 is the leader**. A very long timeout has a cost too: if the leader crashed, the others would be slow to notice.',
         ),
         {
           targets: highlightServers(4),
@@ -110,12 +110,12 @@ export const timeoutTooShortLesson: Lesson = {
   ],
   recap: [
     t(
-      'Raft needs **broadcast time ≪ election timeout ≪ mean time between failures** to keep a steady leader.',
+      'Raft needs **broadcast time ≪ election timeout ≪ mean time between failures** to maintain a stable leader.',
     ),
     t(
       'If the timeout is too short, candidates time out before the votes arrive. If it is too long, a leader’s crash goes unnoticed for longer.',
     ),
-    t('Bad timing costs availability, but never safety.'),
+    t('Bad timing can hurt availability, but never safety.'),
   ],
   keywords: listSearchTerms(
     msg('Figure 2, Figure 16, timing requirement, MTBF, round trip, RTT, tuning, election storm'),

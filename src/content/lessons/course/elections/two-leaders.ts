@@ -47,7 +47,7 @@ export const twoLeadersLesson: Lesson = {
       createLessonStep(
         270,
         t(
-          'The network splits, so that S1 and S2 cannot reach the other three. This is called a **partition**.',
+          'The network splits, and S1 and S2 can no longer reach the other three. This is called a **partition**.',
         ),
         {
           targets: highlightServers(1, 2),
@@ -84,7 +84,7 @@ export const twoLeadersLesson: Lesson = {
       createLessonStep(
         399,
         t(
-          'Election Safety still holds, because they are the leaders of **different terms**, 1 and 2. The danger is **split brain**: two leaders that both confirm writes, so that the data diverges.',
+          'Election Safety still holds, because S1 and S5 are leaders in **different terms**, 1 and 2. The danger is **split brain**, in which two leaders both confirm writes and their data diverges.',
         ),
         {
           targets: highlightServers(1, 5),

@@ -25,7 +25,7 @@ export const leaderElectionLesson: Lesson = {
       createLessonStep(
         1,
         t(
-          'A server is always in one of three roles: follower, candidate or leader. Every server starts as a **follower**. The ring around it is its election timer, which shows how much longer it will wait to hear from a leader.',
+          'A server is always in one of three roles: follower, candidate or leader. Every server starts as a **follower**. The ring around each server is its election timer, which shows how much longer it will wait to hear from a leader.',
         ),
       ),
       createLessonStep(
@@ -57,7 +57,7 @@ export const leaderElectionLesson: Lesson = {
       createLessonStep(
         193,
         t(
-          'RequestVote is a remote procedure call, or **RPC**: a request that gets a reply. None of the others has voted in term 1, so each grants its vote and records S4 in **votedFor**. A server has **one vote per term**.',
+          'RequestVote is a remote procedure call, or **RPC**: a request that gets a reply. No other server has voted in term 1, so each grants its vote and records S4 in **votedFor**. A server has **one vote per term**.',
         ),
         {
           targets: highlightServers(1, 2, 3, 5),
@@ -123,7 +123,7 @@ export const leaderElectionLesson: Lesson = {
       createLessonStep(
         599,
         t(
-          'S4 crashed, so S2 timed out and won **term 2**. Every election begins a new term, and terms only increase. Terms act as a logical clock that lets servers recognize outdated information.',
+          'S4 crashed, so S2 timed out and was elected in **term 2**. Every election begins a new term, and terms only increase. Terms act as a logical clock that lets servers recognize outdated information.',
         ),
         {
           targets: highlightServers(2),

@@ -43,14 +43,14 @@ export const failureModelLesson: Lesson = {
       createLessonStep(
         135,
         t(
-          'A **failure model** lists what may go wrong. In Raft’s model, the network may **lose, delay, duplicate or reorder** messages. Here it has lost both of the messages that carried x←1 from the leader, S1.',
+          'A **failure model** lists what may go wrong. In Raft’s model, the network may **lose, delay, duplicate or reorder** messages. Here the leader, S1, sent x←1 in two messages, and both were lost.',
         ),
         {
           targets: highlightEntry(1, 1),
           shows: ['logs'],
           teaches: ['failure model'],
           question: multipleChoiceQuestion(
-            t('S1 gets no reply about x←1. What can it conclude?'),
+            t('S1 sent x←1 but got no reply. What can it conclude?'),
             [
               t('The other two have crashed'),
               t('Both are running. To S1, a crashed server looks just like a slow server or a broken link.'),
@@ -84,7 +84,7 @@ export const failureModelLesson: Lesson = {
       createLessonStep(
         305,
         t(
-          'Servers may also **crash** at any moment, as S2 and S3 are about to, and restart later. In this **crash-recovery** model, a server loses what was in memory but keeps what it saved to disk, including its log.',
+          'Servers may also **crash** at any moment and restart later. S2 and S3 are about to crash. In this **crash-recovery** model, a server loses what was in memory but keeps what it saved to disk, including its log.',
         ),
         {
           targets: highlightServers(2, 3),
@@ -94,7 +94,7 @@ export const failureModelLesson: Lesson = {
             t('A client sends y←2 while S2 and S3 are down. What does S1 do?'),
             [
               t('It stores the command and waits'),
-              t('One server of three is not a majority, so S1 cannot commit the entry yet.'),
+              t('One server out of three is not a majority, so S1 cannot commit the entry yet.'),
               'right',
             ],
             [
@@ -114,7 +114,7 @@ export const failureModelLesson: Lesson = {
       createLessonStep(
         590,
         t(
-          'The client is still waiting: the cluster has lost **availability**, its ability to serve requests. It has kept **safety**, the guarantee that nothing incorrect ever happens. Raft would rather wait than be wrong.',
+          'The client is still waiting: the cluster has lost **availability**, its ability to serve requests. It has preserved **safety**, the guarantee that nothing incorrect ever happens. Raft would rather wait than be wrong.',
         ),
         {
           targets: highlightEntry(2, 1),

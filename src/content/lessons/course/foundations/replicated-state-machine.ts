@@ -49,7 +49,7 @@ export const replicatedStateMachineLesson: Lesson = {
       createLessonStep(
         200,
         t(
-          'The leader has **replicated** x←1, which means it has copied the entry to the other logs. Each server has then **applied** the entry by running the command on its state machine, so x is 1 on all three.',
+          'The leader has **replicated** x←1, which means it has copied the entry to the other servers’ logs. Each server has then **applied** the entry by running the command on its state machine, so x is 1 on all three.',
         ),
         {
           targets: highlightEntry(1),
@@ -90,7 +90,7 @@ export const replicatedStateMachineLesson: Lesson = {
           targets: highlightEntry(2, 1, 2),
           shows: ['logs'],
           question: multipleChoiceQuestion(
-            t('Does it matter in which order S3 applies these two commands?'),
+            t('Does the order in which S3 applies these two commands matter?'),
             [
               t('Yes'),
               t(

@@ -73,7 +73,7 @@ export const appendEntriesLesson: Lesson = {
             [
               '1',
               t(
-                'The first new entry is at index 2, so the one before it is x←1, at index 1 and from term 1.',
+                'The first new entry is at index 2, so the one before it is x←1, which has index 1 and term 1.',
               ),
               'right',
             ],
@@ -99,7 +99,7 @@ export const appendEntriesLesson: Lesson = {
             [
               t('Yes'),
               t(
-                'The leader’s own copy counts, so one follower’s copy makes two out of three. The entry is also from S1’s own term.',
+                'The leader’s own copy counts, so with one follower’s copy, two of the three servers have the entry. It is also from S1’s own term.',
               ),
               'right',
             ],
@@ -116,7 +116,7 @@ export const appendEntriesLesson: Lesson = {
       createLessonStep(
         281,
         t(
-          '**On success**, the leader raises that follower’s matchIndex and nextIndex, here to 2 and 3 for S2. Two of the three servers are now known to store entry 2, so S1 commits it.',
+          '**On success**, the leader raises that follower’s matchIndex and nextIndex, here to 2 and 3 for S2. S1 now knows that two of the three servers store entry 2, so it commits the entry.',
         ),
         {
           targets: highlightEntry(2, 1, 2),
@@ -152,7 +152,7 @@ export const appendEntriesLesson: Lesson = {
       createLessonStep(
         323,
         t(
-          'A heartbeat is just an AppendEntries with no entries, and this one had leaderCommit 2. S2 **raises its commitIndex** to leaderCommit, but only as far as this request proves that the two logs match. S2 then applies y←2.',
+          'A heartbeat is just an AppendEntries with no entries. This one had leaderCommit 2, so S2 **raises its commitIndex** to 2 and applies y←2. A follower never commits past the last entry that the request confirms as matching.',
         ),
         {
           targets: highlightEntry(2, 2),

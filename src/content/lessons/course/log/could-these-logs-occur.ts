@@ -63,7 +63,7 @@ export const logInvariantsLesson: Lesson = {
           [
             t('Yes'),
             t(
-              'That would take two leaders in term 4, or a leader that rewrote its log. Election Safety and Leader Append-Only rule out both.',
+              'That would take two leaders in term 4, or a leader that rewrote its log. Election Safety rules out the first, and Leader Append-Only the second.',
             ),
           ],
           [

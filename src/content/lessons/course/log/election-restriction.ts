@@ -85,7 +85,7 @@ export const electionRestrictionLesson: Lesson = {
           question: electionWinnersQuestion(
             t('Which servers could get four of the seven votes?'),
             t(
-              'From most to least up-to-date, the order is S5, S4, S1, S2, S6, S3, S7. A candidate can get its own vote and those of the servers after it, so the first four can win.',
+              'From most to least up-to-date, the order is S5, S4, S1, S2, S6, S3, S7. A candidate can get its own vote and those of the servers listed after it, so any of the first four can win.',
             ),
           ),
           claims: { winners: [1, 2, 4, 5] },

@@ -153,7 +153,7 @@ export const noOpEntryLesson: Lesson = {
   ],
   recap: [
     t('A new leader has every committed entry, but it may not know which of its entries are committed.'),
-    t('The leader can find out only by committing an entry from its own term.'),
+    t('The leader learns what is committed only by committing an entry from its own term.'),
     t(
       'Appending a **no-op** right after the election gives the leader such an entry without waiting for a client.',
     ),

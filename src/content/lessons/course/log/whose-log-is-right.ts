@@ -44,7 +44,7 @@ export const logRepairLesson: Lesson = {
       createLessonStep(
         53,
         t(
-          'S1 starts by assuming that every log matches its own. Its first AppendEntries has **prevLogIndex** 10 and **prevLogTerm** 6, which asks S7: “Is your entry at index 10 from term 6, like mine?”',
+          'S1 starts by assuming that every log matches its own. Its first AppendEntries has **prevLogIndex** 10 and **prevLogTerm** 6. In effect, it asks S7: “Is your entry at index 10 from term 6, like mine?”',
         ),
         {
           targets: highlightEntry(10, 1, 7),
@@ -82,7 +82,7 @@ export const logRepairLesson: Lesson = {
       createLessonStep(
         97,
         t(
-          'After each rejection, S1 **lowers nextIndex and retries**. Figure 2 lowers it by one entry at a time, but S1 skips a whole term at a time (§5.3). Now prevLogIndex is 3, and the logs are identical up to that index.',
+          'After each rejection, S1 **lowers nextIndex and retries**. In Figure 2, the leader backs up one entry at a time, but S1 skips a whole term at a time (§5.3). Now prevLogIndex is 3, and the logs are identical up to that index.',
         ),
         {
           targets: [1, 2, 3].flatMap((index) => highlightEntry(index, 1, 7)),
@@ -94,7 +94,7 @@ export const logRepairLesson: Lesson = {
       createLessonStep(
         106.1,
         t(
-          'Two entries **conflict** if they have the same index but different terms. S7’s entry at index 4 conflicted with S1’s, so S7 **deleted it and all that followed**, and then appended S1’s entries.',
+          'Two entries **conflict** if they have the same index but different terms. S7’s entry at index 4 conflicted with S1’s, so S7 **deleted that entry and all later ones**, and then appended S1’s entries.',
         ),
         {
           targets: [4, 5, 6, 7, 8, 9, 10].flatMap((index) => highlightEntry(index, 7)),

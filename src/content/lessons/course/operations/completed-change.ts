@@ -48,7 +48,7 @@ export const completedChangeLesson: Lesson = {
       createLessonStep(
         260,
         t(
-          'We want to replace S2 and S3 with S4 and S5, which have just copied the log. The paper calls the old configuration **C_old** (S1, S2, S3) and the new one **C_new** (S1, S4, S5). §6',
+          'We want to replace S2 and S3 with S4 and S5, which have just received a copy of the log. The paper calls the old configuration **C_old** (S1, S2, S3) and the new one **C_new** (S1, S4, S5). §6',
         ),
         {
           targets: highlightServers(4, 5),
@@ -59,7 +59,7 @@ export const completedChangeLesson: Lesson = {
       createLessonStep(
         273,
         t(
-          'In the first phase, S1 appends the joint configuration, **C_old,new**, at index 3. Each server starts using this configuration as soon as it appends the entry, without waiting for it to be committed.',
+          'In the first phase, S1 appends the joint configuration, **C_old,new**, at index 3. Each server starts using this configuration as soon as it appends the entry, even before the entry is committed.',
         ),
         {
           targets: highlightEntry(3, 1),
@@ -97,7 +97,7 @@ export const completedChangeLesson: Lesson = {
             ],
             [
               t('No'),
-              t('C_new is now the latest configuration in S1’s log, so two of S1, S4 and S5 are enough.'),
+              t('C_new is now the latest configuration in S1’s log, so any two of S1, S4 and S5 are enough.'),
               'right',
             ],
           ),
@@ -147,14 +147,14 @@ export const completedChangeLesson: Lesson = {
             [
               t('Yes'),
               t(
-                'The two majorities need two and three servers, and there are only four in all, so they must overlap. That makes a joint phase unnecessary.',
+                'The two majorities need two and three servers, respectively. There are only four in all, so the majorities must overlap, and no joint phase is needed.',
               ),
               'right',
             ],
             [
               t('No'),
               t(
-                'Two disjoint groups of two and three servers would need five in all, and there are only four.',
+                'A group of two and a separate group of three would require five servers, and there are only four.',
               ),
             ],
           ),

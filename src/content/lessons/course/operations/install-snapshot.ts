@@ -28,7 +28,7 @@ export const installSnapshotLesson: Lesson = {
       'A follower rejects an InstallSnapshot from an older term. Otherwise, it stores the chunks until the last one arrives.',
     ),
     t(
-      'If the follower has an entry that matches lastIncludedIndex and lastIncludedTerm, it keeps the entries that follow that one. If not, it discards its whole log.',
+      'If the follower has an entry that matches lastIncludedIndex and lastIncludedTerm, it keeps all later entries. If not, it discards its whole log.',
     ),
     t(
       'The follower then loads the snapshot into its state machine, unless it has already committed everything that the snapshot covers.',
@@ -111,7 +111,7 @@ export const installSnapshotLesson: Lesson = {
       createLessonStep(
         562,
         t(
-          'S1 also **saves the snapshot and resets its state machine** from it (rules 5 and 8). Both x and y are now 2, although S1 never received the entries that set them.',
+          'S1 also **saves the snapshot and uses it to reset the state machine** (rules 5 and 8). Both x and y are now 2, although S1 never received the entries that set them.',
         ),
         {
           targets: highlightServers(1),

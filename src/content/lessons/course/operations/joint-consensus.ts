@@ -110,7 +110,7 @@ export const jointConsensusLesson: Lesson = {
       createLessonStep(
         329,
         t(
-          'Now the same scenario uses **joint consensus**. Entry 3 holds both configurations. A server that has it needs two majorities to commit or to win an election: two of the old three, and three of the new five.',
+          'Now the same scenario uses **joint consensus**. Entry 3 holds both configurations. A server with that entry needs two majorities to commit or to win an election: two of the three old members and three of the five new ones.',
         ),
         {
           targets: highlightServers(1, 4, 5),
@@ -122,7 +122,7 @@ export const jointConsensusLesson: Lesson = {
             [
               t('Yes'),
               t(
-                'A majority of the new configuration is only half of the requirement. S1 also needs S2 or S3 for a majority of the old three.',
+                'A majority of the new configuration is not enough. S1 also needs S2 or S3 to form a majority of the three old members.',
               ),
             ],
             [

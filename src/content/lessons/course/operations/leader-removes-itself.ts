@@ -103,7 +103,7 @@ export const leaderRemovesItselfLesson: Lesson = {
       createLessonStep(
         400,
         t(
-          'In this run, a follower has been removed instead. The leader stopped sending messages to S5 when it appended the change, so **S5 does not know that it was removed**, and its election timer is running out.',
+          'In this run, a follower has been removed instead. When the leader appended the change, it stopped sending messages to S5. **S5 does not know that it was removed**, and its election timer is running out.',
         ),
         {
           targets: highlightServers(5),
@@ -118,7 +118,7 @@ export const leaderRemovesItselfLesson: Lesson = {
             [
               t('No'),
               t(
-                'S5 does not need any votes for that. Under the rules of Figure 2, any request with a higher term deposes a leader.',
+                'S5 needs no votes to depose S1. Under the rules of Figure 2, any request with a higher term makes a leader step down.',
               ),
             ],
           ),
@@ -143,7 +143,7 @@ export const leaderRemovesItselfLesson: Lesson = {
       createLessonStep(
         420,
         t(
-          'The fix is to **disregard RequestVote** within the minimum election timeout of hearing from a leader. With this rule, which is part of the CheckQuorum setting, the members ignore S5’s term, and S1 remains the leader. §6',
+          'The fix is for a server to **disregard RequestVote** if it has heard from a leader within the minimum election timeout. Here, the CheckQuorum setting enables this rule. The members ignore S5’s term, and S1 remains the leader. §6',
         ),
         {
           targets: highlightServers(1, 5),

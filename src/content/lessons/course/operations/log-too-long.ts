@@ -164,7 +164,7 @@ export const logCompactionLesson: Lesson = {
       createLessonStep(
         799,
         t(
-          'When a follower’s nextIndex points to a discarded entry, the leader sends its snapshot in an **InstallSnapshot** RPC. S3 has installed it, and now has the state as of index 6.',
+          'When a follower’s nextIndex points to a discarded entry, the leader sends its snapshot in an **InstallSnapshot** RPC. S3 has installed the snapshot and now has the state as of index 6.',
         ),
         {
           targets: highlightServers(3),

@@ -34,7 +34,7 @@ export const newEmptyServerLesson: Lesson = {
   keywords: listSearchTerms(msg('add a server, catch-up, nonvoter, availability gap, scale out')),
   recap: [
     t(
-      'Adding a voter can raise the quorum, and a server with an empty log cannot help commit new entries until it has caught up.',
+      'Adding a voter can increase the quorum size, and a server with an empty log cannot help commit new entries until it has caught up.',
     ),
     t(
       'A new server therefore joins as a **non-voting member**, or learner, which receives the log but does not count toward a majority.',
@@ -72,7 +72,7 @@ export const newEmptyServerLesson: Lesson = {
             ],
             [
               t('As soon as S2 has stored it'),
-              t('S1 and S2 were a majority of three servers, but they are only half of four.'),
+              t('S1 and S2 were a majority when there were three servers, but two out of four is only half.'),
             ],
 
             [
@@ -100,7 +100,7 @@ export const newEmptyServerLesson: Lesson = {
       createLessonStep(
         312,
         t(
-          'This time, S4 joins as a **non-voting member**, also called a learner. It receives the log but does not count toward a majority, so S1 and S2 commit the command without waiting for it. §6',
+          'This time, S4 joins as a **non-voting member**, also called a learner. It receives the log but does not count toward a majority, so S1 and S2 commit the command without waiting for S4. §6',
         ),
         {
           targets: [...highlightServers(4), ...highlightEntry(14, 1, 2)],
@@ -117,7 +117,7 @@ export const newEmptyServerLesson: Lesson = {
             ],
             [
               t('No'),
-              t('A learner does not increase the quorum, but it does not count toward the quorum either.'),
+              t('A learner does not increase the quorum size, but it does not count toward a quorum either.'),
               'right',
             ],
           ),
@@ -127,7 +127,7 @@ export const newEmptyServerLesson: Lesson = {
       createLessonStep(
         732,
         t(
-          'The leader sends the log in rounds. When a round takes less than an election timeout, the learner is close enough to be **promoted to a voter**. Entry 15 makes S4 a voter. Thesis §4.2.1',
+          'The leader sends the log in rounds. Once a round takes less than an election timeout, the learner is up-to-date enough to be **promoted to a voter**. Entry 15 makes S4 a voter. Thesis §4.2.1',
         ),
         {
           targets: [...highlightServers(4), ...highlightEntry(15, 1, 2, 4)],

@@ -120,7 +120,7 @@ export const dataCenterLostOutage = defineOutage({
     atMs: FORCE_AT_MS,
     act: FORCE_WEST,
     text: t(
-      'Raft cannot recover from this on its own. As a last resort, an operator can **force a new configuration** on the surviving servers, without the consent of the old majority.',
+      'Raft cannot recover once a majority is gone for good. As a last resort, an operator can **force a new configuration** on the surviving servers, without the consent of the old majority.',
     ),
     question: t('What if S4 and S5 form a cluster on their own?'),
     result: t('As a cluster of two, S4 and S5 elect a leader, and **C1 reads the value 1**.'),

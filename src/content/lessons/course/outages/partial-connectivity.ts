@@ -60,7 +60,7 @@ export const partialConnectivityOutage = defineOutage({
     'In November 2020, a switch at Cloudflare **partially failed**, and an etcd cluster could not keep a stable leader. The switch recovered within minutes, but the database failover that followed degraded the API for over six hours.',
   ),
   simplifications: t(
-    'Cloudflare’s report describes three nodes and one faulty link. In our simulator, such a cluster stabilizes once the node in the middle is elected. We use five servers, connected as in a later analysis of the outage, and leave out the databases.',
+    'Cloudflare’s report describes three nodes and one faulty link. In our simulator, such a cluster stabilizes once the node that can reach both others is elected. We use the five-server topology from a later analysis of the outage, and leave out the databases.',
   ),
   cluster: {
     seed: 1,
@@ -89,7 +89,7 @@ export const partialConnectivityOutage = defineOutage({
           [
             t('No'),
             t(
-              'A majority lets S3 commit entries, but does not protect it from a higher term, and S4 is about to start a new term.',
+              'Reaching a majority lets S3 commit entries, but it is no protection against a higher term. S4 is about to start a new term.',
             ),
           ],
         ),
@@ -143,14 +143,14 @@ export const partialConnectivityOutage = defineOutage({
     atMs: 290,
     act: changeSettingsIntervention({ preVote: true }),
     text: t(
-      'Go back to just before the fault. With **PreVote**, a server increments its term only if a majority would vote for it, and any server that still hears from the leader refuses the pre-vote. Thesis §9.6',
+      'Go back to just before the fault. With **PreVote**, a server increments its term only if a majority would vote for it, and any server that still hears from the leader rejects pre-vote requests. Thesis §9.6',
     ),
     question: t('What if PreVote is on?'),
     result: t(
       'With PreVote, S4 and S5 never increment their terms, and **S3 is still the leader of term 1**.',
     ),
     cost: t(
-      'Every election takes an extra round trip, and PreVote alone can keep a leader in place after it has lost its majority.',
+      'Every election takes an extra round trip, and without CheckQuorum, PreVote can keep a leader in place after it has lost its majority.',
     ),
     targets: highlightServers(3, 4, 5),
     claims: { leaders: [3], terms: { 1: 1, 2: 1, 3: 1, 4: 1, 5: 1 } },
@@ -169,13 +169,13 @@ export const leaderWithoutQuorumOutage = defineOutage({
   keywords: listSearchTerms(msg('liveness, partial partition, leader stickiness, gray failure')),
   recap: [
     t(
-      'With PreVote, a follower that still hears from the leader refuses every pre-vote, even if that leader can no longer commit anything.',
+      'With PreVote, a follower that still hears from the leader rejects every pre-vote request, even if that leader can no longer commit anything.',
     ),
     t('**CheckQuorum** makes such a leader step down, so the two extensions should be used together.'),
   ],
   sources: [LIVENESS_ANALYSIS, CLOUDFLARE_POSTMORTEM],
   report: t(
-    'After Cloudflare’s outage, Heidi Howard and Ittai Abraham asked whether PreVote makes Raft survive partial connectivity. They found a failure that **PreVote itself introduces**. It is a constructed example, not something Cloudflare observed.',
+    'After Cloudflare’s outage, Heidi Howard and Ittai Abraham asked whether PreVote lets Raft tolerate partial connectivity. They found a failure that **PreVote itself introduces**. Their example is hypothetical, not something Cloudflare observed.',
   ),
   simplifications: t(
     'In their example, one server has crashed and the leader can reach only one follower. Here all five servers keep running, and every link fails except those to S1. PreVote is on, and CheckQuorum is off.',
@@ -212,7 +212,7 @@ export const leaderWithoutQuorumOutage = defineOutage({
     createLessonStep(
       572,
       t(
-        'S2, S4 and S5 have timed out, but each reaches only S1, which **refuses their pre-votes**. Their terms stay at 1, so nothing makes S3 step down.',
+        'S2, S4 and S5 have timed out, but they can reach only S1, which **rejects their pre-vote requests**. Their terms stay at 1, so nothing makes S3 step down.',
       ),
       {
         targets: highlightServers(1, 2, 4, 5),

@@ -44,7 +44,7 @@ export const quorumLostAddingMemberOutage = defineOutage({
     'In 2016, a production etcd cluster lost a machine. The operator added a replacement, which **failed to join**. With one member dead and another that never started, the cluster was down and accepted no further membership changes.',
   ),
   simplifications: t(
-    'The real replacement had the wrong cluster ID, whereas ours simply crashes. We leave out the operator’s earlier, failed attempt to remove the dead member. Here, new servers become voters at once.',
+    'In the real incident, the replacement had the wrong cluster ID; ours simply crashes. We leave out the operator’s earlier, failed attempt to remove the dead member. Here, new servers become voters at once.',
   ),
   cluster: {
     seed: 1,
@@ -72,7 +72,7 @@ export const quorumLostAddingMemberOutage = defineOutage({
         shows: ['logs'],
         question: multipleChoiceQuestion(
           t('After that, how many servers will be needed to commit an entry?'),
-          [t('Two'), t('A majority is counted over all members, including those that are down.')],
+          [t('Two'), t('A majority is calculated from all members, including those that are down.')],
           [t('Three'), t('A majority of four is three, so S4 has to be running from the start.'), 'right'],
           [t('Four'), t('A commit needs more than half of the members, not all of them.')],
         ),
@@ -114,7 +114,7 @@ export const quorumLostAddingMemberOutage = defineOutage({
     createLessonStep(
       3700,
       t(
-        'The operator tries to undo this by removing S4, but S1 cannot start a change until the previous one commits. **The cluster is stuck**, with three requests waiting, until S3 or S4 comes up.',
+        'The operator tries to undo the change by removing S4, but S1 cannot start a new change until the previous one commits. **The cluster is stuck**, with three requests waiting, until S3 or S4 comes up.',
       ),
       {
         targets: [...highlightServers(1), ...highlightEntry(3, 1, 2)],

@@ -46,7 +46,7 @@ export const snapshotLoopOutage = defineOutage({
     'Consul’s maintainers describe a failure that affects large, busy clusters. A restarted follower downloads and restores a full snapshot, only to find that the leader has discarded the entries that follow it. The follower then **starts over with a newer snapshot**, again and again.',
   ),
   simplifications: t(
-    'Consul kept the last 10,000 entries whenever it took a snapshot, which was too few for these clusters. We keep none and take a snapshot every two entries. Tiny chunks stand in for a large snapshot that is slow to send and restore.',
+    'Consul kept the last 10,000 entries whenever it took a snapshot, which was too few for these clusters. We keep none and take a snapshot every two entries. We use tiny chunks to mimic a large snapshot that is slow to send and restore.',
   ),
   cluster: {
     seed: 1,
@@ -92,7 +92,7 @@ export const snapshotLoopOutage = defineOutage({
     createLessonStep(
       1172,
       t(
-        'S3 has installed the snapshot up to index 4, and needs entry 5 next. But S1 has meanwhile compacted its log up to index 10, so **it has to send another snapshot**.',
+        'S3 has installed a snapshot up to index 4 and needs entry 5 next. But in the meantime, S1 has compacted its log up to index 10, so **it has to send another snapshot**.',
       ),
       {
         targets: highlightServers(1, 3),
@@ -128,7 +128,9 @@ export const snapshotLoopOutage = defineOutage({
       'Go back to the end of the first transfer. Servers can **retain recent entries when they take a snapshot**, enough to cover the writes that arrive during one transfer. Consul made this number configurable.',
     ),
     question: t('What if servers retain eight entries?'),
-    result: t('After one more snapshot, S1 still has the entries that follow it, and **S3 catches up**.'),
+    result: t(
+      'S1 sends one more snapshot. This time it still has the entries that follow, so **S3 catches up**.',
+    ),
     cost: t(
       'The log takes more space, and the loop returns if the snapshot size or the write rate grows too large for the setting.',
     ),

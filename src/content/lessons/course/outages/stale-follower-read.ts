@@ -117,7 +117,7 @@ export const staleFollowerReadOutage = defineOutage({
     createLessonStep(
       720,
       t(
-        'No leader has told S3 which entries are committed, so it has applied nothing. It told C1 that **x does not exist**. The logs are intact, but the read is not linearizable, and nothing limits how stale it can be.',
+        'No leader has told S3 which entries are committed, so S3 has applied nothing. It told C1 that **x does not exist**. The logs are intact, but the read is not linearizable, and there is no limit to how stale such a read can be.',
       ),
       {
         targets: [...highlightServers(3), ...highlightEntry(2, 3)],

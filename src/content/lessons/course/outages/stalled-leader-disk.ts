@@ -47,7 +47,7 @@ export const stalledLeaderDiskOutage = defineOutage({
     'In 2019, the disk of one CockroachDB node stopped completing writes, and commands hung for a minute or more. Because of a bug, such a node could **keep sending heartbeats**, so other nodes did not take over its work.',
   ),
   simplifications: t(
-    'CockroachDB has many Raft groups, with its own leases and heartbeats on top. We use one group, whose leader sends empty heartbeats while its entries wait for the disk. CheckQuorum is on, and the stall lasts five seconds.',
+    'CockroachDB runs many Raft groups and adds its own leases and heartbeats. We use one group, whose leader sends empty heartbeats while its entries wait to be written to disk. CheckQuorum is on, and the stall lasts five seconds.',
   ),
   cluster: {
     seed: 1,

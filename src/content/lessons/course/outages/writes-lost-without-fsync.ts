@@ -53,7 +53,7 @@ export const writesLostWithoutFsyncOutage = defineOutage({
     'Jepsen tested NATS JetStream, which replicates with Raft. By default, JetStream acknowledged writes at once but synced them to disk only every two minutes. In simulated power failures, it **lost acknowledged writes**.',
   ),
   simplifications: t(
-    'We use a key-value store instead of a message stream, and flush after half a second. Terms and votes are always synced. We show only a failure of all servers, although Jepsen also saw lost writes after a single crash combined with delays.',
+    'We use a key-value store instead of a message stream, and flush writes after half a second. Terms and votes are always flushed immediately. We show only the case in which all servers fail, although Jepsen also saw lost writes after a single crash combined with delays.',
   ),
   cluster: {
     seed: 1,
@@ -124,7 +124,7 @@ export const writesLostWithoutFsyncOutage = defineOutage({
           [
             t('No'),
             t(
-              'A server would refuse only if it knew that an entry was missing, and nothing on its disk indicates that.',
+              'A server would refuse to run only if it knew that an entry was missing, and nothing on its disk indicates that.',
             ),
           ],
         ),

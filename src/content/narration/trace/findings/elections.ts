@@ -52,7 +52,7 @@ export const ELECTION_FINDINGS = {
         candidate: f.server(peer),
         term: f.term(term),
       }),
-      t('It can now vote again in the same term, which can produce two leaders.'),
+      t('The server can now vote again in the same term, which can produce two leaders.'),
     ],
   },
   GrantsVote: {
@@ -69,7 +69,7 @@ export const ELECTION_FINDINGS = {
       }),
       staleVote === null
         ? t(
-            'It had not voted for anyone else in this term, and the candidate’s log is at least as up-to-date.',
+            'The server had not voted for anyone else in this term, and the candidate’s log is at least as up-to-date as its own.',
           )
         : t('Its votedFor still names {candidate}, from an earlier term.', {
             candidate: f.server(staleVote),
@@ -163,7 +163,7 @@ export const ELECTION_FINDINGS = {
         term: f.term(term),
       }),
       kind === 'AppendEntries'
-        ? t('The term already has a leader, which another election would disrupt.')
+        ? t('The term already has a leader, and another election would disrupt the cluster.')
         : t('It did not start an election in that term, so it should be a follower.'),
     ],
   },

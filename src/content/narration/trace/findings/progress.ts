@@ -48,7 +48,7 @@ export const PROGRESS_FINDINGS = {
         { server, duration: describeDuration(micros) },
       ),
       t(
-        'Meanwhile, it rejected {count, plural, one {# request} other {# requests}}, which seems to have reset its timer. Uninterrupted timeouts lasted at most {duration}.',
+        'Meanwhile, it rejected {count, plural, one {# request} other {# requests}}, which seems to have reset its timer. Without such requests, timeouts took at most {duration}.',
         { count, duration: describeDuration(longest) },
       ),
     ],

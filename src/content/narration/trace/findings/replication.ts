@@ -86,7 +86,7 @@ export const REPLICATION_FINDINGS = {
           ? t(
               'No leader needed those entries in this run, but the same code can delete committed entries when requests are reordered.',
             )
-          : t('A leader may already have counted this copy toward a majority.'),
+          : t('A leader may already have counted this server’s copy toward a majority.'),
       ]
     },
   },

@@ -6,7 +6,7 @@ export const SAFETY_FINDINGS = {
   ElectionSafety: {
     name: t('Election Safety'),
     hint: t(
-      'Check how votes are granted and counted, and make sure that a server stops sending as leader once it steps down.',
+      'Check how votes are granted and counted, and make sure that a server stops sending messages as leader once it steps down.',
     ),
     describe: (server, { other, term }, f) => [
       t('{server} and {other} both acted as leader in term {term}.', {
@@ -20,7 +20,7 @@ export const SAFETY_FINDINGS = {
   LeaderAppendOnly: {
     name: t('Leader Append-Only'),
     field: 'log',
-    hint: t('Check all code that shortens the log, and whether a leader can run it.'),
+    hint: t('Find all code that shortens the log, and check whether a leader can run it.'),
     describe: (server, { first, last }, f) => [
       t('{server} deleted or overwrote {entries} while it was leader.', {
         server,

@@ -40,7 +40,7 @@ export const SERVER_STATE_FINDINGS = {
               '{server} cleared its vote for {isSelf, select, true {itself} other {{candidate}}} without leaving term {term}.',
               values,
             ),
-        t('It can now vote again in the same term, which can produce two leaders.'),
+        t('The server can now vote again in the same term, which can produce two leaders.'),
       ]
     },
   },
@@ -57,7 +57,7 @@ export const SERVER_STATE_FINDINGS = {
             'It had acknowledged or committed entry {index}, so a leader may have counted that copy toward a majority.',
             { index: f.index(first) },
           )
-        : t('This is safe only if no leader has counted that copy toward a majority.'),
+        : t('This is safe only if no leader has counted a lost copy toward a majority.'),
     ],
   },
   StartsAsFollower: {
@@ -143,7 +143,7 @@ export const SERVER_STATE_FINDINGS = {
           term: f.term(term),
         },
       ),
-      t('The sender’s term is over, and a later leader may have made other decisions.'),
+      t('The sender’s term is over, and a later leader may have made different decisions.'),
     ],
   },
 } satisfies Partial<TraceRuleTexts>
