@@ -52,7 +52,7 @@ test('the main workflow needs only a keyboard', async ({ page }) => {
   const first = await openWithLeader(page)
   const follower = (first % 5) + 1
   await runCommand(page, 'Events')
-  await test.step('step by event and by notable event, and jump to the start and end', async () => {
+  await test.step('step by event and by key event, and jump to the start and end', async () => {
     const between = await readDisplayedState(page)
     await press(page, 'ArrowLeft')
     await expect.poll(() => readDisplayedState(page)).not.toEqual(between)

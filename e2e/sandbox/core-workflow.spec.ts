@@ -168,7 +168,7 @@ test('a minority leader’s log is repaired after a partition heals', async ({ p
     await expect(serverButton(page, newLeader, 'committed to [3-9]')).toBeVisible()
   })
   await test.step('the network heals: the old leader’s entry is struck out, and erased', async () => {
-    await page.getByRole('button', { name: 'Main', exact: true }).click()
+    await page.getByRole('button', { name: 'Key', exact: true }).click()
     await clickPause(page)
     await clusterStage(page).getByRole('button', { name: 'Heal all' }).click()
     // The strikethrough is brief, so step through the events one by one.

@@ -85,7 +85,7 @@ export function stepPlaybackByTime(run: Run, by: number): void {
 }
 
 const NO_EARLIER_LANDMARK: Readonly<Record<Landmark, string>> = {
-  notable: t('There is no earlier main event.'),
+  notable: t('There is no earlier key event.'),
   election: t('There is no earlier election.'),
   commit: t('There is no earlier commit.'),
   act: t('There is no earlier intervention.'),
@@ -93,7 +93,7 @@ const NO_EARLIER_LANDMARK: Readonly<Record<Landmark, string>> = {
 
 /** The messages for a search ahead that found nothing up to `time`, in milliseconds. */
 const NO_LATER_LANDMARK: Readonly<Record<Landmark, (time: string) => string>> = {
-  notable: (time) => t('There are no more main events up to {time} ms.', { time }),
+  notable: (time) => t('There are no more key events up to {time} ms.', { time }),
   election: (time) => t('There are no more elections up to {time} ms.', { time }),
   commit: (time) => t('There are no more commits up to {time} ms.', { time }),
   act: (time) => t('There are no more interventions up to {time} ms.', { time }),

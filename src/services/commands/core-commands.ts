@@ -56,14 +56,14 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       run: (run) => stepPlaybackByEvent(run, -1),
     },
     {
-      id: 'time.nextMainEvent',
-      label: t('Next main event'),
+      id: 'time.nextKeyEvent',
+      label: t('Next key event'),
       keys: ['Shift+ArrowRight', 'PageDown'],
       run: (run) => stepToAdjacentTourStepOrEvent(run, 1),
     },
     {
-      id: 'time.previousMainEvent',
-      label: t('Previous main event'),
+      id: 'time.previousKeyEvent',
+      label: t('Previous key event'),
       keys: ['Shift+ArrowLeft', 'PageUp'],
       run: (run) => stepToAdjacentTourStepOrEvent(run, -1),
     },

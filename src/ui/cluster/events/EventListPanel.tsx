@@ -9,7 +9,7 @@ import {
 } from 'react'
 import { type EventSentence, splitLeadingName } from '../../../content/narration/sentence.ts'
 import { describeUpcomingEvent } from '../../../content/narration/upcoming.ts'
-import { t } from '../../../core/i18n/translate.ts'
+import { t, tInContext } from '../../../core/i18n/translate.ts'
 import { isSlowedByAtLeast } from '../../../engine/client/run/auto-speed.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { getThrottledRunStores } from '../../../engine/client/run/throttled-stores.ts'
@@ -55,9 +55,9 @@ export function EventListPanel() {
       <fieldset className="events-filter">
         <legend className="visually-hidden">{t('Event filter')}</legend>
         <FilterButton
-          filter="main"
-          label={t('Main')}
-          title={t('Show only the main events')}
+          filter="notable"
+          label={tInContext('event filter', 'Key')}
+          title={t('Show only key events')}
           current={filter}
           onSelect={setFilter}
         />

@@ -55,14 +55,14 @@ test('lists past rows, the current event, then recorded future rows', () => {
   expect({ hasEarlier, isTruncated }).toEqual({ hasEarlier: true, isTruncated: false })
 })
 
-test('the main filter keeps only notable facts', () => {
-  const { rows } = buildEventListSlice(facts, 100, at(100), 'main', false, null)
+test('the key events filter keeps only notable facts', () => {
+  const { rows } = buildEventListSlice(facts, 100, at(100), 'notable', false, null)
   expect(rows.map(({ event }) => event).filter((event) => event % 10 !== 0)).toEqual([])
   expect(rows.filter(({ tense }) => tense === 'past')).toHaveLength(10)
 })
 
 test('expanding the current event adds its routine facts without duplicates', () => {
-  const { rows } = buildEventListSlice(facts, 100, at(100, [moved(2), quiet]), 'main', true, null)
+  const { rows } = buildEventListSlice(facts, 100, at(100, [moved(2), quiet]), 'notable', true, null)
   const now = rows.filter(({ tense }) => tense === 'now')
   expect(now.map(({ sentence }) => sentence.subject)).toEqual(['S2', 'S4'])
   expect(new Set(rows.map(({ key }) => key)).size).toBe(rows.length)
@@ -73,7 +73,7 @@ test('a current event without facts still gets a row', () => {
     ...at(100),
     lastEvent: { ...at(100).lastEvent, what: { kind: 'Client', client: WORKLOAD_CLIENT_ID } as never },
   }
-  const now = buildEventListSlice(facts, 100, idle, 'main', true, null).rows.filter(
+  const now = buildEventListSlice(facts, 100, idle, 'notable', true, null).rows.filter(
     ({ tense }) => tense === 'now',
   )
   expect(now.map(({ event, sentence }) => [event, formatEventSentenceAsText(sentence)])).toEqual([

@@ -6,8 +6,8 @@ import type { Fact } from '../../../core/simulation/facts.ts'
 import type { FactRecord, ServerStatusChange } from '../../../core/simulation/records.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 
-/** Whether the event list shows only notable events (`main`) or minor ones too (`all`). */
-export type EventListFilter = 'main' | 'all'
+/** Whether the event list shows only notable events or minor ones too. */
+export type EventListFilter = 'notable' | 'all'
 
 /** One row of the event list. An event with several facts has several rows. */
 export interface EventListRow {
