@@ -13,6 +13,7 @@ import {
 import { formatCitation } from '../../content/narration/paper-sections.ts'
 import { t } from '../../core/i18n/translate.ts'
 import { countTextColumns } from '../../ui/components/text-width.ts'
+import { escapeXml } from '../../ui/images/svg-attributes.ts'
 
 interface LogDiagramOptions {
   /** Whether to color entries by term. Otherwise the image is black on white. */
@@ -156,8 +157,6 @@ function describeReachability(result: LogBoardAnalysis): string[] {
   const { sentences, rule } = explainUnreachableLogs(result.why)
   return [verdict, ...sentences, formatCitation(rule)]
 }
-
-const escapeXml = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')
 
 const renderText = (x: number, y: number, text: string, attributes: string): string =>
   `<text x="${x}" y="${y}" ${attributes}>${escapeXml(text)}</text>`

@@ -1,5 +1,5 @@
-import { formatSvgColorAttributes, formatSvgNumber } from './svg-attributes.ts'
-import { escapeXml, renderTextAsSvg } from './svg-text.ts'
+import { escapeXml, formatSvgColorAttributes, formatSvgNumber } from './svg-attributes.ts'
+import { renderTextAsSvg } from './svg-text.ts'
 
 /** The SVG position and shape attributes that are copied when an element is serialized. */
 const GEOMETRY_ATTRIBUTES = ['x', 'y', 'width', 'height', 'rx', 'r', 'cx', 'cy', 'x1', 'y1', 'x2', 'y2', 'd']

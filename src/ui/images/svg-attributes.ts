@@ -30,3 +30,7 @@ export function formatSvgColorAttributes(attribute: 'fill' | 'stroke', color: st
 
 /** Formats a number with at most `digits` decimals and no trailing zeros. */
 export const formatSvgNumber = (value: number, digits = 2): string => `${Number(value.toFixed(digits))}`
+
+/** Escapes text for use in XML content or a double-quoted attribute. */
+export const escapeXml = (text: string): string =>
+  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;')

@@ -1,6 +1,6 @@
 import { activeCatalog } from '../../core/i18n/translate.ts'
 import OUTLINES from '../fonts/outlines.json'
-import { formatSvgColorAttributes, formatSvgNumber } from './svg-attributes.ts'
+import { escapeXml, formatSvgColorAttributes, formatSvgNumber } from './svg-attributes.ts'
 
 interface SvgTextOptions extends FontStyle {
   readonly text: string
@@ -61,10 +61,6 @@ function renderTextElement({ text, x, y, anchor, fill, alpha = 1, halo, ...font 
         )
   return fill === 'none' ? haloElement : haloElement + element(formatSvgColorAttributes('fill', fill, alpha))
 }
-
-/** Escapes text for use in XML content or a double-quoted attribute. */
-export const escapeXml = (text: string): string =>
-  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;')
 
 /** CSS font properties. `size` is in pixels. */
 interface FontStyle {

@@ -10,8 +10,9 @@ import { PlotDrawing, SeriesSymbol, seriesColor } from '../../../ui/charts/PlotD
 import { layOutPlot } from '../../../ui/charts/plot-layout.ts'
 import { formatInteger } from '../../../ui/components/format.ts'
 import { serializeSvgElement } from '../../../ui/images/serialize-svg.ts'
+import { escapeXml } from '../../../ui/images/svg-attributes.ts'
 import { rasterizeToPng, type SvgImage } from '../../../ui/images/svg-image.ts'
-import { escapeXml, loadExportFonts } from '../../../ui/images/svg-text.ts'
+import { loadExportFonts } from '../../../ui/images/svg-text.ts'
 import { startsWithSites } from '../state/parameters.ts'
 import { type ExperimentResults, experimentStore } from '../state/store.ts'
 import {
