@@ -2,8 +2,8 @@ import { t } from '../../i18n/translate.ts'
 import type { PaperSection } from '../../raft/model/facts.ts'
 import { BREAKABLE_RULES } from '../../raft/model/settings.ts'
 import type { Settings } from '../../simulation/settings.ts'
+import { BREAKABLE_RULE_SETTINGS } from './breakable-rules.ts'
 import type { SettingKey } from './definition.ts'
-import { BREAKABLE_RULE_SETTINGS } from './table.ts'
 
 /** A deliberate deviation from Raft that the user can enable to see which guarantee breaks. */
 export interface UnsafeRaftVariant {
