@@ -44,7 +44,7 @@ test('a what-if crash can be added, moved, applied and undone without affecting 
     .nth(id - 1)
     .click()
   await page.keyboard.press('x')
-  await expect(side(page, 'What if')).toContainText(`At 500.0 ms, S${id} crashes`)
+  await expect(side(page, 'What if')).toContainText(`At 500.0 ms: S${id} crashes`)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(`What if S${id} crashes?`)
   expect(await labels(page, 'Original')).toEqual(before)
 
@@ -58,9 +58,9 @@ test('a what-if crash can be added, moved, applied and undone without affecting 
   await page.keyboard.press('Space')
 
   await page.getByRole('button', { name: 'Timeline' }).click()
-  const handle = page.getByRole('slider', { name: `When S${id} crashes` })
+  const handle = page.getByRole('slider', { name: `Intervention time: S${id} crashes` })
   await handle.press('Shift+ArrowLeft')
-  await expect(side(page, 'What if')).toContainText(`At 490.0 ms, S${id} crashes`)
+  await expect(side(page, 'What if')).toContainText(`At 490.0 ms: S${id} crashes`)
 
   // The handle can also be dragged in presentation mode.
   await page.keyboard.press('p')
@@ -69,9 +69,9 @@ test('a what-if crash can be added, moved, applied and undone without affecting 
   await page.mouse.down()
   await page.mouse.move(0, 0)
   await page.mouse.up()
-  await expect(side(page, 'What if')).toContainText(`At 0.0 ms, S${id} crashes`)
+  await expect(side(page, 'What if')).toContainText(`At 0.0 ms: S${id} crashes`)
   await page.keyboard.press('Control+z')
-  await expect(side(page, 'What if')).toContainText(`At 490.0 ms, S${id} crashes`)
+  await expect(side(page, 'What if')).toContainText(`At 490.0 ms: S${id} crashes`)
   await page.keyboard.press('p')
 
   await page.getByRole('button', { name: 'Keep “What if”' }).click()
@@ -186,12 +186,12 @@ test('a reload preserves the comparison and its undo history', async ({ page }) 
     .nth(id - 1)
     .click()
   await page.keyboard.press('x')
-  await expect(side(page, 'What if')).toContainText(`At 500.0 ms, S${id} crashes`)
+  await expect(side(page, 'What if')).toContainText(`At 500.0 ms: S${id} crashes`)
   await page.keyboard.press('Shift+ArrowRight')
   const before = await labels(page, 'What if')
 
   await page.reload()
-  await expect(side(page, 'What if')).toContainText(`At 500.0 ms, S${id} crashes`)
+  await expect(side(page, 'What if')).toContainText(`At 500.0 ms: S${id} crashes`)
   await expect.poll(() => labels(page, 'What if')).toEqual(before)
   await page.keyboard.press('Control+z')
   await expect(side(page, 'What if')).not.toContainText('crashes')
@@ -210,7 +210,7 @@ test('a lesson resumes at the same step after a comparison or a question', async
   await page.getByRole('button', { name: 'What if…' }).click()
   await servers(page, 'What if').first().click()
   await page.keyboard.press('x')
-  await expect(side(page, 'What if')).toContainText('ms, S1 crashes')
+  await expect(side(page, 'What if')).toContainText('ms: S1 crashes')
   await page.getByRole('button', { name: 'Leave comparison' }).click()
   await expect(stepPanel.locator('.step-text')).toHaveText(text ?? '')
 

@@ -132,5 +132,5 @@ test('typed text survives a reload, and a step can ask a what-if question', asyn
   await page.keyboard.press('Escape')
   await tourBar(page).getByRole('button', { name: 'Compare runs' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('What if S1 is isolated?')
-  await expect(page.getByRole('region', { name: 'What if', exact: true })).toContainText('ms, S1 is isolated')
+  await expect(page.getByRole('region', { name: 'What if', exact: true })).toContainText('ms: S1 is isolated')
 })

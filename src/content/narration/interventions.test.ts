@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Unbranded } from '../../core/raft/testing/server-test-bench.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
-import { describeIntervention, formatInterventionLabel } from './interventions.ts'
+import { describeIntervention, formatInterventionLabel, formatInterventionQuestion } from './interventions.ts'
 
 const message = { from: 1, to: 2, n: 7, copy: 0 }
 
@@ -50,11 +50,19 @@ it.each<[Unbranded<Intervention>, string]>([
   [{ kind: 'RestartWithout', server: 4, loses: 'disk' }, 'S4 restarts with an empty disk'],
   [{ kind: 'Transfer', server: 4, to: 2 }, 'S4 transfers leadership to S2'],
   [{ kind: 'SetDisk', server: 4, latency: 20_000 }, 'S4’s disk takes 20.0 ms per write'],
-  [{ kind: 'ChangeMembers', add: [6], remove: [1] }, 'C1 asks to add S6, remove S1'],
-  [{ kind: 'Partition', groups: [[1, 2]] }, 'the network splits: S1, S2 | all others'],
-  [{ kind: 'Mend', from: 1, to: 2 }, 'the link S1→S2 is repaired'],
-  [{ kind: 'Deliver', message }, 'a message on the link S1→S2 is delivered'],
-  [{ kind: 'SetLink', from: 1, to: 2, settings: null }, 'the link S1→S2 reverts to the cluster’s settings'],
+  [{ kind: 'ChangeMembers', add: [6], remove: [1] }, 'C1 requests a membership change: add S6, remove S1'],
+  [{ kind: 'Partition', groups: [[1, 2]] }, 'The network splits: S1, S2 | all others'],
+  [{ kind: 'Mend', from: 1, to: 2 }, 'The link S1→S2 is repaired'],
+  [{ kind: 'Deliver', message }, 'A message on the link S1→S2 is delivered'],
+  [{ kind: 'SetLink', from: 1, to: 2, settings: null }, 'The link S1→S2 reverts to the cluster’s settings'],
 ])('describes %j in the present tense', (act, text) => {
   expect(describeIntervention(act as Intervention)).toBe(text)
+})
+
+it.each<[Unbranded<Intervention>, string]>([
+  [{ kind: 'Isolate', server: 4 }, 'What if S4 is isolated?'],
+  [{ kind: 'Drop', message }, 'What if a message on the link S1→S2 is dropped?'],
+  [{ kind: 'Cut', from: 1, to: 2 }, 'The link S1→S2 is cut. What happens next?'],
+])('asks about %j', (act, text) => {
+  expect(formatInterventionQuestion(act as Intervention)).toBe(text)
 })

@@ -18,8 +18,33 @@ export function formatInterventionLabel(intervention: Intervention): string {
   return text.length <= MAX_LABEL_LENGTH ? text : `${text.slice(0, MAX_LABEL_LENGTH - 1)}…`
 }
 
-/** Describes an intervention as a present-tense clause, such as `S4 crashes`. */
+/** Describes an intervention in a present-tense sentence without the final period, such as `S4 crashes`. */
 export const describeIntervention = (intervention: Intervention): string => textsFor(intervention)[1]
+
+/**
+ * Asks about an intervention's effect. The ones that menus offer as a what-if have a question of their own, such as
+ * `What if S4 crashes?` Any other is stated first.
+ */
+export function formatInterventionQuestion(intervention: Intervention): string {
+  switch (intervention.kind) {
+    case 'Crash':
+      return t('What if {server} crashes?', named(intervention.server))
+    case 'Restart':
+      return t('What if {server} restarts?', named(intervention.server))
+    case 'Pause':
+      return t('What if {server} is paused?', named(intervention.server))
+    case 'TimeOut':
+      return t('What if {server} times out?', named(intervention.server))
+    case 'Isolate':
+      return t('What if {server} is isolated?', named(intervention.server))
+    case 'Drop':
+      return t('What if a message on the link {link} is dropped?', onLink(intervention.message))
+    case 'Heal':
+      return t('What if the network heals?')
+    default:
+      return t('{intervention}. What happens next?', { intervention: describeIntervention(intervention) })
+  }
+}
 
 const textsFor = (intervention: Intervention): InterventionTexts =>
   (FORMATTERS[intervention.kind] as (intervention: Intervention) => InterventionTexts)(intervention)
@@ -103,19 +128,19 @@ const FORMATTERS: {
   PromoteLearner: (command) => [formatCommandAsInLog(command), describeMembershipRequest(command)],
   ForceConfiguration: ({ survivors }) => [
     t('Forced: {servers}', { servers: survivors.map(formatNodeName).join(' ') }),
-    t('an operator forces a configuration of only {servers}', { servers: formatNodeList(survivors) }),
+    t('An operator forces a configuration of only {servers}', { servers: formatNodeList(survivors) }),
   ],
   Partition: ({ groups }) => [
     t('Partition'),
     // Unlisted servers form an implicit extra group, whose members are not known until the partition happens.
     groups.length < 2
-      ? t('the network splits: {groups} | all others', { groups: formatPartitionGroups(groups) })
-      : t('the network splits: {groups}', { groups: formatPartitionGroups(groups) }),
+      ? t('The network splits: {groups} | all others', { groups: formatPartitionGroups(groups) })
+      : t('The network splits: {groups}', { groups: formatPartitionGroups(groups) }),
   ],
   Isolate: ({ server }) => [t('{server} isolated', named(server)), t('{server} is isolated', named(server))],
-  Cut: (link) => [t('{link} cut', onLink(link)), t('the link {link} is cut', onLink(link))],
-  Mend: (link) => [t('{link} repaired', onLink(link)), t('the link {link} is repaired', onLink(link))],
-  Heal: () => [t('Healed'), t('the network heals')],
+  Cut: (link) => [t('{link} cut', onLink(link)), t('The link {link} is cut', onLink(link))],
+  Mend: (link) => [t('{link} repaired', onLink(link)), t('The link {link} is repaired', onLink(link))],
+  Heal: () => [t('Healed'), t('The network heals')],
   Command: ({ command }) => [
     formatCommandAsInLog(command),
     t('C1 sends {command}', { command: formatCommandAsInLog(command) }),
@@ -126,36 +151,36 @@ const FORMATTERS: {
   ],
   Drop: ({ message }) => [
     t('{link} dropped', onLink(message)),
-    t('a message on the link {link} is dropped', onLink(message)),
+    t('A message on the link {link} is dropped', onLink(message)),
   ],
   Delay: ({ message }) => [
     t('{link} delayed', onLink(message)),
-    t('a message on the link {link} is delayed', onLink(message)),
+    t('A message on the link {link} is delayed', onLink(message)),
   ],
   Duplicate: ({ message }) => [
     t('{link} duplicated', onLink(message)),
-    t('a message on the link {link} is duplicated', onLink(message)),
+    t('A message on the link {link} is duplicated', onLink(message)),
   ],
   Deliver: ({ message }) => [
     t('{link} delivered', onLink(message)),
-    t('a message on the link {link} is delivered', onLink(message)),
+    t('A message on the link {link} is delivered', onLink(message)),
   ],
   Change: ({ settings }) => [
     settingsLabel(settings),
-    t('the settings change: {settings}', { settings: describeSettingsChange(settings) }),
+    t('The settings change: {settings}', { settings: describeSettingsChange(settings) }),
   ],
   SetLink: (change) => [
     t('{link} settings', onLink(change)),
     change.settings === null
-      ? t('the link {link} reverts to the cluster’s settings', onLink(change))
-      : t('the link {link} gets its own settings', onLink(change)),
+      ? t('The link {link} reverts to the cluster’s settings', onLink(change))
+      : t('The link {link} gets its own settings', onLink(change)),
   ],
   SetSites: ({ sites }) =>
     sites.length === 0
-      ? [t('Sites removed'), t('the sites are removed')]
+      ? [t('Sites removed'), t('The sites are removed')]
       : [
           t('Sites set up'),
-          t('the servers are placed in {sites}', {
+          t('The servers are placed in {sites}', {
             sites: formatList(sites.map(({ name }) => translateStoredName(name))),
           }),
         ],
@@ -168,8 +193,8 @@ const FORMATTERS: {
     return [
       t('Latency {latency}', { latency }),
       site === other
-        ? t('the latency within {site} changes to {latency}', { site: translateStoredName(site), latency })
-        : t('the latency between {site} and {other} changes to {latency}', {
+        ? t('The latency within {site} changes to {latency}', { site: translateStoredName(site), latency })
+        : t('The latency between {site} and {other} changes to {latency}', {
             site: translateStoredName(site),
             other: translateStoredName(other),
             latency,
@@ -178,11 +203,11 @@ const FORMATTERS: {
   },
   CrashSite: ({ site }) => [
     t('{site} crashed', { site: translateStoredName(site) }),
-    t('every server in {site} crashes', { site: translateStoredName(site) }),
+    t('Every server in {site} crashes', { site: translateStoredName(site) }),
   ],
   RestartSite: ({ site }) => [
     t('{site} restarted', { site: translateStoredName(site) }),
-    t('the crashed servers in {site} restart', { site: translateStoredName(site) }),
+    t('The crashed servers in {site} restart', { site: translateStoredName(site) }),
   ],
   DisconnectSite: ({ site }) => [
     t('{site} disconnected', { site: translateStoredName(site) }),
@@ -201,7 +226,7 @@ const onLink = ({ from, to }: { readonly from: number; readonly to: number }) =>
 })
 
 const describeMembershipRequest = (command: Parameters<typeof formatCommandAsInLog>[0]): string =>
-  t('C1 asks to {command}', { command: formatCommandAsInLog(command) })
+  t('C1 requests a membership change: {command}', { command: formatCommandAsInLog(command) })
 
 function placementTexts(client: string, place: ClientPlace | null): InterventionTexts {
   if (place === null)

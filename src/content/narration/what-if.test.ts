@@ -97,7 +97,7 @@ test('falls back to the most significant minor difference', () => {
 test('phrases a change as a question and as a description', () => {
   const added = [{ at: millis(300), skip: 0, act: { kind: 'Crash', server: S1 } as const }]
   expect(formatWhatIfQuestion({ ...none, added })).toBe('What if S1 crashes?')
-  expect(describeWhatIfChanges({ ...none, added })).toBe('At 300.0 ms, S1 crashes')
+  expect(describeWhatIfChanges({ ...none, added })).toBe('At 300.0 ms: S1 crashes')
   expect(formatWhatIfQuestion({ ...none, settings: { preVote: true } })).toBe('What if PreVote is on?')
   expect(describeWhatIfChanges({ ...none, settings: { preVote: true } })).toBe('From the start: PreVote on')
   const switched = [

@@ -6,7 +6,7 @@ import { t, tInContext } from '../../core/i18n/translate.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import { describeIntervention } from './interventions.ts'
+import { describeIntervention, formatInterventionQuestion } from './interventions.ts'
 import { describeDuration } from './sentence.ts'
 import { describeSettingsChange } from './settings.ts'
 
@@ -262,7 +262,7 @@ export function formatWhatIfQuestion({ added, settings }: WhatIfChangeSet): stri
   if (intervention === undefined) return t('What if…?')
   return intervention.kind === 'Change'
     ? formatSettingsQuestion(intervention.settings)
-    : t('What if {intervention}?', { intervention: describeIntervention(intervention) })
+    : formatInterventionQuestion(intervention)
 }
 
 function formatSettingsQuestion(settings: Partial<Settings>): string {
@@ -284,13 +284,13 @@ export const describeSettingsBeforeWhatIf = (original: Partial<Settings>): strin
   Object.keys(original).length === 0 ? '' : describeSettingsChange(original)
 
 /**
- * Lists how a what-if scenario differs from the original: `At 300.0 ms, S1 crashes`, or `3 changes` if more
+ * Lists how a what-if scenario differs from the original: `At 300.0 ms: S1 crashes`, or `3 changes` if more
  * than two.
  */
 export function describeWhatIfChanges({ added, left, settings }: WhatIfChangeSet): string {
   const describeItem = ({ at, act }: ScriptItem) => ({
     time: describeDuration(at),
-    intervention: describeIntervention(act),
+    event: describeIntervention(act),
   })
   const all = [
     ...(Object.keys(settings).length === 0
@@ -302,9 +302,9 @@ export function describeWhatIfChanges({ added, left, settings }: WhatIfChangeSet
             time: describeDuration(item.at),
             settings: describeSettingsChange(item.act.settings),
           })
-        : t('At {time}, {intervention}', describeItem(item)),
+        : t('At {time}: {event}', describeItem(item)),
     ),
-    ...left.map((item) => t('Removed: at {time}, {intervention}', describeItem(item))),
+    ...left.map((item) => t('Removed (was at {time}): {event}', describeItem(item))),
   ]
   return all.length > 2 ? t('{count} changes', { count: all.length }) : all.join(' · ')
 }

@@ -1,6 +1,6 @@
 import { Check, Plus, X } from 'lucide-react'
 import { currentLeader } from '../../analysis/queries/cluster.ts'
-import { describeIntervention } from '../../content/narration/interventions.ts'
+import { describeIntervention, formatInterventionQuestion } from '../../content/narration/interventions.ts'
 import { formatMessageTitle } from '../../content/narration/messages.ts'
 import { formatNodeName, type Micros, millis, serverId } from '../../core/base/ids.ts'
 import { t } from '../../core/i18n/translate.ts'
@@ -224,7 +224,8 @@ function WhatIfFields({ at, question, change }: WhatIfFieldsProps) {
     change({
       ...question,
       act: next,
-      text: question.text === defaultQuestionText(act) ? defaultQuestionText(next) : question.text,
+      text:
+        question.text === formatInterventionQuestion(act) ? formatInterventionQuestion(next) : question.text,
     })
   const duration = (until - at) as Micros
   return (
@@ -283,15 +284,12 @@ function defaultWhatIfQuestion(run: Run, at: Micros): WhatIfStepQuestion | null 
   const act: Intervention = { kind: 'Crash', server: server.id }
   return {
     kind: 'what if',
-    text: defaultQuestionText(act),
+    text: formatInterventionQuestion(act),
     act,
     until: (at + millis(500)) as Micros,
     reply: '',
   }
 }
-
-const defaultQuestionText = (act: Intervention): string =>
-  t('What if {intervention}?', { intervention: describeIntervention(act) })
 
 interface InterventionGroup {
   readonly name: string

@@ -86,7 +86,7 @@ export function useComparedRunOutcomeText(side: 0 | 1): readonly [string, string
 interface DiffDescription {
   /** The change phrased as a question, such as "What if S1 crashes?" */
   readonly question: string
-  /** The what-if change as a statement, such as "At 300.0 ms, S1 crashes". Empty if nothing has changed. */
+  /** The what-if change as a statement, such as "At 300.0 ms: S1 crashes". Empty if nothing has changed. */
   readonly text: string
   /** The original values of the changed settings, such as "PreVote off". */
   readonly originalText: string

@@ -121,7 +121,7 @@ function Handle({ item }: { item: ScriptItem }) {
       data-at={item.at}
       role="slider"
       tabIndex={0}
-      aria-label={t('When {intervention}', { intervention: describeIntervention(item.act) })}
+      aria-label={t('Intervention time: {intervention}', { intervention: describeIntervention(item.act) })}
       aria-valuemin={0}
       aria-valuenow={item.at / 1000}
       aria-valuetext={`${formatMillisWithoutUnit(item.at)} ms`}

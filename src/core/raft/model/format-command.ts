@@ -89,7 +89,7 @@ export function formatCommandResult(command: ClientCommand, result: CommandResul
     case 'SessionExpired':
       return t('not done, the session has expired')
     case 'ChangeRefused':
-      return t('not done, {reason}', { reason: describeMembershipRefusal(result.why) })
+      return describeMembershipRefusal(result.why)
     default:
       return unreachable(result)
   }
@@ -97,23 +97,23 @@ export function formatCommandResult(command: ClientCommand, result: CommandResul
 
 type MembershipRefusalReason = (CommandResult & { kind: 'ChangeRefused' })['why']
 
-/** Returns a lowercase clause that explains why a membership change was refused. */
+/** Formats the result of a refused membership change, such as `not done, no member would be left`. */
 export function describeMembershipRefusal(reason: MembershipRefusalReason): string {
   switch (reason) {
     case 'NotOneAtATime':
-      return t('only one server may join or leave at a time')
+      return t('not done, only one server may join or leave at a time')
     case 'NobodyLeft':
-      return t('no member would be left')
+      return t('not done, no member would be left')
     case 'AlreadyVoter':
-      return t('the server is already a voter')
+      return t('not done, the server is already a voter')
     case 'NotALearner':
-      return t('the server is not a learner')
+      return t('not done, the server is not a learner')
     case 'LearnerUnresponsive':
-      return t('the learner has not replied recently')
+      return t('not done, the learner has not replied recently')
     case 'LearnerBehind':
-      return t('the learner’s log is too far behind')
+      return t('not done, the learner’s log is too far behind')
     case 'NotCaughtUp':
-      return t('the new servers did not catch up')
+      return t('not done, the new servers did not catch up')
     default:
       return unreachable(reason)
   }

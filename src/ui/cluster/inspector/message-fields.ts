@@ -187,7 +187,7 @@ function describeResult({ result, leader, from }: ClientReply): string {
     case 'SessionExpired':
       return t('not done: the session has expired')
     case 'ChangeRefused':
-      return t('not done: {reason}', { reason: describeMembershipRefusal(result.why) })
+      return describeMembershipRefusal(result.why)
     case 'Mismatch':
       return result.value === null
         ? t('not done: no such key')
