@@ -1,13 +1,26 @@
 import { Search } from 'lucide-react'
 import { useState } from 'react'
-import { searchCourse } from '../../content/lessons/course/search.ts'
+import { searchCourse, searchScenarioLibrary } from '../../content/lessons/course/search.ts'
 import { t } from '../../core/i18n/translate.ts'
-import { lessonUrlFragment } from '../../services/routing/routes.ts'
+import { lessonUrlFragment, scenarioUrlFragment } from '../../services/routing/routes.ts'
 
-/** A search field for the lessons, with results that link to the matching steps. */
+/** A search field for the lessons, with results that link to the matching steps, and to related library scenarios. */
 export function CourseSearch() {
   const [query, setQuery] = useState('')
-  const results = query.trim() === '' ? null : searchCourse(query)
+  const lessons = query.trim() === '' ? null : searchCourse(query)
+  const scenarios = searchScenarioLibrary(query)
+  const results = [
+    ...(lessons ?? []).map(({ lesson, step, text }) => ({
+      href: lessonUrlFragment(lesson.id, step),
+      title: lesson.title,
+      text,
+    })),
+    ...scenarios.map(({ id, title, description }) => ({
+      href: scenarioUrlFragment(id),
+      title,
+      text: description,
+    })),
+  ]
   return (
     <>
       <label className="learn-search">
@@ -20,16 +33,19 @@ export function CourseSearch() {
           onChange={(event) => setQuery(event.target.value)}
         />
       </label>
-      <p className={results?.length === 0 ? 'learn-about' : 'visually-hidden'} role="status">
-        {results?.length === 0 && t('No lesson matches your search. Try fewer words.')}
-        {results !== null && results.length > 0 && t('Matching lessons: {count}', { count: results.length })}
+      <p className={lessons?.length === 0 ? 'learn-about' : 'visually-hidden'} role="status">
+        {lessons?.length === 0 &&
+          (scenarios.length === 0
+            ? t('No lesson matches your search. Try fewer words.')
+            : t('No lesson matches your search, but the library has related scenarios.'))}
+        {lessons !== null && lessons.length > 0 && t('Matching lessons: {count}', { count: lessons.length })}
       </p>
-      {results !== null && results.length > 0 && (
+      {results.length > 0 && (
         <ul className="learn-answers" aria-label={t('Search results')}>
-          {results.map(({ lesson, step, text }) => (
-            <li key={lesson.id}>
-              <a href={lessonUrlFragment(lesson.id, step)}>
-                {lesson.title} <span>{text}</span>
+          {results.map(({ href, title, text }) => (
+            <li key={href}>
+              <a href={href}>
+                {title} <span>{text}</span>
               </a>
             </li>
           ))}

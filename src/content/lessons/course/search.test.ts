@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { importInChinese } from '../../locales/testing/chinese.ts'
 import { RAFT_FAQ } from '../faq.ts'
 import { COURSE_LESSONS } from './course.ts'
-import { searchCourse } from './search.ts'
+import { searchCourse, searchScenarioLibrary } from './search.ts'
 
 const chinese = await importInChinese(async () => ({
   ...(await import('../faq.ts')),
@@ -27,7 +27,37 @@ test.for([
   ['snapsh', 'log-too-long'],
   ['snapshott', 'log-too-long'],
   ['cloudflare', 'partial-connectivity'],
+  ['Paxos', 'replicated-state-machine'],
+  ['Raft vs Paxos', 'replicated-state-machine'],
+  ['difference between Raft and Paxos', 'replicated-state-machine'],
+  ['Figure 9', 'which-can-win'],
+  ['5.4.3', 'which-can-win'],
+  ['safety proof', 'which-can-win'],
+  ['votedFor', 'what-must-be-on-disk'],
+  ['learner', 'new-empty-server'],
+  ['ReadIndex', 'may-the-leader-answer-alone'],
+  ['dirty read', 'may-the-leader-answer-alone'],
+  ['Byzantine', 'failure-model'],
+  ['log matching', 'could-these-logs-occur'],
+  ['randomized timeout', 'two-ask-at-once'],
+  ['idempotence', 'carried-out-twice'],
+  ['broadcastTime', 'timeout-too-short'],
+  ['rollback', 'whose-log-is-right'],
+  ['even number', 'more-than-half-down'],
 ] as const)('"%s" finds the lesson %s', ([query, lesson]) => expect(findLessons(query)).toContain(lesson))
+
+test.for([
+  ['leadership transfer', 'maintenance-transfer'],
+  ['TimeoutNow', 'maintenance-transfer'],
+  ['pipelining', 'pipeline-open'],
+] as const)('"%s" finds the library scenario %s', ([query, scenario]) =>
+  expect(searchScenarioLibrary(query).map(({ id }) => id)).toContain(scenario),
+)
+
+test('a lesson that mentions a subject in passing does not hide the scenarios about it', () => {
+  expect(findLessons('batching')).not.toEqual([])
+  expect(searchScenarioLibrary('batching')[0]?.chapter).toBe('Performance')
+})
 
 test('a figure is found by its whole number only', () => {
   expect(findLessons('Figure 2').length).toBeGreaterThan(0)
@@ -71,8 +101,28 @@ describe('in Chinese', () => {
     ['split brain', 'two-leaders'],
     ['AppendEntries', 'append-entries'],
     ['AppendEntries消息', 'append-entries'],
+    ['Raft 和 Paxos 的区别', 'replicated-state-machine'],
+    ['图 9', 'which-can-win'],
+    ['安全性证明', 'which-can-win'],
+    ['选主', 'who-decides-who-leads'],
+    ['日志同步', 'append-entries'],
+    ['一致性算法', 'raft-in-three-minutes'],
+    ['线性一致性', 'may-the-leader-answer-alone'],
+    ['拜占庭', 'failure-model'],
+    ['幂等', 'carried-out-twice'],
+    ['扩容', 'new-empty-server'],
+    ['回滚', 'whose-log-is-right'],
+    ['偶数', 'more-than-half-down'],
   ] as const)('"%s" finds the lesson %s among the first', ([query, lesson]) =>
     expect(find(query).slice(0, 5)).toContain(lesson),
+  )
+
+  test.for([
+    ['领导权转移', 'maintenance-transfer'],
+    ['leadership transfer', 'maintenance-transfer'],
+    ['流水线', 'pipeline-open'],
+  ] as const)('"%s" finds the library scenario %s', ([query, scenario]) =>
+    expect(chinese.searchScenarioLibrary(query).map(({ id }) => id)).toContain(scenario),
   )
 
   test('a figure is found by its whole number only', () => {

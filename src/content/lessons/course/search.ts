@@ -1,7 +1,9 @@
 import MiniSearch from 'minisearch'
 import { msg, t } from '../../../core/i18n/translate.ts'
 import type { RuleId } from '../../../core/raft/model/rules.ts'
+import { getSettingDefinition } from '../../../core/scenario/settings/table.ts'
 import { RULE_TEXT } from '../../algorithm/rule-text.ts'
+import { type LibraryEntry, SCENARIO_LIBRARY } from '../../library/library.ts'
 import { GLOSSARY } from '../../narration/glossary.ts'
 import { createTermPattern, listSearchTerms, UNSPACED_CHARACTER } from '../../narration/terms.ts'
 import { FIGURE_CITATION } from '../../narration/tour-markup.ts'
@@ -34,13 +36,16 @@ const SYNONYMS: readonly (readonly string[])[] = [
   msg('exactly once, deduplication, idempotent'),
   msg('no-op, noop'),
   msg('PreVote, pre-vote'),
+  msg('leadership transfer, handing over leadership, transfer leader, handoff'),
+  msg('batching, batch, batches'),
+  msg('pipelining, pipeline'),
 ].map(listSearchTerms)
 
 /** Words of a typed question that say nothing about its subject. */
 const STOP_WORDS = new Set(
   listSearchTerms(
     msg(
-      'a, an, and, are, can, do, does, happens, how, i, if, in, is, it, of, on, section, the, to, what, when, why',
+      'a, an, and, are, can, do, does, happens, how, i, if, in, is, it, of, on, section, the, to, what, when, why, between, difference, versus, vs',
     ),
   ),
 )
@@ -50,19 +55,41 @@ const STOP_WORDS = new Set(
  * A word may be incomplete or slightly misspelled. Returns one result per lesson, best first.
  */
 export function searchCourse(query: string): CourseSearchResult[] {
+  const found = findDocuments(query).filter((document) => 'lesson' in document)
+  return found.filter((result, i) => found.findIndex(({ lesson }) => lesson === result.lesson) === i)
+}
+
+/**
+ * Returns the library scenarios that match `query` better than any lesson does, best first. The library covers subjects
+ * that have no lesson, such as leadership transfer.
+ */
+export function searchScenarioLibrary(query: string): LibraryEntry[] {
+  const entries: LibraryEntry[] = []
+  for (const document of findDocuments(query)) {
+    if ('lesson' in document) break
+    entries.push(document.entry)
+  }
+  return entries
+}
+
+type SearchDocument = { readonly heading: string; readonly text: string } & (
+  | CourseSearchResult
+  | { readonly entry: LibraryEntry }
+)
+
+function findDocuments(query: string): SearchDocument[] {
   index ??= buildIndex()
   const { documents, engine } = index
   const exact = engine.search(query)
   const hits =
     exact.length > 0 ? exact : engine.search(query, { fuzzy: (word) => (/\d/.test(word) ? false : 0.2) })
-  const found = hits.map(({ id }) => documents[id] as CourseSearchResult)
-  return found.filter((result, i) => found.findIndex(({ lesson }) => lesson === result.lesson) === i)
+  return hits.map(({ id }) => documents[id] as SearchDocument)
 }
 
 let index: ReturnType<typeof buildIndex> | undefined
 
 function buildIndex() {
-  const documents = COURSE_LESSONS.flatMap(listDocuments)
+  const documents = [...COURSE_LESSONS.flatMap(listDocuments), ...SCENARIO_LIBRARY.map(toLibraryDocument)]
   const groups = [...SYNONYMS, ...GLOSSARY.map(({ forms }) => forms)]
   const knownWords = createTermPattern([...groups.flat(), ...STOP_WORDS])
   const engine = new MiniSearch({
@@ -76,7 +103,7 @@ function buildIndex() {
       prefix: (word) => !/^(figure|section|s)?\d+$/.test(word),
       boost: { heading: 4, synonyms: 0.4 },
       // An outage uses terms that the course explains.
-      boostDocument: (id) => (documents[id]?.lesson.chapter === 'Outages' ? 0.4 : 1),
+      boostDocument: (id) => (isOutage(documents[id] as SearchDocument) ? 0.4 : 1),
     },
   })
   const phrases = groups.map((group) => group.map(toPhrase))
@@ -88,7 +115,20 @@ function buildIndex() {
   return { documents, engine }
 }
 
-function listDocuments(lesson: Lesson): (CourseSearchResult & { readonly heading: string })[] {
+const isOutage = (document: SearchDocument): boolean =>
+  'lesson' in document && document.lesson.chapter === 'Outages'
+
+const toLibraryDocument = (entry: LibraryEntry): SearchDocument => ({
+  entry,
+  heading: [
+    entry.title,
+    t(entry.chapter),
+    ...(entry.variantGroup?.settings ?? []).map((key) => getSettingDefinition(key).label),
+  ].join(' '),
+  text: entry.description,
+})
+
+function listDocuments(lesson: Lesson): SearchDocument[] {
   const { id, title, description, chapter, keywords = [], sources = [], recap = [], scenes } = lesson
   const names = [title, t(chapter ?? ''), ...keywords, ...sources.map(({ publisher }) => publisher)]
   return [

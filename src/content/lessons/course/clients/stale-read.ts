@@ -28,7 +28,7 @@ export const staleReadLesson: Lesson = {
   misconception: t('The leader always has the latest data.'),
   keywords: listSearchTerms(
     msg(
-      'linearizable, strong consistency, read-only queries, read index, leader lease, clock drift, clock skew',
+      'linearizable, strong consistency, read-only queries, read index, leader lease, clock drift, clock skew, dirty read',
     ),
   ),
   recap: [

@@ -125,6 +125,8 @@ export const majorityDownLesson: Lesson = {
     ),
     t('Without a quorum, the cluster stops making progress but loses no committed entries.'),
   ],
-  keywords: listSearchTerms(msg('quorum loss, fault tolerance, 2f+1, odd number, cluster size, unavailable')),
+  keywords: listSearchTerms(
+    msg('quorum loss, fault tolerance, 2f+1, odd number, cluster size, unavailable, even number'),
+  ),
   experiment: 'cluster-size',
 }

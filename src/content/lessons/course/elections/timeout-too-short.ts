@@ -118,7 +118,9 @@ export const timeoutTooShortLesson: Lesson = {
     t('Bad timing can hurt availability, but never safety.'),
   ],
   keywords: listSearchTerms(
-    msg('Figure 2, Figure 16, timing requirement, MTBF, round trip, RTT, tuning, election storm'),
+    msg(
+      'Figure 2, Figure 16, timing requirement, MTBF, round trip, RTT, tuning, election storm, broadcastTime',
+    ),
   ),
   experiment: 'figure-16',
 }

@@ -139,6 +139,13 @@ export const replicatedStateMachineLesson: Lesson = {
           claims: { leaders: [2], down: [1], data: [[2, 'x', '2']] },
         },
       ),
+      createLessonStep(
+        791,
+        t(
+          '**Multi-Paxos**, an older algorithm, solves the same problem and tolerates the same failures. Raft was designed to be easier to understand: its log entries flow only from the leader, and its logs have no gaps.',
+        ),
+        { shows: ['logs'], claims: { leaders: [2] } },
+      ),
     ),
   ],
   recap: [

@@ -157,7 +157,7 @@ export const logRepairLesson: Lesson = {
   ],
   keywords: listSearchTerms(
     msg(
-      'Figure 2, Figure 3, Figure 7, log repair, backtracking, fast backup, truncation, divergent logs, overwrite',
+      'Figure 2, Figure 3, Figure 7, log repair, backtracking, fast backup, truncation, divergent logs, overwrite, rollback',
     ),
   ),
   experiment: 'back-off',
