@@ -80,12 +80,14 @@ test('during playback the rules stay in place under a moving pointer', async ({ 
   const header = panel(page).getByRole('button', { name: 'Leaders', exact: true })
   await expect(decidingRule(page)).toBeVisible()
   await header.hover()
+  // The page keeps the pointer moving, because on a busy machine it would come to rest between two test commands.
+  const movement = await header.evaluate((element) =>
+    window.setInterval(() => element.dispatchEvent(new PointerEvent('pointermove', { bubbles: true })), 100),
+  )
   await expect(panel(page)).toContainText('Updates paused')
   const shown = await panel(page).innerText()
-  await expectStable(page, 1500, async () => {
-    await header.hover()
-    expect(await panel(page).innerText()).toBe(shown)
-  })
+  await expectStable(page, 1500, async () => expect(await panel(page).innerText()).toBe(shown))
+  await page.evaluate((id) => window.clearInterval(id), movement)
   // A resting pointer lets it follow playback again.
   await expect(panel(page)).not.toContainText(/at [\d.]+ ms/.exec(shown)?.[0] ?? '')
 })

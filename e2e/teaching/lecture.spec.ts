@@ -38,7 +38,7 @@ test('a lecture of three lessons and two saved scenarios can be created and pres
   page,
   newIsolatedPage,
 }) => {
-  test.setTimeout(120_000)
+  test.slow()
   await writeTour(page, 'leader-crash', 245, ['S3 leads.', 'Now S3 crashes.'])
   await writeTour(page, 'minority-leader', 200, ['All is well.', 'Now the network splits.'])
 
