@@ -1,5 +1,6 @@
 // Walks through the app's screens in any language, for the pseudo-locale test and for screenshots.
 
+import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { PRACTICE_KINDS } from '../../src/analysis/practice/practice.ts'
 import { COURSE_LESSONS } from '../../src/content/lessons/course/course.ts'
@@ -178,6 +179,9 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
   async course(walker) {
     for (const part of ['', '/outages', '/challenges']) await walker.open(`learn${part}`, `#/learn${part}`)
     await walker.click('Start challenge')
+    await walker.open('course', '#/learn')
+    await walker.page.getByRole('searchbox').fill('PreVote')
+    await walker.visit('search results')
     await walker.open('last step', `#/learn/${LESSON_ID}/${listLessonSteps(LESSON_ID).length}`)
     await walker.click('Finish lesson')
     // One step for each kind of question.
@@ -202,11 +206,23 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
     await walker.open('assignment', hash)
     await walker.page.getByRole('textbox').fill('张三')
     await walker.press('Enter', 'signed in')
+    const [download] = await Promise.all([
+      walker.page.waitForEvent('download'),
+      walker.click('Save result file'),
+    ])
+    const result = await readFile(await download.path())
     await walker.open('grading', hash.replace('assignment', 'grade'))
     await walker.page
       .locator('input[type=file]')
-      .setInputFiles({ name: '1', mimeType: 'application/json', buffer: Buffer.from('{') })
-    await walker.visit('damaged file')
+      .setInputFiles(
+        [Buffer.from('{'), result, result].map((buffer, i) => ({
+          name: `${i}`,
+          mimeType: 'application/json',
+          buffer,
+        })),
+      )
+    await expect(walker.page.getByRole('rowheader', { name: '张三' })).toBeVisible()
+    await walker.visit('scores')
   },
   async 'speaker window'(walker) {
     await walker.open('lesson', `#/learn/${LESSON_ID}/2`)
