@@ -132,7 +132,7 @@ test('exits with 2 for truncated gzip data', () => {
   writeFileSync(join(folder, 'cut'), gzipSync(START.join('\n')).subarray(0, -10))
   const { status, lines } = trace(join(folder, 'cut'))
   expect(status).toBe(2)
-  expect(lines.join()).toContain('cut off')
+  expect(lines.join()).toContain('truncated')
 })
 
 test('--mapping overrides conventions, and an invalid one is explained', () => {

@@ -75,7 +75,7 @@ export function resolveExperiment(definition: ExperimentDefinition): Experiment 
   if (idle !== undefined)
     throw new InvalidExperimentError(
       t(
-        'The series "{label}" sends no commands, but this metric requires them. Turn on steady commands (clientRate).',
+        'The series “{label}” sends no commands, but this metric requires them. Turn on steady commands (clientRate).',
         { label: translateStoredName(idle.label) },
       ),
     )
@@ -94,7 +94,7 @@ function buildSeries(base: Scenario, variation: Variation): ExperimentSeries {
   const { label, servers = base.servers, leader, settings } = variation
   const invalid = (reason: string) =>
     new InvalidExperimentError(
-      joinSentences(t('The series "{label}" is invalid.', { label: translateStoredName(label) }), reason),
+      joinSentences(t('The series “{label}” is invalid.', { label: translateStoredName(label) }), reason),
     )
   if (leader !== undefined && leader > servers)
     throw invalid(

@@ -45,10 +45,10 @@ test.for([
   [{ vary: [{ label: 'a', settings: { lose: 1 } }] }, 'lose'],
   [{ vary: [{ label: 'a', servers: 3, leader: 4 }] }, 'S4 cannot be the leader'],
   [{ vary: [{ label: 'a', settings: [] }] }, 'must be a JSON object'],
-  [{ scenario: crashOf(5, 0), vary: [{ label: 'a', servers: 3 }] }, 'The series "a" is invalid'],
+  [{ scenario: crashOf(5, 0), vary: [{ label: 'a', servers: 3 }] }, 'The series “a” is invalid'],
   [{ scenario: 'nothing' }, 'no built-in scenario named "nothing"'],
   [{ scenario: { seed: 1 } }, 'The scenario is invalid'],
-  [{ scenario: crashOf(1, 20_000_000) }, 'earlier than the last intervention'],
+  [{ scenario: crashOf(1, 20_000_000) }, 'reached before the last intervention'],
   [{ metric: 'commit-latency' }, 'sends no commands'],
 ] as const)('%j is rejected', ([change, message]) => {
   expect(() => parse(change)).toThrow(InvalidExperimentError)

@@ -39,7 +39,7 @@ export class TrialMeasurer {
     const measurement = METRICS[metric].measure(world, limit)
     if (world.events >= events) {
       const problem = t(
-        'This experiment would take too long, because the series "{label}" has too many messages and timers to simulate.',
+        'This experiment would take too long, because the series “{label}” has too many messages and timers to simulate.',
         { label: translateStoredName(variant.label) },
       )
       const advice =

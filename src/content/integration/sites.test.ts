@@ -236,7 +236,7 @@ it('lets Ask test the cluster, even if the client is cut off from the leader', (
   const analysis = analyzeClusterProgress(new SimulationForkPoint(world.setup, world.snapshot()))
   expect(analysis.recoveryPlan?.steps).toEqual([])
   expect(JSON.stringify(explainWhetherClusterCanProgress(analysis))).toContain(
-    'assumes that the client is next to the leader',
+    'assumes that C1 is next to the leader',
   )
 })
 
@@ -259,7 +259,7 @@ describe('timing warnings', () => {
 
   it('name the slowest pair of sites that have servers', () => {
     const tooShort = (text: string) =>
-      expect.stringMatching(new RegExp(`^The latency ${text}.*should be several times longer`))
+      expect.stringMatching(new RegExp(`^The latency ${text}.*should be several times the round-trip time`))
     expect(warnings([THREE_REGIONS])).toContainEqual(tooShort('between Oregon and Ireland is 65 ms'))
     expect(warnings([THREE_REGIONS], 2)).toContainEqual(tooShort('between Virginia and Oregon is 30 ms'))
   })
@@ -285,8 +285,8 @@ const square = [
 ]
 
 it.each<[Act, string]>([
-  [{ kind: 'SetSites', sites: [site('A'), site('A')], latencies: square }, 'Two sites are named "A"'],
-  [{ kind: 'SetSites', sites: [site('A', 1), site('B', 1)], latencies: square }, 'It names S1 twice'],
+  [{ kind: 'SetSites', sites: [site('A'), site('A')], latencies: square }, 'Two sites are named “A”'],
+  [{ kind: 'SetSites', sites: [site('A', 1), site('B', 1)], latencies: square }, 'S1 is listed twice'],
   [{ kind: 'SetSites', sites: [site('A')], latencies: square }, 'one row and one column for each site'],
   [
     {
@@ -299,7 +299,7 @@ it.each<[Act, string]>([
     },
     'between A and B must be the same',
   ],
-  [{ kind: 'CrashSite', site: 'Wets' }, 'There is no site named "Wets"'],
+  [{ kind: 'CrashSite', site: 'Wets' }, 'There is no site named “Wets”'],
   [nextTo(6), 'There is no S6'],
 ])('rejects %j', (act, error) => {
   expect(validateScenario({ ...DEFAULT_SCENARIO, script: [TWO_SITES, at(1, act)] })).toEqual({

@@ -323,7 +323,7 @@ export const singleServerChangeBugExamples = defineExampleScenarioVariants(
       [
         400,
         msg(
-          'S2 is the leader but has committed nothing in its own term, so it **may not change the configuration yet**.',
+          'S2 is the leader but has committed nothing in its own term, so it **must not change the configuration yet**.',
         ),
       ],
       [553, msg('S1 restarts and wins with votes from S4 and S5. Nothing was committed while it was down.')],

@@ -101,20 +101,16 @@ export const logRepairExample = scenarioToLibraryEntry('Log replication', figure
     [
       62,
       msg(
-        'S1 first checks whether each follower has S1’s last entry. S2, S3, S6 and S7 reject the request, because **they lack that entry**.',
+        'S1 starts from its last entry. S2, S3, S6 and S7 reject the request, because **they lack that entry**.',
       ),
       highlightEntry(10, 1),
     ],
-    [
-      91,
-      msg('S1 moves nextIndex back a whole term at a time. For S7, nextIndex is now 4.'),
-      highlightEntry(4, 7),
-    ],
+    [91, msg('S1 backs up a whole term at a time. For S7, nextIndex is now 4.'), highlightEntry(4, 7)],
     [122, msg('S6 and S7 have deleted their conflicting entries and appended S1’s.')],
     [
       175,
       msg(
-        'A new entry from term 8 repairs the logs of S4 and S5 too. It is committed, along with everything before it. §5.3',
+        'A new entry from term 8 repairs S4 and S5 as well. It is committed, along with everything before it. §5.3',
       ),
       highlightEntry(11),
     ],
@@ -280,7 +276,7 @@ export const noOpEntryExamples = defineExampleScenarioVariants(
       [
         339,
         msg(
-          'Three servers have entry 1. It is from an earlier term, so S2 **may not commit it by counting replicas**.',
+          'Three servers have entry 1. It is from an earlier term, so S2 **must not commit it by counting replicas**.',
         ),
         highlightEntry(1, 2, 3, 4, 5),
       ],

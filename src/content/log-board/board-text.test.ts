@@ -49,7 +49,7 @@ test.each([
   ['S1: 1\nS1: 2', 'There are two logs for S1.'],
   ['1\n'.repeat(10), 'There are 10 logs, but a cluster can have at most 9 servers.'],
   ['1 '.repeat(31), 'S1: The log has 31 entries, but the limit is 30.'],
-  ['1 vote S1', 'S1: A vote belongs to a term. Add the term too, such as “term 4”.'],
+  ['1 vote S1', 'S1: Each vote is cast in a term. Add the term too, such as “term 4”.'],
   ['- term 0 vote S1', 'S1: There are no votes in term 0.'],
   ['1 term 1 vote S4', 'S1: After “vote”, enter a server such as S2, or “none”.'],
 ])('rejects %j', (text, sentence) => {

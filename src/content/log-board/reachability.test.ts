@@ -100,7 +100,7 @@ test.each([
   ],
   [
     '1 1 2\n1\n- term 2 vote S2',
-    'S3 cannot have voted for S2 in term 2. Another candidate needed its vote to win. §5.4.1',
+    'S3 cannot have voted for S2 in term 2. Another candidate needed that vote to win. §5.4.1',
   ],
   [
     '1 1 term 2 vote S2\n1 term 2\n1 1 term 2',

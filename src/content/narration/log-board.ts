@@ -199,7 +199,7 @@ function explainContradictedClaim(claim: ContradictedClaim): ExplanationWithCita
         '§5.4.1',
         t('{server} cannot have won the election in term {term}.', { server, term: claim.term }),
         t(
-          'Given the logs, terms and votes shown, {servers} cannot have voted for it, and the remaining servers are not a majority.',
+          'The logs, terms or votes shown rule out a vote from {servers}, and the remaining servers are not a majority.',
           {
             servers: formatList(claim.refusing.map(formatNodeName), 'disjunction'),
           },

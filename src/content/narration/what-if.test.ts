@@ -62,7 +62,7 @@ test.for<readonly [string, Partial<ComparedRunOutcome>]>([
     { last: { server: S2, term: 2 }, leaderLossCause: crashed, leaderlessMicros: 182_400 },
   ],
   [
-    'S2 is leader in term 2, but S1 does not know that.',
+    'S2 is leader in term 2, but S1 does not know it yet.',
     { last: { server: S2, term: 2 }, isOldLeaderUnaware: true },
   ],
   [

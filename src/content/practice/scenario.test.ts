@@ -106,7 +106,7 @@ test('a misjudged server is the one that runs for election, and gets the result 
       expect(server(id).role === 'leader').toBe(wins)
       const votes = 1 + server(id).peers.filter(({ vote }) => vote === 'granted').length
       // A winner stops counting at a majority.
-      expect(conclusion).toContain(wins ? 'It wins' : `It loses with ${votes} of ${cluster.length} votes`)
+      expect(conclusion).toContain(wins ? 'It wins' : `It gets only ${votes} of ${cluster.length} votes`)
     }
   }
 })
@@ -121,7 +121,7 @@ test('explanations name the rule and the values', () => {
         "outcome": "S3 refuses to vote for S2.",
         "reasons": [
           "S3 moves from term 4 to term 5, in which it has not voted yet.",
-          "S2’s log is longer, but it ends in term 2, while S3’s ends in term 4. The log with the later last term is more up-to-date.",
+          "S2’s log is longer, but it ends in term 2, while S3’s ends in term 4. The log that ends in the later term is more up-to-date.",
         ],
         "rule": "Figure 2, RequestVote rule 2: Grant the vote if votedFor is null or candidateId, and the candidate’s log is at least as up-to-date as the receiver’s.",
         "section": "§5.4.1",
@@ -147,11 +147,11 @@ test('explanations name the rule and the values', () => {
       {
         "outcome": "S2, S3 and S4 can win.",
         "reasons": [
-          "S1’s log ends at index 4 in term 2. It loses with 2 of 5 votes (S1 and S5).",
+          "S1’s log ends at index 4 in term 2. It gets only 2 of 5 votes (S1 and S5) and loses.",
           "S2’s log ends at index 5 in term 2. It wins with 3 of 5 votes (S1, S2 and S5).",
           "S3’s log ends at index 3 in term 3. It wins with 4 of 5 votes (S1, S2, S3 and S5).",
           "S4’s log ends at index 6 in term 4. It wins with 5 of 5 votes (S1, S2, S3, S4 and S5).",
-          "S5’s log ends at index 2 in term 1. It loses with 1 of 5 votes (S5).",
+          "S5’s log ends at index 2 in term 1. It gets only 1 of 5 votes (S5) and loses.",
         ],
         "rule": "Figure 2, RequestVote rule 2: A server votes only for a candidate whose log is at least as up-to-date as its own, comparing last terms and then lengths. A candidate needs votes from a majority of the whole cluster, even if some servers are down.",
         "section": "§5.4.1",

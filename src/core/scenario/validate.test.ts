@@ -37,7 +37,7 @@ test.each([
   [{ script: [line(S1, 1e12 + 1)] }, 'Script line 1: at must be a whole number from 0 to 1000000000000.'],
   [
     { script: [line(S1, 2), line(S1, 1)] },
-    'Script line 2: Its time is earlier than that of the previous line.',
+    'Script line 2: This line’s time is earlier than the previous line’s.',
   ],
   [{ script: Array.from({ length: 2001 }, () => line(S1)) }, 'script must have at most 2000 items.'],
   [script({ kind: 'Explode' }), 'Script line 1: act.kind has an unknown value, "Explode".'],
@@ -45,9 +45,9 @@ test.each([
   [script(S1, S1, { kind: 'Crash', server: 7 }), 'Script line 3: There is no S7 in a cluster of 5.'],
   [script({ ...S1, why: 'fun' }), 'Script line 1: act has an unknown field, "why".'],
   [script({ kind: 'Crash' }), 'Script line 1: act.server is missing.'],
-  [script({ kind: 'Cut', from: 2, to: 2 }), 'Script line 1: It names S2 twice.'],
+  [script({ kind: 'Cut', from: 2, to: 2 }), 'Script line 1: S2 is listed twice.'],
   [script({ kind: 'Retry', server: 1, peer: 6 }), 'Script line 1: There is no S6 in a cluster of 5.'],
-  [script({ kind: 'Partition', groups: [[1, 2], [2]] }), 'Script line 1: It names S2 twice.'],
+  [script({ kind: 'Partition', groups: [[1, 2], [2]] }), 'Script line 1: S2 is listed twice.'],
   [script({ kind: 'Partition', groups: [[9]] }), 'Script line 1: There is no S9 in a cluster of 5.'],
   [
     script({ kind: 'SetClock', server: 1, rate: 99 }),
@@ -94,7 +94,7 @@ test.each([
   ],
   [
     initial({}, { log: log(2, 1) }),
-    'Initial state of S2: Entry 2 has term 1, but the entry before it has term 2.',
+    'Initial state of S2: Entry 2 has term 1, which is lower than the previous entry’s term, 2.',
   ],
   [initial({ log: log(0) }), 'Initial log of S1, entry 1: term must be a whole number from 1 to 1000000.'],
   [

@@ -189,7 +189,7 @@ function checkIntervention(intervention: Intervention, servers: number): string 
 function checkSiteLayout({ sites, latencies }: SiteLayout): string | null {
   const names = sites.map(({ name }) => name)
   const duplicate = names.find((name, i) => names.indexOf(name) !== i)
-  if (duplicate !== undefined) return t('Two sites are named "{name}".', { name: duplicate })
+  if (duplicate !== undefined) return t('Two sites are named “{name}”.', { name: duplicate })
   if (latencies.length !== names.length || latencies.some((row) => row.length !== names.length))
     return t('The "latencies" field must have one row and one column for each site ({count} in total).', {
       count: names.length,
@@ -210,7 +210,7 @@ function checkSiteNames(intervention: Intervention, sites: readonly string[]): s
   const unknown = listReferencedSites(intervention).find((site) => !sites.includes(site))
   return unknown === undefined || sites.length === 0
     ? null
-    : t('There is no site named "{name}".', { name: unknown })
+    : t('There is no site named “{name}”.', { name: unknown })
 }
 
 function checkServersExist(named: readonly number[], servers: number): string | null {

@@ -188,7 +188,7 @@ describe('counterexample search', () => {
     expect([selection, slowdown, playing]).toEqual([null, 50, false])
     expect(location.hash).toBe('#w1.abc')
     expect(firstStepText()).toMatch(
-      /^Found after 500 scenarios in .* s\. Minimized from 23 to 5 interventions\. The next steps show how the violation happens\.$/,
+      /^Found after trying 500 scenarios in .* s\. Minimized from 23 to 5 interventions\. The next steps show how the violation happens\.$/,
     )
     expect(worker(0).isTerminated).toBe(true)
   })

@@ -102,7 +102,7 @@ test('jumping visits each time that a rule took effect, in both directions', asy
 test('a search ahead that finds nothing stays in place and says how far it went', async () => {
   const { run, jump } = await openRun()
   expect((await jump('appendEntries.truncate', 1)).frame?.events).toBe(0)
-  expect(uiStore.getState().toast?.text).toMatch(/between now and \d+ ms, where the search stopped/)
+  expect(uiStore.getState().toast?.text).toMatch(/^The search stopped at \d+ ms without finding/)
   run.close()
 })
 

@@ -16,7 +16,7 @@ test('matching hashes give no warning without slow disks, whatever the engine ve
 
 test('a mismatch is reported with its time', async () => {
   expect(await describeLinkReplayMismatch(scenario, 7, 8)).toBe(
-    'This scenario replays differently here: by 1842.6 ms, its history differs from the one that was shared.',
+    'This scenario replays differently here: by 1842.6 ms, the run has diverged from the one that was shared.',
   )
 })
 

@@ -67,7 +67,7 @@ test('warns of a replay mismatch once the linked position is reached', async () 
   await vi.waitFor(async () => {
     await port.respondToAll()
     expect(run.state.getState().replayMismatchWarning).toMatch(
-      /by 120000 ms, its history differs from the one/,
+      /by 120000 ms, the run has diverged from the one/,
     )
   })
   expect(run.player.now).toBe(120_000_000)

@@ -38,5 +38,5 @@ test('subscribers never see a dialog that a comparison forbids', () => {
   openDialog('rules')
   unsubscribe()
   expect([...seen]).toEqual([null, 'rules'])
-  expect(uiStore.getState().toast?.text).toMatch(/^Choose which run to keep/)
+  expect(uiStore.getState().toast?.text).toMatch(/^First choose which run to keep/)
 })

@@ -19,7 +19,7 @@ test('keeps the beginning of truncated gzip data, and says where it ends', async
   const { trace, isWhole } = await read(gzipSync(TEXT).subarray(0, -1000))
   expect(isWhole).toBe(false)
   expect(trace.events.length).toBeGreaterThan(COUNT / 2)
-  expect(trace.unreadable[0]?.why).toContain('cut off')
+  expect(trace.unreadable[0]?.why).toContain('truncated')
   expect([0, 1]).toContain((trace.unreadable[0]?.line ?? 0) - trace.events.length)
 })
 

@@ -115,7 +115,7 @@ function describeCommitSafety(
 ): string {
   if (onMinority)
     return first === last ? t('But only a minority has it.') : t('But only a minority has them.')
-  if (!isCurrentTerm) return t('But counting replicas of an old entry is unsafe.')
+  if (!isCurrentTerm) return t('But counting old-term replicas is unsafe.')
   return first === last
     ? t('Raft guarantees it will never be lost.')
     : t('Raft guarantees they will never be lost.')

@@ -97,7 +97,7 @@ function summarizeNewConfiguration(
       summarizeMembers(configuration, server),
       configuration.next === null
         ? t('The change takes effect at once.')
-        : t('The old and new majorities must both agree.'),
+        : t('Old and new majorities must both agree.'),
     ]
   return [
     added === id

@@ -200,7 +200,7 @@ function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: stri
   if (staleMatchIndex !== undefined && why.kind !== 'StaleTerm')
     return {
       summary: [
-        t('{leader} believes that {server} still has the lost entries.', names),
+        t('{leader} still counts entries that {server} lost.', names),
         t('A new election would fix that.'),
       ],
       statement: tSentence('{server} <b>rejected {leader}’s AppendEntries</b>.', names),

@@ -257,7 +257,7 @@ function describeForcedConfiguration(
   const entries = formatEntryRange(lost.first, lost.last)
   const writes = { writes: formatList(lost.writes.map(describeLostWrite)) }
   return {
-    summary: [headline, t('The cluster lost committed {entries}.', { entries })],
+    summary: [headline, t('Data lost: committed {entries}.', { entries })],
     statement,
     explanation: [
       t('Its log lacks committed {entries}.', { entries }),

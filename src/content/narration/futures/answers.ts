@@ -114,7 +114,7 @@ export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQu
       : recoveryPlan?.steps.some(({ kind }) => kind === 'Command') === true
   const reasons = [
     stored.count * 2 > stored.size
-      ? t('{members} (a majority) {count, plural, one {has} other {have}} it on disk.', copies)
+      ? t('{members} {count, plural, one {has} other {have}} it on disk, which is a majority.', copies)
       : t(
           '{members} {count, plural, one {has} other {have}} it on disk; a quorum requires {needed}.',
           copies,

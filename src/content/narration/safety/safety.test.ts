@@ -49,7 +49,7 @@ const linearizability = (
 })
 
 const cases: readonly (readonly [SafetyViolation, string])[] = [
-  [{ ...where, kind: 'ElectionSafety', term: term(3) }, 'S2 and S4 were both leader in term 3.'],
+  [{ ...where, kind: 'ElectionSafety', term: term(3) }, 'S2 and S4 were both leaders in term 3.'],
   [
     { ...where, kind: 'StateMachineSafety', index: logIndex(5), mine: term(3), theirs: term(4) },
     'At index 5, S2 applied an entry from term 3, but S4 applied one from term 4.',
@@ -83,7 +83,7 @@ const cases: readonly (readonly [SafetyViolation, string])[] = [
       holders: [serverId(1)],
       outside: true,
     },
-    'Of S1, S2 and S3, only S1 stores committed entry 3 from term 2 on disk, which is not a majority.',
+    'Of S1, S2 and S3, only S1 stores committed entry 3 from term 2 on disk. That is not a majority.',
   ],
   [
     {
@@ -95,7 +95,7 @@ const cases: readonly (readonly [SafetyViolation, string])[] = [
       holders: [1, 2].map(serverId),
       outside: false,
     },
-    'Of S1, S2, S3, S4 and S5, only S1 and S2 store committed entry 3 from term 2 on disk, which is not a majority.',
+    'Of S1, S2, S3, S4 and S5, only S1 and S2 store committed entry 3 from term 2 on disk. That is not a majority.',
   ],
   [
     {

@@ -79,7 +79,7 @@ test('the headline of a past event leaves its reason to the technical line', () 
 
 test('an entry stays committed when the only server that knew it crashes', () => {
   const { caption, events } = play(1000, 5, scriptItemAt(135, { kind: 'Crash', server: 1 }))
-  expect(caption).toBe('Entry 1 is committed. No running server knows that it is committed.')
+  expect(caption).toBe('Entry 1 is committed. No running server knows that the entry is committed.')
   expect(events).not.toContain('cannot commit')
 })
 
