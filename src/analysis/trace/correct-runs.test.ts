@@ -31,9 +31,15 @@ function traceOf(plan: FuzzPlan, whole: boolean): readonly TraceOutputLine[] {
 
 const options = { numRuns: RUNS, endOnFailure: true, ...(LONG ? {} : { seed: 1 }) }
 
+const showsReply = ({ reply, type }: TraceOutputLine) => reply !== undefined || `${type}`.endsWith('Reply')
+
 /** Throws with the first problem and the lines leading up to it. */
 function expectNone(lines: readonly TraceOutputLine[], form = 'as it is'): void {
-  const [first] = findTraceProblems(lines, { linesLost: form.endsWith('missing') })
+  const problems = findTraceProblems(lines, { linesLost: form.endsWith('missing') })
+  // If no line shows a reply, the program may just not log replies, so votedFor counts as a vote that was sent.
+  // A vote that an unlogged restart loses then looks like the bug in cases/vote-changes-without-replies.ndjson.
+  const isVoteAmbiguous = form === 'without restarts' && !lines.some(showsReply)
+  const first = problems.find(({ rule }) => !(isVoteAmbiguous && rule === 'VotesOncePerTerm'))
   if (first === undefined) return
   throw new Error(
     [form, first, ...lines.slice(Math.max(0, first.line - 12), first.line)]
@@ -104,6 +110,14 @@ const ONCE_BLAMED = [
   ['an unsent vote that a crash in a later term undoes', 'as it is', -105271502, '1414', crashFuzzPlans],
   ['an unsent vote in a term that is entered twice', 'server by server', 980153742, '618', crashFuzzPlans],
   ['a request that is granted only when it is repeated', 'of a lab', 1824144661, '186', crashFuzzPlans],
+  ['an unsaved snapshot that an unlogged restart loses', 'without restarts', 1008, '21', crashFuzzPlans],
+  ['committed entries that a follower loses unsaved', 'without restarts', 1013, '9', crashFuzzPlans],
+  ['a late vote that follows a request from a later term', 'without restarts', 1023, '8', crashFuzzPlans],
+  ['a lost snapshot that only one line shows', 'without restarts', 1040, '35', crashFuzzPlans],
+  ['entries that are lost before any follower replies', 'without restarts', 1048, '1', crashFuzzPlans],
+  ['a single voter that loses entries and elects itself again', 'without restarts', 2036, '18'],
+  ['a candidate that loses terms before it asks for votes', 'without restarts', 2209, '38'],
+  ['an unsent vote that is lost in a run without replies', 'without restarts', 2218, '0', crashFuzzPlans],
 ] as const
 
 test.each(ONCE_BLAMED)('no false positive for %s', (...[, name, seed, path, plans = safeFuzzPlans]) => {

@@ -122,6 +122,17 @@ export class RunHistory {
     return (term ?? 0) > (oldTerm ?? 0) + 1 && this.votersAt(step)?.join() === `${node}`
   }
 
+  /** Whether the only voter leads a new term at a step. No line needs to show a restart or election before it. */
+  electsItself(step: TraceStep): boolean {
+    const { node, role, term, oldTerm } = step
+    return (
+      role === 'leader' &&
+      oldTerm !== null &&
+      (term ?? 0) > oldTerm &&
+      this.votersAt(step)?.join() === `${node}`
+    )
+  }
+
   /** Returns the term of the entry at `index` in a leader's log: 0 if it is unknown, and -1 if there is none. */
   findLeaderTerm(leader: number | null, term: number | null, index: number): number {
     const logs = this.of(leader, term).leaderLogs

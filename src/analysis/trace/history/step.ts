@@ -246,7 +246,9 @@ export function pairRequestsWithReplies(steps: readonly TraceStep[]): void {
     if (step.event.reply !== null) return false
     return (
       !isReplyLine(step) ||
-      (request?.peer === step.peer && `${request?.received?.kind}Reply` === step.sent?.kind)
+      (request?.peer === step.peer &&
+        `${request?.received?.kind}Reply` === step.sent?.kind &&
+        !predates(step, request))
     )
   })
   const pending: Map<string, { requests: TraceStep[]; isAmbiguous: boolean }>[] = []
@@ -276,6 +278,14 @@ export function pairRequestsWithReplies(steps: readonly TraceStep[]): void {
     request.replyStep = step
     step.answers = request
   }
+}
+
+/**
+ * Whether a reply was built before a request arrived. A handler's reply has the server's old term or the
+ * request's, or 0 if the program leaves it unset.
+ */
+function predates({ messageTerm: replyTerm }: TraceStep, { oldTerm, messageTerm }: TraceStep): boolean {
+  return replyTerm !== null && replyTerm > 0 && replyTerm < Math.min(oldTerm ?? 0, messageTerm ?? 0)
 }
 
 /** Fills in what each server had revealed, acknowledged and heard before each of its steps. */

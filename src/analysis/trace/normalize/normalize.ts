@@ -97,6 +97,8 @@ class LineConverter {
   /** Whether `snap` accompanies every whole log, so that a log without it starts at the first entry. */
   private repeatsSnapshots = false
   private hasSnapshots = false
+  /** The servers of the current run that seem to have restarted since they last stated their snapshot. */
+  private readonly mayHaveLostSnapshot = new Set<string>()
   private readonly statedLists = new Map<number, TraceEvent['stated']>()
 
   constructor(
@@ -122,6 +124,7 @@ class LineConverter {
   /** If `isCompacted`, servers take snapshots without logging them, so a log is unknown once it could be cut. */
   convertRun(lines: readonly NumberedTraceLine[], isCompacted: boolean): TraceEvent[] {
     const { timeUnit, linesLost, logsBeforeHandling, firstIndex, firstAppliedIndex } = this.conventions
+    this.mayHaveLostSnapshot.clear()
     const latest: { readonly event: TraceEvent; readonly line: NumberedTraceLine }[] = []
     // Some programs leave the leader's ID out of its requests.
     const leaders = new Map(
@@ -234,12 +237,19 @@ class LineConverter {
   }
 
   private convertLog(
-    { event, state }: NumberedTraceLine,
+    { node, event, state }: NumberedTraceLine,
     before: TraceServerState,
     last: NumberedTraceLine | undefined,
   ): Pick<TraceServerState, 'log' | 'snapshot'> {
     const { log: recorded } = state
-    if (recorded === null) return { log: null, snapshot: null }
+    // An omitted `snap` can mean that it is unchanged. But a commitIndex that falls below the snapshot suggests
+    // an unlogged restart, which loses a snapshot that was not saved yet, so the log's first index is unknown.
+    const seemsRestarted =
+      typeof state.commit === 'number' &&
+      this.convertCommit(state.commit) < Math.min(before.commit ?? 0, before.snapshot ?? 0)
+    if (event === 'start' || state.snapshot !== undefined) this.mayHaveLostSnapshot.delete(node)
+    else if (seemsRestarted && !this.repeatsSnapshots) this.mayHaveLostSnapshot.add(node)
+    if (recorded === null || this.mayHaveLostSnapshot.has(node)) return { log: null, snapshot: null }
     const isRepeated =
       recorded === last?.state.log &&
       state.snapshot?.index === last?.state.snapshot?.index &&

@@ -81,9 +81,12 @@ export const APPEND_ENTRIES_RULES = {
       const isUncommitted =
         first >
         Math.min(step.oldCommit ?? 0, request === step ? Number.POSITIVE_INFINITY : (step.commit ?? 0))
-      const isUnused = isUncommitted && first > (step.acknowledged?.index ?? 0) && role !== 'leader'
-      // A restart that was not logged loses the entries that were not saved yet.
-      if (isUnused && run.habits.savesInBackground && (!request || run.kinds.has('send AppendEntriesReply')))
+      const isUnacknowledged =
+        first > (step.acknowledged?.index ?? 0) && (role !== 'leader' || run.electsItself(step))
+      // A restart that was not logged loses the entries that were not saved yet. Other servers may have
+      // committed them, but then the restart also takes commitIndex back below them.
+      const mayBeLostInRestart = isUnacknowledged && (isUncommitted || first > (step.commit ?? first))
+      if (mayBeLostInRestart && run.habits.savesInBackground && (!request || showsAcknowledgments(run)))
         return
       const leaderTerm = request ? run.findLeaderTerm(request.peer, request.messageTerm, first) : 0
       const isObsolete = isUncommitted && (leaderTerm < 0 || termsDiffer(leaderTerm, findTerm(oldLog, first)))
@@ -93,7 +96,7 @@ export const APPEND_ENTRIES_RULES = {
         last: oldLog.length,
         trigger,
         peer: request?.peer ?? null,
-        isHarmless: request ? isObsolete : isUnused,
+        isHarmless: request ? isObsolete : isUncommitted && isUnacknowledged,
       }
     },
   }),
@@ -187,6 +190,10 @@ const namesPreviousEntry = (step: TraceStep): boolean =>
 /** Whether a request that caused a step's change would show in the trace, and would have been understood. */
 const showsRequests = (step: TraceStep, run: RunHistory): boolean =>
   run.kinds.has('recv AppendEntries') && (step.received ?? step.previous?.received)?.kind !== 'Other'
+
+/** Whether a follower's acknowledgment would show on its own lines. A run may end before any is sent. */
+const showsAcknowledgments = ({ kinds, habits }: RunHistory): boolean =>
+  kinds.has('send AppendEntriesReply') || (habits.logsReplies && !kinds.has('recv AppendEntriesReply'))
 
 /** Whether a request was handled before a step, or its handler may have written the step's line. */
 const mayContain = (request: TraceStep, step: TraceStep, run: RunHistory): boolean =>

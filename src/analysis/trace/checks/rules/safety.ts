@@ -43,8 +43,13 @@ export const SAFETY_RULES = {
     severity: 'problem',
     when: (step) => changes(step, 'log') && (step.role ?? 'leader') === 'leader',
     needs: ['log', 'oldLog', 'role', 'oldRole'],
-    check: ({ oldRole, oldLog, keptLength }) =>
-      oldRole === 'leader' && keptLength < oldLog.length && { first: keptLength + 1, last: oldLog.length },
+    check(step, run) {
+      const { oldRole, oldLog, oldCommit, keptLength } = step
+      if (oldRole !== 'leader' || keptLength >= oldLog.length) return
+      // Between two terms, an unlogged restart may lose entries. The only voter commits those that it has saved.
+      if (run.electsItself(step) && keptLength >= (oldCommit ?? oldLog.length)) return
+      return { first: keptLength + 1, last: oldLog.length }
+    },
   }),
 
   /** Entries with the same index and term have the same command and the same entry before them. */

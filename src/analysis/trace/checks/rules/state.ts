@@ -14,10 +14,16 @@ export const STATE_RULES = {
     severity: 'problem',
     when: ({ event }) => event.kind !== 'apply' && event.kind !== 'crash',
     needs: ['term'],
-    check({ term, oldTerm, announcedTerm, event }, { habits, kinds }) {
+    check({ term, oldTerm, oldRole, commit, oldCommit, announcedTerm, event }, { habits, kinds }) {
       // etcd logs a message when it is queued, which is before the term is saved.
       const isAnnounced = term < announcedTerm && !(event.starts && event.early)
-      const mayBeUnsaved = habits.savesInBackground || (event.starts && kinds.has('send'))
+      // Only a restart resets commitIndex, so that shows one even without a `start` line.
+      const seemsRestarted = event.starts || (commit !== null && commit < (oldCommit ?? 0))
+      // A candidate that has not asked for votes yet may still be saving its term, however fast others reply.
+      const isUnsentCandidacy =
+        oldRole === 'candidate' && announcedTerm < (oldTerm ?? 0) && kinds.has('send RequestVote')
+      const mayBeUnsaved =
+        habits.savesInBackground || isUnsentCandidacy || (seemsRestarted && kinds.has('send'))
       if (!isAnnounced && (term >= (oldTerm ?? 0) || mayBeUnsaved)) return
       const isHarmless = !isAnnounced && event.starts
       return { term, oldTerm: Math.max(announcedTerm, oldTerm ?? 0), isRestart: event.starts, isHarmless }
