@@ -212,15 +212,13 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
     ])
     const result = await readFile(await download.path())
     await walker.open('grading', hash.replace('assignment', 'grade'))
-    await walker.page
-      .locator('input[type=file]')
-      .setInputFiles(
-        [Buffer.from('{'), result, result].map((buffer, i) => ({
-          name: `${i}`,
-          mimeType: 'application/json',
-          buffer,
-        })),
-      )
+    await walker.page.locator('input[type=file]').setInputFiles(
+      [Buffer.from('{'), result, result].map((buffer, i) => ({
+        name: `${i}`,
+        mimeType: 'application/json',
+        buffer,
+      })),
+    )
     await expect(walker.page.getByRole('rowheader', { name: '张三' })).toBeVisible()
     await walker.visit('scores')
   },
