@@ -237,6 +237,18 @@ describe('edits made while a seek displays earlier moments', () => {
     expect(acts()).toEqual([[5000, 'Crash']])
   })
 
+  test.each([
+    ['the seek is cancelled', () => cancelSeekAndPause(run)],
+    ['the worker is restarted', () => run.restart()],
+  ])('a waiting intervention is dropped, and the script kept, if %s', async (_, interrupt) => {
+    addIntervention(run, crash(1))
+    await respondUntilPartialFrame()
+    addIntervention(run, crash(2))
+    interrupt()
+    await port.respondToAll()
+    expect(script()).toMatchObject([{ at: 5_000_000, act: crash(1) }])
+  })
+
   test('an intervention lands where a seek was cancelled', async () => {
     addIntervention(run, crash(1))
     await respondUntilPartialFrame()
@@ -251,7 +263,7 @@ describe('edits made while a seek displays earlier moments', () => {
   test('a later seek does not move a waiting intervention', async () => {
     addIntervention(run, crash(1))
     addIntervention(run, restart(1))
-    seekToEvent(run, 0)
+    void run.player.seek({ kind: 'events', events: 0 })
     await port.respondToAll()
     expect(acts()).toEqual([
       [5000, 'Crash'],

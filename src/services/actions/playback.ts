@@ -45,8 +45,9 @@ export function stepPlaybackSpeed(run: Run, by: 1 | -1): void {
   if (next !== undefined) setPlaybackSlowdown(run, next)
 }
 
-/** Cancels a long seek, and pauses at the time simulated so far. */
+/** Cancels a long seek and any edits that wait for it, and pauses at the time simulated so far. */
 export function cancelSeekAndPause(run: Run): void {
+  run.dropQueuedActions()
   run.player.cancelSeek()
   pausePlayback(run)
 }
@@ -54,7 +55,7 @@ export function cancelSeekAndPause(run: Run): void {
 /** Seeks to the simulated time `at` (µs) without pausing. */
 export function seekToTime(run: Run, at: number): void {
   cancelQueuedSteps(run)
-  run.afterQueuedActions(() => showTime(run, at))
+  showTime(run, at)
 }
 
 const showTime = (run: Run, at: number): void =>
@@ -64,7 +65,7 @@ const showTime = (run: Run, at: number): void =>
 export function seekToEvent(run: Run, events: number): void {
   cancelQueuedSteps(run)
   pausePlayback(run)
-  run.afterQueuedActions(() => void run.player.seek({ kind: 'events', events: Math.max(0, events) }))
+  void run.player.seek({ kind: 'events', events: Math.max(0, events) })
 }
 
 /** Pauses and moves one event forward (1) or backward (−1). */

@@ -185,6 +185,14 @@ describe('an intervention in present mode', () => {
   })
   afterEach(() => stopPresenting())
 
+  test('is undone on return, even if a second one is still waiting for the worker', async () => {
+    for (const server of [1, 2]) addIntervention(run, { kind: 'Crash', server: serverId(server) })
+    void returnToTourStep(run)
+    await settle()
+    expect(run.state.getState().scenario.script).toEqual([])
+    expect(tourPosition().isAtStep).toBe(true)
+  })
+
   test('suspends the tour and starts playback', async () => {
     addIntervention(run, crash)
     await settle()

@@ -389,5 +389,8 @@ function revertToScenario(run: Run, scenario: Scenario): void {
     edits.some((edit) => edit.scenario === scenario)
   const { undoable, redoable } = run.state.getState()
   const step = isIn(undoable) ? undoEdit : isIn(redoable) ? redoEdit : null
-  while (step !== null && run.state.getState().scenario !== scenario) step(run)
+  if (step === null) return
+  // Waiting edits would be undone too, and would make each undo wait behind them.
+  run.dropQueuedActions()
+  while (run.state.getState().scenario !== scenario) step(run)
 }

@@ -56,6 +56,7 @@ export class Player {
   private lastSyncKey = ''
   private readonly state: StoreApi<RunState>
   private readonly records: RunRecordsCache
+  private readonly scheduleSeek: (seek: () => void) => void
   private client: SimulationWorkerClient | null = null
   private epoch = 0
   private busy = false
@@ -74,7 +75,9 @@ export class Player {
   private readonly listeners = new Set<PlaybackTickListener>()
   private settleCallbacks: (() => void)[] = []
 
-  constructor(state: StoreApi<RunState>, records: RunRecordsCache) {
+  /** @param scheduleSeek Calls its argument once the edits that were made before the seek have been applied. */
+  constructor(state: StoreApi<RunState>, records: RunRecordsCache, scheduleSeek: Player['scheduleSeek']) {
+    this.scheduleSeek = scheduleSeek
     this.state = state
     this.records = records
     state.subscribe(({ playing }, before) => {
@@ -160,9 +163,13 @@ export class Player {
 
   /** Seeks to `position`. Resolves when it, or the target of a later seek, is displayed. */
   seek(position: Position): Promise<void> {
-    this.endAnimatedSeek()
-    this.autoSpeed.reset()
-    return this.externalClock?.seek(position) ?? this.requestPosition(position)
+    return new Promise((resolve) =>
+      this.scheduleSeek(() => {
+        this.endAnimatedSeek()
+        this.autoSpeed.reset()
+        resolve(this.externalClock?.seek(position) ?? this.requestPosition(position))
+      }),
+    )
   }
 
   /** Seeks to the initial position of a newly loaded scenario, bypassing any external clock. */

@@ -44,7 +44,7 @@ export class Run {
   constructor(scenario: Scenario = DEFAULT_SCENARIO, isRecorded = false) {
     this.isRecorded = isRecorded
     this.state = createErrorIsolatingStore(createInitialRunState(scenario))
-    this.player = new Player(this.state, this.records)
+    this.player = new Player(this.state, this.records, (seek) => this.afterQueuedActions(seek))
     this.state.subscribe(() => {
       // The player finishes a seek just after it publishes the frame.
       if (this.queuedActions.length > 0) queueMicrotask(() => this.runQueuedActions())
@@ -61,6 +61,7 @@ export class Run {
 
   /** Recovers from a failure with a new worker and remounted views, at the same scenario and position. */
   restart(): void {
+    this.dropQueuedActions()
     const { frame, scenario, restartCount } = this.state.getState()
     // The displayed frame may predate the last edit.
     const isCurrent = frame !== null && this.isCurrentFrame(frame)
@@ -86,7 +87,7 @@ export class Run {
    * position is displayed.
    */
   open(scenario: Scenario, edits: EditHistory | null = null): Promise<void> {
-    this.queuedActions = []
+    this.dropQueuedActions()
     const { slowdown } = this.state.getState()
     this.state.setState({
       ...(edits ?? createEditHistory(scenario)),
@@ -138,6 +139,11 @@ export class Run {
   afterQueuedActions(action: () => void): void {
     if (this.queuedActions.length === 0) action()
     else this.queuedActions.push(action)
+  }
+
+  /** Discards the waiting actions. Call it when the position that they wait for will not be reached. */
+  dropQueuedActions(): void {
+    this.queuedActions = []
   }
 
   private getSettledFrame(): Frame | null {

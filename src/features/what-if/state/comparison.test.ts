@@ -103,6 +103,23 @@ test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
   },
 )
 
+test('the what-if run skips the moments that a slow seek shows on its way', async () => {
+  const { original, variant } = await compareWithS1Isolated(DEFAULT_SCENARIO)
+  const [originalWorker] = ports as [InProcessSimulationWorker]
+  originalWorker.clockStepMs = 50
+  seekToTime(original, millis(5000))
+  await originalWorker.respond()
+  originalWorker.clockStepMs = 0.05
+  expect(original.state.getState().frame?.reached).toBe(false)
+  const times = new Set<number>()
+  variant.state.subscribe(({ frame }) => times.add(frame?.time ?? 0))
+  for (const tick of [...ticks.values()]) tick(clock)
+  await ports[1]?.respondToAll()
+  await settle()
+  times.delete(AT)
+  expect([...times]).toEqual([millis(5000)])
+})
+
 /** Stands for an entry in a snapshot, which cannot be compared. */
 const COMPACTED = 'compacted'
 

@@ -103,6 +103,10 @@ function sharedClock(original: Run, variant: Run): SharedPlaybackClock {
       // The frame is stale while another scenario is loading.
       if (frame === null || !original.isCurrentFrame(frame))
         return { now: positionAfterEdit.at, skip: positionAfterEdit.skip }
+      const { seekTarget } = original.player
+      // An edit applies where the variant is, so it must not follow the moments that a seek shows on its way.
+      if (!frame.reached && original.player.isSeeking() && seekTarget?.kind === 'time')
+        return { now: seekTarget.at, skip: seekTarget.skip }
       const { at, skip } = original.player.currentPosition(frame)
       // Each extra intervention at this exact time adds one event to the variant.
       return {
