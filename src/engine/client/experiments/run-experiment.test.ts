@@ -135,7 +135,7 @@ test('an experiment that would take hours is refused during its first run', { ti
   const series = [{ label: 'busy', scenario: { ...DEFAULT_SCENARIO, settings } }]
   setWorkerCount(1)
   const { done } = start({ ...EXPERIMENT, metric: 'elections', runs: 1000, limit: millis(600_000), series })
-  const refusal = expect(done).rejects.toThrow(/would take too long.*"busy".*number of runs/)
+  const refusal = expect(done).rejects.toThrow(/would take too long.*“busy”.*number of runs/)
   const [worker] = workers as [Worker]
   respond(worker)
   respond(worker)
