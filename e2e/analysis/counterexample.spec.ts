@@ -61,7 +61,7 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
   await expect(savedToast).toBeVisible()
   expect(new URL(page.url()).hash).toMatch(/^#w/)
 
-  await expect(tourBar(page)).toContainText(/Found after [\d,]+ scenarios?/)
+  await expect(tourBar(page)).toContainText(/Found after trying [\d,]+ scenarios?/)
   await expectPaused(page)
   await tourBar(page).getByRole('button', { name: 'Next' }).click()
   await expect(tourBar(page).getByRole('button', { name: 'Skip ahead' })).toBeVisible()

@@ -66,7 +66,7 @@ const ENGLISH_TERMS = new Set(GLOSSARY.map(({ word }) => `(${word})`))
 
 const hasHardCodedWord = (text: string): boolean =>
   !ENGLISH_TERMS.has(/\(.*\)$/.exec(text)?.[0] ?? '') &&
-  (text.replace(/https?:\S+/g, '').match(/no-op|[A-Za-z]{2,}/g) ?? []).some(
+  (text.replace(/https?:\S+|\.result\.json/g, '').match(/no-op|[A-Za-z]{2,}/g) ?? []).some(
     (word) => !UNTRANSLATED.test(word),
   )
 

@@ -85,11 +85,11 @@ test('a tour fits on a phone and has no axe violations', async ({ newIsolatedPag
 test('an intervention truncates the tour, and undo restores it', async ({ page }) => {
   await openApp(page)
   await openFromLibrary(page, 'A split vote')
-  await expect(tourBar(page)).toContainText('Watch the colors')
+  await expect(tourBar(page)).toContainText('Watch the votes')
   await page.keyboard.press('ArrowRight')
   await expect(tourBar(page)).toContainText('S5 starts an election.')
   await tourBar(page).getByRole('button', { name: 'Back' }).click()
-  await expect(tourBar(page)).toContainText('Watch the colors')
+  await expect(tourBar(page)).toContainText('Watch the votes')
   await page.keyboard.press('1')
   await page.keyboard.press('x')
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()

@@ -75,7 +75,7 @@ test('a phone joins a presented library scenario', async ({ page, newIsolatedPag
   await expect(phone.getByRole('heading', { name: 'The leader crashes' })).toBeVisible()
   await expectNoAxeViolations(phone, 'what a phone joins', '.join-page')
   await phone.getByRole('link', { name: 'Join at step 3 of 6' }).click()
-  await expect(tourBar(phone)).toContainText('S1 times out.')
+  await expect(tourBar(phone)).toContainText('S1 times out and starts an election')
   await expect.poll(() => readTimeMs(phone)).toBe(await readTimeMs(page))
 })
 

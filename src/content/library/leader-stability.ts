@@ -91,7 +91,7 @@ export const checkQuorumExamples = defineExampleScenarioVariants(
   },
   {
     id: 'lonely-leader',
-    title: msg('An isolated leader'),
+    title: msg('An isolated leader does not step down'),
     description: msg(
       'S1 is cut off but still believes that it is the leader. It accepts C1’s command but cannot commit it, so C1 waits (Thesis §6.2).',
     ),
