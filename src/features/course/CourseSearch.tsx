@@ -8,7 +8,7 @@ import { lessonUrlFragment, scenarioUrlFragment } from '../../services/routing/r
 export function CourseSearch() {
   const [query, setQuery] = useState('')
   const lessons = query.trim() === '' ? null : searchCourse(query)
-  const scenarios = searchScenarioLibrary(query)
+  const scenarios = lessons === null ? [] : searchScenarioLibrary(query)
   const results = [
     ...(lessons ?? []).map(({ lesson, step, text }) => ({
       href: lessonUrlFragment(lesson.id, step),
