@@ -139,23 +139,18 @@ test.describe('messages', () => {
   })
 
   test('pointing slows time until the pointer leaves', async ({ page }) => {
+    await page.clock.install({ time: 0 })
     await openApp(page, await scenarioLinkAt(election, 20, { slowdown: 1 }))
-    const [x, y] = await pointOnMessage(page)
-    await page.mouse.move(x, y)
-    // Everything happens within a few animation frames, so that the result does not depend on the machine's speed.
-    await clusterStage(page).evaluate(
-      async (stage, [clientX, clientY]) => {
-        const togglePlayback = () => dispatchEvent(new KeyboardEvent('keydown', { key: ' ' }))
-        stage.dispatchEvent(new PointerEvent('pointermove', { bubbles: true, clientX, clientY }))
-        togglePlayback()
-        for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame)
-        togglePlayback()
-      },
-      [x, y] as const,
-    )
-    // In real time, a single frame would have passed 16 ms.
-    await expect.poll(() => readTimeMs(page)).toBeGreaterThan(20)
-    expect(await readTimeMs(page)).toBeLessThan(22)
+    const point = await pointOnMessage(page)
+    // The test drives the page's clock, so the result does not depend on the frame rate.
+    await page.clock.pauseAt(3_600_000)
+    await page.mouse.move(...point)
+    await page.keyboard.press('Space')
+    await page.clock.runFor(240)
+    await page.keyboard.press('Space')
+    await page.clock.resume()
+    // The message's 20 ms are stretched to 10 s, so 240 ms add 0.48 ms. The slider rounds down.
+    await expect.poll(() => readTimeMs(page)).toBe(20.4)
     await clickPlay(page)
     await expect.poll(() => readTimeMs(page)).toBeGreaterThan(1000)
   })
