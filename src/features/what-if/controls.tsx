@@ -20,7 +20,8 @@ export function tryWhatIf(run: Run, intervention?: Intervention): void {
   const autoplay = run.state.getState().playing || isPresenting()
   // Hold the current time until the second run has started.
   pausePlayback(run)
-  startComparison(intervention === undefined ? {} : { intervention, autoplay })
+  // The second run starts at the displayed frame, which must not be one that a seek shows on its way.
+  run.withSettledFrame(() => startComparison(intervention === undefined ? {} : { intervention, autoplay }))
 }
 
 /** The icon button that starts a side-by-side what-if comparison from a lesson or from presentation mode. */

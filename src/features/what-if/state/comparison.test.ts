@@ -16,6 +16,7 @@ import { InProcessSimulationWorker } from '../../../engine/worker/testing/in-pro
 import { undoEdit } from '../../../services/actions/edit.ts'
 import { seekToTime, togglePlayback } from '../../../services/actions/playback.ts'
 import { activeComparison, endComparison } from '../../../services/ui-state/ui-store.ts'
+import { tryWhatIf } from '../controls.tsx'
 import { keepWhatIfScenario } from './actions.ts'
 import { hasRunEnded, type RunComparison, startRunComparison } from './comparison.ts'
 import { describeComparisonOutcomes } from './outcome.ts'
@@ -231,6 +232,28 @@ test('keeping the variant is a single undoable edit', async () => {
   undoEdit(original)
   expect(original.state.getState().scenario).toEqual(before)
 })
+
+test.each([0, 1])(
+  'a comparison requested %i replies into a seek intervenes at its target',
+  async (replies) => {
+    const earlier = scriptItemAt(15_000, { kind: 'Crash', server: 2 })
+    const original = await runOf({ ...DEFAULT_SCENARIO, script: [earlier] })
+    const worker = ports[0] as InProcessSimulationWorker
+    worker.clockStepMs = 5
+    seekToTime(original, millis(20_000))
+    for (let i = 0; i < replies; i++) await worker.respond()
+    expect(original.player.now).toBeLessThan(earlier.at)
+    const act = { kind: 'Crash', server: serverId(1) } as const
+    tryWhatIf(original, act)
+    while (activeComparison() === null) await worker.respond()
+    open = startRunComparison(original, activeComparison() ?? {}, port)
+    await settle()
+    expect(open.variant.state.getState().scenario.script).toMatchObject([
+      earlier,
+      { at: millis(20_000), act },
+    ])
+  },
+)
 
 /** Every pair of outcomes shown during the first election, with and without `changes`. */
 async function outcomesWith(seed: number, ...changes: ScriptItem[]): Promise<string[]> {
