@@ -185,13 +185,13 @@ function describeResult({ result, leader, from }: ClientReply): string {
     case 'SessionOpened':
       return t('session {session}', { session: result.session })
     case 'SessionExpired':
-      return t('not done: the session has expired')
+      return t('not done, the session has expired')
     case 'ChangeRefused':
       return describeMembershipRefusal(result.why)
     case 'Mismatch':
       return result.value === null
-        ? t('not done: no such key')
-        : t('not done: the value is {value}', { value: result.value })
+        ? t('not done, there is no such key')
+        : t('not done, the value is {value}', { value: result.value })
     default:
       return unreachable(result)
   }
