@@ -135,19 +135,24 @@ export class DocumentRepository<T extends StoredRecord> {
   async remove(id: string): Promise<boolean> {
     const pending = this.pending().filter(({ record }) => record.id === id)
     for (const { key } of pending) this.log.remove(key)
-    const deleting = this.database.transact('readwrite', async (store) => {
-      const stored: unknown = await store.get(id)
-      await store.delete(id)
-      return stored
+    // The record is handed over before it is deleted, so that an undo can log it without waiting for the commit.
+    let onRead: (stored: unknown) => void
+    const stored = new Promise((resolve) => {
+      onRead = resolve
     })
-    this.removed.set(id, { pending, stored: deleting.catch(() => undefined) })
+    const deleting = this.database.transact('readwrite', async (store) => {
+      onRead(await store.get(id))
+      await store.delete(id)
+    })
+    this.removed.set(id, { pending, stored: Promise.race([stored, deleting.catch(() => undefined)]) })
     try {
       await deleting
       return true
     } catch {
       // Where the database is forbidden or full, the write-ahead log may have held the only copy.
       if (pending.length > 0 && (await this.find(id)) === null) return true
-      await this.restore(id)
+      this.removed.delete(id)
+      await Promise.all(pending.map(({ record, copyId }) => this.save(record, copyId)))
       return false
     }
   }

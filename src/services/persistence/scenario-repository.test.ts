@@ -163,6 +163,24 @@ test('a repeated write does not overwrite later edits to its conflict copy', asy
   expect(await names()).toEqual(['a, other: open\nheal\nundo', 'a: open\ncrash'])
 })
 
+test('an undone deletion is logged before the deletion commits, so that a reload cannot lose it', async () => {
+  await save(createRecord('a'))
+  let wasLogged = false
+  const remove = IDBObjectStore.prototype.delete
+  const spy = vi.spyOn(IDBObjectStore.prototype, 'delete')
+  spy.mockImplementation(function (this: IDBObjectStore, key) {
+    const request = remove.call(this, key)
+    request.addEventListener('success', () => {
+      wasLogged = repository.hasUnsaved
+    })
+    return request
+  })
+  await Promise.all([repository.remove('a'), repository.restore('a')])
+  spy.mockRestore()
+  expect(wasLogged).toBe(true)
+  expect(await names()).toEqual(['a: a'])
+})
+
 test('a page in the back/forward cache holds no transaction, and finishes its writes when restored', async () => {
   const events = new EventTarget()
   vi.stubGlobal('addEventListener', events.addEventListener.bind(events))
@@ -173,7 +191,7 @@ test('a page in the back/forward cache holds no transaction, and finishes its wr
       events.dispatchEvent(Object.assign(new Event('pagehide'), { persisted: true })),
     )
   const interrupted = cached.transact('readwrite', (store) => store.put(createRecord('a')).then(leave))
-  await vi.waitFor(() => expect(leave).toHaveBeenCalled())
+  await expect.poll(() => leave).toHaveBeenCalled()
   const deferred = cached.transact('readwrite', (store) => store.put(createRecord('b')))
   expect(await names()).toEqual([])
   events.dispatchEvent(new Event('pageshow'))
