@@ -19,8 +19,7 @@ async function presentLesson(page: Page, id: string, at = 1): Promise<void> {
   await waitForStepText(page)
 }
 
-const waitForStepText = (page: Page) =>
-  expect(tourBar(page).locator('[aria-live=polite]')).toHaveText(/\w/, { timeout: 15_000 })
+const waitForStepText = (page: Page) => expect(tourBar(page).locator('[aria-live=polite]')).toHaveText(/\w/)
 
 const readStepText = async (page: Page): Promise<string> =>
   `${await heading(page).textContent()} ${await tourBar(page).textContent()}`
@@ -54,6 +53,14 @@ test('a lesson takes one press per step and answer, each with a visible effect, 
   await expect(heading(page)).toHaveText(/1 \/ \d+$/)
   await expect(heading(page)).not.toContainText(title)
   await expect(presentation(page)).toBeVisible()
+})
+
+test('presses that arrive before the last step is shown end the lesson there', async ({ page }) => {
+  await presentLesson(page, 'whose-log-is-right', listLessonSteps('whose-log-is-right').length - 1)
+  await page.evaluate(() => {
+    for (let i = 0; i < 6; i++) dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown' }))
+  })
+  await expect(tourBar(page)).toContainText('The end')
 })
 
 test('a reload keeps the step and presentation mode, and a key press ends a blank screen', async ({
@@ -91,7 +98,7 @@ test('dropping a message takes two clicks, and one key returns to the lesson', a
   await clusterStage(page).getByRole('button', { name: 'Drop' }).click()
   await expect(tourBar(page)).toContainText('You have left the tour')
   // Playback resumes to show the consequences.
-  await expect(serverButton(page, 3, 'leader')).toBeVisible({ timeout: 15_000 })
+  await expect(serverButton(page, 3, 'leader')).toBeVisible()
   await expect(heading(page)).toHaveText(/3 \/ \d+$/)
   await page.keyboard.press('PageDown')
   await expect(tourBar(page)).toContainText('You have left the tour')
@@ -112,9 +119,10 @@ test('two clicks compare runs with and without a message, and one key returns to
   const whatIf = page.getByRole('region', { name: 'What if', exact: true })
   await expect(whatIf).toContainText('is dropped')
   // Playback starts automatically.
-  await expect(whatIf.getByRole('button', { name: /^S3, leader, term/ })).toBeVisible({ timeout: 15_000 })
+  await expect(whatIf.getByRole('button', { name: /^S3, leader, term/ })).toBeVisible()
   await page.keyboard.press('PageUp')
   await expect(heading(page)).toHaveText(/3 \/ \d+$/)
+  await waitForStepText(page)
   expect(await readStepText(page)).toBe(before)
 })
 

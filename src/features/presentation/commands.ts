@@ -12,7 +12,7 @@ import {
   finishTour,
   getTourStore,
   goToAdjacentTourStep,
-  isAtTourStep,
+  isAtOrSeekingTourStep,
   isTourSuspended,
   jumpToTourStep,
   returnToTourStep,
@@ -140,6 +140,6 @@ function goToStepNumber(run: Run, stepNumber: number): void {
  */
 function advance(run: Run): void {
   if (revealAnswerOrAdvanceTour(run)) return
-  if (isAtTourStep(run, getTourStore(run).getState())) finishTour(run)
+  if (isAtOrSeekingTourStep(run, getTourStore(run).getState())) finishTour(run)
   else void seekToAdjacentEventOfKind(run, 'notable', 1)
 }
