@@ -81,6 +81,30 @@ test('when the browser consumes Escape to exit full screen, only the topmost lay
   await expect(page.locator('.presentation')).toBeHidden()
 })
 
+test('full screen ends if it is granted after the presentation has ended', async ({ page }) => {
+  await openApp(page)
+  await page.evaluate(() => {
+    const { requestFullscreen } = Element.prototype
+    Element.prototype.requestFullscreen = async function () {
+      await new Promise((resolve) => addEventListener('grant', resolve))
+      await requestFullscreen.call(this)
+      dispatchEvent(new Event('granted'))
+    }
+  })
+  await page.keyboard.press('p')
+  await expect(page.locator('.presentation')).toBeVisible()
+  await page.keyboard.press('p')
+  await expect(page.locator('.presentation')).toBeHidden()
+  await page.evaluate(
+    () =>
+      new Promise((resolve) => {
+        addEventListener('granted', resolve)
+        dispatchEvent(new Event('grant'))
+      }),
+  )
+  await expect.poll(() => page.evaluate(() => document.fullscreenElement === null)).toBe(true)
+})
+
 test('the page runs and presents without any optional API', async ({ page }) => {
   await page.addInitScript(() => {
     for (const [owner, names] of [
@@ -93,7 +117,7 @@ test('the page runs and presents without any optional API', async ({ page }) => 
       for (const name of names) Reflect.deleteProperty(owner, name)
   })
   await openApp(page)
-  await expect(leaderButton(page)).toBeVisible({ timeout: 15_000 })
+  await expect(leaderButton(page)).toBeVisible()
   await page.keyboard.press('p')
   await expect(page.locator('.presentation')).toBeVisible()
   await page.keyboard.press('Escape')

@@ -51,6 +51,7 @@ function enterFullscreen(): void {
   const { keyboard } = navigator as { keyboard?: { lock?(keys: readonly string[]): Promise<void> } }
   document.documentElement
     .requestFullscreen?.()
-    .then(() => keyboard?.lock?.(['Escape']))
+    // The presentation may have ended while the request was pending.
+    .then(() => (isPresenting() ? keyboard?.lock?.(['Escape']) : document.exitFullscreen()))
     .catch(() => undefined)
 }
