@@ -3,12 +3,20 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { FrameLocator, Page } from '@playwright/test'
-import { clickPause, dialogByTitle, expectStable, openApp } from '../support/app.ts'
+import {
+  clickPause,
+  dialogByTitle,
+  expectStable,
+  libraryScenarioWithoutTour,
+  openApp,
+  scenarioLinkAt,
+} from '../support/app.ts'
 import { getStepText } from '../support/lessons.ts'
 import { startStaticServer } from '../support/serve.mjs'
 import { test as base, expect } from '../support/test.ts'
+import { holdWorkerMessages } from '../support/worker-faults.ts'
 
-/** `visitHost` opens `html` on another origin, records the events of its embeds, and resolves with its URL. */
+/** `visitHost` opens `html` on another origin, records its first embed's events, and resolves with its URL. */
 const test = base.extend<{ visitHost: (html: string) => Promise<string> }>({
   visitHost: async ({ page }, use) => {
     const { resolve } = createRequire(import.meta.url)
@@ -16,10 +24,11 @@ const test = base.extend<{ visitHost: (html: string) => Promise<string> }>({
     await cp(resolve('reveal.js'), join(folder, 'reveal.js'))
     await cp(resolve('reveal.js/reveal.css'), join(folder, 'reveal.css'))
     const site = await startStaticServer(folder)
+    // An embed can send events before the host page has finished loading.
+    await page.addInitScript(recordEmbedEvents)
     await use(async (html) => {
       await writeFile(join(folder, 'index.html'), `<!doctype html><link rel="icon" href="data:,">${html}`)
       await page.goto(site.url)
-      await page.evaluate(recordEmbedEvents)
       return site.url
     })
     site.close()
@@ -27,13 +36,16 @@ const test = base.extend<{ visitHost: (html: string) => Promise<string> }>({
   },
 })
 
-/** Runs in the page: collects embed events in `window.embedEvents`. */
+/** Runs in the page: collects the first embed's events in `window.embedEvents`. */
 function recordEmbedEvents(): void {
   const embedEvents: string[] = []
   for (const kind of ['ready', 'playing', 'paused', 'stop', 'event', 'violation', 'ended', 'error'])
     addEventListener(
       kind,
-      ({ detail }: CustomEventInit) => embedEvents.push(`${kind} ${detail?.sentence ?? ''}`.trim()),
+      ({ target, detail }: Event & CustomEventInit) => {
+        if (target === document.querySelector('raft-scenario'))
+          embedEvents.push(`${kind} ${detail?.sentence ?? ''}`.trim())
+      },
       true,
     )
   Object.assign(window, { embedEvents })
@@ -98,10 +110,12 @@ test('only embeds near the viewport load, and they pause when scrolled out of vi
   baseURL,
   visitHost,
 }) => {
-  const cluster = `<raft-scenario src="#/scenario/figure-7" style="height: 600px" autoplay></raft-scenario>`
+  // Without a tour, nothing but scrolling pauses playback.
+  const link = await scenarioLinkAt(libraryScenarioWithoutTour('figure-7'), 0)
+  const cluster = `<raft-scenario src="${link}" style="height: 600px" autoplay></raft-scenario>`
   await visitHost(`<script src="${baseURL}raft-scenario.js"></script>${cluster.repeat(20)}`)
   const first = page.frameLocator('iframe').first()
-  await expect(pauseIn(first).or(next(first))).toBeVisible()
+  await expect(pauseIn(first)).toBeVisible()
   await expect.poll(() => readEmbedEvents(page)).toContain('playing')
   const stageCounts = await Promise.all(
     page.frames().map((frame) =>
@@ -118,6 +132,31 @@ test('only embeds near the viewport load, and they pause when scrolled out of vi
   await expectStable(page, 300, async () =>
     expect(await callEmbed(page, 'state()')).toEqual({ ...(pausedState as object), id: expect.any(Number) }),
   )
+})
+
+test('an embed that is scrolled away while it loads waits to be seen', async ({
+  page,
+  baseURL,
+  visitHost,
+}) => {
+  const release = await holdWorkerMessages(page, 'response')
+  const link = await scenarioLinkAt(libraryScenarioWithoutTour('figure-7'), 0)
+  const embed = `<raft-scenario src="${link}" style="height: 600px; margin-bottom: 3000px" autoplay></raft-scenario>`
+  await visitHost(`<script src="${baseURL}raft-scenario.js"></script>${embed}`)
+  const frame = page.frameLocator('iframe')
+  await expect(frame.locator('.stage')).toBeVisible()
+  await page.evaluate(() => scrollTo(0, 2000))
+  await frame.locator('html').evaluate(
+    (root) =>
+      new Promise<void>((resolve) => {
+        new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting || resolve()).observe(root)
+      }),
+  )
+  await release()
+  await expect.poll(() => readEmbedEvents(page)).toContain('ready')
+  await expect(frame.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+  await page.evaluate(() => scrollTo(0, 0))
+  await expect(pauseIn(frame)).toBeVisible()
 })
 
 test('in a reveal.js deck the cluster plays while its slide is shown', async ({

@@ -1,4 +1,4 @@
-// Injects faults by prepending code to a worker's script. Call these functions before loading the page.
+// Injects faults and delays into the page's workers. Call these functions before loading the page.
 
 import type { Page } from '@playwright/test'
 
@@ -74,4 +74,41 @@ export const clearWorkerFaults = (page: Page): Promise<void> => page.unroute(SIM
 /** Makes requests for the simulation worker's script fail with a 404. */
 export async function blockWorkerScript(page: Page): Promise<void> {
   await page.route(SIMULATION_WORKER_URL, (route) => route.fulfill({ status: 404 }))
+}
+
+/**
+ * Keeps a background job from finishing, however fast the machine is. Once a worker has sent `allowed`
+ * messages of this `kind`, the next one and everything after it are held back. Call it before loading the page.
+ * Returns a function that delivers the held messages and stops holding.
+ */
+export async function holdWorkerMessages(
+  page: Page,
+  kind: string,
+  allowed = 0,
+): Promise<() => Promise<void>> {
+  await page.addInitScript(
+    ([kind, allowed]) => {
+      let held: (() => void)[] | null = []
+      const setListener = Object.getOwnPropertyDescriptor(Worker.prototype, 'onmessage')?.set
+      Object.defineProperty(Worker.prototype, 'onmessage', {
+        set(listener: (event: MessageEvent) => void) {
+          let count = 0
+          setListener?.call(this, (event: MessageEvent) => {
+            if (event.data?.kind === kind) count++
+            if (held === null || count <= allowed) listener(event)
+            else held.push(() => listener(event))
+          })
+        },
+      })
+      addEventListener('release-workers', () => {
+        const late = held ?? []
+        held = null
+        for (const deliver of late) deliver()
+      })
+    },
+    [kind, allowed] as const,
+  )
+  return async () => {
+    for (const frame of page.frames()) await frame.evaluate(() => dispatchEvent(new Event('release-workers')))
+  }
 }

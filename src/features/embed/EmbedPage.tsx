@@ -84,7 +84,7 @@ function useIsVisible(options: EmbedOptions): boolean {
   const [isInView, setInView] = useState(false)
   const [isSlideShown, setSlideShown] = useState(!options.isOnSlide)
   useEffect(() => {
-    const observer = new IntersectionObserver(([entry]) => setInView(entry?.isIntersecting === true))
+    const observer = new IntersectionObserver((entries) => setInView(entries.at(-1)?.isIntersecting === true))
     observer.observe(document.documentElement)
     const onMessage = ({ source, data }: MessageEvent<unknown>) => {
       if (source === window.parent && (data === 'slide:start' || data === 'slide:stop'))
@@ -108,9 +108,14 @@ function usePlayWhileVisible(run: Run | null, isVisible: boolean, { autoplay, to
   const shouldResume = useRef(autoplay)
   useEffect(() => {
     if (run === null || !isVisible) return
-    if (shouldResume.current) void run.player.settled().then(() => resumePlayback(run))
+    let isWaitingToResume = shouldResume.current
+    void run.player.settled().then(() => {
+      if (isWaitingToResume) resumePlayback(run)
+      isWaitingToResume = false
+    })
     return () => {
-      shouldResume.current = run.state.getState().playing
+      shouldResume.current = isWaitingToResume || run.state.getState().playing
+      isWaitingToResume = false
       pausePlayback(run)
     }
   }, [run, isVisible])
