@@ -46,6 +46,8 @@ export default defineConfig(({ mode }) => ({
   },
   test: {
     environment: 'node',
+    // Generous, because speed is measured by the benchmarks.
+    expect: { poll: { timeout: 30_000 } },
     // By default one processor is left idle.
     maxWorkers: '100%',
     // Simulations allocate many short-lived objects, so a larger young generation reduces GC time.

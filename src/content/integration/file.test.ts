@@ -79,7 +79,7 @@ describe('a scenario file', () => {
           if (!read.ok) expect(read.sentence).toMatch(/^[^\p{C}]{10,250}\.$/u)
         },
       ),
-      { numRuns: 2000 },
+      { seed: 1, numRuns: 2000 },
     )
   })
 

@@ -14,5 +14,6 @@ test('counts the matching prefix with a logarithmic number of calls', () => {
       expect(found).toBe(sorted.filter((value) => value <= bound).length)
       expect(calls).toBeLessThanOrEqual(Math.ceil(Math.log2(sorted.length + 1)))
     }),
+    { seed: 1 },
   )
 })

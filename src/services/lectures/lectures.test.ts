@@ -180,6 +180,6 @@ test('a failed deletion is reported, and the lecture returns to the list', async
   })
   lectureStore.getState().all?.forEach(removeLecture)
   expect(findSaved(id)).toBeUndefined()
-  await vi.waitFor(() => expect(idsIn(id)).toBe('a,b,c'))
+  await expect.poll(() => idsIn(id)).toBe('a,b,c')
   expect(uiStore.getState().toast?.text).toContain('could not delete')
 })

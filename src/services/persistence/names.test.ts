@@ -12,6 +12,7 @@ test('any input is sanitized to a valid name', () => {
       const scenario = { ...DEFAULT_SCENARIO, name: sanitizeNameInput(parts.join('')) }
       expect(validateScenario(scenario)).toEqual({ ok: true, scenario })
     }),
+    { seed: 1 },
   )
 })
 

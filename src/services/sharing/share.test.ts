@@ -64,12 +64,12 @@ test('a link waits for the pending seek and opens at its target', async () => {
 test('warns of a replay mismatch once the linked position is reached', async () => {
   await openScenarioLink(run, parseScenarioLink(await encodeScenarioLink(far, 12345)))
   await port.respondToAll()
-  await vi.waitFor(async () => {
-    await port.respondToAll()
-    expect(run.state.getState().replayMismatchWarning).toMatch(
-      /by 120000 ms, the run has diverged from the one/,
-    )
-  })
+  await expect
+    .poll(async () => {
+      await port.respondToAll()
+      return run.state.getState().replayMismatchWarning
+    })
+    .toMatch(/by 120000 ms, the run has diverged from the one/)
   expect(run.player.now).toBe(120_000_000)
 })
 

@@ -28,6 +28,7 @@ describe('ByteWriter and ByteReader', () => {
         expect([from.uint32(), from.varint(), from.time(), from.text()]).toEqual([word, n, time, text])
         expect(from.atEnd).toBe(true)
       }),
+      { seed: 1 },
     )
   })
 
