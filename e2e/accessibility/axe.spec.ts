@@ -20,7 +20,6 @@ const PANELS = ['Events', 'Queue', 'Details', 'Safety', 'State machines', 'Clien
 
 test.describe('no axe violations in either theme', () => {
   test('on the main screen and in presentation mode', async ({ page }) => {
-    test.setTimeout(90_000)
     await openApp(page)
     await page.keyboard.press('Space')
     await page.keyboard.press('Home')
@@ -60,10 +59,6 @@ test.describe('no axe violations in either theme', () => {
     for (const [button, title] of HEADER_DIALOGS) {
       await page.getByRole('button', { name: button, exact: true }).click()
       await expect(dialogByTitle(page, title)).toBeVisible()
-      // Wait for the fade-in before measuring contrast.
-      await dialogByTitle(page, title).evaluate((element) =>
-        Promise.all(element.getAnimations().map(({ finished }) => finished)),
-      )
       await expectNoAxeViolations(page, title, '[role=dialog]')
       await page.keyboard.press('Escape')
       await expect(dialogByTitle(page, title)).toBeHidden()
@@ -71,11 +66,10 @@ test.describe('no axe violations in either theme', () => {
   })
 
   test('in a search and in the counterexample’s tour', async ({ page }) => {
-    test.setTimeout(90_000)
     await openApp(page, await scenarioLinkAt(scenarioWithServers(3, { countMinority: true }), 0))
     await page.keyboard.press('f')
     const finder = dialogByTitle(page, 'Find a violation')
-    await finder.evaluate((element) => Promise.all(element.getAnimations().map(({ finished }) => finished)))
+    await expect(finder).toBeVisible()
     await expectNoAxeViolations(page, 'before a search', '[role=dialog]')
     await finder.getByRole('combobox').selectOption('Leader Append-Only')
     await finder.getByRole('button', { name: 'Start' }).click()

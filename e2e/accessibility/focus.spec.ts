@@ -126,9 +126,10 @@ test.describe('Space', () => {
 
 test('a button keeps focus when it becomes disabled', async ({ page }) => {
   await openPaused(page)
-  await page.keyboard.press('Home')
-  await page.keyboard.press('ArrowRight')
   const back = playbackControls(page).getByRole('button', { name: 'Previous event' })
+  await page.keyboard.press('Home')
+  await expect(back).toBeDisabled()
+  await page.keyboard.press('ArrowRight')
   await expect(back).toBeEnabled()
   await activate(page, back)
   await expect(back).toBeDisabled()

@@ -247,9 +247,12 @@ test('tabs, logs and the playhead handle arrow keys themselves', async ({ page }
   await press(page, 'Home')
   await expect(page.getByRole('tab', { name: 'Algorithm' })).toHaveAttribute('aria-selected', 'true')
   await press(page, 'ArrowRight')
+  const pausedAt = await readTimeMs(page)
   await logGrid(page).focus()
   await press(page, 'ArrowRight', 'ArrowDown', 'Enter')
   await expect(currentEventRows(page).first()).toContainText('appended entry 1')
+  // The slider follows one animation frame after the event list.
+  await expect.poll(() => readTimeMs(page)).toBeLessThan(pausedAt)
   await playheadSlider(page).focus()
   const at = await readTimeMs(page)
   await press(page, 'ArrowRight')

@@ -24,7 +24,7 @@ const link = await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'),
 
 /** Retries `assertFitsWidth` until the timeline has scrolled to the link's time. */
 const expectFitsWidth = (page: Page, width: number): Promise<void> =>
-  expect(() => assertFitsWidth(page, width)).toPass({ timeout: 10_000 })
+  expect(() => assertFitsWidth(page, width)).toPass()
 
 /** Asserts that the page does not scroll horizontally and that its main controls are within `width`. */
 async function assertFitsWidth(page: Page, width: number): Promise<void> {
@@ -37,7 +37,7 @@ async function assertFitsWidth(page: Page, width: number): Promise<void> {
     logGrid(page),
     playheadSlider(page),
   ]) {
-    const box = await part.boundingBox({ timeout: 15_000 })
+    const box = await part.boundingBox()
     expect(box, `${part} is there`).not.toBeNull()
     expect(box?.x, `${part} begins on the page`).toBeGreaterThanOrEqual(-12)
     expect((box?.x ?? 0) + (box?.width ?? 0), `${part} ends on the page`).toBeLessThanOrEqual(width + 12)
@@ -69,11 +69,16 @@ for (const [width, height] of [
       await stageToolbar(page).getByRole('button', { name: 'Send command' }).tap()
       await clusterStage(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
       await expectFitsWidth(page, width)
-      const box = await clusterStage(page).getByRole('textbox', { name: 'Command' }).boundingBox()
-      const client = await clusterStage(page)
-        .getByRole('button', { name: /^Client C1/ })
-        .boundingBox()
-      expect((client?.y ?? 0) + (client?.height ?? 0), 'the client is not covered').toBeLessThan(box?.y ?? 0)
+      // The cluster moves gradually to make room for the command box.
+      await expect(async () => {
+        const box = await clusterStage(page).getByRole('textbox', { name: 'Command' }).boundingBox()
+        const client = await clusterStage(page)
+          .getByRole('button', { name: /^Client C1/ })
+          .boundingBox()
+        expect((client?.y ?? 0) + (client?.height ?? 0), 'the client is not covered').toBeLessThan(
+          box?.y ?? 0,
+        )
+      }).toPass()
       await clusterStage(page).getByRole('textbox', { name: 'Command' }).press('Enter')
       await clusterStage(page).getByRole('textbox', { name: 'Command' }).fill('put x')
       await clusterStage(page).getByRole('button', { name: 'Send to the leader' }).tap()
@@ -244,12 +249,13 @@ test('the “No leader possible” caption is not truncated', async ({ page }) =
 
 test('a toast does not shift the servers', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
+  // Otherwise the servers may still be moving into place when they are first measured.
+  await page.emulateMedia({ reducedMotion: 'reduce' })
   await openApp(page, link)
   await expectPaused(page)
   const before = await serverButton(page, 1).boundingBox()
   await page.keyboard.press('i')
   await expect(page.getByRole('status').getByText('Select a server first.')).toBeVisible()
-  // Longer than the servers' position animation.
   await expectStable(page, 600, async () => expect(await serverButton(page, 1).boundingBox()).toEqual(before))
 })
 

@@ -15,6 +15,7 @@ import {
   tourBar,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
+import { holdWorkerMessages } from '../support/worker-faults.ts'
 
 const searchDialog = (page: Page) => dialogByTitle(page, 'Find a violation')
 const runEndAlert = (page: Page) => page.getByRole('alert').filter({ hasText: 'stops here' })
@@ -39,6 +40,8 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
   page,
   newIsolatedPage,
 }) => {
+  const finishSearch = await holdWorkerMessages(page, 'found')
+  await page.clock.install({ time: 0 })
   await openApp(page)
   await page.keyboard.press('r')
   const rule = dialogByTitle(page, 'Break a rule').getByRole('radiogroup', {
@@ -53,6 +56,7 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
   await expect(searchDialog(page)).toContainText(
     'Looking for a violation of Leader Completeness or State Machine Safety.',
   )
+  await finishSearch()
   await expect(tourBar(page)).toBeVisible(SEARCH_TIMEOUT)
   await expect(searchDialog(page)).toBeHidden()
   await expect(page.getByRole('tab', { name: 'Algorithm' })).toBeVisible()
@@ -63,12 +67,17 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
 
   await expect(tourBar(page)).toContainText(/Found after trying [\d,]+ scenarios?/)
   await expectPaused(page)
+  // The transition to the next step cannot end while the page's clock is paused.
+  await page.clock.pauseAt(3_600_000)
   await tourBar(page).getByRole('button', { name: 'Next' }).click()
   await expect(tourBar(page).getByRole('button', { name: 'Skip ahead' })).toBeVisible()
+  await page.clock.resume()
   const count = await clickLastTourStep(page)
   expect(count).toBeGreaterThan(3)
   await expect(runEndAlert(page)).toBeVisible()
   await expect(tourBar(page).getByRole('button', { name: 'The end' })).toBeDisabled()
+  // The playhead is updated in the next animation frame.
+  await page.evaluate(() => new Promise(requestAnimationFrame))
   const at = await readTimeMs(page)
   const last = (await tourBar(page).locator('.step-text').textContent()) ?? ''
   await tourBar(page).getByRole('button', { name: 'Back' }).click()
@@ -84,7 +93,7 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
   const other = await newIsolatedPage()
   await other.goto(await readShareLink(page))
   await expect(runEndAlert(other)).toHaveText(alertText, INNER_TEXT)
-  expect(await readTimeMs(other)).toBe(at)
+  await expect.poll(() => readTimeMs(other)).toBe(at)
   await openPanelTab(other, 'Safety')
   await other.getByRole('button', { name: 'Walk through it' }).click()
   await expect(tourBar(other)).toContainText('How it happened')
@@ -182,13 +191,17 @@ test('reloading during a search preserves the scenario', async ({ page }) => {
 })
 
 test('in presentation mode, the tour uses large text and follows a clicker', async ({ page }) => {
+  await page.clock.install({ time: 0 })
   await findCounterexample(page)
   await page.keyboard.press('p')
   await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
   await expect(tourBar(page)).toContainText('Found after')
+  // The second press must come during the transition, which cannot end while the page's clock is paused.
+  await page.clock.pauseAt(3_600_000)
   await page.keyboard.press('PageDown')
   await expect(page.getByRole('button', { name: 'Skip ahead' })).toBeVisible()
   await page.keyboard.press('PageDown')
+  await page.clock.resume()
   await expect(tourBar(page)).not.toContainText('Found after')
   await page.keyboard.press('PageUp')
   await expect(tourBar(page)).toContainText('Found after')

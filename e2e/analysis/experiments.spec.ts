@@ -51,6 +51,8 @@ async function expectRunWithoutLeaderFor(page: Page, value: number): Promise<voi
     page.getByRole('region', { name: 'Cluster' }).getByRole('button', { name: /^S\d,.*crashed/ }),
   ).toHaveCount(1)
   await expect(leaderButton(page)).toHaveCount(0)
+  // The playhead is updated in the next animation frame.
+  await page.evaluate(() => new Promise(requestAnimationFrame))
   const start = await readTimeMs(page)
   await clickLastTourStep(page)
   await expect(tourBar(page)).toContainText('The measurement ends here')

@@ -9,6 +9,7 @@ import {
   scenarioLinkAt,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
+import { holdWorkerMessages } from '../support/worker-faults.ts'
 
 const section = (page: Page) => page.getByRole('region', { name: 'How likely?' })
 const curve = (page: Page) => page.getByRole('region', { name: 'Probability over time' })
@@ -77,14 +78,17 @@ test('a correct cluster has no violations, and choosing another outcome restarts
 })
 
 test('the estimate can be stopped, and an edit discards its results', async ({ page }) => {
+  const releaseResults = await holdWorkerMessages(page, 'result', 5)
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('stale-read'), 300))
   await expectPaused(page)
   await openPanelTab(page, 'Safety')
   await start(page)
   await expect(curve(page).getByRole('button')).not.toHaveCount(0)
-  await button(page, 'Stop').click()
   const stats = section(page).locator('.likelihood-stats')
+  await expect(stats).toContainText('futures in')
+  await button(page, 'Stop').click()
   const stopped = await stats.textContent()
+  await releaseResults()
   await expectStable(page, 500, async () => expect(await stats.textContent()).toBe(stopped))
   await page.keyboard.press('2')
   await page.keyboard.press('x')

@@ -5,6 +5,7 @@ import type { Page } from '@playwright/test'
 import { openApp } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
+import { holdWorkerMessages } from '../support/worker-faults.ts'
 
 const now = (page: Page) => page.getByRole('region', { name: 'Now' })
 const lines = (page: Page) => page.getByRole('list', { name: 'Lines of the trace' })
@@ -154,6 +155,7 @@ test('a correct run with the same faults is shown beside the trace and opens as 
 })
 
 test('loading a long trace can be canceled', async ({ page }) => {
+  await holdWorkerMessages(page, 'parsed')
   await page.goto('/#/trace')
   await expect(page.getByRole('button', { name: 'Open a trace' })).toBeVisible()
   await page.evaluate(() => {

@@ -22,6 +22,8 @@ const servers = (page: Page, name: 'Original' | 'What if') =>
     .getByRole('button', { name: /^S\d,/ })
 const labels = (page: Page, name: 'Original' | 'What if') =>
   servers(page, name).evaluateAll((all) => all.map((one) => one.getAttribute('aria-label')))
+const readClockMs = async (page: Page) =>
+  Number((await playbackControls(page).locator('.transport-digits').textContent())?.replace(/[^\d.]/g, ''))
 
 /** Opens a paused cluster that has a leader. */
 const openWithLeader = async (page: Page) => {
@@ -120,7 +122,7 @@ test('both runs show their logs, and exactly the entries that differ are marked'
       expect(missing.length).toBeGreaterThan(0)
       expect(missing.length).toBeLessThan(visible.length)
     }
-  }).toPass({ timeout: 10_000 })
+  }).toPass()
 
   const expectLogsInView = async () => {
     for (const name of ['Logs, original', 'Logs, what if'])
@@ -145,7 +147,7 @@ test('Escape returns to the time at which the comparison started', async ({ page
   await expect(servers(page, 'What if')).toHaveCount(5)
   await expectNoAxeViolations(page, 'two runs')
   await page.keyboard.press('Space')
-  await expect(playbackControls(page)).toContainText(/5[1-9]\d\.\d/)
+  await expect.poll(() => readClockMs(page)).toBeGreaterThanOrEqual(510)
   await page.keyboard.press('Escape')
   await expectPaused(page)
   await expect(page.getByRole('slider', { name: 'Simulated time' })).toHaveAttribute('aria-valuenow', '500.0')
@@ -187,7 +189,7 @@ test('a reload preserves the comparison and its undo history', async ({ page }) 
     .click()
   await page.keyboard.press('x')
   await expect(side(page, 'What if')).toContainText(`At 500.0 ms: S${id} crashes`)
-  await page.keyboard.press('Shift+ArrowRight')
+  await expect(servers(page, 'What if').nth(id - 1)).toHaveAccessibleName(/crashed/)
   const before = await labels(page, 'What if')
 
   await page.reload()

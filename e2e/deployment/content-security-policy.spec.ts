@@ -9,8 +9,8 @@ const injectInlineHandler = (page: Page): Promise<string> =>
     () =>
       new Promise((resolve) => {
         addEventListener('securitypolicyviolation', (event) => resolve(event.effectiveDirective))
-        document.body.insertAdjacentHTML('beforeend', '<img src="data:," onerror="document.title = 0">')
-        setTimeout(() => resolve('nothing'), 2000)
+        Object.assign(window, { onHandlerRun: () => resolve('nothing') })
+        document.body.insertAdjacentHTML('beforeend', '<img src="data:," onerror="onHandlerRun()">')
       }),
   )
 

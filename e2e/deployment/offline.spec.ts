@@ -165,6 +165,8 @@ test('a lecture keeps running and loading its chunks while another tab updates t
   site,
 }) => {
   await install(page, site.url)
+  // The board's chunk brings its keyboard shortcuts.
+  await expect(page.getByText('A correct cluster can reach this state')).toBeVisible()
   await page.keyboard.press('p')
   const other = await context.newPage()
   await install(other, site.url)

@@ -26,7 +26,7 @@ test('the build works from a subdirectory and requests nothing outside it', asyn
     await page.goto(site.url + PATH + (await scenarioLinkAt(libraryScenarioWithoutTour('leader-crash'), 700)))
     await waitForCluster(page)
     await expectPaused(page)
-    expect(await readTimeMs(page)).toBe(700)
+    await expect.poll(() => readTimeMs(page)).toBe(700)
     await expect(serverButton(page, 3)).toBeVisible()
     for (const [name, title] of HEADER_DIALOGS) {
       await page.getByRole('button', { name, exact: true }).click()

@@ -12,7 +12,7 @@ const SLOW_FRAME_MS = 200
 /** Per action. A page load takes a few: evaluating scripts, the first render, and the route. */
 const MAX_SLOW_FRAMES = 3
 /** Generous, because a busy machine can stall the browser for several seconds. */
-const STALL_TIMEOUT_MS = 6000
+const FREEZE_TIMEOUT_MS = 12_000
 
 const SCREENS: readonly BrowserContextOptions[] = [
   { viewport: { width: 1280, height: 720 } },
@@ -82,7 +82,7 @@ async function runMonkey(page: Page, devtools: CDPSession, monkey: MonkeyTester,
 async function withFreezeTimeout<T>(promise: Promise<T>): Promise<T> {
   let timer: ReturnType<typeof setTimeout> | undefined
   const late = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error('the page is frozen')), 2 * STALL_TIMEOUT_MS)
+    timer = setTimeout(() => reject(new Error('the page is frozen')), FREEZE_TIMEOUT_MS)
   })
   return Promise.race([promise, late]).finally(() => clearTimeout(timer))
 }
@@ -126,7 +126,7 @@ async function expectClockAdvances(page: Page): Promise<void> {
     })
   const before = await clock()
   if (before === null) return
-  await expect.poll(clock, { message: 'time moves', timeout: STALL_TIMEOUT_MS }).not.toBe(before)
+  await expect.poll(clock, { message: 'time moves' }).not.toBe(before)
 }
 
 /** Asserts that every command seen in storage before is still there, and adds new ones to `savedKeys`. */

@@ -125,16 +125,21 @@ const scenarioName = (page: Page, name: string) => page.locator('.scenario-name'
 test.describe('a reload', () => {
   test('restores presentation mode and the position in an unedited scenario', async ({ page }) => {
     await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('leader-crash'), 400))
-    await page.keyboard.press('ArrowRight')
+    const stepForward = async (key: string) => {
+      const from = await readTimeMs(page)
+      await page.keyboard.press(key)
+      await expect.poll(() => readTimeMs(page)).toBeGreaterThan(from)
+    }
+    await stepForward('ArrowRight')
     await page.keyboard.press('p')
     await expect(page.locator('.presentation')).toBeVisible()
-    await page.keyboard.press('PageDown')
-    await page.keyboard.press('PageDown')
+    await stepForward('PageDown')
+    await stepForward('PageDown')
     const before = await readDisplayedState(page)
     await page.reload()
     await waitForCluster(page)
     await expect(page.locator('.presentation')).toBeVisible()
-    expect(await readDisplayedState(page)).toEqual(before)
+    await expect.poll(() => readDisplayedState(page)).toEqual(before)
     await page.keyboard.press('p')
     await expect(scenarioName(page, libraryScenarioWithoutTour('leader-crash').name)).toBeVisible()
     await expect(page.getByText('edited')).toBeHidden()
@@ -162,7 +167,8 @@ test.describe('a reload', () => {
   test('restores the time of a fresh cluster, but a new visit starts over', async ({ page }) => {
     await openApp(page)
     await setSlowdown(page, 1)
-    await expect(leaderButton(page)).toBeVisible()
+    // The new visit plays at Auto speed, at which it takes over ten seconds to get this far.
+    await expect.poll(() => readTimeMs(page)).toBeGreaterThan(2000)
     await clickPause(page)
     const before = await readTimeMs(page)
     await page.reload()
@@ -254,11 +260,20 @@ test('an edit survives killing the browser 500 ms later', async ({
   await crash(page, 4)
   // This delay is the requirement under test: an edit must be on disk within it.
   await page.waitForTimeout(500)
-  for (const { id } of processes) process.kill(id, 'SIGKILL')
+  for (const { id } of processes) {
+    try {
+      process.kill(id, 'SIGKILL')
+    } catch (error) {
+      // A child process exits by itself once the browser process is gone.
+      if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error
+    }
+  }
   await context.close()
 
   const { context: next, page: again } = await start()
   await openApp(again)
+  // If localStorage had not reached the disk, a fresh cluster is shown until IndexedDB answers.
+  await expect(scenarioName(again, 'Fresh cluster · edited')).toBeVisible()
   expect(await readInterventions(again)).toEqual(['S2 crashed', 'S4 crashed'])
   await undo(again)
   expect(await readInterventions(again)).toEqual(['S2 crashed'])

@@ -1,3 +1,4 @@
+import type { Page } from '@playwright/test'
 import {
   clickPause,
   clickPlay,
@@ -24,6 +25,13 @@ import {
   injectWorkerHang,
 } from '../support/worker-faults.ts'
 
+/** Returns the time at which playback has paused. The slider shows it one animation frame after the pause. */
+async function readPausedTimeMs(page: Page): Promise<number> {
+  await expectPaused(page)
+  await page.evaluate(() => new Promise(requestAnimationFrame))
+  return readTimeMs(page)
+}
+
 test.describe('a simulation worker failure', () => {
   test.use({ expectedErrors: /injected fault|404/ })
 
@@ -33,8 +41,7 @@ test.describe('a simulation worker failure', () => {
     const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
     await expect(panel).toBeVisible()
     await expect(panel).toContainText('injected fault')
-    await expectPaused(page)
-    const at = await readTimeMs(page)
+    const at = await readPausedTimeMs(page)
     const download = page.waitForEvent('download')
     await panel.getByRole('button', { name: 'Save the scenario' }).click()
     expect((await download).suggestedFilename()).toBe('fresh-cluster.whitewater.json')
@@ -53,8 +60,7 @@ test.describe('a simulation worker failure', () => {
     await openApp(page)
     const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
     await expect(panel).toContainText('no response for 10 seconds', { timeout: 20_000 })
-    await expectPaused(page)
-    const at = await readTimeMs(page)
+    const at = await readPausedTimeMs(page)
     await clearWorkerFaults(page)
     await panel.getByRole('button', { name: 'Restart from here' }).click()
     await expect(panel).toBeHidden()
@@ -110,8 +116,9 @@ test.describe('a malformed frame', () => {
   ] as const) {
     test(`that ${what} shows the recovery options`, async ({ page }) => {
       await injectMalformedFrames(page, 100, mutation)
-      await openApp(page)
-      await setSlowdown(page, 5)
+      // Start paused, because the failure can remove the stage and the playback controls.
+      await openApp(page, await scenarioLinkAt(scenarioWithServers(5), 50, { slowdown: 5 }))
+      await clickPlay(page)
       const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
       await expect(panel).toBeVisible()
       const download = page.waitForEvent('download')
@@ -241,8 +248,7 @@ test('a long seek shows its progress and pauses where it is canceled', async ({ 
   await expect(panel).toContainText('of 1,000,000 s')
   await panel.getByRole('button', { name: 'Stop' }).click()
   await expect(panel).toBeHidden()
-  await expectPaused(page)
-  const at = await readTimeMs(page)
+  const at = await readPausedTimeMs(page)
   expect(at).toBeLessThan(1e9)
   await page.keyboard.press('1')
   await page.keyboard.press('x')

@@ -102,7 +102,7 @@ test('a broken rule is marked, with what the server did instead', async ({ page 
 })
 
 test('extensions are listed when enabled, and a crash evaluates no rule', async ({ page }) => {
-  await openApp(page, await scenarioLinkAt(scenarioWithServers(3, { preVote: true }), 0))
+  await openApp(page, await scenarioLinkAt(scenarioWithServers(3, { preVote: true }), 1))
   await expect(heading(page)).toHaveText('The rules of Raft')
   await expect(panel(page).getByRole('button', { name: 'PreVote', exact: true })).toBeVisible()
   await expect(panel(page).getByRole('button', { name: 'CheckQuorum' })).toHaveCount(0)

@@ -17,6 +17,8 @@ import {
   readLeaderId,
   readShareLink,
   readTimeMs,
+  scenarioLinkAt,
+  scenarioWithServers,
   serverButton,
   setSlowdown,
   stageToolbar,
@@ -33,6 +35,15 @@ async function openWithLeader(page: Page): Promise<number> {
   await setSlowdown(page, 1)
   await expect(leaderButton(page)).toHaveCount(1)
   await clickPause(page)
+  return readLeaderId(page)
+}
+
+/**
+ * Opens the default cluster, paused at a fixed time after its first commit, and returns the leader's ID. Whether
+ * the next election has split votes depends on when the leader is lost.
+ */
+async function openAfterFirstCommit(page: Page): Promise<number> {
+  await openApp(page, await scenarioLinkAt(scenarioWithServers(5), 300, { slowdown: 1 }))
   return readLeaderId(page)
 }
 
@@ -97,7 +108,7 @@ test('playback can be paused, stepped in both directions, and scrubbed', async (
 })
 
 test('a crashed leader is replaced, and undo and redo restore identical states', async ({ page }) => {
-  const first = await openWithLeader(page)
+  const first = await openAfterFirstCommit(page)
   const before = await readDisplayedState(page)
   const linkBefore = await readShareLink(page)
   await serverButton(page, first).click()
@@ -131,14 +142,10 @@ async function hashOf(link: string): Promise<number | null> {
 }
 
 test('a minority leader’s log is repaired after a partition heals', async ({ page }) => {
-  const old = await openWithLeader(page)
+  const old = await openAfterFirstCommit(page)
   await page.getByRole('tab', { name: 'Events' }).click()
   const follower = (old % 5) + 1
-  await test.step('the leader commits its no-op', async () => {
-    await clickPlay(page)
-    await expect(serverButton(page, old, 'committed to 1')).toBeVisible()
-    await clickPause(page)
-  })
+  await expect(serverButton(page, old, 'committed to 1')).toBeVisible()
   await test.step('split the network', async () => {
     await stageToolbar(page).getByRole('button', { name: 'Partition' }).click()
     const apply = clusterStage(page).getByRole('button', { name: 'Partition', exact: true }).first()
@@ -171,24 +178,22 @@ test('a minority leader’s log is repaired after a partition heals', async ({ p
     await page.getByRole('button', { name: 'Key', exact: true }).click()
     await clickPause(page)
     await clusterStage(page).getByRole('button', { name: 'Heal all' }).click()
-    // The strikethrough is brief, so step through the events one by one.
-    const struckOut = logGrid(page).getByRole('gridcell', { name: /about to be deleted/ })
-    await expect(async () => {
-      await clickControl(page, 'Next event')
-      await expect(struckOut.first()).toBeVisible({ timeout: 100 })
-    }).toPass({ timeout: 30_000, intervals: [0] })
     await clickPlay(page)
-    await expect(
-      eventList(page)
-        .getByText(/^deleted entr(y|ies) 2.*Its entry 2 was from term 1/)
-        .first(),
-    ).toBeVisible()
+    const deletion = eventList(page)
+      .getByText(/^deleted entr(y|ies) 2.*Its entry 2 was from term 1/)
+      .first()
+    await expect(deletion).toBeVisible()
     await expect(serverButton(page, old, 'follower.*committed to [1-9]')).toBeVisible()
     await expect(serverButton(page, follower, 'follower.*committed to [1-9]')).toBeVisible()
     // New entries keep arriving, so the logs are only intermittently equal.
     await expect.poll(() => termsInLogs(page)).toEqual([expect.stringMatching(/^1( [2-9])+$/)])
     await clickPause(page)
     await expect(leaderButton(page)).toHaveCount(1)
+    // The strikethrough is brief, so go back to just before the deletion.
+    await deletion.click()
+    await clickControl(page, 'Previous event')
+    const struckOut = logGrid(page).getByRole('gridcell', { name: /about to be deleted/ })
+    await expect(struckOut.first()).toBeVisible()
   })
 })
 

@@ -24,7 +24,7 @@ test('enabling PreVote takes effect and survives a reload and a link', async ({ 
   await page.getByRole('button', { name: 'Raft options' }).click()
   const preVote = dialogByTitle(page, 'Settings').getByRole('radiogroup', { name: 'PreVote' })
   await expect(preVote.getByRole('radio', { name: 'off' })).toBeChecked()
-  await preVote.getByRole('radio', { name: 'on' }).check({ force: true })
+  await preVote.getByRole('radio', { name: 'on' }).check()
   await expect(currentEventRows(page)).toContainText('PreVote on')
   const link = await readShareLink(page)
 
@@ -60,7 +60,7 @@ test('an unsafe setting is flagged in the dialog and in the toolbar', async ({ p
     .click()
   const rules = dialogByTitle(page, 'Settings')
   await expect(rules.getByText('No warnings')).toBeVisible()
-  await rules.getByRole('radio', { name: 'local (unsafe)' }).check({ force: true })
+  await rules.getByRole('radio', { name: 'local (unsafe)' }).check()
   await expect(rules.getByText('can return stale values')).toBeVisible()
   await expect(rules.getByRole('button', { name: '1 warning' })).toBeVisible()
   const notice = page.getByRole('button', { name: /rules? broken/ })
@@ -81,13 +81,11 @@ test('a link preserves unsafe rules, and the warning stays until they are reset'
   const rule = (name: string) => section.getByRole('radiogroup', { name })
   await rule('Count replicas only for entries from the current term')
     .getByRole('radio', { name: 'Broken' })
-    .check({ force: true })
+    .check()
   await expect(page.getByRole('region', { name: 'Now' })).toContainText(
     '“Count replicas only for entries from the current term” is broken',
   )
-  await rule('Keep old and new majorities overlapping')
-    .getByRole('radio', { name: 'Broken' })
-    .check({ force: true })
+  await rule('Keep old and new majorities overlapping').getByRole('radio', { name: 'Broken' }).check()
   await dialogByTitle(page, 'Break a rule').getByRole('button', { name: 'Close' }).click()
   const link = await readShareLink(page)
 

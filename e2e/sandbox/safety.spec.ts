@@ -29,8 +29,8 @@ test('a stale read pauses playback and shows evidence, causes and an option to c
   await clickPlay(page)
   await expect(runEndAlert(page)).toContainText('Playback stops here.')
   await expectPaused(page)
-  const at = await readTimeMs(page)
-  expect(at).toBeGreaterThan(690)
+  const at = 716.2
+  await expect.poll(() => readTimeMs(page)).toBe(at)
   await expect(runEndAlert(page)).toContainText('x can only have been 2')
   await expect(chip(page)).toHaveAccessibleName('1 violated: 5 of 5 safety properties hold, 1 more violated')
   await expect(row(page, 'Linearizability')).toContainText('violated')
@@ -109,12 +109,12 @@ test('without sessions, a command applied twice is reported but does not pause p
   await setSlowdown(page, 5)
   await clickPlay(page)
   await expect(row(page, 'Exactly-Once Semantics')).toContainText('Client sessions are off')
-  await expect(chip(page)).toHaveText('5 of 5 hold')
   await expect(runEndAlert(page)).toContainText('x can only have been 2')
   await expect(chip(page)).toHaveAccessibleName('1 violated: 5 of 5 safety properties hold, 1 more violated')
   await row(page, 'Exactly-Once Semantics').getByRole('button').click()
   await expect(panel(page)).toContainText(
     'Playback does not stop here, because this property is not guaranteed',
   )
+  await expect(chip(page)).toHaveText('5 of 5 hold')
   await expect(runEndAlert(page)).toBeHidden()
 })

@@ -47,7 +47,7 @@ test('every library scenario opens from the dialog, paused and with its tour', a
       await expect(tourBar(page)).toContainText(scenario.name)
       await expect(tourBar(page)).toContainText(/Watch|Count/)
       await expectPaused(page)
-      expect(await readTimeMs(page)).toBe(at)
+      await expect.poll(() => readTimeMs(page)).toBe(at)
     })
   }
 })
@@ -62,7 +62,7 @@ test('the last step offers the next scenario', async ({ page }) => {
     ['S4 has three of the five votes', 'Next: A split vote'],
     ['each has the color', 'Next'],
   ] as const) {
-    await expect(tourBar(page)).toContainText(text, { timeout: 10_000 })
+    await expect(tourBar(page)).toContainText(text)
     await tourBar(page).getByRole('button', { name: button, exact: true }).click()
   }
 })
@@ -111,7 +111,7 @@ test('the new-cluster form sets the server count and validates the seed', async 
   await openApp(page)
   await page.getByRole('button', { name: /^Scenarios/ }).click()
   const form = dialogByTitle(page, 'Scenarios').getByRole('form', { name: 'New cluster' })
-  await form.getByRole('radio', { name: '9' }).check({ force: true })
+  await form.getByRole('radio', { name: '9' }).check()
   const seed = form.getByRole('textbox', { name: /Seed/ })
   await seed.fill('minus one')
   await expect(form.getByText('Enter a whole number from 0 to 4,294,967,295.')).toBeVisible()
@@ -128,7 +128,7 @@ test('after a long seek, the event list is scrolled to the current event', async
   await openApp(page, await scenarioLinkAt(scenarioWithServers(5, { clientRate: 200 }), 5400))
   await openPanelTab(page, 'Events')
   const last = eventList(page).getByRole('listitem').last()
-  await expect(last).toContainText(/^5.400/, { timeout: 15_000 })
+  await expect(last).toContainText(/^5.400/)
   await expect(last).toBeInViewport()
   await expect(page.getByRole('button', { name: 'Back to now' })).toBeHidden()
 })
@@ -144,6 +144,8 @@ test('scrolling up in a busy event list shows the most recent events', async ({ 
   })
   await openApp(page, await scenarioLinkAt(crowd, 5000, { slowdown: 10 }))
   await page.getByRole('tab', { name: 'Events' }).click()
+  // The list is also short while its events are loading.
+  await expect.poll(() => eventList(page).getByRole('listitem').count()).toBeGreaterThanOrEqual(24)
   await page.keyboard.press('Space')
   // While the list follows playback, it renders only the visible rows.
   await expect.poll(() => eventList(page).getByRole('listitem').count()).toBeLessThan(24)
@@ -159,10 +161,11 @@ test('servers do not animate into position when another scenario opens', async (
   await openApp(page, await scenarioLinkAt(scenarioWithServers(1), 0))
   const positions = page.evaluate(async () => {
     const seen = new Set<string>()
-    const until = performance.now() + 3000
-    while (performance.now() < until) {
+    // Count from the first frame with nine servers, however long they take to appear.
+    for (let frames = 0; frames < 60; ) {
       const all = [...document.querySelectorAll('.server')]
       if (all.length === 9) seen.add(all.map((one) => one.getAttribute('transform')).join())
+      if (seen.size > 0) frames++
       await new Promise(requestAnimationFrame)
     }
     return [...seen]

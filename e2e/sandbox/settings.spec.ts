@@ -30,7 +30,7 @@ test('a heartbeat slower than the election timeout shows a warning, takes effect
 
   await test.step('playback works with the dialog open, and followers depose the leader', async () => {
     await clickPlay(page)
-    await expect(page.getByText(/^Term [3-9]/)).toBeVisible({ timeout: 20_000 })
+    await expect(page.getByText(/^Term ([3-9]|\d\d)/)).toBeVisible({ timeout: 20_000 })
     await clickPause(page)
   })
   await page.keyboard.press('Control+z')

@@ -69,7 +69,7 @@ test('a whole site can be crashed and disconnected, by keyboard and in present m
   await site(page, 'West').click()
   await page.getByRole('button', { name: 'Disconnect West' }).click()
   await expect(site(page, 'West')).toHaveAccessibleName(/disconnected$/)
-  expect(await findTextSmallerThan(page, 19.9)).toEqual([])
+  await expect.poll(() => findTextSmallerThan(page, 19.9)).toEqual([])
   await runCommand(page, 'West: Reconnect')
   await expect(site(page, 'West')).not.toHaveAccessibleName(/disconnected$/)
 })

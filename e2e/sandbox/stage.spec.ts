@@ -6,6 +6,7 @@ import {
   clusterStage,
   expectPaused,
   findTextSmallerThan,
+  finishAnimations,
   openApp,
   playbackControls,
   playheadSlider,
@@ -24,6 +25,7 @@ const toolbar = (page: Page, name: string) => clusterStage(page).getByRole('tool
 const cutLinks = (page: Page) => clusterStage(page).locator('.link.cut')
 
 async function serverCenter(page: Page, id: number) {
+  await finishAnimations(page)
   const box = await serverButton(page, id).locator('.server-disc').boundingBox()
   if (box === null) throw new Error(`S${id} is not visible`)
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 }
@@ -104,7 +106,9 @@ test.describe('links', () => {
     await openApp(page, quiet)
     await page.keyboard.press('1')
     await toolbar(page, 'S1').getByRole('button', { name: 'More' }).press('Enter')
+    await expect(page.getByRole('menuitem', { disabled: false }).first()).toBeFocused()
     await page.getByRole('menuitem', { name: 'Cut or restore links' }).press('ArrowRight')
+    await expect(page.getByRole('menuitemcheckbox').first()).toBeFocused()
     for (const name of ['S1 → S2', 'S2 → S1'])
       await page.getByRole('menuitemcheckbox', { name }).press('Enter')
     await expect(cutLinks(page)).toHaveCount(1)

@@ -174,6 +174,7 @@ test.describe('the command palette', () => {
   test('defines terms, and says when nothing matches', async ({ page }) => {
     await openApp(page, await busyCluster(3))
     await page.keyboard.press('Control+k')
+    await expect(palette(page).getByRole('combobox')).toBeFocused()
     await page.keyboard.type('matchindex')
     await expect(palette(page).getByRole('option').first()).toContainText('known to match the leader’s')
     await expectNoAxeViolations(page, 'results', '[role=dialog]')
@@ -190,6 +191,9 @@ test.describe('the command palette', () => {
   test('does not discard an edited comparison, and neither does the navigation', async ({ page }) => {
     await openApp(page, await busyCluster(3))
     await runCommand(page, 'What if…')
+    // The palette lists only the servers that have loaded by the time it opens.
+    const variant = page.getByRole('region', { name: 'What if', exact: true })
+    await expect(variant.getByRole('button', { name: /^S2,/ }).first()).toBeVisible()
     await runCommand(page, 'S2: Crash')
     const crashed = page.getByRole('button', { name: /^S2, crashed/ })
     await expect(crashed.first()).toBeVisible()

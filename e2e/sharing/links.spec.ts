@@ -68,7 +68,7 @@ test('a link created during playback has the displayed time', async ({ page }) =
     await expect.poll(() => readTimeMs(page)).toBeGreaterThan(100 * (i + 1))
     const decoded = await decodeScenarioLink((await readShareLink(page)).replace(/^.*#/, '#'))
     const at = decoded.ok ? decoded.scenario.view.at : -1
-    expect(Math.floor(at / 100) / 10).toBe(await readTimeMs(page))
+    await expect.poll(() => readTimeMs(page)).toBe(Math.floor(at / 100) / 10)
   }
 })
 

@@ -1,7 +1,7 @@
 import { type Locator, type Page, test } from '@playwright/test'
 import { SCENARIO_LIBRARY } from '../../src/content/library/library.ts'
 import { millis } from '../../src/core/base/ids.ts'
-import { encodeScenarioLink } from '../../src/core/scenario/link.ts'
+import { decodeScenarioLink, encodeScenarioLink } from '../../src/core/scenario/link.ts'
 import type { Scenario, ScenarioViewState } from '../../src/core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '../../src/core/scenario/scenario.ts'
 import type { Settings } from '../../src/core/simulation/settings.ts'
@@ -38,11 +38,23 @@ export const serverButton = (page: Page, id: number, labelPattern = ''): Locator
 export const leaderButton = (page: Page): Locator =>
   clusterStage(page).getByRole('button', { name: /^S\d, leader, term/ })
 
-/** Opens the app, optionally at a URL fragment (including the `#`), and waits for the cluster to render. */
+/**
+ * Opens the app, optionally at a URL fragment (including the `#`), and waits for the cluster to render. For a
+ * link to a later moment, it also waits for the seek, which shows earlier moments on its way.
+ */
 export async function openApp(page: Page, fragment = ''): Promise<void> {
   await page.goto(`/${fragment}`)
   await waitForCluster(page)
+  const link = await decodeScenarioLink(fragment)
+  if (link.ok && link.scenario.view.at > 0)
+    await expect.poll(() => readTimeMs(page)).toBe(Math.floor(link.scenario.view.at / 100) / 10)
 }
+
+/** Skips to the end of all running transitions, so that positions and colors are final. */
+export const finishAnimations = (page: Page): Promise<void> =>
+  page.evaluate(() => {
+    for (const animation of document.getAnimations()) animation.finish()
+  })
 
 /** Waits until the stage and timeline have rendered and the fonts have loaded. */
 export async function waitForCluster(page: Page): Promise<void> {

@@ -1,5 +1,6 @@
 import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
+import { finishAnimations } from './app.ts'
 import { expect, test } from './test.ts'
 
 /**
@@ -15,6 +16,8 @@ async function findAxeViolations(page: Page, selector: string): Promise<readonly
   for (const theme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme: theme })
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme)
+    // Text that is still fading in has too little contrast.
+    await finishAnimations(page)
     // Legacy mode avoids opening a blank page on every run just to merge the results.
     const axe = new AxeBuilder({ page })
       .include(selector)

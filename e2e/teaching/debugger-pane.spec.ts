@@ -32,7 +32,7 @@ test('a breakpoint that is set in present mode pauses the presentation', async (
     .click()
   await page.getByRole('button', { name: 'Play', exact: true }).click()
   const deciding = pane(page).locator('[aria-current=step]')
-  await expect(deciding).toContainText(/Append the entries.*Paused at this breakpoint/, { timeout: 15_000 })
+  await expect(deciding).toContainText(/Append the entries.*Paused at this breakpoint/)
   await expect(deciding).toBeInViewport({ ratio: 0.99 })
   await expect.poll(() => findTextSmallerThan(page, 19.9)).toEqual([])
   await expectNoAxeViolations(page, 'the algorithm in present mode')
@@ -80,7 +80,7 @@ test('an embed starts with the requested panel, which the reader can switch and 
 test('a presented trace shows the rule that it breaks', async ({ page }) => {
   await page.goto('/#/trace')
   await page.getByRole('button', { name: 'Try an example' }).click()
-  await expect(serverButton(page, 1)).toBeVisible({ timeout: 15_000 })
+  await expect(serverButton(page, 1)).toBeVisible()
   await page.keyboard.press('p')
   await paneButton(page).click()
   await expect(pane(page).getByRole('heading', { name: /violates a rule$/ })).toBeVisible()

@@ -75,9 +75,7 @@ async function solveChallenge(page: Page): Promise<void> {
   await serverButton(page, 4).click()
   await page.keyboard.press('t')
   await clickPlay(page)
-  await expect(page.getByRole('complementary', { name: 'Challenge' })).toContainText('Solved at', {
-    timeout: 15_000,
-  })
+  await expect(page.getByRole('complementary', { name: 'Challenge' })).toContainText('Solved at')
   await button(page, 'Back to the assignment').click()
 }
 

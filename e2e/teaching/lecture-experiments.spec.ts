@@ -53,7 +53,7 @@ test('a lecture shows experiments and their runs with a clicker, in the speaker 
     await typical.click()
     await expect(tourBar(page)).toContainText('The measurement starts here')
     await page.keyboard.press('PageDown')
-    await expect(tourBar(page)).toContainText(`Time without a leader: ${median}`, { timeout: 15_000 })
+    await expect(tourBar(page)).toContainText(`Time without a leader: ${median}`)
     await page.keyboard.press('PageDown')
     await typical.click()
     await expect(tourBar(page)).toContainText('The measurement starts here')

@@ -5,6 +5,7 @@ import {
   jumpTo,
   libraryScenarioWithoutTour,
   openApp,
+  readTimeMs,
   runCommand,
   scenarioLinkAt,
   serverButton,
@@ -17,20 +18,23 @@ test.use({ viewport: { width: 1280, height: 720 } })
 
 const heading = (page: Page) => page.getByRole('heading', { level: 1 })
 const stepText = (page: Page) => tourBar(page).locator('[aria-live=polite]')
-const waitForStepText = (page: Page) => expect(stepText(page)).toHaveText(/\w/, { timeout: 15_000 })
+const waitForStepText = (page: Page) => expect(stepText(page)).toHaveText(/\w/)
 const readStepText = async (page: Page): Promise<string> =>
   `${await heading(page).textContent()} ${await tourBar(page).textContent()}`
 
 /** Adds a two-step tour to a library scenario: one step at `ms` and one at the next intervention. */
 async function writeTour(page: Page, scenario: string, ms: number, texts: readonly [string, string]) {
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour(scenario), ms))
-  for (const text of texts) {
+  for (const [i, text] of texts.entries()) {
+    if (i > 0) {
+      await jumpTo(page, 'Next intervention')
+      await expect.poll(() => readTimeMs(page)).toBeGreaterThan(ms)
+    }
     await runCommand(page, 'Add a tour step here')
     const field = dialogByTitle(page, 'Your tour').getByLabel('Step text')
     await expect(field).toBeFocused()
     await field.fill(text)
     await page.keyboard.press('Escape')
-    await jumpTo(page, 'Next intervention')
   }
 }
 
@@ -83,7 +87,6 @@ test('a lecture of three lessons and two saved scenarios can be created and pres
   }
   const stepCount = Number((await heading(page).textContent())?.split('/')[1])
   const expectStep = (step: number) => expect(heading(page)).toContainText(`${step} / ${stepCount}`)
-  await press()
   await press()
   await waitForStepText(page)
 

@@ -1,14 +1,6 @@
 import type { Page } from '@playwright/test'
 import { listGradedQuestions } from '../../src/content/lessons/grading.ts'
-import {
-  clickPlay,
-  clusterStage,
-  expectPaused,
-  openApp,
-  readShareLink,
-  readTimeMs,
-  serverButton,
-} from '../support/app.ts'
+import { clickPlay, expectPaused, openApp, readShareLink, readTimeMs, serverButton } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import {
   findQuestionStep,
@@ -33,7 +25,7 @@ test('a first-time user is offered a lesson, completes it, and is not asked agai
   const lesson = getLesson('raft-in-three-minutes')
   await expect(page.getByRole('heading', { level: 1 })).toContainText(lesson.title)
   for (const [i, { text }] of listLessonSteps(lesson.id).entries()) {
-    await expect(stepPanel(page)).toContainText(toShownText(text), { timeout: 15_000 })
+    await expect(stepPanel(page)).toContainText(toShownText(text))
     const graded = listGradedQuestions(lesson).find(({ stepIndex }) => stepIndex === i)
     if (graded !== undefined) await submitAnswer(page, graded, graded.correct)
     await page.keyboard.press('Space')
@@ -134,13 +126,14 @@ test('a challenge gives hints and reports when it is solved', async ({ page }) =
   await expect(challenge).toContainText('Make S4 the leader')
   await challenge.getByRole('button', { name: 'Hint' }).click()
   await expect(challenge).toContainText('The first server to time out usually wins')
-  await expect(clusterStage(page)).toBeVisible()
+  // A digit selects a server only once the worker has sent the first frame.
+  await expect(serverButton(page, 4)).toBeVisible()
   await expectPaused(page)
   await expect.poll(() => readTimeMs(page)).toBe(0)
   await page.keyboard.press('4')
   await page.keyboard.press('t')
   await clickPlay(page)
-  await expect(challenge).toContainText('Solved at', { timeout: 15_000 })
+  await expect(challenge).toContainText('Solved at')
   const link = await readShareLink(page)
   await page.reload()
   await expect(challenge).toContainText(/Make S4 the leader.*Solved at/)

@@ -20,7 +20,7 @@ async function openSpeakerWindow(page: Page): Promise<Page> {
     page.waitForEvent('popup'),
     page.getByRole('button', { name: 'Open the speaker window' }).click(),
   ])
-  await expect(serverButton(speaker, 1)).toBeVisible({ timeout: 15_000 })
+  await expect(serverButton(speaker, 1)).toBeVisible()
   return speaker
 }
 

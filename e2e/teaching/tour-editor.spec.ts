@@ -11,6 +11,7 @@ import {
   openApp,
   playbackControls,
   readShareLink,
+  readTimeMs,
   runCommand,
   scenarioLinkAt,
   serverButton,
@@ -33,6 +34,13 @@ async function addStep(page: Page, text: string): Promise<void> {
   await expect(stepText(page)).toHaveText(text)
 }
 
+/** Chooses an item from the Jump menu, and waits for the worker to find the event. */
+async function jumpAhead(page: Page, item: string): Promise<void> {
+  const before = await readTimeMs(page)
+  await jumpTo(page, item)
+  await expect.poll(() => readTimeMs(page)).toBeGreaterThan(before)
+}
+
 async function decodeSteps(link: string): Promise<readonly TourStep[]> {
   const decoded = await decodeScenarioLink(link.replace(/^.*#/, '#'))
   return decoded.ok ? decoded.scenario.stops : []
@@ -42,11 +50,11 @@ test('a tour can be written, reordered, saved, played and shared', async ({ page
   test.slow()
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('leader-crash'), 245))
   await addStep(page, 'S3 leads.')
-  await jumpTo(page, 'Next intervention')
+  await jumpAhead(page, 'Next intervention')
   await addStep(page, 'S3 has crashed.')
   await editor(page).getByLabel('Speaker notes').fill('Ask the audience first.')
   await editor(page).getByLabel('Question type').selectOption('Who can win an election now?')
-  await jumpTo(page, 'Next election')
+  await jumpAhead(page, 'Next election')
   await addStep(page, 'S1 leads now.')
   await expect(rows(page)).toHaveText(['S3 leads.', 'S3 has crashed.', 'S1 leads now.'])
 
