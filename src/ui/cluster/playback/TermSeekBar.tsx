@@ -65,7 +65,6 @@ export function TermSeekBar() {
           <i key={at} style={{ left: `${(100 * at) / duration}%`, background: termColor(term) }} />
         ))}
       </div>
-      <b />
     </div>
   )
 }
