@@ -53,7 +53,7 @@ export function onThrottledTick({ player, state }: Run, listener: (now: number) 
 }
 
 /**
- * Returns a copy of the `source` store in which `frame` updates at most once per interval, always ending on
+ * Returns a copy of the `source` store in which `frame` updates about once per interval, always ending on
  * the latest value. Changes to other fields are copied immediately.
  */
 function throttleFrames(
@@ -77,7 +77,8 @@ function throttleFrames(
   }
   source.subscribe((current, before) => {
     if ((isSeeking(before) && !isSeeking(current)) || !differsOnlyInFrame(current, before)) return flush()
-    const waitMs = lastAt + intervalMs(current) - performance.now()
+    const interval = intervalMs(current)
+    const waitMs = interval === 0 ? 0 : roundToSlot(lastAt + interval) - performance.now()
     if (waitMs > 0) timer ??= setTimeout(endInterval, waitMs)
     else {
       clearTimeout(timer)
@@ -86,6 +87,9 @@ function throttleFrames(
   })
   return mirror
 }
+
+/** Rounds a time (ms) to the start of an `onThrottledTick` slot, so that all updates share one repaint. */
+const roundToSlot = (time: number): number => Math.round(time / THROTTLE_MS) * THROTTLE_MS
 
 /** Whether playback is paused and the worker is still simulating toward the requested position. */
 const isSeeking = ({ frame, playing }: RunState): boolean => frame?.reached === false && !playing
