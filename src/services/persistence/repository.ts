@@ -47,6 +47,14 @@ interface PendingWrite<T> {
   readonly copyId: string
 }
 
+/** What `restore` needs to undo a deletion, which may still be in progress. */
+interface Removal<T> {
+  readonly pending: readonly PendingWrite<T>[]
+  /** The value that was deleted from the database, or `undefined` if none has been. */
+  stored: unknown
+  isUndone: boolean
+}
+
 /** How long a lookup waits for IndexedDB before using the record found in the write-ahead log. */
 const LOOKUP_TIMEOUT_MS = 500
 
@@ -64,7 +72,7 @@ export class DocumentRepository<T extends StoredRecord> {
   private readonly prefix: string
   private readonly ownPrefix: string
   /** The records deleted by `remove`, by ID, kept so that `restore` can bring them back. */
-  private readonly removed = new Map<string, { pending: PendingWrite<T>[]; stored: Promise<unknown> }>()
+  private readonly removed = new Map<string, Removal<T>>()
 
   constructor(name: string, schema: Schema<T>) {
     this.database = new IndexedDbStore(name)
@@ -135,36 +143,37 @@ export class DocumentRepository<T extends StoredRecord> {
   async remove(id: string): Promise<boolean> {
     const pending = this.pending().filter(({ record }) => record.id === id)
     for (const { key } of pending) this.log.remove(key)
-    // The record is handed over before it is deleted, so that an undo can log it without waiting for the commit.
-    let onRead: (stored: unknown) => void
-    const stored = new Promise((resolve) => {
-      onRead = resolve
-    })
-    const deleting = this.database.transact('readwrite', async (store) => {
-      onRead(await store.get(id))
-      await store.delete(id)
-    })
-    this.removed.set(id, { pending, stored: Promise.race([stored, deleting.catch(() => undefined)]) })
+    const removal: Removal<T> = { pending, stored: undefined, isUndone: false }
+    this.removed.set(id, removal)
     try {
-      await deleting
+      await this.database.transact('readwrite', async (store) => {
+        const stored: unknown = await store.get(id)
+        if (removal.isUndone) return
+        removal.stored = stored
+        await store.delete(id)
+      })
       return true
     } catch {
+      removal.stored = undefined
       // Where the database is forbidden or full, the write-ahead log may have held the only copy.
       if (pending.length > 0 && (await this.find(id)) === null) return true
-      this.removed.delete(id)
-      await Promise.all(pending.map(({ record, copyId }) => this.save(record, copyId)))
+      if (this.removed.get(id) === removal) await this.restore(id)
       return false
     }
   }
 
-  /** Undoes `remove`, restoring the record as it was when deleted, including other tabs' edits. */
+  /**
+   * Undoes `remove`, restoring the record as it was when deleted, including other tabs' edits. It does not wait
+   * for the deletion, so a reload right after the call loses nothing.
+   */
   async restore(id: string): Promise<DocumentSaveResult> {
-    const { pending = [], stored } = this.removed.get(id) ?? {}
+    const removal = this.removed.get(id)
+    if (removal === undefined) return { id, problem: null }
     this.removed.delete(id)
-    const saves = pending.map(({ record, copyId }) => this.save(record, copyId))
-    const record = await stored
-    if (this.schema.isValid(record))
-      saves.push(this.save(record, createRandomId(), { hasEdits: saves.length === 0 }))
+    removal.isUndone = true
+    const saves = removal.pending.map(({ record, copyId }) => this.save(record, copyId))
+    if (this.schema.isValid(removal.stored))
+      saves.push(this.save(removal.stored, createRandomId(), { hasEdits: saves.length === 0 }))
     return (await Promise.all(saves))[0] ?? { id, problem: null }
   }
 

@@ -1,6 +1,6 @@
 import 'fake-indexeddb/auto'
 import { IDBFactory } from 'fake-indexeddb'
-import { beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { parseScenarioFile } from '../../core/scenario/file.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { IndexedDbStore } from './database.ts'
@@ -163,22 +163,71 @@ test('a repeated write does not overwrite later edits to its conflict copy', asy
   expect(await names()).toEqual(['a, other: open\nheal\nundo', 'a: open\ncrash'])
 })
 
-test('an undone deletion is logged before the deletion commits, so that a reload cannot lose it', async () => {
-  await save(createRecord('a'))
-  let wasLogged = false
-  const remove = IDBObjectStore.prototype.delete
-  const spy = vi.spyOn(IDBObjectStore.prototype, 'delete')
-  spy.mockImplementation(function (this: IDBObjectStore, key) {
-    const request = remove.call(this, key)
-    request.addEventListener('success', () => {
+describe('undoing a deletion that has not committed', () => {
+  const deleteRecord = IDBObjectStore.prototype.delete
+  afterEach(() => void vi.restoreAllMocks())
+
+  /** Calls `listener` between the next deletion and the commit of its transaction. */
+  function onNextDeletion(listener: () => void): void {
+    vi.spyOn(IDBObjectStore.prototype, 'delete').mockImplementationOnce(function (this: IDBObjectStore, key) {
+      const request = deleteRecord.call(this, key)
+      request.addEventListener('success', listener)
+      return request
+    })
+  }
+
+  test('cancels it if the record has not been read yet', async () => {
+    await save(createRecord('a'))
+    const onDeletion = vi.fn()
+    onNextDeletion(onDeletion)
+    await Promise.all([repository.remove('a'), repository.restore('a')])
+    expect(onDeletion).not.toHaveBeenCalled()
+    expect(await names()).toEqual(['a: a'])
+  })
+
+  test('logs the record at once, so that a reload cannot lose it', async () => {
+    await save(createRecord('a'))
+    let wasLogged = false
+    onNextDeletion(() => {
+      void repository.restore('a')
       wasLogged = repository.hasUnsaved
     })
-    return request
+    await repository.remove('a')
+    expect(wasLogged).toBe(true)
+    expect(await names()).toEqual(['a: a'])
   })
-  await Promise.all([repository.remove('a'), repository.restore('a')])
-  spy.mockRestore()
-  expect(wasLogged).toBe(true)
-  expect(await names()).toEqual(['a: a'])
+
+  test('keeps a later edit if the database then fails', async () => {
+    vi.spyOn(factory, 'open').mockImplementation(() => {
+      throw new DOMException('no', 'SecurityError')
+    })
+    await save(createRecord('a', 'open'))
+    await Promise.all([
+      repository.remove('a'),
+      repository.restore('a'),
+      save(createRecord('a', 'open\nheal')),
+    ])
+    expect(await names()).toEqual(['a: open\nheal'])
+  })
+
+  test('restores what another tab saved while the page was in the back/forward cache', async () => {
+    const events = new EventTarget()
+    vi.stubGlobal('addEventListener', events.addEventListener.bind(events))
+    const cached = new ScenarioRepository()
+    await save(createRecord('a', 'open'))
+    const removal = cached.remove('a')
+    await new Promise<void>((resolve) =>
+      onNextDeletion(() => {
+        events.dispatchEvent(Object.assign(new Event('pagehide'), { persisted: true }))
+        resolve()
+      }),
+    )
+    await save(createRecord('a', 'open\nheal'))
+    events.dispatchEvent(new Event('pageshow'))
+    await removal
+    await cached.restore('a')
+    expect(await names()).toEqual(['a: open\nheal'])
+  })
 })
 
 test('a page in the back/forward cache holds no transaction, and finishes its writes when restored', async () => {
