@@ -4,6 +4,7 @@ import type { Intervention } from '../../core/simulation/script.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { ServerViewModel } from '../../engine/protocol/protocol.ts'
 import { pausePlayback } from '../../services/actions/playback.ts'
+import { currentRoute } from '../../services/routing/navigation.ts'
 import {
   activeComparison,
   isPresenting,
@@ -20,8 +21,12 @@ export function tryWhatIf(run: Run, intervention?: Intervention): void {
   const autoplay = run.state.getState().playing || isPresenting()
   // Hold the current time until the second run has started.
   pausePlayback(run)
+  const page = currentRoute().kind
   // The second run starts at the displayed frame, which must not be one that a seek shows on its way.
-  run.withSettledFrame(() => startComparison(intervention === undefined ? {} : { intervention, autoplay }))
+  run.withSettledFrame(() => {
+    if (currentRoute().kind === page)
+      startComparison(intervention === undefined ? {} : { intervention, autoplay })
+  })
 }
 
 /** The icon button that starts a side-by-side what-if comparison from a lesson or from presentation mode. */

@@ -1,4 +1,4 @@
-import { afterEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { findRunDifferences } from '../../../analysis/compare/run-diff.ts'
 import { SCENARIO_LIBRARY } from '../../../content/library/library.ts'
 import { millis, serverId } from '../../../core/base/ids.ts'
@@ -68,6 +68,7 @@ async function hashOf(run: Run, ms: number): Promise<unknown> {
 }
 
 let open: RunComparison | null = null
+beforeEach(() => void vi.stubGlobal('location', { hash: '' }))
 afterEach(() => {
   open?.close()
   open?.original.close()
@@ -254,6 +255,16 @@ test.each([0, 1])(
     ])
   },
 )
+
+test('a comparison that waits for a seek does not open on another page', async () => {
+  const original = await runOf(DEFAULT_SCENARIO)
+  seekToTime(original, millis(1000))
+  tryWhatIf(original)
+  location.hash = '#/learn'
+  await settle()
+  expect([original.player.now, activeComparison()]).toEqual([millis(1000), null])
+  original.close()
+})
 
 /** Every pair of outcomes shown during the first election, with and without `changes`. */
 async function outcomesWith(seed: number, ...changes: ScriptItem[]): Promise<string[]> {
