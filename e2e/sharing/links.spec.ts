@@ -78,7 +78,9 @@ test('a long seek does not override a later one', async ({ page }) => {
     electionTimeoutMin: millis(1000),
     electionTimeoutMax: millis(2000),
   })
-  await openApp(page, await scenarioLinkAt(busy, 600_000))
+  // `openApp` would wait for the seek that this test interrupts.
+  await page.goto(`/${await scenarioLinkAt(busy, 600_000)}`)
+  await expect.poll(() => readTimeMs(page)).toBeGreaterThan(0)
   await page.keyboard.press('Home')
   await expect.poll(() => readTimeMs(page)).toBe(0)
   await expectStable(page, 1500, async () => expect(await readTimeMs(page)).toBe(0))
