@@ -13,6 +13,7 @@ import {
   scenarioWithServers,
   serverButton,
   tourBar,
+  waitForAnimationFrame,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 import { holdWorkerMessages } from '../support/worker-faults.ts'
@@ -77,7 +78,7 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
   await expect(runEndAlert(page)).toBeVisible()
   await expect(tourBar(page).getByRole('button', { name: 'The end' })).toBeDisabled()
   // The playhead is updated in the next animation frame.
-  await page.evaluate(() => new Promise(requestAnimationFrame))
+  await waitForAnimationFrame(page)
   const at = await readTimeMs(page)
   const last = (await tourBar(page).locator('.step-text').textContent()) ?? ''
   await tourBar(page).getByRole('button', { name: 'Back' }).click()

@@ -14,6 +14,7 @@ import {
   runCommand,
   serverButton,
   tourBar,
+  waitForAnimationFrame,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
@@ -52,7 +53,7 @@ async function expectRunWithoutLeaderFor(page: Page, value: number): Promise<voi
   ).toHaveCount(1)
   await expect(leaderButton(page)).toHaveCount(0)
   // The playhead is updated in the next animation frame.
-  await page.evaluate(() => new Promise(requestAnimationFrame))
+  await waitForAnimationFrame(page)
   const start = await readTimeMs(page)
   await clickLastTourStep(page)
   await expect(tourBar(page)).toContainText('The measurement ends here')

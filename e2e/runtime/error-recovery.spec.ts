@@ -13,6 +13,7 @@ import {
   scenarioWithServers,
   serverButton,
   setSlowdown,
+  waitForAnimationFrame,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 import {
@@ -28,7 +29,7 @@ import {
 /** Returns the time at which playback has paused. The slider shows it one animation frame after the pause. */
 async function readPausedTimeMs(page: Page): Promise<number> {
   await expectPaused(page)
-  await page.evaluate(() => new Promise(requestAnimationFrame))
+  await waitForAnimationFrame(page)
   return readTimeMs(page)
 }
 

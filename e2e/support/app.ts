@@ -50,6 +50,10 @@ export async function openApp(page: Page, fragment = ''): Promise<void> {
     await expect.poll(() => readTimeMs(page)).toBe(Math.floor(link.scenario.view.at / 100) / 10)
 }
 
+/** Waits for the page's next animation frame, in which the clock and the playhead are updated. */
+export const waitForAnimationFrame = (page: Page): Promise<number> =>
+  page.evaluate(() => new Promise(requestAnimationFrame))
+
 /** Skips to the end of all running transitions, so that positions and colors are final. */
 export const finishAnimations = (page: Page): Promise<void> =>
   page.evaluate(() => {
@@ -104,7 +108,7 @@ export const clickPlay = (page: Page): Promise<void> =>
 /** Pauses playback and waits one frame, so that the throttled clock shows the final time. */
 export async function clickPause(page: Page): Promise<void> {
   await playbackControls(page).getByRole('button', { name: 'Pause', exact: true }).click()
-  await page.evaluate(() => new Promise(requestAnimationFrame))
+  await waitForAnimationFrame(page)
 }
 
 /** Chooses a playback speed of 1/`slowdown` of real time from the Speed menu. */
@@ -256,7 +260,7 @@ export async function openTimeline(page: Page): Promise<void> {
 export async function expectStable(page: Page, durationMs: number, assertion: () => unknown): Promise<void> {
   const end = Date.now() + durationMs
   for (let frame = 0; frame < 10 || Date.now() < end; frame++) {
-    await page.evaluate(() => new Promise(requestAnimationFrame))
+    await waitForAnimationFrame(page)
     await assertion()
   }
 }
