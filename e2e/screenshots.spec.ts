@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
-import { millis, serverId } from '../src/core/base/ids.ts'
-import { partitionNetwork } from '../src/core/scenario/script-builders.ts'
-import { compileCatalog } from '../src/tooling/i18n/catalog.ts'
+import { millis, serverId } from '#core/base/ids.ts'
+import { partitionNetwork } from '#core/scenario/script-builders.ts'
+import { compileCatalog } from '#tooling/i18n/catalog.ts'
 import { ScreenWalker, WALKS } from './languages/screens.ts'
 import {
   dialogByTitle,

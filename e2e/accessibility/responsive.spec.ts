@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { millis, serverId } from '../../src/core/base/ids.ts'
+import { millis, serverId } from '#core/base/ids.ts'
 import {
   clusterStage,
   dialogByTitle,

@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { type ExperimentDefinition, resolveExperiment } from '../../src/analysis/experiments/definition.ts'
-import { measureSeries, summarizeSeries } from '../../src/analysis/experiments/experiment.ts'
-import { encodeExperimentLink, parseExperimentFile } from '../../src/analysis/experiments/experiment-file.ts'
-import { DEFAULT_EXPERIMENT, figure16Variation } from '../../src/content/experiments/built-in.ts'
-import { millis } from '../../src/core/base/ids.ts'
+import { type ExperimentDefinition, resolveExperiment } from '#analysis/experiments/definition.ts'
+import { measureSeries, summarizeSeries } from '#analysis/experiments/experiment.ts'
+import { encodeExperimentLink, parseExperimentFile } from '#analysis/experiments/experiment-file.ts'
+import { DEFAULT_EXPERIMENT, figure16Variation } from '#content/experiments/built-in.ts'
+import { millis } from '#core/base/ids.ts'
 import {
   clickLastTourStep,
   findTextSmallerThan,

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { compileCatalog } from '../../src/tooling/i18n/catalog.ts'
+import { compileCatalog } from '#tooling/i18n/catalog.ts'
 import {
   libraryScenarioWithoutTour,
   openApp,

@@ -2,8 +2,8 @@
 
 import { isLiteralElement, type MessageFormatElement, parse } from '@formatjs/icu-messageformat-parser'
 import type { Page } from '@playwright/test'
-import { GLOSSARY } from '../../src/content/narration/glossary.ts'
-import { extractAllMessages } from '../../src/tooling/i18n/extract.ts'
+import { GLOSSARY } from '#content/narration/glossary.ts'
+import { extractAllMessages } from '#tooling/i18n/extract.ts'
 import { expect, test } from '../support/test.ts'
 import { ScreenWalker, WALKS } from './screens.ts'
 

@@ -2,8 +2,8 @@
 
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { PRACTICE_KINDS } from '../../src/analysis/practice/practice.ts'
-import { COURSE_LESSONS } from '../../src/content/lessons/course/course.ts'
+import { PRACTICE_KINDS } from '#analysis/practice/practice.ts'
+import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { libraryScenarioWithoutTour, scenarioLinkAt, scenarioWithServers } from '../support/app.ts'
 import { listLessonSteps } from '../support/lessons.ts'
 import { expect } from '../support/test.ts'

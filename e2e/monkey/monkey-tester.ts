@@ -1,6 +1,6 @@
 import type { CDPSession, Page } from '@playwright/test'
-import { RandomPurpose, randomUint32 } from '../../src/core/base/random.ts'
-import { BUILT_IN_UI_COMMANDS } from '../../src/services/commands/core-commands.ts'
+import { RandomPurpose, randomUint32 } from '#core/base/random.ts'
+import { BUILT_IN_UI_COMMANDS } from '#services/commands/core-commands.ts'
 
 interface Point {
   readonly x: number

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { formatInterventionLabel } from '../../src/content/narration/interventions.ts'
-import { decodeScenarioLink } from '../../src/core/scenario/link.ts'
+import { formatInterventionLabel } from '#content/narration/interventions.ts'
+import { decodeScenarioLink } from '#core/scenario/link.ts'
 import {
   clickPause,
   dialogByTitle,

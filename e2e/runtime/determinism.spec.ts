@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url'
-import { hashDeterminismCorpus } from '../../src/core/check/testing/corpus.ts'
-import { EXPECTED_CORPUS_STATE_HASHES } from '../../src/core/check/testing/expected-hashes.ts'
-import { bundleClassicScript } from '../../src/tooling/vite/script-plugins.ts'
+import { hashDeterminismCorpus } from '#core/check/testing/corpus.ts'
+import { EXPECTED_CORPUS_STATE_HASHES } from '#core/check/testing/expected-hashes.ts'
+import { bundleClassicScript } from '#tooling/vite/script-plugins.ts'
 import { expect, test } from '../support/test.ts'
 
 test('history hashes from a browser worker match Node and the recorded values', async ({ page }) => {

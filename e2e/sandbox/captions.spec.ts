@@ -4,7 +4,7 @@ import {
   expireElectionTimer,
   scriptItemAtMs,
   setDiskLatency,
-} from '../../src/core/scenario/script-builders.ts'
+} from '#core/scenario/script-builders.ts'
 import {
   clickPlay,
   dialogByTitle,

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { decodeScenarioLink } from '../../src/core/scenario/link.ts'
+import { decodeScenarioLink } from '#core/scenario/link.ts'
 import {
   clickPause,
   clickPlay,

@@ -1,12 +1,12 @@
-import { millis } from '../../src/core/base/ids.ts'
-import type { Scenario } from '../../src/core/scenario/scenario.ts'
+import { millis } from '#core/base/ids.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import {
   buildPutCommand,
   clientRequest,
   expireElectionTimer,
   scriptItemAtMs,
-} from '../../src/core/scenario/script-builders.ts'
-import type { Settings } from '../../src/core/simulation/settings.ts'
+} from '#core/scenario/script-builders.ts'
+import type { Settings } from '#core/simulation/settings.ts'
 import {
   clickPlay,
   logGrid,

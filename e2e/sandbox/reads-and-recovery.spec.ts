@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import type { Scenario } from '../../src/core/scenario/scenario.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import {
   scriptItemAtMs as at,
   buildPutCommand,
@@ -7,8 +7,8 @@ import {
   crashServer,
   expireElectionTimer,
   isolateServer,
-} from '../../src/core/scenario/script-builders.ts'
-import type { Settings } from '../../src/core/simulation/settings.ts'
+} from '#core/scenario/script-builders.ts'
+import type { Settings } from '#core/simulation/settings.ts'
 import {
   clickPause,
   clickPlay,

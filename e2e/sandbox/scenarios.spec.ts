@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
-import { SCENARIO_LIBRARY } from '../../src/content/library/library.ts'
-import { millis } from '../../src/core/base/ids.ts'
-import { DEFAULT_SCENARIO } from '../../src/core/scenario/scenario.ts'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { millis } from '#core/base/ids.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import {
   clusterStage,
   dialogByTitle,

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
-import { millis, serverId } from '../../src/core/base/ids.ts'
-import { DEFAULT_SCENARIO, type Scenario } from '../../src/core/scenario/scenario.ts'
+import { millis, serverId } from '#core/base/ids.ts'
+import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import {
   clickPlay,
   clusterStage,

@@ -5,7 +5,7 @@ import {
   expireElectionTimer,
   isolateServer,
   scriptItemAtMs,
-} from '../../src/core/scenario/script-builders.ts'
+} from '#core/scenario/script-builders.ts'
 import { openApp, openPanelTab, scenarioLinkAt, scenarioWithServers } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
-import { millis, serverId } from '../../src/core/base/ids.ts'
-import { decodeScenarioLink } from '../../src/core/scenario/link.ts'
+import { millis, serverId } from '#core/base/ids.ts'
+import { decodeScenarioLink } from '#core/scenario/link.ts'
 import {
   clickPause,
   clickPlay,

@@ -1,10 +1,10 @@
 import { type Locator, type Page, test } from '@playwright/test'
-import { SCENARIO_LIBRARY } from '../../src/content/library/library.ts'
-import { millis } from '../../src/core/base/ids.ts'
-import { decodeScenarioLink, encodeScenarioLink } from '../../src/core/scenario/link.ts'
-import type { Scenario, ScenarioViewState } from '../../src/core/scenario/scenario.ts'
-import { DEFAULT_SCENARIO } from '../../src/core/scenario/scenario.ts'
-import type { Settings } from '../../src/core/simulation/settings.ts'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { millis } from '#core/base/ids.ts'
+import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
+import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import type { Settings } from '#core/simulation/settings.ts'
 import { expect } from './test.ts'
 
 /** Locates the stage, which shows the servers and in-flight messages. */

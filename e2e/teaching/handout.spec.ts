@@ -1,5 +1,5 @@
-import { twoLeadersLesson } from '../../src/content/lessons/course/elections/two-leaders.ts'
-import { encodeLectureLink } from '../../src/core/scenario/lecture.ts'
+import { twoLeadersLesson } from '#content/lessons/course/elections/two-leaders.ts'
+import { encodeLectureLink } from '#core/scenario/lecture.ts'
 import { dialogByTitle, waitForCluster } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'

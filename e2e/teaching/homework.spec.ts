@@ -1,16 +1,12 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { generatePracticeQuestion } from '../../src/analysis/practice/practice.ts'
-import {
-  type Assignment,
-  decodeAssignmentLink,
-  encodeAssignmentLink,
-} from '../../src/content/homework/assignment.ts'
-import { getAssignmentVariant } from '../../src/content/homework/variant.ts'
-import { COURSE_LESSONS } from '../../src/content/lessons/course/course.ts'
-import { listGradedQuestions } from '../../src/content/lessons/grading.ts'
-import type { Lesson } from '../../src/content/lessons/lesson.ts'
-import { PRACTICE_KIND_LABELS } from '../../src/content/practice/question-text.ts'
+import { generatePracticeQuestion } from '#analysis/practice/practice.ts'
+import { type Assignment, decodeAssignmentLink, encodeAssignmentLink } from '#content/homework/assignment.ts'
+import { getAssignmentVariant } from '#content/homework/variant.ts'
+import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import { listGradedQuestions } from '#content/lessons/grading.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { PRACTICE_KIND_LABELS } from '#content/practice/question-text.ts'
 import { clickPlay, serverButton, waitForCluster } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'

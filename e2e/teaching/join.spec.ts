@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { millis } from '../../src/core/base/ids.ts'
+import { millis } from '#core/base/ids.ts'
 import {
   dialogByTitle,
   expectPaused,

@@ -1,11 +1,7 @@
 import type { Page } from '@playwright/test'
-import {
-  generatePracticeQuestion,
-  PRACTICE_KINDS,
-  type PracticeKind,
-} from '../../src/analysis/practice/practice.ts'
-import type { AppendQuestion } from '../../src/analysis/practice/question.ts'
-import { explainPracticeSolution } from '../../src/content/practice/question-text.ts'
+import { generatePracticeQuestion, PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
+import type { AppendQuestion } from '#analysis/practice/question.ts'
+import { explainPracticeSolution } from '#content/practice/question-text.ts'
 import { clickLastTourStep, expectPaused, openApp, runCommand, tourBar } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'

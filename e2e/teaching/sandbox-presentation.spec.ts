@@ -1,4 +1,4 @@
-import { millis, serverId } from '../../src/core/base/ids.ts'
+import { millis, serverId } from '#core/base/ids.ts'
 import {
   clusterStage,
   expectPaused,

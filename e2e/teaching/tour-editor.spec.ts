@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
-import { decodeScenarioLink } from '../../src/core/scenario/link.ts'
-import type { TourStep } from '../../src/core/scenario/tour-step.ts'
+import { decodeScenarioLink } from '#core/scenario/link.ts'
+import type { TourStep } from '#core/scenario/tour-step.ts'
 import {
   clusterStage,
   dialogByTitle,

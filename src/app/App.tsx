@@ -1,15 +1,15 @@
 import { lazy, type ReactElement, StrictMode, Suspense, useLayoutEffect, useState } from 'react'
-import type { Run } from '../engine/client/run/run.ts'
-import { StandaloneQrCodeDialog } from '../features/join/QrCodeDialog.tsx'
-import { currentRoute, onNavigation } from '../services/routing/navigation.ts'
-import type { Route } from '../services/routing/routes.ts'
-import { getErrorMessage } from '../services/ui-state/errors.ts'
-import { closeDialog, stopPresenting } from '../services/ui-state/ui-store.ts'
-import { RunErrorBoundary } from '../ui/errors/boundaries.tsx'
-import { FatalErrorScreen } from '../ui/errors/FatalErrorScreen.tsx'
-import { FeatureSlot } from '../ui/extensions/registry.ts'
-import { RunContext, useRun } from '../ui/hooks/run-context.ts'
-import { FileOpenerContext } from '../ui/hooks/use-file-picker.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { StandaloneQrCodeDialog } from '#features/join/QrCodeDialog.tsx'
+import { currentRoute, onNavigation } from '#services/routing/navigation.ts'
+import type { Route } from '#services/routing/routes.ts'
+import { getErrorMessage } from '#services/ui-state/errors.ts'
+import { closeDialog, stopPresenting } from '#services/ui-state/ui-store.ts'
+import { RunErrorBoundary } from '#ui/errors/boundaries.tsx'
+import { FatalErrorScreen } from '#ui/errors/FatalErrorScreen.tsx'
+import { FeatureSlot } from '#ui/extensions/registry.ts'
+import { RunContext, useRun } from '#ui/hooks/run-context.ts'
+import { FileOpenerContext } from '#ui/hooks/use-file-picker.ts'
 import { useFullscreenWhilePresenting } from './fullscreen.ts'
 import { openUserFile } from './open-file.ts'
 import { SimulatorPage } from './SimulatorPage.tsx'
@@ -37,36 +37,36 @@ function resetUiMode(): void {
 }
 
 const CourseRoute = lazy(() =>
-  import('../features/course/CourseRoute.tsx').then((module) => ({ default: module.CourseRoute })),
+  import('#features/course/CourseRoute.tsx').then((module) => ({ default: module.CourseRoute })),
 )
 const PracticePage = lazy(() =>
-  import('../features/course/PracticePage.tsx').then((module) => ({ default: module.PracticePage })),
+  import('#features/course/PracticePage.tsx').then((module) => ({ default: module.PracticePage })),
 )
 const QrCodeLandingPage = lazy(() =>
-  import('../features/join/QrCodeLandingPage.tsx').then((module) => ({ default: module.QrCodeLandingPage })),
+  import('#features/join/QrCodeLandingPage.tsx').then((module) => ({ default: module.QrCodeLandingPage })),
 )
 const LogBoardPage = lazy(() =>
-  import('../features/log-board/LogBoardPage.tsx').then((module) => ({ default: module.LogBoardPage })),
+  import('#features/log-board/LogBoardPage.tsx').then((module) => ({ default: module.LogBoardPage })),
 )
 const ExperimentsPage = lazy(() =>
-  import('../features/experiments/ExperimentsPage.tsx').then((module) => ({
+  import('#features/experiments/ExperimentsPage.tsx').then((module) => ({
     default: module.ExperimentsPage,
   })),
 )
 const TracePage = lazy(() =>
-  import('../features/trace/TracePage.tsx').then((module) => ({ default: module.TracePage })),
+  import('#features/trace/TracePage.tsx').then((module) => ({ default: module.TracePage })),
 )
 const LectureRoute = lazy(() =>
-  import('../features/lecture/LectureRoute.tsx').then((module) => ({ default: module.LectureRoute })),
+  import('#features/lecture/LectureRoute.tsx').then((module) => ({ default: module.LectureRoute })),
 )
 const HomeworkRoute = lazy(() =>
-  import('../features/homework/HomeworkRoute.tsx').then((module) => ({ default: module.HomeworkRoute })),
+  import('#features/homework/HomeworkRoute.tsx').then((module) => ({ default: module.HomeworkRoute })),
 )
 const HandoutPage = lazy(() =>
-  import('../features/handout/HandoutPage.tsx').then((module) => ({ default: module.HandoutPage })),
+  import('#features/handout/HandoutPage.tsx').then((module) => ({ default: module.HandoutPage })),
 )
 const SpeakerNotesPage = lazy(() =>
-  import('../features/presentation/speaker/SpeakerNotesPage.tsx').then((module) => ({
+  import('#features/presentation/speaker/SpeakerNotesPage.tsx').then((module) => ({
     default: module.SpeakerNotesPage,
   })),
 )

@@ -1,10 +1,10 @@
 import { X } from 'lucide-react'
 import { useStore } from 'zustand'
-import { t } from '../core/i18n/translate.ts'
-import { courseProgressStore, dismissWelcomePrompt } from '../services/persistence/progress.ts'
-import { navigate } from '../services/routing/navigation.ts'
-import { lessonUrlFragment } from '../services/routing/routes.ts'
-import { Button } from '../ui/components/Button.tsx'
+import { t } from '#core/i18n/translate.ts'
+import { courseProgressStore, dismissWelcomePrompt } from '#services/persistence/progress.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { lessonUrlFragment } from '#services/routing/routes.ts'
+import { Button } from '#ui/components/Button.tsx'
 import './welcome-prompt.css'
 
 /** Offers the introductory lesson until the user accepts or dismisses it. */

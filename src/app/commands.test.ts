@@ -1,17 +1,17 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
-import { DEFAULT_SCENARIO } from '../core/scenario/scenario.ts'
-import { Run } from '../engine/client/run/run.ts'
-import { resolveUiCommandsForView } from '../services/commands/command.ts'
-import { shortcutFromKeyEvent } from '../services/commands/keys.ts'
-import { preferencesStore } from '../services/ui-state/preferences.ts'
-import { closeDialog, uiStore } from '../services/ui-state/ui-store.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { resolveUiCommandsForView } from '#services/commands/command.ts'
+import { shortcutFromKeyEvent } from '#services/commands/keys.ts'
+import { preferencesStore } from '#services/ui-state/preferences.ts'
+import { closeDialog, uiStore } from '#services/ui-state/ui-store.ts'
 import {
   activateViewCommandOverrides,
   executeShortcut,
   executeUiCommand,
   listUiCommands,
-} from '../ui/extensions/command-table.ts'
-import { registerFeatureModules } from '../ui/extensions/registry.ts'
+} from '#ui/extensions/command-table.ts'
+import { registerFeatureModules } from '#ui/extensions/registry.ts'
 import { APP_FEATURE_MODULES } from './features.ts'
 
 let run: Run

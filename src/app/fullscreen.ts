@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { isPresenting, useUiState } from '../services/ui-state/ui-store.ts'
+import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 
 /** The longest expected delay between pressing Escape and the browser leaving full screen. */
 const FULLSCREEN_EXIT_MS = 1000

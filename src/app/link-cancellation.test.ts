@@ -1,14 +1,14 @@
 import 'fake-indexeddb/auto'
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
-import { DEFAULT_SCENARIO } from '../core/scenario/scenario.ts'
-import { Run } from '../engine/client/run/run.ts'
-import { openScenario } from '../services/persistence/open-scenario.ts'
-import { currentUrlFragment, navigate } from '../services/routing/navigation.ts'
-import { stubBrowserHistory } from '../services/routing/testing/fake-history.ts'
-import { loadLinkedScenario } from '../services/sharing/library-links.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { openScenario } from '#services/persistence/open-scenario.ts'
+import { currentUrlFragment, navigate } from '#services/routing/navigation.ts'
+import { stubBrowserHistory } from '#services/routing/testing/fake-history.ts'
+import { loadLinkedScenario } from '#services/sharing/library-links.ts'
 import { openInitialScenarioWithAutosave } from './session.ts'
 
-vi.mock('../services/sharing/library-links.ts')
+vi.mock('#services/sharing/library-links.ts')
 vi.stubGlobal('document', new EventTarget())
 vi.stubGlobal('requestAnimationFrame', () => undefined)
 

@@ -1,16 +1,16 @@
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
-import { activeCatalog, t } from '../core/i18n/translate.ts'
-import { reportErrorOnce } from '../engine/client/run/report-error.ts'
-import { Run } from '../engine/client/run/run.ts'
-import { type FrameSourcePort, startSimulationWorker } from '../engine/client/workers/simulation-client.ts'
-import { installGlobalErrorHandlers } from '../services/ui-state/errors.ts'
-import { getPreferredLanguage } from '../services/ui-state/language.ts'
-import { notifyChunkLoadError, showToast } from '../services/ui-state/ui-store.ts'
-import { enableWorkerRendering } from '../ui/canvas/render-worker-client.ts'
-import { startRenderWorker } from '../ui/cluster/render-worker/start-render-worker.ts'
-import { registerFeatureModules } from '../ui/extensions/registry.ts'
-import { ignoreKeysDuringComposition } from '../ui/keyboard/composition.ts'
+import { activeCatalog, t } from '#core/i18n/translate.ts'
+import { reportErrorOnce } from '#engine/client/run/report-error.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { type FrameSourcePort, startSimulationWorker } from '#engine/client/workers/simulation-client.ts'
+import { installGlobalErrorHandlers } from '#services/ui-state/errors.ts'
+import { getPreferredLanguage } from '#services/ui-state/language.ts'
+import { notifyChunkLoadError, showToast } from '#services/ui-state/ui-store.ts'
+import { enableWorkerRendering } from '#ui/canvas/render-worker-client.ts'
+import { startRenderWorker } from '#ui/cluster/render-worker/start-render-worker.ts'
+import { registerFeatureModules } from '#ui/extensions/registry.ts'
+import { ignoreKeysDuringComposition } from '#ui/keyboard/composition.ts'
 import { App } from './App.tsx'
 import { enableOfflineSupport } from './offline.ts'
 import { openInitialScenarioWithAutosave } from './session.ts'
@@ -47,7 +47,7 @@ export function mountApp(initialWorker: FrameSourcePort): void {
 /** Renders the embeddable player (embed.html) for the scenario or lesson in the URL. */
 export async function mountEmbed(): Promise<void> {
   const root = document.getElementById('root')
-  const { EmbedPage } = await import('../features/embed/EmbedPage.tsx')
+  const { EmbedPage } = await import('#features/embed/EmbedPage.tsx')
   if (root === null) return
   document.title = `${t('A Raft cluster')} — Whitewater`
   ignoreKeysDuringComposition()

@@ -1,7 +1,7 @@
-import { t } from '../core/i18n/translate.ts'
-import { currentRoute } from '../services/routing/navigation.ts'
-import { reloadPage } from '../services/ui-state/reload.ts'
-import { isPresenting, showToast, uiStore } from '../services/ui-state/ui-store.ts'
+import { t } from '#core/i18n/translate.ts'
+import { currentRoute } from '#services/routing/navigation.ts'
+import { reloadPage } from '#services/ui-state/reload.ts'
+import { isPresenting, showToast, uiStore } from '#services/ui-state/ui-store.ts'
 
 /**
  * The delay before the service worker is registered, so that its downloads do not slow the initial page load.

@@ -1,16 +1,16 @@
-import { t } from '../core/i18n/translate.ts'
-import { MAX_SCENARIO_FILE_LENGTH, parseScenarioFile } from '../core/scenario/file.ts'
-import { isLectureFile } from '../core/scenario/lecture.ts'
-import type { Run } from '../engine/client/run/run.ts'
-import { importLectureFile } from '../features/lecture/import-lecture.ts'
-import { isTraceFile, TRACE_FILE_DETECTION_BYTES } from '../features/trace/state/is-trace-file.ts'
-import { checkTraceFiles } from '../features/trace/state/trace-check.ts'
-import { pausePlayback } from '../services/actions/playback.ts'
-import { openScenario } from '../services/persistence/open-scenario.ts'
-import { navigate } from '../services/routing/navigation.ts'
-import { TRACE_CHECKER_URL_FRAGMENT } from '../services/routing/routes.ts'
-import { describeFileReplayMismatch, setReplayMismatchWarning } from '../services/sharing/share.ts'
-import { notifyChunkLoadError, showToast } from '../services/ui-state/ui-store.ts'
+import { t } from '#core/i18n/translate.ts'
+import { MAX_SCENARIO_FILE_LENGTH, parseScenarioFile } from '#core/scenario/file.ts'
+import { isLectureFile } from '#core/scenario/lecture.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { importLectureFile } from '#features/lecture/import-lecture.ts'
+import { isTraceFile, TRACE_FILE_DETECTION_BYTES } from '#features/trace/state/is-trace-file.ts'
+import { checkTraceFiles } from '#features/trace/state/trace-check.ts'
+import { pausePlayback } from '#services/actions/playback.ts'
+import { openScenario } from '#services/persistence/open-scenario.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { TRACE_CHECKER_URL_FRAGMENT } from '#services/routing/routes.ts'
+import { describeFileReplayMismatch, setReplayMismatchWarning } from '#services/sharing/share.ts'
+import { notifyChunkLoadError, showToast } from '#services/ui-state/ui-store.ts'
 
 /**
  * Opens a scenario, lecture, experiment or trace file. A trace is merged with `others`. On failure, shows a toast and
@@ -54,7 +54,7 @@ export async function openUserFile(run: Run, file: File, ...others: File[]): Pro
 }
 
 async function openExperiment(text: string): Promise<boolean> {
-  const experiments = await import('../features/experiments/state/persistence.ts').catch(notifyChunkLoadError)
+  const experiments = await import('#features/experiments/state/persistence.ts').catch(notifyChunkLoadError)
   return experiments?.openExperimentFile(text) ?? false
 }
 

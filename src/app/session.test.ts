@@ -1,32 +1,32 @@
-import { setToast } from '../services/ui-state/ui-store.ts'
+import { setToast } from '#services/ui-state/ui-store.ts'
 import 'fake-indexeddb/auto'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import { millis, serverId } from '../core/base/ids.ts'
-import type { Scenario } from '../core/scenario/scenario.ts'
-import { DEFAULT_SCENARIO } from '../core/scenario/scenario.ts'
-import { listAbandonedScenarioVersions } from '../engine/client/run/edit-history.ts'
-import { Run } from '../engine/client/run/run.ts'
-import { InProcessSimulationWorker } from '../engine/worker/testing/in-process-worker.ts'
+import { millis, serverId } from '#core/base/ids.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { listAbandonedScenarioVersions } from '#engine/client/run/edit-history.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import {
   addIntervention,
   redoEdit,
   renameScenario,
   restoreScenarioVersion,
   undoEdit,
-} from '../services/actions/edit.ts'
-import { seekToTime } from '../services/actions/playback.ts'
+} from '#services/actions/edit.ts'
+import { seekToTime } from '#services/actions/playback.ts'
 import {
   getOpenScenarioId,
   listSavedScenariosExceptOpen,
   openSavedScenarioById,
   openScenario,
   saveOpenScenario,
-} from '../services/persistence/open-scenario.ts'
-import { type SavedScenario, scenarioRepository } from '../services/persistence/scenario-repository.ts'
-import { migrateLegacyScenarios } from '../services/persistence/startup.ts'
-import { loadScenarioFromSessionStorage } from '../services/persistence/tab-state.ts'
-import { createSafeStorage, safeLocalStorage } from '../services/storage/safe-storage.ts'
-import { uiStore } from '../services/ui-state/ui-store.ts'
+} from '#services/persistence/open-scenario.ts'
+import { type SavedScenario, scenarioRepository } from '#services/persistence/scenario-repository.ts'
+import { migrateLegacyScenarios } from '#services/persistence/startup.ts'
+import { loadScenarioFromSessionStorage } from '#services/persistence/tab-state.ts'
+import { createSafeStorage, safeLocalStorage } from '#services/storage/safe-storage.ts'
+import { uiStore } from '#services/ui-state/ui-store.ts'
 import { openInitialScenarioWithAutosave } from './session.ts'
 
 let run = new Run()

@@ -1,31 +1,31 @@
-import { t } from '../core/i18n/translate.ts'
-import type { ScenarioViewState } from '../core/scenario/scenario.ts'
-import type { Run } from '../engine/client/run/run.ts'
-import { STORAGE_TIMEOUT_MS, withTimeout } from '../services/persistence/database.ts'
-import { formatScenarioTitle } from '../services/persistence/names.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { ScenarioViewState } from '#core/scenario/scenario.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { STORAGE_TIMEOUT_MS, withTimeout } from '#services/persistence/database.ts'
+import { formatScenarioTitle } from '#services/persistence/names.ts'
 import {
   getOpenScenarioId,
   openSavedScenario,
   openSavedScenarioById,
   saveOpenScenario,
-} from '../services/persistence/open-scenario.ts'
-import { courseProgressStore, syncCourseProgress } from '../services/persistence/progress.ts'
+} from '#services/persistence/open-scenario.ts'
+import { courseProgressStore, syncCourseProgress } from '#services/persistence/progress.ts'
 import {
   isSavedScenarioOutdated,
   type SavedScenario,
   scenarioRepository,
-} from '../services/persistence/scenario-repository.ts'
+} from '#services/persistence/scenario-repository.ts'
 import {
   LAST_SCENARIO_STORAGE_KEY,
   migrateLegacyScenarios,
   shouldOpenDefaultScenario,
-} from '../services/persistence/startup.ts'
+} from '#services/persistence/startup.ts'
 import {
   loadScenarioFromSessionStorage,
   replaceScenarioHistoryEntry,
   savePresentingFlag,
   wasPresentingBeforeReload,
-} from '../services/persistence/tab-state.ts'
+} from '#services/persistence/tab-state.ts'
 import {
   type BrowserNavigation,
   cancelNavigation,
@@ -33,12 +33,12 @@ import {
   currentRoute,
   currentUrlFragment,
   onNavigation,
-} from '../services/routing/navigation.ts'
-import { getScenarioLink, type ScenarioLink } from '../services/routing/routes.ts'
-import { openLinkedComparison, openScenarioLink } from '../services/sharing/share.ts'
-import { safeLocalStorage } from '../services/storage/safe-storage.ts'
-import { isPresenting, setToast, showToast, startPresenting, uiStore } from '../services/ui-state/ui-store.ts'
-import { restoreFeatureViewAfterReload } from '../ui/extensions/registry.ts'
+} from '#services/routing/navigation.ts'
+import { getScenarioLink, type ScenarioLink } from '#services/routing/routes.ts'
+import { openLinkedComparison, openScenarioLink } from '#services/sharing/share.ts'
+import { safeLocalStorage } from '#services/storage/safe-storage.ts'
+import { isPresenting, setToast, showToast, startPresenting, uiStore } from '#services/ui-state/ui-store.ts'
+import { restoreFeatureViewAfterReload } from '#ui/extensions/registry.ts'
 
 /** How long startup waits for browser storage to return a saved scenario. */
 const STARTUP_TIMEOUT_MS = 1000

@@ -1,5 +1,5 @@
 import { inspect } from 'node:util'
-import { escapeControlChars } from '../core/base/visible.ts'
+import { escapeControlChars } from '#core/base/visible.ts'
 
 /** Invalid command-line arguments or input. The message is shown to the user without a stack trace. */
 export class UsageError extends Error {}

@@ -5,17 +5,17 @@ import {
   type ExperimentDefinition,
   InvalidExperimentError,
   resolveExperiment,
-} from '../analysis/experiments/definition.ts'
-import { findRunAtQuantile, summarizeSeries } from '../analysis/experiments/experiment.ts'
-import { decodeExperimentLink, parseExperimentFile } from '../analysis/experiments/experiment-file.ts'
-import { METRICS, type Measurement } from '../analysis/experiments/metrics.ts'
-import { TrialMeasurer } from '../analysis/experiments/trial-measurer.ts'
-import { BUILT_IN_EXPERIMENTS, findBuiltInExperiment } from '../content/experiments/built-in.ts'
-import { findPaperResult, isFigure16Setup } from '../content/experiments/figure-16.ts'
-import { getWorstQuantile, METRIC_TEXT } from '../content/experiments/metric-text.ts'
-import { buildRunTour } from '../content/experiments/run-tour.ts'
-import { SCENARIO_LIBRARY } from '../content/library/library.ts'
-import { encodeScenarioLink } from '../core/scenario/link.ts'
+} from '#analysis/experiments/definition.ts'
+import { findRunAtQuantile, summarizeSeries } from '#analysis/experiments/experiment.ts'
+import { decodeExperimentLink, parseExperimentFile } from '#analysis/experiments/experiment-file.ts'
+import { METRICS, type Measurement } from '#analysis/experiments/metrics.ts'
+import { TrialMeasurer } from '#analysis/experiments/trial-measurer.ts'
+import { BUILT_IN_EXPERIMENTS, findBuiltInExperiment } from '#content/experiments/built-in.ts'
+import { findPaperResult, isFigure16Setup } from '#content/experiments/figure-16.ts'
+import { getWorstQuantile, METRIC_TEXT } from '#content/experiments/metric-text.ts'
+import { buildRunTour } from '#content/experiments/run-tour.ts'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: experiment NAME|FILE|LINK [--json]

@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { decodeScenarioLink } from '../core/scenario/link.ts'
-import { advanceWorldTo } from '../core/simulation/position.ts'
-import { World } from '../core/simulation/world.ts'
+import { decodeScenarioLink } from '#core/scenario/link.ts'
+import { advanceWorldTo } from '#core/simulation/position.ts'
+import { World } from '#core/simulation/world.ts'
 
 const RUN = fileURLToPath(new URL('./run.mjs', import.meta.url))
 

@@ -1,17 +1,17 @@
 // `whitewater logs`: reports whether a set of logs is reachable, and which servers could win an election.
 
 import { type ParseArgsConfig, parseArgs } from 'node:util'
-import { analyzeLogBoard, type LogBoardAnalysis } from '../analysis/log-board/analyze.ts'
-import type { LogBoardState } from '../analysis/log-board/board.ts'
-import { parseClusterLogs } from '../content/log-board/board-text.ts'
-import { buildScenarioProducingLogs } from '../content/log-board/scenarios.ts'
+import { analyzeLogBoard, type LogBoardAnalysis } from '#analysis/log-board/analyze.ts'
+import type { LogBoardState } from '#analysis/log-board/board.ts'
+import { parseClusterLogs } from '#content/log-board/board-text.ts'
+import { buildScenarioProducingLogs } from '#content/log-board/scenarios.ts'
 import {
   describeElectionResultFromLogs,
   describeWhetherLogsCanOccur,
   formatVerdict,
-} from '../content/narration/log-board.ts'
-import { formatNodeName } from '../core/base/ids.ts'
-import { encodeScenarioLink } from '../core/scenario/link.ts'
+} from '#content/narration/log-board.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: logs LOG… [--down SERVERS] [--json]

@@ -19,7 +19,7 @@ async function bundle(name) {
     cwd: ROOT,
     input: join(ROOT, 'src', `${name}.ts`),
     platform: 'node',
-    external: (id) => !/^[./]/.test(id) && !/^[A-Za-z]:\\/.test(id), // builtins and packages
+    external: (id) => !/^[./#]/.test(id) && !/^[A-Za-z]:\\/.test(id), // builtins and packages
   })
   const { output } = await build.generate({
     file: path,

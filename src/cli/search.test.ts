@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { decodeScenarioLink } from '../core/scenario/link.ts'
+import { decodeScenarioLink } from '#core/scenario/link.ts'
 
 const RUN = fileURLToPath(new URL('./run.mjs', import.meta.url))
 

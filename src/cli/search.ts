@@ -7,20 +7,20 @@ import {
   type InjectableRaftBug,
   listViolationKindsExpectedFromBugs,
   settingsWithBugs,
-} from '../analysis/search/bugs.ts'
-import type { Counterexample, SearchableViolationKind } from '../analysis/search/counterexample.ts'
-import { SEARCHABLE_VIOLATION_KINDS } from '../analysis/search/counterexample.ts'
-import { CounterexampleSearch } from '../analysis/search/search.ts'
-import { shrinkCounterexample } from '../analysis/search/shrink.ts'
+} from '#analysis/search/bugs.ts'
+import type { Counterexample, SearchableViolationKind } from '#analysis/search/counterexample.ts'
+import { SEARCHABLE_VIOLATION_KINDS } from '#analysis/search/counterexample.ts'
+import { CounterexampleSearch } from '#analysis/search/search.ts'
+import { shrinkCounterexample } from '#analysis/search/shrink.ts'
 import {
   buildCounterexampleScenario,
   type CounterexampleScenario,
   encodeCounterexampleLink,
   summarizeFoundViolation,
-} from '../content/counterexample/counterexample-scenario.ts'
-import { describeSafetyViolation } from '../content/narration/safety/safety.ts'
-import { formatEventSentenceAsText } from '../content/narration/sentence.ts'
-import { DEFAULT_SETTINGS, type Settings } from '../core/simulation/settings.ts'
+} from '#content/counterexample/counterexample-scenario.ts'
+import { describeSafetyViolation } from '#content/narration/safety/safety.ts'
+import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
+import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
 import { formatCount, printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: search [--break NAME]… [--property NAME] [--seconds N] [--seed N] [--json]

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { serializeScenario } from '../core/scenario/file.ts'
-import { encodeScenarioLink } from '../core/scenario/link.ts'
-import { DEFAULT_SCENARIO } from '../core/scenario/scenario.ts'
+import { serializeScenario } from '#core/scenario/file.ts'
+import { encodeScenarioLink } from '#core/scenario/link.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 
 const RUN = fileURLToPath(new URL('./run.mjs', import.meta.url))
 let folder = ''

@@ -2,24 +2,20 @@
 
 import { existsSync, readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import { TraceWriter } from '../analysis/trace/writing/trace-writer.ts'
-import { OUTAGES } from '../content/lessons/course/outages/outages.ts'
-import { SCENARIO_LIBRARY } from '../content/library/library.ts'
-import { describeFact } from '../content/narration/facts/describe-fact.ts'
-import { formatSentenceParts, splitLeadingName } from '../content/narration/sentence.ts'
-import type { Micros } from '../core/base/ids.ts'
-import { parseScenarioFile } from '../core/scenario/file.ts'
-import {
-  decodeScenarioLink,
-  describeSharedReplayMismatch,
-  encodeScenarioLink,
-} from '../core/scenario/link.ts'
-import type { Scenario } from '../core/scenario/scenario.ts'
-import type { SimulationEventTrigger } from '../core/simulation/event-context.ts'
-import type { Fact } from '../core/simulation/facts.ts'
-import { advanceWorldTo } from '../core/simulation/position.ts'
-import { hashWorldState } from '../core/simulation/state-hash.ts'
-import { World } from '../core/simulation/world.ts'
+import { TraceWriter } from '#analysis/trace/writing/trace-writer.ts'
+import { OUTAGES } from '#content/lessons/course/outages/outages.ts'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { describeFact } from '#content/narration/facts/describe-fact.ts'
+import { formatSentenceParts, splitLeadingName } from '#content/narration/sentence.ts'
+import type { Micros } from '#core/base/ids.ts'
+import { parseScenarioFile } from '#core/scenario/file.ts'
+import { decodeScenarioLink, describeSharedReplayMismatch, encodeScenarioLink } from '#core/scenario/link.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { SimulationEventTrigger } from '#core/simulation/event-context.ts'
+import type { Fact } from '#core/simulation/facts.ts'
+import { advanceWorldTo } from '#core/simulation/position.ts'
+import { hashWorldState } from '#core/simulation/state-hash.ts'
+import { World } from '#core/simulation/world.ts'
 import { printError, printOutput, runCliCommand, UsageError } from './command.ts'
 
 /** The scenarios that can be run by name. Each outage has a run without and a run with its remedy. */

@@ -2,22 +2,22 @@
 
 import { createReadStream, existsSync, readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import { parseTraceMapping, type TraceMapping } from '../analysis/trace/normalize/conventions.ts'
-import { locateTraceLine, type ParsedTrace, TraceParser } from '../analysis/trace/parsing/parser.ts'
-import { readTraceFiles } from '../analysis/trace/parsing/read-files.ts'
+import { parseTraceMapping, type TraceMapping } from '#analysis/trace/normalize/conventions.ts'
+import { locateTraceLine, type ParsedTrace, TraceParser } from '#analysis/trace/parsing/parser.ts'
+import { readTraceFiles } from '#analysis/trace/parsing/read-files.ts'
 import {
   buildTraceReport,
   type ReportedTraceProblem,
   type TraceProblemSummary,
   type TraceReport,
-} from '../content/narration/trace/report.ts'
+} from '#content/narration/trace/report.ts'
 import {
   describeTraceConventions,
   formatTraceLines,
   getTraceOutcome,
   TRACE_OUTCOME_TEXT,
-} from '../content/narration/trace/summary.ts'
-import { escapeControlChars } from '../core/base/visible.ts'
+} from '#content/narration/trace/summary.ts'
+import { escapeControlChars } from '#core/base/visible.ts'
 import { formatCount, printError, printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: trace FILE... [--merge] [--mapping FILE] [--json]

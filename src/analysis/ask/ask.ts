@@ -1,9 +1,9 @@
-import { unreachable } from '../../core/base/assert.ts'
-import { logIndex, type ServerId, type Term } from '../../core/base/ids.ts'
-import { type EntryPayload, isSamePayload } from '../../core/raft/model/commands.ts'
-import { entriesBetween } from '../../core/raft/model/log.ts'
-import { hasBrokenRaftAssumptions, type Intervention } from '../../core/simulation/script.ts'
-import type { World } from '../../core/simulation/world.ts'
+import { unreachable } from '#core/base/assert.ts'
+import { logIndex, type ServerId, type Term } from '#core/base/ids.ts'
+import { type EntryPayload, isSamePayload } from '#core/raft/model/commands.ts'
+import { entriesBetween } from '#core/raft/model/log.ts'
+import { hasBrokenRaftAssumptions, type Intervention } from '#core/simulation/script.ts'
+import type { World } from '#core/simulation/world.ts'
 import {
   type CommitObstacle,
   canServerReachQuorum,

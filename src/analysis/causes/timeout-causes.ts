@@ -1,10 +1,10 @@
 // What can keep heartbeats or votes from arriving in time, and the intervention or setting behind each.
 
-import type { Micros, ServerId, Term } from '../../core/base/ids.ts'
-import type { SimulationHistory } from '../../core/simulation/history.ts'
-import type { Intervention } from '../../core/simulation/script.ts'
-import type { NetworkLinkSettings } from '../../core/simulation/settings.ts'
-import type { World } from '../../core/simulation/world.ts'
+import type { Micros, ServerId, Term } from '#core/base/ids.ts'
+import type { SimulationHistory } from '#core/simulation/history.ts'
+import type { Intervention } from '#core/simulation/script.ts'
+import type { NetworkLinkSettings } from '#core/simulation/settings.ts'
+import type { World } from '#core/simulation/world.ts'
 
 /** Why messages from one server to another did not arrive, or did not arrive in time. */
 export type MessageFate =

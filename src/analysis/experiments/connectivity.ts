@@ -1,6 +1,6 @@
-import { currentConfiguration } from '../../core/raft/model/server.ts'
-import type { Host } from '../../core/simulation/host.ts'
-import type { World } from '../../core/simulation/world.ts'
+import { currentConfiguration } from '#core/raft/model/server.ts'
+import type { Host } from '#core/simulation/host.ts'
+import type { World } from '#core/simulation/world.ts'
 import { areConnected, type ClusterSummary, canServerReachQuorum } from '../queries/cluster.ts'
 import { summarizeCluster } from '../queries/world.ts'
 

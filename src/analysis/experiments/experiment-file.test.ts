@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { InvalidExperimentError, resolveExperiment } from './definition.ts'
 import {
   decodeExperimentLink,

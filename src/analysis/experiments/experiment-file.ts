@@ -1,10 +1,10 @@
 // The JSON format of experiments, which docs/experiments.md describes. A link holds the same JSON, compressed.
 
-import { MAX_SERVERS, millis } from '../../core/base/ids.ts'
-import { sanitizeDisplayName } from '../../core/base/visible.ts'
-import { joinSentences } from '../../core/i18n/join.ts'
-import { t } from '../../core/i18n/translate.ts'
-import { ByteReader, ByteWriter, DecodeError } from '../../core/scenario/encoding/bytes.ts'
+import { MAX_SERVERS, millis } from '#core/base/ids.ts'
+import { sanitizeDisplayName } from '#core/base/visible.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { ByteReader, ByteWriter, DecodeError } from '#core/scenario/encoding/bytes.ts'
 import {
   booleanCodec,
   type Codec,
@@ -14,11 +14,11 @@ import {
   isJsonObject,
   stringCodec,
   validateFields,
-} from '../../core/scenario/encoding/codec.ts'
-import { decodeUrlFragment, encodeUrlFragment } from '../../core/scenario/encoding/url-fragment.ts'
-import { MAX_SCENARIO_FILE_LENGTH, scenarioFromJson, serializeScenario } from '../../core/scenario/file.ts'
-import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from '../../core/scenario/scenario.ts'
-import { SCENARIO_FIELD_CODECS } from '../../core/scenario/scenario-codec.ts'
+} from '#core/scenario/encoding/codec.ts'
+import { decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
+import { MAX_SCENARIO_FILE_LENGTH, scenarioFromJson, serializeScenario } from '#core/scenario/file.ts'
+import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
+import { SCENARIO_FIELD_CODECS } from '#core/scenario/scenario-codec.ts'
 import {
   type ExperimentDefinition,
   InvalidExperimentError,

@@ -1,6 +1,6 @@
-import type { Micros } from '../../core/base/ids.ts'
-import { RandomPurpose, randomIntBetween } from '../../core/base/random.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
+import type { Micros } from '#core/base/ids.ts'
+import { RandomPurpose, randomIntBetween } from '#core/base/random.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import { followLeader } from './follow-leader.ts'
 import { type Measurement, type MetricId, measureRun } from './metrics.ts'
 

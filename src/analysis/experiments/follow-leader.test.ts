@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { millis } from '../../core/base/ids.ts'
-import type { ScriptItem } from '../../core/simulation/script.ts'
+import { millis } from '#core/base/ids.ts'
+import type { ScriptItem } from '#core/simulation/script.ts'
 import {
   scriptItemAt as at,
   createTestSimulationConfig,
   RecordingTestSimulation,
-} from '../../core/simulation/testing/observed-run.ts'
+} from '#core/simulation/testing/observed-run.ts'
 import { followLeader } from './follow-leader.ts'
 
 type Options = NonNullable<Parameters<typeof createTestSimulationConfig>[0]>

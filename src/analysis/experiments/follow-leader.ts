@@ -1,7 +1,7 @@
 // A script names servers by number, but its author means roles: "crash S3" was written because S3 was the
 // leader. With another seed, another server leads. This file rewrites a script so that it keeps its meaning.
-import { type Micros, type ServerId, serverId } from '../../core/base/ids.ts'
-import { advanceWorldTo } from '../../core/simulation/position.ts'
+import { type Micros, type ServerId, serverId } from '#core/base/ids.ts'
+import { advanceWorldTo } from '#core/simulation/position.ts'
 import {
   INTERVENTION_SCHEMAS,
   type Intervention,
@@ -9,9 +9,9 @@ import {
   type MessageId,
   type ScriptItem,
   type SimulationConfig,
-} from '../../core/simulation/script.ts'
-import { World } from '../../core/simulation/world.ts'
-import { DEFAULT_RUN_LIMITS, type RunLimits } from '../../core/simulation/world-state.ts'
+} from '#core/simulation/script.ts'
+import { World } from '#core/simulation/world.ts'
+import { DEFAULT_RUN_LIMITS, type RunLimits } from '#core/simulation/world-state.ts'
 import { findLeaderHost } from '../queries/world.ts'
 
 /** The limits on one run of an experiment, which keep it to a few seconds. */

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { millis } from '../../core/base/ids.ts'
-import type { SimulationConfig } from '../../core/simulation/script.ts'
+import { millis } from '#core/base/ids.ts'
+import type { SimulationConfig } from '#core/simulation/script.ts'
 import {
   scriptItemAt as at,
   clientPutIntervention,
   createTestSimulationConfig,
   ELECT_S1_SCRIPT,
   RecordingTestSimulation,
-} from '../../core/simulation/testing/observed-run.ts'
+} from '#core/simulation/testing/observed-run.ts'
 import { canServerReachQuorum } from '../queries/cluster.ts'
 import { summarizeCluster } from '../queries/world.ts'
 import { type MetricId, measureRun } from './metrics.ts'

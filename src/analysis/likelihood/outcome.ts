@@ -1,7 +1,7 @@
-import { unreachable } from '../../core/base/assert.ts'
-import { type NonFatalCheckerFinding, violatesRaftGuarantee } from '../../core/check/properties.ts'
-import { RunChecker, type RunCheckerCheckpoint } from '../../core/check/run-checker.ts'
-import type { World } from '../../core/simulation/world.ts'
+import { unreachable } from '#core/base/assert.ts'
+import { type NonFatalCheckerFinding, violatesRaftGuarantee } from '#core/check/properties.ts'
+import { RunChecker, type RunCheckerCheckpoint } from '#core/check/run-checker.ts'
+import type { World } from '#core/simulation/world.ts'
 import { isLeaderHost } from '../queries/world.ts'
 
 /** Something that can go wrong in a run, such as two leaders, whose probability the user can estimate. */

@@ -1,4 +1,4 @@
-import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
+import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
 
 /** What the user entered for one server on the log board. A field is `null` if it was left unspecified. */
 export interface LogBoardServer {

@@ -1,6 +1,6 @@
 // Checks the leader and the commit index that the user entered against the logs.
 
-import { type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
+import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 import {
   findLogBoardCommit,
   findLogBoardLeader,

@@ -1,5 +1,5 @@
-import { type Micros, type ServerId, serverId, type Term } from '../../core/base/ids.ts'
-import type { SimulationConfig } from '../../core/simulation/script.ts'
+import { type Micros, type ServerId, serverId, type Term } from '#core/base/ids.ts'
+import type { SimulationConfig } from '#core/simulation/script.ts'
 import type { LogBoardCell, LogBoardState } from './board.ts'
 import { type LogBasedElectionResult, predictElectionsFromLogs } from './board.ts'
 import { commonPrefixLength } from './history.ts'

@@ -1,4 +1,4 @@
-import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
+import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
 import { findLogBoardLeader, isLogEndUpToDate, type LogBoardState, type LogEndPosition } from './board.ts'
 import {
   couldHaveBeenCandidate,

@@ -1,5 +1,5 @@
-import { serverId, type Term, term } from '../../core/base/ids.ts'
-import { RandomPurpose, randomIntBetween } from '../../core/base/random.ts'
+import { serverId, type Term, term } from '#core/base/ids.ts'
+import { RandomPurpose, randomIntBetween } from '#core/base/random.ts'
 import type { LogBoardState } from './board.ts'
 
 interface WalkResult {

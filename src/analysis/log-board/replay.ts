@@ -1,13 +1,13 @@
-import { type Micros, type ServerId, serverId, type Term } from '../../core/base/ids.ts'
-import type { Host } from '../../core/simulation/host.ts'
-import { advanceWorldTo } from '../../core/simulation/position.ts'
+import { type Micros, type ServerId, serverId, type Term } from '#core/base/ids.ts'
+import type { Host } from '#core/simulation/host.ts'
+import { advanceWorldTo } from '#core/simulation/position.ts'
 import type {
   InitialServerState,
   Intervention,
   ScriptItem,
   SimulationConfig,
-} from '../../core/simulation/script.ts'
-import { World } from '../../core/simulation/world.ts'
+} from '#core/simulation/script.ts'
+import { World } from '#core/simulation/world.ts'
 import type { LogBoardState } from './board.ts'
 import type { LeaderTermHistory, ReconstructedLeaderTerm } from './history.ts'
 import { captureDiskStates, ScriptDivergedError, ScriptedCluster } from './scripted-cluster.ts'

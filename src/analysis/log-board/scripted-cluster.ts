@@ -1,16 +1,16 @@
-import { logIndex, type Micros, millis, type ServerId, type Term } from '../../core/base/ids.ts'
-import { isKeyValueCommand } from '../../core/raft/model/commands.ts'
-import { entriesBetween, lastIndex, lastTerm, termAt } from '../../core/raft/model/log.ts'
-import type { Server } from '../../core/raft/model/server.ts'
+import { logIndex, type Micros, millis, type ServerId, type Term } from '#core/base/ids.ts'
+import { isKeyValueCommand } from '#core/raft/model/commands.ts'
+import { entriesBetween, lastIndex, lastTerm, termAt } from '#core/raft/model/log.ts'
+import type { Server } from '#core/raft/model/server.ts'
 import type {
   InitialServerState,
   Intervention,
   MessageId,
   ScriptItem,
   SimulationConfig,
-} from '../../core/simulation/script.ts'
-import { BASIC_CLUSTER_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
-import { World } from '../../core/simulation/world.ts'
+} from '#core/simulation/script.ts'
+import { BASIC_CLUSTER_SETTINGS, type Settings } from '#core/simulation/settings.ts'
+import { World } from '#core/simulation/world.ts'
 import type { LogEndPosition } from './board.ts'
 
 /** Settings under which only the script drives a run: timeouts never fire, and latency is constant. */

@@ -1,4 +1,4 @@
-import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
+import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
 import { getLogEnd, isLogEndUpToDate, type LogBoardState } from './board.ts'
 import type { LeaderTermHistory, ReconstructedLeaderTerm } from './history.ts'
 

@@ -1,4 +1,4 @@
-import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
+import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
 import { isLogEndUpToDate, type LogBoardState, type LogEndPosition } from './board.ts'
 
 interface Vote {

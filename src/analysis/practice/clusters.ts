@@ -1,7 +1,7 @@
 // Random clusters for practice questions. Each step is one that a correct cluster can take.
 
-import { type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
-import { RandomPurpose, randomIntBetween } from '../../core/base/random.ts'
+import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
+import { RandomPurpose, randomIntBetween } from '#core/base/random.ts'
 import { predictElectionsFromLogs } from '../log-board/board.ts'
 import { runRandomRaftModel } from '../log-board/random-model.ts'
 import { getPracticeServer, type PracticeCluster, type PracticeServer } from './question.ts'

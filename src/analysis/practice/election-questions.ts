@@ -1,4 +1,4 @@
-import { type ServerId, term } from '../../core/base/ids.ts'
+import { type ServerId, term } from '#core/base/ids.ts'
 import { getLogEnd, isLogEndUpToDate, predictElectionsFromLogs } from '../log-board/board.ts'
 import { listServerIds, type RandomChoices, withServer } from './clusters.ts'
 import {

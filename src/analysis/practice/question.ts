@@ -1,4 +1,4 @@
-import type { ServerId, Term } from '../../core/base/ids.ts'
+import type { ServerId, Term } from '#core/base/ids.ts'
 import type { LogBoardServer } from '../log-board/board.ts'
 
 /** A server in a practice question. Unlike on the log board, its term and vote are always given. */

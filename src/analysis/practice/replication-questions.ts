@@ -1,5 +1,5 @@
-import { serverId, term } from '../../core/base/ids.ts'
-import { createConfiguration, highestValueReachedByQuorum } from '../../core/raft/model/configuration.ts'
+import { serverId, term } from '#core/base/ids.ts'
+import { createConfiguration, highestValueReachedByQuorum } from '#core/raft/model/configuration.ts'
 import { commonPrefixLength } from '../log-board/history.ts'
 import { electLeader, listServerIds, type RandomChoices, withServer } from './clusters.ts'
 import {

@@ -1,7 +1,7 @@
 // Clusters in which no rule of thumb tells who can win an election. Only about one random cluster in a hundred
 // qualifies, and grading a class regenerates thousands of questions, so the search works on bare logs.
 
-import { serverId, type Term, term } from '../../core/base/ids.ts'
+import { serverId, type Term, term } from '#core/base/ids.ts'
 import { getLogEnd, isLogEndUpToDate } from '../log-board/board.ts'
 import { commonPrefixLength } from '../log-board/history.ts'
 import type { RandomChoices } from './clusters.ts'

@@ -1,6 +1,6 @@
 // Shared definitions of who leads, who the members are, what is committed, and who can be elected. A `Frame`
 // satisfies these types directly; `summarizeCluster` builds them from a simulation's state.
-import type { LogIndex, ServerId, Term } from '../../core/base/ids.ts'
+import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
 import {
   type Configuration,
   hasQuorum,
@@ -8,11 +8,11 @@ import {
   listLearners,
   NO_CONFIGURATION,
   quorumSize,
-} from '../../core/raft/model/configuration.ts'
-import type { Message } from '../../core/raft/model/messages.ts'
-import type { RaftPeerState, Role } from '../../core/raft/model/server.ts'
-import type { InFlightMessage } from '../../core/simulation/network.ts'
-import type { NetworkLinkSettings, Settings } from '../../core/simulation/settings.ts'
+} from '#core/raft/model/configuration.ts'
+import type { Message } from '#core/raft/model/messages.ts'
+import type { RaftPeerState, Role } from '#core/raft/model/server.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { NetworkLinkSettings, Settings } from '#core/simulation/settings.ts'
 
 /** A server's process state, role and term. "Running" means `up`: neither crashed nor paused. */
 export interface ServerStatus {

@@ -1,4 +1,4 @@
-import type { ServerId } from '../../core/base/ids.ts'
+import type { ServerId } from '#core/base/ids.ts'
 import { type ClusterSummary, clusterConfiguration, findServerWithCurrentMembership } from './cluster.ts'
 
 /** A group of servers that has no working link, in either direction, to any server outside it. */

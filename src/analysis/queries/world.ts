@@ -1,9 +1,9 @@
 // Queries on a simulation's state, and its adapter to the queries in cluster.ts.
-import { type LogIndex, logIndex, type ServerId, type Term } from '../../core/base/ids.ts'
-import type { ConfigurationWithLogIndex } from '../../core/raft/model/configuration.ts'
-import { type Log, lastIndex, lastTerm, termAt } from '../../core/raft/model/log.ts'
-import type { Host } from '../../core/simulation/host.ts'
-import type { WorldState } from '../../core/simulation/world-state.ts'
+import { type LogIndex, logIndex, type ServerId, type Term } from '#core/base/ids.ts'
+import type { ConfigurationWithLogIndex } from '#core/raft/model/configuration.ts'
+import { type Log, lastIndex, lastTerm, termAt } from '#core/raft/model/log.ts'
+import type { Host } from '#core/simulation/host.ts'
+import type { WorldState } from '#core/simulation/world-state.ts'
 import {
   type ClusterSummary,
   currentLeader,

@@ -2,8 +2,8 @@ import {
   isUnsafeVariantActive,
   listActiveUnsafeVariants,
   UNSAFE_RAFT_VARIANTS,
-} from '../../core/scenario/settings/unsafe-variants.ts'
-import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
+} from '#core/scenario/settings/unsafe-variants.ts'
+import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
 import type { SearchableViolationKind } from './counterexample.ts'
 import { FAST_NETWORK_SETTINGS, type RaftProtocolArea } from './plan.ts'
 import type { CounterexampleSearchActionKind } from './random-actions.ts'

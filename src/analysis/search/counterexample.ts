@@ -1,15 +1,15 @@
-import type { Micros, ServerId } from '../../core/base/ids.ts'
+import type { Micros, ServerId } from '#core/base/ids.ts'
 import {
   type NonFatalCheckerFinding,
   type SafetyPropertyId,
   type SafetyViolation,
   violatesRaftGuarantee,
-} from '../../core/check/properties.ts'
-import { RunChecker } from '../../core/check/run-checker.ts'
-import type { InvariantViolation } from '../../core/raft/model/facts.ts'
-import type { RunHalt } from '../../core/simulation/event-context.ts'
-import type { SimulationConfig } from '../../core/simulation/script.ts'
-import { World } from '../../core/simulation/world.ts'
+} from '#core/check/properties.ts'
+import { RunChecker } from '#core/check/run-checker.ts'
+import type { InvariantViolation } from '#core/raft/model/facts.ts'
+import type { RunHalt } from '#core/simulation/event-context.ts'
+import type { SimulationConfig } from '#core/simulation/script.ts'
+import { World } from '#core/simulation/world.ts'
 
 /**
  * What the counterexample search can find: a violated safety property, or a failed invariant inside a server.

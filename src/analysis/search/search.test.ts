@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { SimulationObserver } from '../../core/simulation/event-context.ts'
-import { DEFAULT_SETTINGS } from '../../core/simulation/settings.ts'
-import { World } from '../../core/simulation/world.ts'
+import type { SimulationObserver } from '#core/simulation/event-context.ts'
+import { DEFAULT_SETTINGS } from '#core/simulation/settings.ts'
+import { World } from '#core/simulation/world.ts'
 import { CounterexampleSearch } from './search.ts'
 
 const settings = { ...DEFAULT_SETTINGS, sessions: true, reads: 'local' } as const

@@ -1,6 +1,6 @@
-import { isServer, type Micros, type ServerId, serverId } from '../../core/base/ids.ts'
-import type { Intervention, MessageId, ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
-import type { Settings } from '../../core/simulation/settings.ts'
+import { isServer, type Micros, type ServerId, serverId } from '#core/base/ids.ts'
+import type { Intervention, MessageId, ScriptItem, SimulationConfig } from '#core/simulation/script.ts'
+import type { Settings } from '#core/simulation/settings.ts'
 import { type Counterexample, reproduceViolation } from './counterexample.ts'
 
 /**

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { crashFuzzPlans, safeFuzzPlans } from '../../core/check/testing/fuzz-plans.ts'
-import { type FuzzPlan, runFuzzPlan } from '../../core/check/testing/fuzz-run.ts'
+import { crashFuzzPlans, safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
+import { type FuzzPlan, runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
 import { findTraceProblems, InMemoryTraceWriter } from './testing/helpers.ts'
 import {
   dropRandomLines,

@@ -1,6 +1,6 @@
-import type { LogIndex, Term } from '../../core/base/ids.ts'
-import type { Log } from '../../core/raft/model/log.ts'
-import type { Role } from '../../core/raft/model/server.ts'
+import type { LogIndex, Term } from '#core/base/ids.ts'
+import type { Log } from '#core/raft/model/log.ts'
+import type { Role } from '#core/raft/model/server.ts'
 import type { TraceEventKind, TraceMessage } from './parsed-line.ts'
 
 /** One normalized event of a trace. Indexes and terms count from 1, whatever the program's conventions. */

@@ -1,4 +1,4 @@
-import { applyTheme } from '../../services/ui-state/preferences.ts'
+import { applyTheme } from '#services/ui-state/preferences.ts'
 import { showAppLoadError } from './load-error.ts'
 
 // Inlined in the built page, so that the theme is set before the first paint.

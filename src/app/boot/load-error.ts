@@ -1,5 +1,5 @@
-import { msg } from '../../core/i18n/translate.ts'
-import { reloadPage } from '../../services/ui-state/reload.ts'
+import { msg } from '#core/i18n/translate.ts'
+import { reloadPage } from '#services/ui-state/reload.ts'
 import { rejectOldBrowser } from './browser-support.ts'
 
 /**

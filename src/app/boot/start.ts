@@ -1,7 +1,7 @@
-import { t } from '../../core/i18n/translate.ts'
-import { startSimulationWorker } from '../../engine/client/workers/simulation-client.ts'
-import { loadLanguage } from '../../services/ui-state/language.ts'
-import { initPreferences } from '../../services/ui-state/preferences.ts'
+import { t } from '#core/i18n/translate.ts'
+import { startSimulationWorker } from '#engine/client/workers/simulation-client.ts'
+import { loadLanguage } from '#services/ui-state/language.ts'
+import { initPreferences } from '#services/ui-state/preferences.ts'
 import { rejectOldBrowser } from './browser-support.ts'
 import { showAppLoadError } from './load-error.ts'
 

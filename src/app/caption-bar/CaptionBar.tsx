@@ -1,10 +1,10 @@
 import { useStore } from 'zustand'
-import { tInContext } from '../../core/i18n/translate.ts'
-import { ChallengeBar } from '../../features/course/ChallengeBar.tsx'
-import { getChallengeStore } from '../../services/challenges/challenge-attempt.ts'
-import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
-import { Button } from '../../ui/components/Button.tsx'
-import { useRun } from '../../ui/hooks/run-context.ts'
+import { tInContext } from '#core/i18n/translate.ts'
+import { ChallengeBar } from '#features/course/ChallengeBar.tsx'
+import { getChallengeStore } from '#services/challenges/challenge-attempt.ts'
+import { EventCaption } from '#ui/cluster/caption/EventCaption.tsx'
+import { Button } from '#ui/components/Button.tsx'
+import { useRun } from '#ui/hooks/run-context.ts'
 import { useBackToPreviousPageAction } from './end-actions.ts'
 
 /**

@@ -1,12 +1,12 @@
 import { useStore } from 'zustand'
-import { t } from '../../core/i18n/translate.ts'
-import { findNextLibraryEntry } from '../../services/persistence/library.ts'
-import { openScenario } from '../../services/persistence/open-scenario.ts'
-import { navigate } from '../../services/routing/navigation.ts'
-import { parseRoute, type Route } from '../../services/routing/routes.ts'
-import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
-import type { TourEndAction } from '../../ui/tour/TourNavigation.tsx'
-import { simulatorBackLinkStore } from '../../ui/tour/use-open-in-simulator.ts'
+import { t } from '#core/i18n/translate.ts'
+import { findNextLibraryEntry } from '#services/persistence/library.ts'
+import { openScenario } from '#services/persistence/open-scenario.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { parseRoute, type Route } from '#services/routing/routes.ts'
+import { useRun, useRunState } from '#ui/hooks/run-context.ts'
+import type { TourEndAction } from '#ui/tour/TourNavigation.tsx'
+import { simulatorBackLinkStore } from '#ui/tour/use-open-in-simulator.ts'
 
 /**
  * Returns the button action for the end of a guided tour: open the next library scenario or, failing that, go

@@ -1,6 +1,6 @@
-import { type LogIndex, logIndex, formatNodeName as name, type ServerId } from '../../core/base/ids.ts'
-import { formatList } from '../../core/i18n/join.ts'
-import { t, tInContext } from '../../core/i18n/translate.ts'
+import { type LogIndex, logIndex, formatNodeName as name, type ServerId } from '#core/base/ids.ts'
+import { formatList } from '#core/i18n/join.ts'
+import { t, tInContext } from '#core/i18n/translate.ts'
 import type {
   CommittedTerm,
   ElectionTimeout,
@@ -11,7 +11,7 @@ import type {
   RuleOutcome,
   RuleValues,
   TermComparison,
-} from '../../core/raft/model/rules.ts'
+} from '#core/raft/model/rules.ts'
 import { describeDuration, formatEntryRange, formatNodeList } from '../narration/sentence.ts'
 
 /** One evaluation of a rule in the paper's notation. Either part may be empty. */

@@ -1,8 +1,8 @@
-import { t } from '../../core/i18n/translate.ts'
-import { isLeaderStickinessEnabled } from '../../core/raft/election/check-quorum.ts'
-import type { PaperSection } from '../../core/raft/model/facts.ts'
-import type { RuleId } from '../../core/raft/model/rules.ts'
-import type { RaftSettings } from '../../core/raft/model/settings.ts'
+import { t } from '#core/i18n/translate.ts'
+import { isLeaderStickinessEnabled } from '#core/raft/election/check-quorum.ts'
+import type { PaperSection } from '#core/raft/model/facts.ts'
+import type { RuleId } from '#core/raft/model/rules.ts'
+import type { RaftSettings } from '#core/raft/model/settings.ts'
 
 /** How a rule is worded and cited, and how it can be broken. */
 export interface RuleText {

@@ -1,9 +1,9 @@
-import { millis } from '../../core/base/ids.ts'
-import { msg, t } from '../../core/i18n/translate.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
-import { LONG_CLIENT_TIMEOUTS } from '../../core/scenario/script-builders.ts'
-import { diffSettings } from '../../core/scenario/settings/definition.ts'
+import { millis } from '#core/base/ids.ts'
+import { msg, t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { LONG_CLIENT_TIMEOUTS } from '#core/scenario/script-builders.ts'
+import { diffSettings } from '#core/scenario/settings/definition.ts'
 
 /** An exercise in which the user has to steer the cluster into a goal state. */
 export interface CourseChallenge {

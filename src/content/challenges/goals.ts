@@ -1,10 +1,10 @@
-import { logIndex, type ServerId } from '../../core/base/ids.ts'
-import { hasQuorum } from '../../core/raft/model/configuration.ts'
-import { termAt } from '../../core/raft/model/log.ts'
-import type { Server } from '../../core/raft/model/server.ts'
-import type { Host } from '../../core/simulation/host.ts'
-import type { Intervention } from '../../core/simulation/script.ts'
-import type { World } from '../../core/simulation/world.ts'
+import { logIndex, type ServerId } from '#core/base/ids.ts'
+import { hasQuorum } from '#core/raft/model/configuration.ts'
+import { termAt } from '#core/raft/model/log.ts'
+import type { Server } from '#core/raft/model/server.ts'
+import type { Host } from '#core/simulation/host.ts'
+import type { Intervention } from '#core/simulation/script.ts'
+import type { World } from '#core/simulation/world.ts'
 
 /** The state against which a challenge's goal is checked after each event. */
 export interface ChallengeGoalContext {

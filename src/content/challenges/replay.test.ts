@@ -5,7 +5,7 @@ import {
   isolateServer,
   partitionNetwork,
   scriptItemAtMs,
-} from '../../core/scenario/script-builders.ts'
+} from '#core/scenario/script-builders.ts'
 import {
   COURSE_CHALLENGES,
   type CourseChallenge,

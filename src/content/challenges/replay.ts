@@ -1,7 +1,7 @@
-import type { Micros, ServerId } from '../../core/base/ids.ts'
-import { RunChecker } from '../../core/check/run-checker.ts'
-import type { ScriptItem } from '../../core/simulation/script.ts'
-import { World } from '../../core/simulation/world.ts'
+import type { Micros, ServerId } from '#core/base/ids.ts'
+import { RunChecker } from '#core/check/run-checker.ts'
+import type { ScriptItem } from '#core/simulation/script.ts'
+import { World } from '#core/simulation/world.ts'
 import type { CourseChallenge } from './challenges.ts'
 import { CHALLENGE_GOAL_PREDICATES } from './goals.ts'
 

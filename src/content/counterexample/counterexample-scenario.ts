@@ -2,20 +2,20 @@ import type {
   Counterexample,
   FoundViolation,
   SearchableViolationKind,
-} from '../../analysis/search/counterexample.ts'
-import { joinSentences } from '../../core/i18n/join.ts'
-import { t } from '../../core/i18n/translate.ts'
-import { encodeScenarioLink } from '../../core/scenario/link.ts'
-import { choosePlaybackSlowdown, ENGINE_VERSION, type Scenario } from '../../core/scenario/scenario.ts'
+} from '#analysis/search/counterexample.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { encodeScenarioLink } from '#core/scenario/link.ts'
+import { choosePlaybackSlowdown, ENGINE_VERSION, type Scenario } from '#core/scenario/scenario.ts'
 import {
   MAX_HIGHLIGHT_TARGETS,
   MAX_TOUR_STEP_TEXT_LENGTH,
   MAX_TOUR_STEPS,
   type TourStep,
-} from '../../core/scenario/tour-step.ts'
-import { SimulationHistory } from '../../core/simulation/history.ts'
-import { hashWorldState } from '../../core/simulation/state-hash.ts'
-import { World } from '../../core/simulation/world.ts'
+} from '#core/scenario/tour-step.ts'
+import { SimulationHistory } from '#core/simulation/history.ts'
+import { hashWorldState } from '#core/simulation/state-hash.ts'
+import { World } from '#core/simulation/world.ts'
 import type { EventSentence } from '../narration/sentence.ts'
 import { buildCounterexampleCaptions, type CaptionedEvent } from './captions.ts'
 

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { explainTimeout } from '../../analysis/causes/timeouts.ts'
-import { millis, serverId } from '../../core/base/ids.ts'
-import { RunChecker } from '../../core/check/run-checker.ts'
-import { safeFuzzPlans } from '../../core/check/testing/fuzz-plans.ts'
-import { runFuzzPlan } from '../../core/check/testing/fuzz-run.ts'
+import { explainTimeout } from '#analysis/causes/timeouts.ts'
+import { millis, serverId } from '#core/base/ids.ts'
+import { RunChecker } from '#core/check/run-checker.ts'
+import { safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
+import { runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
 import {
   buildPutCommand,
   changeSettingsIntervention,
@@ -19,12 +19,12 @@ import {
   scriptItemAtMs,
   setClockRate,
   setDiskLatency,
-} from '../../core/scenario/script-builders.ts'
-import { SITE_PRESETS } from '../../core/scenario/site-presets.ts'
-import type { Fact } from '../../core/simulation/facts.ts'
-import { SimulationHistory } from '../../core/simulation/history.ts'
-import type { Intervention, SimulationConfig } from '../../core/simulation/script.ts'
-import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
+} from '#core/scenario/script-builders.ts'
+import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
+import type { Fact } from '#core/simulation/facts.ts'
+import { SimulationHistory } from '#core/simulation/history.ts'
+import type { Intervention, SimulationConfig } from '#core/simulation/script.ts'
+import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
 import { formatEventSentenceAsText } from '../narration/sentence.ts'
 import { buildEventCauses } from './event-causes.ts'
 

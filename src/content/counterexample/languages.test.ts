@@ -1,14 +1,14 @@
 import { afterAll, expect, test, vi } from 'vitest'
-import { findInjectableBugByName, settingsWithBugs } from '../../analysis/search/bugs.ts'
-import { CounterexampleSearch } from '../../analysis/search/search.ts'
-import { shrinkCounterexample } from '../../analysis/search/shrink.ts'
-import { decodeScenarioLink } from '../../core/scenario/link.ts'
-import { validateScenario } from '../../core/scenario/validate.ts'
+import { findInjectableBugByName, settingsWithBugs } from '#analysis/search/bugs.ts'
+import { CounterexampleSearch } from '#analysis/search/search.ts'
+import { shrinkCounterexample } from '#analysis/search/shrink.ts'
+import { decodeScenarioLink } from '#core/scenario/link.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
 import { messages } from '../locales/zh-CN.po'
 import { buildCounterexampleScenario } from './counterexample-scenario.ts'
 
 vi.resetModules()
-const { activateCatalog } = await import('../../core/i18n/translate.ts')
+const { activateCatalog } = await import('#core/i18n/translate.ts')
 activateCatalog({ locale: 'zh-CN', messages })
 const chinese = await import('./counterexample-scenario.ts')
 const { formatCitation, formatPaperSectionTitle } = await import('../narration/paper-sections.ts')

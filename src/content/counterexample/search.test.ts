@@ -1,30 +1,30 @@
 import { describe, expect, it, test } from 'vitest'
-import { LastEventRecorder } from '../../analysis/likelihood/sampling.ts'
+import { LastEventRecorder } from '#analysis/likelihood/sampling.ts'
 import {
   findInjectableBugByName,
   INJECTABLE_RAFT_BUGS,
   type InjectableRaftBug,
   SEARCH_HINTS_BY_UNSAFE_VARIANT,
   settingsWithBugs,
-} from '../../analysis/search/bugs.ts'
+} from '#analysis/search/bugs.ts'
 import {
   type Counterexample,
   createViolationKindFilter,
   reproduceViolation,
   SEARCHABLE_VIOLATION_KINDS,
   type SearchableViolationKind,
-} from '../../analysis/search/counterexample.ts'
-import { CounterexampleSearch } from '../../analysis/search/search.ts'
-import { shrinkCounterexample } from '../../analysis/search/shrink.ts'
-import { RunChecker } from '../../core/check/run-checker.ts'
-import { BREAKABLE_RULES } from '../../core/raft/model/settings.ts'
-import { decodeScenarioLink } from '../../core/scenario/link.ts'
-import { MAX_SCENARIO_NAME_LENGTH } from '../../core/scenario/scenario.ts'
-import { UNSAFE_RAFT_VARIANTS } from '../../core/scenario/settings/unsafe-variants.ts'
-import { validateScenario } from '../../core/scenario/validate.ts'
-import type { ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
-import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
-import { World } from '../../core/simulation/world.ts'
+} from '#analysis/search/counterexample.ts'
+import { CounterexampleSearch } from '#analysis/search/search.ts'
+import { shrinkCounterexample } from '#analysis/search/shrink.ts'
+import { RunChecker } from '#core/check/run-checker.ts'
+import { BREAKABLE_RULES } from '#core/raft/model/settings.ts'
+import { decodeScenarioLink } from '#core/scenario/link.ts'
+import { MAX_SCENARIO_NAME_LENGTH } from '#core/scenario/scenario.ts'
+import { UNSAFE_RAFT_VARIANTS } from '#core/scenario/settings/unsafe-variants.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+import type { ScriptItem, SimulationConfig } from '#core/simulation/script.ts'
+import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
+import { World } from '#core/simulation/world.ts'
 import {
   buildCounterexampleScenario,
   encodeCounterexampleLink,

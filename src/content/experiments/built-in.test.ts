@@ -1,25 +1,25 @@
 import { expect, test } from 'vitest'
-import { resolveExperiment } from '../../analysis/experiments/definition.ts'
+import { resolveExperiment } from '#analysis/experiments/definition.ts'
 import {
   buildRunScenario,
   type Experiment,
   type ExperimentSeries,
   measureSeries,
   summarizeSeries,
-} from '../../analysis/experiments/experiment.ts'
-import { measureRun } from '../../analysis/experiments/metrics.ts'
-import { micros, millis } from '../../core/base/ids.ts'
-import { decodeScenarioLink, encodeScenarioLink } from '../../core/scenario/link.ts'
-import { DEFAULT_SCENARIO, type Scenario } from '../../core/scenario/scenario.ts'
+} from '#analysis/experiments/experiment.ts'
+import { measureRun } from '#analysis/experiments/metrics.ts'
+import { micros, millis } from '#core/base/ids.ts'
+import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
+import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import {
   buildPutCommand,
   clientRequest,
   crashServer,
   scriptItemAtMs,
-} from '../../core/scenario/script-builders.ts'
-import { validateScenario } from '../../core/scenario/validate.ts'
-import { advanceWorldTo } from '../../core/simulation/position.ts'
-import { World } from '../../core/simulation/world.ts'
+} from '#core/scenario/script-builders.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+import { advanceWorldTo } from '#core/simulation/position.ts'
+import { World } from '#core/simulation/world.ts'
 import {
   BUILT_IN_EXPERIMENTS,
   DEFAULT_EXPERIMENT,

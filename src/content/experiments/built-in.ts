@@ -1,7 +1,7 @@
-import type { ExperimentDefinition, Variation } from '../../analysis/experiments/definition.ts'
-import { clientId, millis, serverId } from '../../core/base/ids.ts'
-import { msg, t } from '../../core/i18n/translate.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
+import type { ExperimentDefinition, Variation } from '#analysis/experiments/definition.ts'
+import { clientId, millis, serverId } from '#core/base/ids.ts'
+import { msg, t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import {
   buildScenario,
   buildScenarioViewState,
@@ -10,8 +10,8 @@ import {
   initialDiskState,
   type ScenarioOptions,
   scriptItemAtMs,
-} from '../../core/scenario/script-builders.ts'
-import { SITE_PRESETS } from '../../core/scenario/site-presets.ts'
+} from '#core/scenario/script-builders.ts'
+import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
 
 /** An experiment that ships with Whitewater. Its title, labels and scenario are stored in English (see stored-text.ts). */
 export interface BuiltInExperiment extends ExperimentDefinition {

@@ -1,6 +1,6 @@
-import type { ExperimentDefinition } from '../../analysis/experiments/definition.ts'
-import { t } from '../../core/i18n/translate.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
+import type { ExperimentDefinition } from '#analysis/experiments/definition.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import { FIGURE_16_SCENARIO } from './built-in.ts'
 
 /** The figures that the text of §9.3 gives, by range of election timeouts in milliseconds. */

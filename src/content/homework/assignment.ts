@@ -1,10 +1,6 @@
-import {
-  PRACTICE_GENERATOR_VERSION,
-  PRACTICE_KINDS,
-  type PracticeKind,
-} from '../../analysis/practice/practice.ts'
-import { sanitizeDisplayName } from '../../core/base/visible.ts'
-import { ByteReader, ByteWriter, DecodeError } from '../../core/scenario/encoding/bytes.ts'
+import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
+import { sanitizeDisplayName } from '#core/base/visible.ts'
+import { ByteReader, ByteWriter, DecodeError } from '#core/scenario/encoding/bytes.ts'
 import {
   arrayCodec,
   enumCodec,
@@ -12,8 +8,8 @@ import {
   isJsonObject,
   objectCodec,
   textCodec,
-} from '../../core/scenario/encoding/codec.ts'
-import { crc32, decodeUrlFragment, encodeUrlFragment } from '../../core/scenario/encoding/url-fragment.ts'
+} from '#core/scenario/encoding/codec.ts'
+import { crc32, decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { COURSE_CHALLENGES, type CourseChallenge } from '../challenges/challenges.ts'
 import { COURSE_LESSONS } from '../lessons/course/course.ts'
 import type { Lesson } from '../lessons/lesson.ts'

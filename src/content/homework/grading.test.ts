@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS } from '../../analysis/practice/practice.ts'
-import { serializeScenario } from '../../core/scenario/file.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
+import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS } from '#analysis/practice/practice.ts'
+import { serializeScenario } from '#core/scenario/file.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { COURSE_CHALLENGES } from '../challenges/challenges.ts'
 import { COURSE_LESSONS } from '../lessons/course/course.ts'
 import {

@@ -1,5 +1,5 @@
-import { generatePracticeQuestion, isPracticeAnswerCorrect } from '../../analysis/practice/practice.ts'
-import { activeCatalog } from '../../core/i18n/translate.ts'
+import { generatePracticeQuestion, isPracticeAnswerCorrect } from '#analysis/practice/practice.ts'
+import { activeCatalog } from '#core/i18n/translate.ts'
 import { replayChallenge } from '../challenges/replay.ts'
 import { gradeLesson } from '../lessons/grading.ts'
 import { PRACTICE_KIND_LABELS } from '../practice/question-text.ts'

@@ -1,11 +1,11 @@
 // The JSON file that a student hands in. It holds answers and scripts, but not the assignment itself.
 
-import { Hasher } from '../../core/base/hash.ts'
-import { sanitizeDisplayName } from '../../core/base/visible.ts'
-import { isJsonObject } from '../../core/scenario/encoding/codec.ts'
-import { ENGINE_VERSION } from '../../core/scenario/scenario.ts'
-import { validateScenario } from '../../core/scenario/validate.ts'
-import type { ScriptItem } from '../../core/simulation/script.ts'
+import { Hasher } from '#core/base/hash.ts'
+import { sanitizeDisplayName } from '#core/base/visible.ts'
+import { isJsonObject } from '#core/scenario/encoding/codec.ts'
+import { ENGINE_VERSION } from '#core/scenario/scenario.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+import type { ScriptItem } from '#core/simulation/script.ts'
 import type { CourseChallenge } from '../challenges/challenges.ts'
 import { listGradedQuestions } from '../lessons/grading.ts'
 import { type Assignment, shortTextCodec } from './assignment.ts'

@@ -1,6 +1,6 @@
-import type { PracticeKind } from '../../analysis/practice/practice.ts'
-import { Hasher } from '../../core/base/hash.ts'
-import { sanitizeDisplayName } from '../../core/base/visible.ts'
+import type { PracticeKind } from '#analysis/practice/practice.ts'
+import { Hasher } from '#core/base/hash.ts'
+import { sanitizeDisplayName } from '#core/base/visible.ts'
 import type { Assignment } from './assignment.ts'
 
 /** One practice question of a student's variant. */

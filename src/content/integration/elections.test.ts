@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { forecastElections } from '../../analysis/ask/elections.ts'
-import { type Micros, millis } from '../../core/base/ids.ts'
-import { advanceWorldTo } from '../../core/simulation/position.ts'
-import { World } from '../../core/simulation/world.ts'
+import { forecastElections } from '#analysis/ask/elections.ts'
+import { type Micros, millis } from '#core/base/ids.ts'
+import { advanceWorldTo } from '#core/simulation/position.ts'
+import { World } from '#core/simulation/world.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 
 function at(id: string, ms: number) {

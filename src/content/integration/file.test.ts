@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { parseScenarioFile, serializeScenario } from '../../core/scenario/file.ts'
-import { ENGINE_VERSION, type Scenario } from '../../core/scenario/scenario.ts'
-import { BASIC_CLUSTER_SETTINGS } from '../../core/simulation/settings.ts'
+import { parseScenarioFile, serializeScenario } from '#core/scenario/file.ts'
+import { ENGINE_VERSION, type Scenario } from '#core/scenario/scenario.ts'
+import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/settings.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 import { figure8dScenario } from '../library/replication.ts'
 

@@ -4,19 +4,19 @@ import {
   MAX_SAMPLES_PER_PROBABILITY_ESTIMATE,
   ProbabilityCurveEstimator,
   type ProbabilityCurvePoint,
-} from '../../analysis/likelihood/curve.ts'
-import type { MonteCarloOutcomeKind } from '../../analysis/likelihood/outcome.ts'
+} from '#analysis/likelihood/curve.ts'
+import type { MonteCarloOutcomeKind } from '#analysis/likelihood/outcome.ts'
 import {
   createMonteCarloSamplingPlan,
   MonteCarloSampler,
   type MonteCarloSamplingPlan,
-} from '../../analysis/likelihood/sampling.ts'
-import { type Micros, micros } from '../../core/base/ids.ts'
+} from '#analysis/likelihood/sampling.ts'
+import { type Micros, micros } from '#core/base/ids.ts'
 import {
   createTestSimulationConfig,
   ELECT_S1_SCRIPT,
   scriptItemAt,
-} from '../../core/simulation/testing/observed-run.ts'
+} from '#core/simulation/testing/observed-run.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 
 function fromLibrary(id: string) {

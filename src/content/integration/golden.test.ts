@@ -1,19 +1,19 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { type Micros, micros, millis, type ServerId, serverId, term } from '../../core/base/ids.ts'
-import { MANUAL_CLIENT_ID } from '../../core/simulation/clients.ts'
-import type { SimulationObserver } from '../../core/simulation/event-context.ts'
-import type { Fact } from '../../core/simulation/facts.ts'
+import { type Micros, micros, millis, type ServerId, serverId, term } from '#core/base/ids.ts'
+import { MANUAL_CLIENT_ID } from '#core/simulation/clients.ts'
+import type { SimulationObserver } from '#core/simulation/event-context.ts'
+import type { Fact } from '#core/simulation/facts.ts'
 import type {
   InitialServerState,
   Intervention,
   MessageId,
   ScriptItem,
   SimulationConfig,
-} from '../../core/simulation/script.ts'
-import { BASIC_CLUSTER_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
-import { World } from '../../core/simulation/world.ts'
+} from '#core/simulation/script.ts'
+import { BASIC_CLUSTER_SETTINGS, type Settings } from '#core/simulation/settings.ts'
+import { World } from '#core/simulation/world.ts'
 import { describeFact } from '../narration/facts/describe-fact.ts'
 import { parseClientCommand } from '../narration/parse-command.ts'
 import { formatEventSentenceAsText } from '../narration/sentence.ts'

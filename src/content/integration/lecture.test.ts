@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import type { Lecture } from '../../core/scenario/lecture.ts'
+import type { Lecture } from '#core/scenario/lecture.ts'
 import {
   decodeLectureLink,
   encodeLectureLink,
   isLectureFile,
   parseLectureFile,
   serializeLecture,
-} from '../../core/scenario/lecture.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
+} from '#core/scenario/lecture.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 
 const figure8 = SCENARIO_LIBRARY.find(({ id }) => id === 'figure-8')?.scenario as Scenario

@@ -1,32 +1,32 @@
 import { deflateRawSync } from 'node:zlib'
 import fc from 'fast-check'
 import { describe, expect, it, test } from 'vitest'
-import type { ServerId } from '../../core/base/ids.ts'
-import { micros } from '../../core/base/ids.ts'
-import { sanitizeDisplayName } from '../../core/base/visible.ts'
-import { BREAKABLE_RULES } from '../../core/raft/model/settings.ts'
-import { ByteWriter } from '../../core/scenario/encoding/bytes.ts'
-import { crc32, toBase64url } from '../../core/scenario/encoding/url-fragment.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import { micros } from '#core/base/ids.ts'
+import { sanitizeDisplayName } from '#core/base/visible.ts'
+import { BREAKABLE_RULES } from '#core/raft/model/settings.ts'
+import { ByteWriter } from '#core/scenario/encoding/bytes.ts'
+import { crc32, toBase64url } from '#core/scenario/encoding/url-fragment.ts'
 import {
   decodeScenarioLink,
   describeSharedReplayMismatch,
   encodeScenarioLink,
   fitsShareUrlLimit,
   MAX_SHARE_URL_LENGTH,
-} from '../../core/scenario/link.ts'
-import { ENGINE_VERSION, type Scenario } from '../../core/scenario/scenario.ts'
-import { encodeScenarioBytes } from '../../core/scenario/scenario-codec.ts'
-import type { SettingDefinition } from '../../core/scenario/settings/definition.ts'
-import { NETWORK_LINK_SETTING_KEYS, SETTING_DEFINITIONS } from '../../core/scenario/settings/table.ts'
-import { validateScenario } from '../../core/scenario/validate.ts'
-import type { Intervention } from '../../core/simulation/script.ts'
-import { BASIC_CLUSTER_SETTINGS } from '../../core/simulation/settings.ts'
+} from '#core/scenario/link.ts'
+import { ENGINE_VERSION, type Scenario } from '#core/scenario/scenario.ts'
+import { encodeScenarioBytes } from '#core/scenario/scenario-codec.ts'
+import type { SettingDefinition } from '#core/scenario/settings/definition.ts'
+import { NETWORK_LINK_SETTING_KEYS, SETTING_DEFINITIONS } from '#core/scenario/settings/table.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+import type { Intervention } from '#core/simulation/script.ts'
+import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/settings.ts'
 import {
   ALL_INTERVENTION_KINDS,
   buildIntervention,
   createSiteFieldFactories,
   type InterventionFieldFactories,
-} from '../../core/simulation/testing/observed-run.ts'
+} from '#core/simulation/testing/observed-run.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 
 const arbitraryWord = (minLength: number) =>

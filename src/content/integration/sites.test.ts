@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest'
-import { analyzeClusterProgress } from '../../analysis/ask/ask.ts'
-import { SimulationForkPoint } from '../../analysis/ask/forked-simulation.ts'
-import { clientId, millis } from '../../core/base/ids.ts'
-import type { Unbranded } from '../../core/raft/testing/server-test-bench.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
-import { findSettingsWarnings } from '../../core/scenario/settings/warnings.ts'
-import { SITE_PRESETS } from '../../core/scenario/site-presets.ts'
-import { validateScenario } from '../../core/scenario/validate.ts'
-import { advanceWorldTo } from '../../core/simulation/position.ts'
-import type { Intervention, ScriptItem } from '../../core/simulation/script.ts'
+import { analyzeClusterProgress } from '#analysis/ask/ask.ts'
+import { SimulationForkPoint } from '#analysis/ask/forked-simulation.ts'
+import { clientId, millis } from '#core/base/ids.ts'
+import type { Unbranded } from '#core/raft/testing/server-test-bench.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { findSettingsWarnings } from '#core/scenario/settings/warnings.ts'
+import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+import { advanceWorldTo } from '#core/simulation/position.ts'
+import type { Intervention, ScriptItem } from '#core/simulation/script.ts'
 import {
   scriptItemAt as at,
   ELECT_S1_SCRIPT,
   clientPutIntervention as put,
   RecordingTestSimulation,
-} from '../../core/simulation/testing/observed-run.ts'
-import { World } from '../../core/simulation/world.ts'
+} from '#core/simulation/testing/observed-run.ts'
+import { World } from '#core/simulation/world.ts'
 import { type LibraryEntry, SCENARIO_LIBRARY } from '../library/library.ts'
 import { describeFact } from '../narration/facts/describe-fact.ts'
 import { explainWhetherClusterCanProgress } from '../narration/futures/answers.ts'

@@ -1,4 +1,4 @@
-import { t } from '../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 
 /** A frequently asked question about Raft, and the lesson step that answers it. */
 export interface FaqEntry {

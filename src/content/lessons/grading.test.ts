@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { NO_SERVER_ANSWER, type TourQuestion } from '../../core/scenario/tour-step.ts'
+import { NO_SERVER_ANSWER, type TourQuestion } from '#core/scenario/tour-step.ts'
 import { gradeLesson, listGradedQuestions } from './grading.ts'
 import {
   createLessonScene,

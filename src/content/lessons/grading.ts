@@ -1,5 +1,5 @@
-import { Hasher } from '../../core/base/hash.ts'
-import { NO_SERVER_ANSWER, type TourQuestion } from '../../core/scenario/tour-step.ts'
+import { Hasher } from '#core/base/hash.ts'
+import { NO_SERVER_ANSWER, type TourQuestion } from '#core/scenario/tour-step.ts'
 import type { Lesson } from './lesson.ts'
 
 /** A lesson's question that has a correct answer. */

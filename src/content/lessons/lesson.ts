@@ -1,10 +1,10 @@
-import { micros, serverId } from '../../core/base/ids.ts'
-import { msg } from '../../core/i18n/translate.ts'
-import type { RuleId } from '../../core/raft/model/rules.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
-import { buildScenario, type ScenarioOptions } from '../../core/scenario/script-builders.ts'
-import type { HighlightTarget, TourPanelId, TourQuestion, TourStep } from '../../core/scenario/tour-step.ts'
-import type { Intervention } from '../../core/simulation/script.ts'
+import { micros, serverId } from '#core/base/ids.ts'
+import { msg } from '#core/i18n/translate.ts'
+import type { RuleId } from '#core/raft/model/rules.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { buildScenario, type ScenarioOptions } from '#core/scenario/script-builders.ts'
+import type { HighlightTarget, TourPanelId, TourQuestion, TourStep } from '#core/scenario/tour-step.ts'
+import type { Intervention } from '#core/simulation/script.ts'
 
 /** The course's chapter titles, in order. They are also identifiers, so show them with `t`. */
 export const LESSON_CHAPTERS = [

@@ -1,5 +1,5 @@
-import { Hasher } from '../../core/base/hash.ts'
-import type { TourQuestion } from '../../core/scenario/tour-step.ts'
+import { Hasher } from '#core/base/hash.ts'
+import type { TourQuestion } from '#core/scenario/tour-step.ts'
 import type { Lesson } from './lesson.ts'
 
 /**

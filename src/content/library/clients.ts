@@ -1,5 +1,5 @@
-import { clientId } from '../../core/base/ids.ts'
-import { msg } from '../../core/i18n/translate.ts'
+import { clientId } from '#core/base/ids.ts'
+import { msg } from '#core/i18n/translate.ts'
 import {
   buildGetCommand,
   buildPutCommand,
@@ -11,9 +11,9 @@ import {
   isolateServer,
   scriptItemAtMs,
   setClockRate,
-} from '../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
-import type { ScriptItem } from '../../core/simulation/script.ts'
+} from '#core/scenario/script-builders.ts'
+import { highlightEntry, highlightMessage } from '#core/scenario/tour-step.ts'
+import type { ScriptItem } from '#core/simulation/script.ts'
 import { defineExampleScenarioVariants } from './entry.ts'
 
 const CHAPTER = 'Clients and reads'

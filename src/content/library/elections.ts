@@ -1,5 +1,5 @@
-import { millis } from '../../core/base/ids.ts'
-import { msg } from '../../core/i18n/translate.ts'
+import { millis } from '#core/base/ids.ts'
+import { msg } from '#core/i18n/translate.ts'
 import {
   buildPutCommand,
   buildScenario,
@@ -10,8 +10,8 @@ import {
   transferLeadershipTo as handOver,
   restartServer,
   scriptItemAtMs,
-} from '../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
+} from '#core/scenario/script-builders.ts'
+import { highlightEntry, highlightMessage } from '#core/scenario/tour-step.ts'
 import { defineExampleScenarioVariants, scenarioToLibraryEntry } from './entry.ts'
 
 const firstElectionScenario = buildScenario({

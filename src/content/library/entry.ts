@@ -1,12 +1,12 @@
-import { millis } from '../../core/base/ids.ts'
-import { msg, t } from '../../core/i18n/translate.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
-import { buildScenario, type ScenarioOptions } from '../../core/scenario/script-builders.ts'
-import type { SettingKey } from '../../core/scenario/settings/definition.ts'
-import { withBoldEnding } from '../../core/scenario/stored-text.ts'
-import type { HighlightTarget, TourStep } from '../../core/scenario/tour-step.ts'
-import { highlightServers } from '../../core/scenario/tour-step.ts'
-import type { Settings } from '../../core/simulation/settings.ts'
+import { millis } from '#core/base/ids.ts'
+import { msg, t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { buildScenario, type ScenarioOptions } from '#core/scenario/script-builders.ts'
+import type { SettingKey } from '#core/scenario/settings/definition.ts'
+import { withBoldEnding } from '#core/scenario/stored-text.ts'
+import type { HighlightTarget, TourStep } from '#core/scenario/tour-step.ts'
+import { highlightServers } from '#core/scenario/tour-step.ts'
+import type { Settings } from '#core/simulation/settings.ts'
 
 /** The scenario library's chapter titles, in recommended order. Show them with `t`. */
 export const SCENARIO_LIBRARY_CHAPTERS = [

@@ -1,4 +1,4 @@
-import { msg } from '../../core/i18n/translate.ts'
+import { msg } from '#core/i18n/translate.ts'
 import {
   buildPutCommand,
   buildScenarioViewState,
@@ -11,8 +11,8 @@ import {
   restartServer,
   restartWithDataLoss,
   scriptItemAtMs,
-} from '../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
+} from '#core/scenario/script-builders.ts'
+import { highlightEntry, highlightMessage } from '#core/scenario/tour-step.ts'
 import { defineExampleScenarioVariants } from './entry.ts'
 
 const CHAPTER = 'Faulty disks'

@@ -1,5 +1,5 @@
-import { millis } from '../../core/base/ids.ts'
-import { msg } from '../../core/i18n/translate.ts'
+import { millis } from '#core/base/ids.ts'
+import { msg } from '#core/i18n/translate.ts'
 import {
   buildPutCommand,
   buildScenarioViewState,
@@ -10,8 +10,8 @@ import {
   isolateServer,
   LONG_CLIENT_TIMEOUTS,
   scriptItemAtMs,
-} from '../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
+} from '#core/scenario/script-builders.ts'
+import { highlightEntry, highlightMessage } from '#core/scenario/tour-step.ts'
 import { defineExampleScenarioVariants } from './entry.ts'
 
 /**

@@ -1,5 +1,5 @@
-import { t } from '../../core/i18n/translate.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
+import { t } from '#core/i18n/translate.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { clientSessionExamples, staleReadExamples } from './clients.ts'
 import {
   firstElectionExample,

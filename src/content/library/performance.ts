@@ -1,5 +1,5 @@
-import { millis } from '../../core/base/ids.ts'
-import { msg } from '../../core/i18n/translate.ts'
+import { millis } from '#core/base/ids.ts'
+import { msg } from '#core/i18n/translate.ts'
 import {
   buildPutCommand,
   buildScenarioViewState,
@@ -9,8 +9,8 @@ import {
   restartServer,
   scriptItemAtMs,
   setDiskLatency,
-} from '../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
+} from '#core/scenario/script-builders.ts'
+import { highlightEntry, highlightMessage } from '#core/scenario/tour-step.ts'
 import { defineExampleScenarioVariants, defineLibraryEntry } from './entry.ts'
 
 const CHAPTER = 'Performance'

@@ -1,4 +1,4 @@
-import { msg } from '../../core/i18n/translate.ts'
+import { msg } from '#core/i18n/translate.ts'
 import {
   buildPutCommand,
   buildScenario,
@@ -13,9 +13,9 @@ import {
   partitionNetwork,
   restartServer,
   scriptItemAtMs,
-} from '../../core/scenario/script-builders.ts'
-import { highlightEntry } from '../../core/scenario/tour-step.ts'
-import type { ScriptItem } from '../../core/simulation/script.ts'
+} from '#core/scenario/script-builders.ts'
+import { highlightEntry } from '#core/scenario/tour-step.ts'
+import type { ScriptItem } from '#core/simulation/script.ts'
 import { defineExampleScenarioVariants, scenarioToLibraryEntry } from './entry.ts'
 
 const minorityLeaderScenario = buildScenario({

@@ -1,12 +1,12 @@
-import { msg } from '../../core/i18n/translate.ts'
+import { msg } from '#core/i18n/translate.ts'
 import {
   buildPutCommand,
   buildScenarioViewState,
   clientRequest,
   expireElectionTimer,
   scriptItemAtMs,
-} from '../../core/scenario/script-builders.ts'
-import { SITE_PRESETS, type SitePreset } from '../../core/scenario/site-presets.ts'
+} from '#core/scenario/script-builders.ts'
+import { SITE_PRESETS, type SitePreset } from '#core/scenario/site-presets.ts'
 import { defineExampleScenarioVariants } from './entry.ts'
 
 /** Returns a script that loses and restores two sites in turn: `other`, and then `first`, which has the leader S1. */

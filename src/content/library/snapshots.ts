@@ -1,4 +1,4 @@
-import { msg } from '../../core/i18n/translate.ts'
+import { msg } from '#core/i18n/translate.ts'
 import {
   buildScenarioViewState,
   changeSettingsIntervention,
@@ -6,8 +6,8 @@ import {
   expireElectionTimer,
   restartServer,
   scriptItemAtMs,
-} from '../../core/scenario/script-builders.ts'
-import { highlightEntry } from '../../core/scenario/tour-step.ts'
+} from '#core/scenario/script-builders.ts'
+import { highlightEntry } from '#core/scenario/tour-step.ts'
 import { defineExampleScenarioVariants } from './entry.ts'
 
 /**

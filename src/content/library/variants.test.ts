@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { type Micros, millis, serverId } from '../../core/base/ids.ts'
-import type { SafetyViolation } from '../../core/check/properties.ts'
-import { SafetyChecker } from '../../core/check/safety-checker.ts'
-import type { Fact, FactKind } from '../../core/simulation/facts.ts'
-import { World } from '../../core/simulation/world.ts'
+import { type Micros, millis, serverId } from '#core/base/ids.ts'
+import type { SafetyViolation } from '#core/check/properties.ts'
+import { SafetyChecker } from '#core/check/safety-checker.ts'
+import type { Fact, FactKind } from '#core/simulation/facts.ts'
+import { World } from '#core/simulation/world.ts'
 import { SCENARIO_LIBRARY } from './library.ts'
 
 type TimedFact<K extends FactKind> = Extract<Fact, { kind: K }> & { readonly at: Micros }

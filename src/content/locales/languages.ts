@@ -1,5 +1,5 @@
 /// <reference path="./po.d.ts" />
-import { type Catalog, SOURCE_CATALOG } from '../../core/i18n/translate.ts'
+import { type Catalog, SOURCE_CATALOG } from '#core/i18n/translate.ts'
 
 /** A language in which the page can be shown. */
 export interface Language {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { logBoardFromStrings } from '../../analysis/log-board/testing/boards.ts'
+import { logBoardFromStrings } from '#analysis/log-board/testing/boards.ts'
 import { formatClusterLogs, parseClusterLogs } from './board-text.ts'
 import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from './board-url.ts'
 

@@ -1,8 +1,8 @@
-import type { LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
-import { chooseCommitIndexOwner, suggestLeaderTerm } from '../../analysis/log-board/claims.ts'
-import { MAX_SERVERS, type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
-import { joinSentences } from '../../core/i18n/join.ts'
-import { t } from '../../core/i18n/translate.ts'
+import type { LogBoardServer, LogBoardState } from '#analysis/log-board/board.ts'
+import { chooseCommitIndexOwner, suggestLeaderTerm } from '#analysis/log-board/claims.ts'
+import { MAX_SERVERS, type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
 import { getServerLabel } from '../narration/log-board.ts'
 import { type BoardLine, isSameLabel, splitBoardLine } from './board-line.ts'
 

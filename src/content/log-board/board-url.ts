@@ -1,5 +1,5 @@
-import type { LogBoardState } from '../../analysis/log-board/board.ts'
-import { t } from '../../core/i18n/translate.ts'
+import type { LogBoardState } from '#analysis/log-board/board.ts'
+import { t } from '#core/i18n/translate.ts'
 import {
   type ClusterLogsParseResult,
   isValidServerLabel,

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import { analyzeLogBoard, computeCommitStatuses } from '../../analysis/log-board/analyze.ts'
-import type { LogBoardState } from '../../analysis/log-board/board.ts'
-import { findLogEntryOverwritePlan } from '../../analysis/log-board/entry-loss.ts'
-import { findLeaderHistoryProducingLogs } from '../../analysis/log-board/history.ts'
+import { analyzeLogBoard, computeCommitStatuses } from '#analysis/log-board/analyze.ts'
+import type { LogBoardState } from '#analysis/log-board/board.ts'
+import { findLogEntryOverwritePlan } from '#analysis/log-board/entry-loss.ts'
+import { findLeaderHistoryProducingLogs } from '#analysis/log-board/history.ts'
 import {
   enumerateLogCombinations,
   generateAllPossibleLogs,
   logBoardFromStrings,
   logBoardFromWorld,
-} from '../../analysis/log-board/testing/boards.ts'
-import { serverId } from '../../core/base/ids.ts'
-import { validateScenario } from '../../core/scenario/validate.ts'
-import { World } from '../../core/simulation/world.ts'
+} from '#analysis/log-board/testing/boards.ts'
+import { serverId } from '#core/base/ids.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+import { World } from '#core/simulation/world.ts'
 import { describeWhetherEntryIsSafe, formatVerdict } from '../narration/log-board.ts'
 import { buildEntryLossScenario, buildScenarioStartingFromLogs } from './scenarios.ts'
 

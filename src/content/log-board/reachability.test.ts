@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest'
-import { forecastElections } from '../../analysis/ask/elections.ts'
+import { forecastElections } from '#analysis/ask/elections.ts'
 import {
   analyzeLogBoard,
   type LogBoardAnalysis,
   type ReachableLogsAnalysis,
-} from '../../analysis/log-board/analyze.ts'
-import type { LogBoardState } from '../../analysis/log-board/board.ts'
+} from '#analysis/log-board/analyze.ts'
+import type { LogBoardState } from '#analysis/log-board/board.ts'
 import {
   enumerateLogCombinations,
   generateAllPossibleLogs,
   logBoardFromStrings,
-} from '../../analysis/log-board/testing/boards.ts'
-import { decodeScenarioLink, encodeScenarioLink } from '../../core/scenario/link.ts'
-import { validateScenario } from '../../core/scenario/validate.ts'
-import { advanceWorldTo } from '../../core/simulation/position.ts'
-import { World } from '../../core/simulation/world.ts'
+} from '#analysis/log-board/testing/boards.ts'
+import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+import { advanceWorldTo } from '#core/simulation/position.ts'
+import { World } from '#core/simulation/world.ts'
 import {
   describeElectionResultFromLogs,
   describeLeaderHistory,

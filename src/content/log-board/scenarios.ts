@@ -3,18 +3,18 @@ import {
   findLogBoardLeader,
   type LogBoardCell,
   type LogBoardState,
-} from '../../analysis/log-board/board.ts'
-import { type LogEntryOverwritePlan, simulateEntryLoss } from '../../analysis/log-board/entry-loss.ts'
-import { type LeaderHistoryReplay, listVotersByTerm } from '../../analysis/log-board/replay.ts'
-import { logIndex, micros, serverId } from '../../core/base/ids.ts'
-import { t } from '../../core/i18n/translate.ts'
+} from '#analysis/log-board/board.ts'
+import { type LogEntryOverwritePlan, simulateEntryLoss } from '#analysis/log-board/entry-loss.ts'
+import { type LeaderHistoryReplay, listVotersByTerm } from '#analysis/log-board/replay.ts'
+import { logIndex, micros, serverId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
 import {
   choosePlaybackSlowdown,
   DEFAULT_SCENARIO,
   ENGINE_VERSION,
   type Scenario,
-} from '../../core/scenario/scenario.ts'
-import type { TourStep } from '../../core/scenario/tour-step.ts'
+} from '#core/scenario/scenario.ts'
+import type { TourStep } from '#core/scenario/tour-step.ts'
 import { describeLeaderActionsInTerm } from '../narration/log-board.ts'
 
 /**

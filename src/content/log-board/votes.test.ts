@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { analyzeLogBoard } from '../../analysis/log-board/analyze.ts'
-import { checkLogBoardAgainstMessageModel } from '../../analysis/log-board/testing/message-model.ts'
+import { analyzeLogBoard } from '#analysis/log-board/analyze.ts'
+import { checkLogBoardAgainstMessageModel } from '#analysis/log-board/testing/message-model.ts'
 import {
   checkLogBoardAgainstRandomRuns,
   randomReachableLogBoard,
-} from '../../analysis/log-board/testing/random-walk.ts'
+} from '#analysis/log-board/testing/random-walk.ts'
 import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from './board-url.ts'
 
 const reachabilityOf = (encoded: string) => {

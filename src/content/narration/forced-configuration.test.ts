@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest'
-import { summarizeCluster } from '../../analysis/queries/world.ts'
-import { serverId } from '../../core/base/ids.ts'
-import { crashServer, isolateServer } from '../../core/scenario/script-builders.ts'
-import type { Intervention } from '../../core/simulation/script.ts'
+import { summarizeCluster } from '#analysis/queries/world.ts'
+import { serverId } from '#core/base/ids.ts'
+import { crashServer, isolateServer } from '#core/scenario/script-builders.ts'
+import type { Intervention } from '#core/simulation/script.ts'
 import {
   ELECT_S1_SCRIPT,
   RecordingTestSimulation,
   scriptItemAt,
-} from '../../core/simulation/testing/observed-run.ts'
+} from '#core/simulation/testing/observed-run.ts'
 import { describeForcedConfigurationRisks } from './forced-configuration.ts'
 
 function risks(servers: number, faults: readonly Intervention[], survivors: readonly number[]): string {

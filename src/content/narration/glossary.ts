@@ -1,4 +1,4 @@
-import { t, tInContext } from '../../core/i18n/translate.ts'
+import { t, tInContext } from '#core/i18n/translate.ts'
 import { createTermPattern, splitTermList } from './terms.ts'
 
 /** A word from Raft's vocabulary and its definition. */

@@ -1,23 +1,19 @@
-import type {
-  CommitStatus,
-  LogBoardAnalysis,
-  ReachableLogsAnalysis,
-} from '../../analysis/log-board/analyze.ts'
+import type { CommitStatus, LogBoardAnalysis, ReachableLogsAnalysis } from '#analysis/log-board/analyze.ts'
 import {
   findLogBoardCommit,
   findLogBoardLeader,
   type LogBasedElectionResult,
   type LogBoardState,
-} from '../../analysis/log-board/board.ts'
-import type { ContradictedClaim } from '../../analysis/log-board/claims.ts'
-import type { LogEntryOverwritePlan } from '../../analysis/log-board/entry-loss.ts'
-import type { LeaderTermHistory, ReconstructedLeaderTerm } from '../../analysis/log-board/history.ts'
-import type { UnreachableLogsReason } from '../../analysis/log-board/unreachable.ts'
-import { unreachable } from '../../core/base/assert.ts'
-import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
-import { formatList, joinSentences } from '../../core/i18n/join.ts'
-import { t } from '../../core/i18n/translate.ts'
-import type { PaperSection } from '../../core/raft/model/facts.ts'
+} from '#analysis/log-board/board.ts'
+import type { ContradictedClaim } from '#analysis/log-board/claims.ts'
+import type { LogEntryOverwritePlan } from '#analysis/log-board/entry-loss.ts'
+import type { LeaderTermHistory, ReconstructedLeaderTerm } from '#analysis/log-board/history.ts'
+import type { UnreachableLogsReason } from '#analysis/log-board/unreachable.ts'
+import { unreachable } from '#core/base/assert.ts'
+import { formatNodeName, type ServerId } from '#core/base/ids.ts'
+import { formatList, joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { PaperSection } from '#core/raft/model/facts.ts'
 import { formatNodeList } from './sentence.ts'
 
 /** An explanation that cites the Raft paper: `rule` is the section, and `name` the safety property, if any. */

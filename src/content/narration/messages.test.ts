@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { serverId } from '../../core/base/ids.ts'
-import type { MessageKind } from '../../core/raft/model/messages.ts'
+import { serverId } from '#core/base/ids.ts'
+import type { MessageKind } from '#core/raft/model/messages.ts'
 import { describeMessageKind, formatMessageTitle } from './messages.ts'
 
 it.each<[MessageKind, string, string]>([

@@ -1,8 +1,8 @@
-import { unreachable } from '../../core/base/assert.ts'
-import { formatNodeName, type NodeId } from '../../core/base/ids.ts'
-import { msg, t } from '../../core/i18n/translate.ts'
-import { formatCommandAsInLog } from '../../core/raft/model/format-command.ts'
-import type { ClientReply, Message, MessageKind } from '../../core/raft/model/messages.ts'
+import { unreachable } from '#core/base/assert.ts'
+import { formatNodeName, type NodeId } from '#core/base/ids.ts'
+import { msg, t } from '#core/i18n/translate.ts'
+import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
+import type { ClientReply, Message, MessageKind } from '#core/raft/model/messages.ts'
 import { formatEntryRange } from './sentence.ts'
 
 const NOUN_PHRASES: Readonly<Record<MessageKind, string>> = {

@@ -1,5 +1,5 @@
-import { t } from '../../core/i18n/translate.ts'
-import type { PaperSection } from '../../core/raft/model/facts.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { PaperSection } from '#core/raft/model/facts.ts'
 
 /** URL of the extended version of the Raft paper. Page numbers in this file refer to that version. */
 export const RAFT_PAPER_URL = 'https://raft.github.io/raft.pdf'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { formatClientCommand } from '../../core/raft/model/format-command.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
-import { validateScenario } from '../../core/scenario/validate.ts'
+import { formatClientCommand } from '#core/raft/model/format-command.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
 import { parseClientCommand } from './parse-command.ts'
 
 describe('parseClientCommand', () => {

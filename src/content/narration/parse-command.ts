@@ -1,6 +1,6 @@
-import { revealInvisibleChars } from '../../core/base/visible.ts'
-import { t } from '../../core/i18n/translate.ts'
-import type { KeyValueCommand } from '../../core/raft/model/commands.ts'
+import { revealInvisibleChars } from '#core/base/visible.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 
 /** The key-value command parsed from the user's text, or an error message to show. */
 export type CommandParseResult =

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { summarizeCluster } from '../../analysis/queries/world.ts'
-import { DEFAULT_SETTINGS } from '../../core/simulation/settings.ts'
-import { World } from '../../core/simulation/world.ts'
+import { summarizeCluster } from '#analysis/queries/world.ts'
+import { DEFAULT_SETTINGS } from '#core/simulation/settings.ts'
+import { World } from '#core/simulation/world.ts'
 import { formatNoQuorumWarning } from './quorum.ts'
 
 /** Builds a cluster from one letter per server: `u`p, `p`aused, `d`own or `l`eader. */

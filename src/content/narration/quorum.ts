@@ -3,8 +3,8 @@ import {
   findRunningVoterShortage,
   isClusterStuckWithoutLeader,
   type QuorumCount,
-} from '../../analysis/queries/cluster.ts'
-import { t } from '../../core/i18n/translate.ts'
+} from '#analysis/queries/cluster.ts'
+import { t } from '#core/i18n/translate.ts'
 
 /**
  * Returns a warning that too few members are running, or `null` if there are enough. It starts with "No

@@ -1,4 +1,4 @@
-import { t } from '../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 
 /**
  * The requirement that each unsafe Raft variant violates, by the variant's ID. Each is phrased as the correct

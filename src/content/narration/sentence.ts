@@ -1,7 +1,7 @@
-import { formatNodeName, type LogIndex, type NodeId } from '../../core/base/ids.ts'
-import { formatList, joinSentences } from '../../core/i18n/join.ts'
-import { type MessageValues, t, tParts } from '../../core/i18n/translate.ts'
-import type { FactImportance } from '../../core/simulation/notable-events.ts'
+import { formatNodeName, type LogIndex, type NodeId } from '#core/base/ids.ts'
+import { formatList, joinSentences } from '#core/i18n/join.ts'
+import { type MessageValues, t, tParts } from '#core/i18n/translate.ts'
+import type { FactImportance } from '#core/simulation/notable-events.ts'
 import { formatCitation } from './paper-sections.ts'
 
 /** A span of text within a sentence. `strong` spans state what happened and are rendered in bold. */

@@ -1,7 +1,7 @@
 // Lists of terms, such as search keywords, are translated as one message, because languages differ in how many
 // forms and synonyms a word has. Terms are matched in running text, with or without spaces between its words.
 
-import { t } from '../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 
 /** The source of a pattern for one character of a script that is written without spaces between words. */
 export const UNSPACED_CHARACTER = '[\\p{sc=Han}\\p{sc=Hiragana}\\p{sc=Katakana}]'

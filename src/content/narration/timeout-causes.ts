@@ -1,10 +1,10 @@
 // Sentences about why a timer ran out.
 
-import type { TimeoutCause, TimeoutCauseOrigin } from '../../analysis/causes/timeout-causes.ts'
-import { unreachable } from '../../core/base/assert.ts'
-import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
-import { joinSentences } from '../../core/i18n/join.ts'
-import { type MessageValues, t } from '../../core/i18n/translate.ts'
+import type { TimeoutCause, TimeoutCauseOrigin } from '#analysis/causes/timeout-causes.ts'
+import { unreachable } from '#core/base/assert.ts'
+import { formatNodeName, type ServerId } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { type MessageValues, t } from '#core/i18n/translate.ts'
 import { describeDuration, formatNodeList } from './sentence.ts'
 
 /** Describes one reason why `server` did not get a heartbeat, or enough votes or replies, in time. */

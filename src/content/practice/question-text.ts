@@ -1,7 +1,7 @@
 // The wording of practice questions and of their explanations.
 
-import { getLogEnd, predictElectionsFromLogs } from '../../analysis/log-board/board.ts'
-import type { PracticeKind } from '../../analysis/practice/practice.ts'
+import { getLogEnd, predictElectionsFromLogs } from '#analysis/log-board/board.ts'
+import type { PracticeKind } from '#analysis/practice/practice.ts'
 import {
   type AppendQuestion,
   type CommitQuestion,
@@ -9,11 +9,11 @@ import {
   type PracticeQuestion,
   type VoteQuestion,
   type WinnersQuestion,
-} from '../../analysis/practice/question.ts'
-import { findMajorityIndex } from '../../analysis/practice/replication-questions.ts'
-import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
-import { joinSentences } from '../../core/i18n/join.ts'
-import { t, tInContext } from '../../core/i18n/translate.ts'
+} from '#analysis/practice/question.ts'
+import { findMajorityIndex } from '#analysis/practice/replication-questions.ts'
+import { formatNodeName, type ServerId } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t, tInContext } from '#core/i18n/translate.ts'
 import { formatNodeList } from '../narration/sentence.ts'
 
 /** The short name of each kind of question. */

@@ -1,20 +1,20 @@
 // Checks generated questions and their solutions against the simulator.
 
 import { expect, test } from 'vitest'
-import { listServerIds } from '../../analysis/practice/clusters.ts'
+import { listServerIds } from '#analysis/practice/clusters.ts'
 import {
   generatePracticeQuestion,
   type PracticeAnswer,
   type PracticeKind,
   type PracticeQuestion,
-} from '../../analysis/practice/practice.ts'
-import { getPracticeServer } from '../../analysis/practice/question.ts'
-import type { ServerId } from '../../core/base/ids.ts'
-import type { TourStep } from '../../core/scenario/tour-step.ts'
-import { validateScenario } from '../../core/scenario/validate.ts'
-import type { Host } from '../../core/simulation/host.ts'
-import { advanceWorldTo } from '../../core/simulation/position.ts'
-import { World } from '../../core/simulation/world.ts'
+} from '#analysis/practice/practice.ts'
+import { getPracticeServer } from '#analysis/practice/question.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import type { TourStep } from '#core/scenario/tour-step.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+import type { Host } from '#core/simulation/host.ts'
+import { advanceWorldTo } from '#core/simulation/position.ts'
+import { World } from '#core/simulation/world.ts'
 import { explainPracticeSolution } from './question-text.ts'
 import { buildPracticeScenario } from './scenario.ts'
 

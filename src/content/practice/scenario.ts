@@ -1,22 +1,22 @@
-import { listServerIds } from '../../analysis/practice/clusters.ts'
+import { listServerIds } from '#analysis/practice/clusters.ts'
 import {
   getPracticeServer,
   type PracticeAnswer,
   type PracticeQuestion,
   type WinnersQuestion,
-} from '../../analysis/practice/question.ts'
+} from '#analysis/practice/question.ts'
 import {
   type PracticeReplay,
   replayAppendQuestion,
   replayCommitQuestion,
   replayElection,
   replayVoteQuestion,
-} from '../../analysis/practice/replay.ts'
-import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
-import { joinSentences } from '../../core/i18n/join.ts'
-import { t } from '../../core/i18n/translate.ts'
-import { choosePlaybackSlowdown, ENGINE_VERSION, type Scenario } from '../../core/scenario/scenario.ts'
-import { highlightServers, type TourStep } from '../../core/scenario/tour-step.ts'
+} from '#analysis/practice/replay.ts'
+import { formatNodeName, type ServerId } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { choosePlaybackSlowdown, ENGINE_VERSION, type Scenario } from '#core/scenario/scenario.ts'
+import { highlightServers, type TourStep } from '#core/scenario/tour-step.ts'
 import { describePracticeQuestion, explainPracticeSolution } from './question-text.ts'
 
 /**

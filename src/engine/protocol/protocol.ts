@@ -1,31 +1,27 @@
 // The requests that the main thread sends to a simulation or trace worker, and the frames that it gets back.
 
-import type { ClusterQuestion, ClusterQuestionAnswer } from '../../analysis/ask/ask.ts'
-import type { ElectionForecast } from '../../analysis/ask/elections.ts'
-import type { RunDifferences } from '../../analysis/compare/run-diff.ts'
-import type { CaptionedEvent } from '../../content/counterexample/captions.ts'
-import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../core/base/ids.ts'
-import type {
-  NonFatalCheckerFinding,
-  SafetyPropertyId,
-  SafetyViolation,
-} from '../../core/check/properties.ts'
-import type { LogEntry } from '../../core/raft/model/log.ts'
-import type { RuleId } from '../../core/raft/model/rules.ts'
-import type { PendingFollowerRead, PendingRead, Role } from '../../core/raft/model/server.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
-import type { TourStep } from '../../core/scenario/tour-step.ts'
-import type { ClientOperation } from '../../core/simulation/clients.ts'
-import type { Fact } from '../../core/simulation/facts.ts'
-import type { ForcedConfigurationPreview } from '../../core/simulation/forced-configuration.ts'
-import type { InFlightMessage } from '../../core/simulation/network.ts'
-import type { ExecutedEvent, SeekableEventKind } from '../../core/simulation/notable-events.ts'
-import type { RunPosition } from '../../core/simulation/position.ts'
-import type { FactRecord, MessageRecord, ServerStatusChange } from '../../core/simulation/records.ts'
-import type { SimulationConfig } from '../../core/simulation/script.ts'
-import type { NetworkLinkSettings, Settings } from '../../core/simulation/settings.ts'
-import type { Topology } from '../../core/simulation/topology.ts'
-import type { VariableChange } from '../../core/simulation/variables.ts'
+import type { ClusterQuestion, ClusterQuestionAnswer } from '#analysis/ask/ask.ts'
+import type { ElectionForecast } from '#analysis/ask/elections.ts'
+import type { RunDifferences } from '#analysis/compare/run-diff.ts'
+import type { CaptionedEvent } from '#content/counterexample/captions.ts'
+import type { ClientId, LogIndex, Micros, ServerId, Term } from '#core/base/ids.ts'
+import type { NonFatalCheckerFinding, SafetyPropertyId, SafetyViolation } from '#core/check/properties.ts'
+import type { LogEntry } from '#core/raft/model/log.ts'
+import type { RuleId } from '#core/raft/model/rules.ts'
+import type { PendingFollowerRead, PendingRead, Role } from '#core/raft/model/server.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { TourStep } from '#core/scenario/tour-step.ts'
+import type { ClientOperation } from '#core/simulation/clients.ts'
+import type { Fact } from '#core/simulation/facts.ts'
+import type { ForcedConfigurationPreview } from '#core/simulation/forced-configuration.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { ExecutedEvent, SeekableEventKind } from '#core/simulation/notable-events.ts'
+import type { RunPosition } from '#core/simulation/position.ts'
+import type { FactRecord, MessageRecord, ServerStatusChange } from '#core/simulation/records.ts'
+import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { NetworkLinkSettings, Settings } from '#core/simulation/settings.ts'
+import type { Topology } from '#core/simulation/topology.ts'
+import type { VariableChange } from '#core/simulation/variables.ts'
 
 export type { RunPosition as Position, SeekableEventKind as Landmark }
 

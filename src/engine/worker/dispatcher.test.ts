@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { EncodedWorkerResponse } from '../protocol/encoding.ts'
 import type { FrameSource, WorkerRequest } from '../protocol/protocol.ts'
 import { createWorkerRequestHandler } from './dispatcher.ts'

@@ -1,27 +1,27 @@
-import { listCutLinks, listNetworkLinkOverrides } from '../../analysis/queries/world.ts'
-import { type LogIndex, logIndex, type Micros, NEVER, type Term } from '../../core/base/ids.ts'
-import { countUnchangedLogEntries } from '../../core/check/observed-state.ts'
+import { listCutLinks, listNetworkLinkOverrides } from '#analysis/queries/world.ts'
+import { type LogIndex, logIndex, type Micros, NEVER, type Term } from '#core/base/ids.ts'
+import { countUnchangedLogEntries } from '#core/check/observed-state.ts'
 import {
   FIGURE_3_PROPERTIES,
   type NonFatalCheckerFinding,
   type SafetyViolation,
   violatesRaftGuarantee,
-} from '../../core/check/properties.ts'
-import { leaseExpiryTime } from '../../core/raft/clients/reads.ts'
-import { type ConfigurationWithLogIndex, listVoters } from '../../core/raft/model/configuration.ts'
-import { entriesBetween, type Log, lastIndex, lastTerm, termAt } from '../../core/raft/model/log.ts'
-import type { PendingMembershipChange, Server } from '../../core/raft/model/server.ts'
-import type { ClientSession } from '../../core/raft/model/state-machine.ts'
-import type { SimulationHistory } from '../../core/simulation/history.ts'
-import type { Host } from '../../core/simulation/host.ts'
+} from '#core/check/properties.ts'
+import { leaseExpiryTime } from '#core/raft/clients/reads.ts'
+import { type ConfigurationWithLogIndex, listVoters } from '#core/raft/model/configuration.ts'
+import { entriesBetween, type Log, lastIndex, lastTerm, termAt } from '#core/raft/model/log.ts'
+import type { PendingMembershipChange, Server } from '#core/raft/model/server.ts'
+import type { ClientSession } from '#core/raft/model/state-machine.ts'
+import type { SimulationHistory } from '#core/simulation/history.ts'
+import type { Host } from '#core/simulation/host.ts'
 import {
   type HostClock,
   hostClockToSimulationTime,
   simulationTimeToHostClock,
-} from '../../core/simulation/host.ts'
-import type { InFlightMessage } from '../../core/simulation/network.ts'
-import type { Settings } from '../../core/simulation/settings.ts'
-import type { World } from '../../core/simulation/world.ts'
+} from '#core/simulation/host.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { Settings } from '#core/simulation/settings.ts'
+import type { World } from '#core/simulation/world.ts'
 import type {
   ClientSessionViewModel,
   ClientViewModel,

@@ -1,4 +1,4 @@
-import { activateCatalog, type Catalog } from '../../core/i18n/translate.ts'
+import { activateCatalog, type Catalog } from '#core/i18n/translate.ts'
 
 /**
  * Starts a worker in the page's language. The first message from `openWorkerPort` is the page's catalog, which

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { millis } from '../../core/base/ids.ts'
-import type { SimulationEventTrigger } from '../../core/simulation/event-context.ts'
+import { millis } from '#core/base/ids.ts'
+import type { SimulationEventTrigger } from '#core/simulation/event-context.ts'
 import {
   createTestSimulationConfig,
   ELECT_S1_SCRIPT,
   scriptItemAt,
-} from '../../core/simulation/testing/observed-run.ts'
-import { World } from '../../core/simulation/world.ts'
+} from '#core/simulation/testing/observed-run.ts'
+import { World } from '#core/simulation/world.ts'
 import type { UpcomingSimulationEvent } from '../protocol/protocol.ts'
 import { listUpcomingEvents } from './upcoming.ts'
 

@@ -1,13 +1,13 @@
-import { type Micros, NEVER, type ServerId } from '../../core/base/ids.ts'
-import type { Server } from '../../core/raft/model/server.ts'
-import type { Host } from '../../core/simulation/host.ts'
+import { type Micros, NEVER, type ServerId } from '#core/base/ids.ts'
+import type { Server } from '#core/raft/model/server.ts'
+import type { Host } from '#core/simulation/host.ts'
 import {
   findCauseOfNextDiskEvent,
   hostClockToSimulationTime,
   nextDiskEventTime,
-} from '../../core/simulation/host.ts'
-import type { InFlightMessage } from '../../core/simulation/network.ts'
-import type { World } from '../../core/simulation/world.ts'
+} from '#core/simulation/host.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { World } from '#core/simulation/world.ts'
 import type { UpcomingSimulationEvent } from '../protocol/protocol.ts'
 
 const MAX_UPCOMING_EVENTS = 24

@@ -1,8 +1,8 @@
 import { ChartLine, Check, ChevronRight, MessageCircleQuestion, Play, X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
-import type { ElectionForecast } from '../../analysis/ask/elections.ts'
-import type { LogEntryRef } from '../../analysis/queries/world.ts'
+import type { ElectionForecast } from '#analysis/ask/elections.ts'
+import type { LogEntryRef } from '#analysis/queries/world.ts'
 import {
   type ClusterQuestionAnswerText,
   describeElectionForecast,
@@ -12,20 +12,20 @@ import {
   explainWhetherEntryCanBeLost,
   formatExampleRunTitle,
   formatSimulatedRunCount,
-} from '../../content/narration/futures/answers.ts'
-import { joinSentences } from '../../core/i18n/join.ts'
-import { t } from '../../core/i18n/translate.ts'
-import { formatEntryPayload } from '../../core/raft/model/format-command.ts'
-import type { LogEntry } from '../../core/raft/model/log.ts'
-import type { Frame, ServerViewModel } from '../../engine/protocol/protocol.ts'
-import { isPresenting, useUiState } from '../../services/ui-state/ui-store.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { CommandButton } from '../../ui/components/CommandButton.tsx'
-import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
-import { formatServerName } from '../../ui/components/format.ts'
-import { PaperSectionLink } from '../../ui/components/rich-text.tsx'
-import { FeatureSlot, isFeatureSlotFilled } from '../../ui/extensions/registry.ts'
-import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
+} from '#content/narration/futures/answers.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { formatEntryPayload } from '#core/raft/model/format-command.ts'
+import type { LogEntry } from '#core/raft/model/log.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { CommandButton } from '#ui/components/CommandButton.tsx'
+import { DialogFrame } from '#ui/components/DialogFrame.tsx'
+import { formatServerName } from '#ui/components/format.ts'
+import { PaperSectionLink } from '#ui/components/rich-text.tsx'
+import { FeatureSlot, isFeatureSlotFilled } from '#ui/extensions/registry.ts'
+import { useRun, useThrottledRunState } from '#ui/hooks/run-context.ts'
 import {
   type ClusterQuestionResult,
   type ClusterQuestionTopic,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { logIndex, term } from '../../core/base/ids.ts'
-import { Run } from '../../engine/client/run/run.ts'
-import { InProcessSimulationWorker } from '../../engine/worker/testing/in-process-worker.ts'
+import { logIndex, term } from '#core/base/ids.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { getClusterQuestionsStore, submitClusterQuestion } from './ask-store.ts'
 
 test('the answer about a previously selected entry is discarded', async () => {

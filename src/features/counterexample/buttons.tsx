@@ -1,11 +1,11 @@
 import { Footprints, Radar } from 'lucide-react'
 import { useState } from 'react'
-import { t } from '../../core/i18n/translate.ts'
-import { currentRoute } from '../../services/routing/navigation.ts'
-import { startViolationTour } from '../../services/tour/tour.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { CommandButton } from '../../ui/components/CommandButton.tsx'
-import { useRun } from '../../ui/hooks/run-context.ts'
+import { t } from '#core/i18n/translate.ts'
+import { currentRoute } from '#services/routing/navigation.ts'
+import { startViolationTour } from '#services/tour/tour.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { CommandButton } from '#ui/components/CommandButton.tsx'
+import { useRun } from '#ui/hooks/run-context.ts'
 import { openRuleCounterexampleDialog } from './violation-search.ts'
 
 /** Button that opens the dialog for searching for a safety violation. */

@@ -1,19 +1,19 @@
 import { Check, X } from 'lucide-react'
 import { useStore } from 'zustand'
-import { t } from '../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import {
   getChallengeAssignment,
   getChallengeStore,
   leaveChallenge,
   showNextChallengeHint,
   startChallenge,
-} from '../../services/challenges/challenge-attempt.ts'
-import { navigate } from '../../services/routing/navigation.ts'
-import { COURSE_URL_FRAGMENT } from '../../services/routing/routes.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { CommandButton } from '../../ui/components/CommandButton.tsx'
-import { tRich } from '../../ui/components/rich-message.ts'
-import { useRun } from '../../ui/hooks/run-context.ts'
+} from '#services/challenges/challenge-attempt.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { COURSE_URL_FRAGMENT } from '#services/routing/routes.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { CommandButton } from '#ui/components/CommandButton.tsx'
+import { tRich } from '#ui/components/rich-message.ts'
+import { useRun } from '#ui/hooks/run-context.ts'
 import './challenge-bar.css'
 
 const INVALID_ATTEMPT_TEXT = {

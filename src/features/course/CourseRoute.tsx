@@ -1,22 +1,22 @@
 import { useCallback, useEffect, useMemo, useState } from 'react'
-import type { CourseChallenge } from '../../content/challenges/challenges.ts'
-import { COURSE_LESSONS } from '../../content/lessons/course/course.ts'
-import { gradeLesson } from '../../content/lessons/grading.ts'
-import type { Lesson } from '../../content/lessons/lesson.ts'
-import { t } from '../../core/i18n/translate.ts'
-import { startChallenge } from '../../services/challenges/challenge-attempt.ts'
-import { findLesson, lessonToTourPart } from '../../services/lectures/lecture-parts.ts'
-import { markCourseItemDone } from '../../services/persistence/progress.ts'
-import { navigate, replaceUrlFragment } from '../../services/routing/navigation.ts'
+import type { CourseChallenge } from '#content/challenges/challenges.ts'
+import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import { gradeLesson } from '#content/lessons/grading.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { t } from '#core/i18n/translate.ts'
+import { startChallenge } from '#services/challenges/challenge-attempt.ts'
+import { findLesson, lessonToTourPart } from '#services/lectures/lecture-parts.ts'
+import { markCourseItemDone } from '#services/persistence/progress.ts'
+import { navigate, replaceUrlFragment } from '#services/routing/navigation.ts'
 import {
   COURSE_URL_FRAGMENT,
   lessonUrlFragment,
   OUTAGES_URL_FRAGMENT,
   type RouteOfKind,
-} from '../../services/routing/routes.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { useRun } from '../../ui/hooks/run-context.ts'
-import { TourPage } from '../../ui/tour/TourPage.tsx'
+} from '#services/routing/routes.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { useRun } from '#ui/hooks/run-context.ts'
+import { TourPage } from '#ui/tour/TourPage.tsx'
 import { CoursePage } from './CoursePage.tsx'
 import { clearLessonAnswers, loadLessonAnswers, saveLessonAnswer } from './saved-answers.ts'
 

@@ -1,8 +1,8 @@
 import { Search } from 'lucide-react'
 import { useState } from 'react'
-import { searchCourse, searchScenarioLibrary } from '../../content/lessons/course/search.ts'
-import { t } from '../../core/i18n/translate.ts'
-import { lessonUrlFragment, scenarioUrlFragment } from '../../services/routing/routes.ts'
+import { searchCourse, searchScenarioLibrary } from '#content/lessons/course/search.ts'
+import { t } from '#core/i18n/translate.ts'
+import { lessonUrlFragment, scenarioUrlFragment } from '#services/routing/routes.ts'
 
 /** A search field for the lessons, with results that link to the matching steps, and to related library scenarios. */
 export function CourseSearch() {

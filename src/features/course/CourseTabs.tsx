@@ -1,9 +1,5 @@
-import { t } from '../../core/i18n/translate.ts'
-import {
-  COURSE_URL_FRAGMENT,
-  OUTAGES_URL_FRAGMENT,
-  PRACTICE_URL_FRAGMENT,
-} from '../../services/routing/routes.ts'
+import { t } from '#core/i18n/translate.ts'
+import { COURSE_URL_FRAGMENT, OUTAGES_URL_FRAGMENT, PRACTICE_URL_FRAGMENT } from '#services/routing/routes.ts'
 
 const TABS = [
   { part: 'lessons', label: t('Lessons'), fragment: COURSE_URL_FRAGMENT },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { safeLocalStorage } from '../../services/storage/safe-storage.ts'
+import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import {
   getSessionQuestion,
   openPracticeSession,

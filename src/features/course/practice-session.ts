@@ -6,9 +6,9 @@ import {
   type PracticeAnswer,
   type PracticeKind,
   type PracticeQuestion,
-} from '../../analysis/practice/practice.ts'
-import type { RouteOfKind } from '../../services/routing/routes.ts'
-import { safeLocalStorage } from '../../services/storage/safe-storage.ts'
+} from '#analysis/practice/practice.ts'
+import type { RouteOfKind } from '#services/routing/routes.ts'
+import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 
 /** What the user can practice: a mix of all kinds of question, or one kind. */
 export const PRACTICE_TOPICS = ['mix', ...PRACTICE_KINDS] as const

@@ -1,6 +1,6 @@
-import type { LessonAnswers } from '../../content/lessons/grading.ts'
-import { courseProgressStore } from '../../services/persistence/progress.ts'
-import { safeLocalStorage } from '../../services/storage/safe-storage.ts'
+import type { LessonAnswers } from '#content/lessons/grading.ts'
+import { courseProgressStore } from '#services/persistence/progress.ts'
+import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 
 const storageKey = (lessonId: string) => `whitewater.answers.${lessonId}`
 

@@ -1,23 +1,18 @@
 import { ChevronLeft, ChevronRight, ExternalLink, Pause, Play } from 'lucide-react'
 import { type ReactNode, useLayoutEffect } from 'react'
-import { t, tInContext } from '../../core/i18n/translate.ts'
-import { LogMatrix } from '../../ui/cluster/logs/LogMatrix.tsx'
-import { ClusterStage } from '../../ui/cluster/stage/ClusterStage.tsx'
-import { CommandButton } from '../../ui/components/CommandButton.tsx'
-import { ToastRegion } from '../../ui/components/ToastRegion.tsx'
-import {
-  DebuggerButton,
-  DebuggerCaption,
-  DebuggerPane,
-  useDebuggerTab,
-} from '../../ui/debugger/DebuggerPane.tsx'
-import { setDebuggerTab } from '../../ui/debugger/debugger-state.ts'
-import { PanelErrorBoundary } from '../../ui/errors/boundaries.tsx'
-import { FeatureSlot, isFeatureSlotFilled } from '../../ui/extensions/registry.ts'
-import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
-import { useIsAtTourStep, useTour } from '../../ui/hooks/use-tour.ts'
-import { TourNavigation } from '../../ui/tour/TourNavigation.tsx'
-import { TourStepContent } from '../../ui/tour/TourStepContent.tsx'
+import { t, tInContext } from '#core/i18n/translate.ts'
+import { LogMatrix } from '#ui/cluster/logs/LogMatrix.tsx'
+import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
+import { CommandButton } from '#ui/components/CommandButton.tsx'
+import { ToastRegion } from '#ui/components/ToastRegion.tsx'
+import { DebuggerButton, DebuggerCaption, DebuggerPane, useDebuggerTab } from '#ui/debugger/DebuggerPane.tsx'
+import { setDebuggerTab } from '#ui/debugger/debugger-state.ts'
+import { PanelErrorBoundary } from '#ui/errors/boundaries.tsx'
+import { FeatureSlot, isFeatureSlotFilled } from '#ui/extensions/registry.ts'
+import { useRun, useRunState } from '#ui/hooks/run-context.ts'
+import { useIsAtTourStep, useTour } from '#ui/hooks/use-tour.ts'
+import { TourNavigation } from '#ui/tour/TourNavigation.tsx'
+import { TourStepContent } from '#ui/tour/TourStepContent.tsx'
 import type { EmbedOptions } from './options.ts'
 import type { EmbedContent } from './use-embedded-run.ts'
 

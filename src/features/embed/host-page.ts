@@ -1,12 +1,12 @@
-import { describeFact } from '../../content/narration/facts/describe-fact.ts'
-import { describeSafetyViolation } from '../../content/narration/safety/safety.ts'
-import { formatEventSentenceAsText } from '../../content/narration/sentence.ts'
-import type { Micros } from '../../core/base/ids.ts'
-import type { Run } from '../../engine/client/run/run.ts'
-import type { RunState } from '../../engine/client/run/state.ts'
-import type { Frame } from '../../engine/protocol/protocol.ts'
-import { pausePlayback, resumePlayback, stepPlaybackByEvent } from '../../services/actions/playback.ts'
-import { getTourStore, isAtTourStep } from '../../services/tour/tour.ts'
+import { describeFact } from '#content/narration/facts/describe-fact.ts'
+import { describeSafetyViolation } from '#content/narration/safety/safety.ts'
+import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
+import type { Micros } from '#core/base/ids.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { RunState } from '#engine/client/run/state.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { pausePlayback, resumePlayback, stepPlaybackByEvent } from '#services/actions/playback.ts'
+import { getTourStore, isAtTourStep } from '#services/tour/tour.ts'
 
 /** A command from the embedding page, such as `{ whitewater: 'play' }`. */
 type HostCommand = Readonly<Record<string, unknown>> & { readonly whitewater: string }

@@ -1,4 +1,4 @@
-import { PERSISTENT_DEBUGGER_TABS } from '../../ui/debugger/debugger-state.ts'
+import { PERSISTENT_DEBUGGER_TABS } from '#ui/debugger/debugger-state.ts'
 
 /** Appearance and behavior of an embedded player, set in the query string of its iframe. */
 export interface EmbedOptions {

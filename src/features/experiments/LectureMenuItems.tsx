@@ -1,8 +1,8 @@
 import { Menu } from '@base-ui/react/menu'
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
-import { t } from '../../core/i18n/translate.ts'
-import { MAX_SCENARIO_NAME_LENGTH } from '../../core/scenario/scenario.ts'
+import { t } from '#core/i18n/translate.ts'
+import { MAX_SCENARIO_NAME_LENGTH } from '#core/scenario/scenario.ts'
 import {
   addLecture,
   addLecturePart,
@@ -10,13 +10,13 @@ import {
   lectureStore,
   loadSavedLectures,
   watchLectures,
-} from '../../services/lectures/lectures.ts'
-import { navigate } from '../../services/routing/navigation.ts'
-import { lectureEditorUrlFragment } from '../../services/routing/routes.ts'
-import { createExperimentPart } from '../../services/sharing/experiment-source.ts'
-import { getErrorMessage } from '../../services/ui-state/errors.ts'
-import { showToast } from '../../services/ui-state/ui-store.ts'
-import { CommandMenuItem } from '../../ui/components/DropdownMenu.tsx'
+} from '#services/lectures/lectures.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { lectureEditorUrlFragment } from '#services/routing/routes.ts'
+import { createExperimentPart } from '#services/sharing/experiment-source.ts'
+import { getErrorMessage } from '#services/ui-state/errors.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { CommandMenuItem } from '#ui/components/DropdownMenu.tsx'
 import { getExperimentTitle } from './results/statistics.ts'
 import { encodeExperimentSource } from './state/persistence.ts'
 import { experimentStore } from './state/store.ts'

@@ -1,18 +1,14 @@
 import { csvParse } from 'd3'
 import { expect, test } from 'vitest'
-import { resolveExperiment } from '../../analysis/experiments/definition.ts'
-import { measureSeries } from '../../analysis/experiments/experiment.ts'
-import { parseExperimentFile, serializeExperiment } from '../../analysis/experiments/experiment-file.ts'
-import { METRICS, type MetricId } from '../../analysis/experiments/metrics.ts'
-import {
-  BUILT_IN_EXPERIMENTS,
-  DEFAULT_EXPERIMENT,
-  figure16Variation,
-} from '../../content/experiments/built-in.ts'
-import { buildRunTour } from '../../content/experiments/run-tour.ts'
-import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
-import { validateScenario } from '../../core/scenario/validate.ts'
-import { layOutPlot } from '../../ui/charts/plot-layout.ts'
+import { resolveExperiment } from '#analysis/experiments/definition.ts'
+import { measureSeries } from '#analysis/experiments/experiment.ts'
+import { parseExperimentFile, serializeExperiment } from '#analysis/experiments/experiment-file.ts'
+import { METRICS, type MetricId } from '#analysis/experiments/metrics.ts'
+import { BUILT_IN_EXPERIMENTS, DEFAULT_EXPERIMENT, figure16Variation } from '#content/experiments/built-in.ts'
+import { buildRunTour } from '#content/experiments/run-tour.ts'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+import { layOutPlot } from '#ui/charts/plot-layout.ts'
 import { formatResultsAsCsv, formatStatistic, toPlotData } from './results/statistics.ts'
 import { createExperiment, withMetric, withParameter } from './state/edits.ts'
 import { findParameter, listSeriesNames, PARAMETERS } from './state/parameters.ts'

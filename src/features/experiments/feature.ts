@@ -1,11 +1,11 @@
 import { lazy } from 'react'
-import { t } from '../../core/i18n/translate.ts'
-import { canEditRun } from '../../services/actions/edit.ts'
-import { navigate } from '../../services/routing/navigation.ts'
-import { experimentUrlFragment, OPEN_SCENARIO_SOURCE } from '../../services/routing/routes.ts'
-import { closeDialog } from '../../services/ui-state/ui-store.ts'
-import type { FeatureModule } from '../../ui/extensions/registry.ts'
-import { tryLeaveComparison } from '../../ui/workspace/leave-comparison.ts'
+import { t } from '#core/i18n/translate.ts'
+import { canEditRun } from '#services/actions/edit.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { experimentUrlFragment, OPEN_SCENARIO_SOURCE } from '#services/routing/routes.ts'
+import { closeDialog } from '#services/ui-state/ui-store.ts'
+import type { FeatureModule } from '#ui/extensions/registry.ts'
+import { tryLeaveComparison } from '#ui/workspace/leave-comparison.ts'
 
 /** Registers the commands of experiments. The page supplies the handlers of most, and is loaded on demand. */
 export const experimentsFeatureModule: FeatureModule = {

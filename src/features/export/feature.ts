@@ -1,7 +1,7 @@
 import { lazy } from 'react'
-import { t } from '../../core/i18n/translate.ts'
-import { createDialogCommand } from '../../services/commands/command.ts'
-import type { FeatureModule } from '../../ui/extensions/registry.ts'
+import { t } from '#core/i18n/translate.ts'
+import { createDialogCommand } from '#services/commands/command.ts'
+import type { FeatureModule } from '#ui/extensions/registry.ts'
 
 /** Registers the image and video export dialog, which loads on demand because its font data is large. */
 export const exportFeatureModule: FeatureModule = {

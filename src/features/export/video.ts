@@ -1,7 +1,7 @@
-import type { Micros } from '../../core/base/ids.ts'
-import type { Run } from '../../engine/client/run/run.ts'
-import type { Frame } from '../../engine/protocol/protocol.ts'
-import { drawSvgOnCanvas } from '../../ui/images/svg-image.ts'
+import type { Micros } from '#core/base/ids.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { drawSvgOnCanvas } from '#ui/images/svg-image.ts'
 import {
   type ExportImageSection,
   type ExportImageTheme,

@@ -1,6 +1,6 @@
-import { t } from '../../core/i18n/translate.ts'
-import { createDialogCommand } from '../../services/commands/command.ts'
-import type { FeatureModule } from '../../ui/extensions/registry.ts'
+import { t } from '#core/i18n/translate.ts'
+import { createDialogCommand } from '#services/commands/command.ts'
+import type { FeatureModule } from '#ui/extensions/registry.ts'
 import { ForceConfigurationButton, ForceConfigurationDialog } from './ForceConfigurationDialog.tsx'
 
 /** Registers the dialog that forces a new configuration after the cluster has lost its quorum. */

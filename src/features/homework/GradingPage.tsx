@@ -1,22 +1,17 @@
 import { Download, FolderOpen } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
-import type { Assignment } from '../../content/homework/assignment.ts'
-import {
-  buildClassReport,
-  type GradedFile,
-  gradeFile,
-  type RejectedFile,
-} from '../../content/homework/grading.ts'
-import { t } from '../../core/i18n/translate.ts'
-import { downloadFile } from '../../services/persistence/files.ts'
-import { toFileNameStem } from '../../services/persistence/names.ts'
-import { navigate } from '../../services/routing/navigation.ts'
-import { gradingUrlFragment, parseRoute } from '../../services/routing/routes.ts'
-import { setHasVolatileWork } from '../../services/ui-state/language-switch.ts'
-import { showToast } from '../../services/ui-state/ui-store.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { FileDropZone } from '../../ui/components/FileDropZone.tsx'
-import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
+import type { Assignment } from '#content/homework/assignment.ts'
+import { buildClassReport, type GradedFile, gradeFile, type RejectedFile } from '#content/homework/grading.ts'
+import { t } from '#core/i18n/translate.ts'
+import { downloadFile } from '#services/persistence/files.ts'
+import { toFileNameStem } from '#services/persistence/names.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { gradingUrlFragment, parseRoute } from '#services/routing/routes.ts'
+import { setHasVolatileWork } from '#services/ui-state/language-switch.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { FileDropZone } from '#ui/components/FileDropZone.tsx'
+import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { ClassReportView } from './ClassReportView.tsx'
 import { formatGradesAsCsv } from './report-text.ts'
 

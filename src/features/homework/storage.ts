@@ -3,17 +3,17 @@ import {
   type AssignmentDefinition,
   isAssignmentDefinition,
   resolveAssignment,
-} from '../../content/homework/assignment.ts'
+} from '#content/homework/assignment.ts'
 import {
   isAnswer,
   isChallengeScript,
   listQuestionIds,
   type Submission,
-} from '../../content/homework/result-file.ts'
-import { normalizeStudentName } from '../../content/homework/variant.ts'
-import { saveHomeworkAnswer } from '../../services/persistence/homework-answer.ts'
-import { safeSessionStorage } from '../../services/persistence/tab-state.ts'
-import { safeLocalStorage } from '../../services/storage/safe-storage.ts'
+} from '#content/homework/result-file.ts'
+import { normalizeStudentName } from '#content/homework/variant.ts'
+import { saveHomeworkAnswer } from '#services/persistence/homework-answer.ts'
+import { safeSessionStorage } from '#services/persistence/tab-state.ts'
+import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 
 const DRAFT_KEY = 'whitewater.homework.draft'
 

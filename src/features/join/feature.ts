@@ -1,6 +1,6 @@
-import { t } from '../../core/i18n/translate.ts'
-import { createDialogCommand } from '../../services/commands/command.ts'
-import type { FeatureModule } from '../../ui/extensions/registry.ts'
+import { t } from '#core/i18n/translate.ts'
+import { createDialogCommand } from '#services/commands/command.ts'
+import type { FeatureModule } from '#ui/extensions/registry.ts'
 import { QrCodeButton, QrCodeDialog } from './QrCodeDialog.tsx'
 
 /** Registers the dialog and button for a QR code that lets an audience open the current page. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
-import { encodeScenarioLink } from '../../core/scenario/link.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { encodeScenarioLink } from '#core/scenario/link.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { type LinkPreview, loadLinkPreview } from './link-preview.ts'
 
 const loadValidPreview = async (fragment: string): Promise<LinkPreview> => {

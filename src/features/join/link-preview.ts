@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'react'
-import type { Lesson } from '../../content/lessons/lesson.ts'
-import { joinSentences } from '../../core/i18n/join.ts'
-import { t } from '../../core/i18n/translate.ts'
-import type { Lecture } from '../../core/scenario/lecture.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
-import { translateStepText, translateStoredName } from '../../core/scenario/stored-text.ts'
-import { formatLectureTitle } from '../../services/lectures/lectures.ts'
-import { type LinkedScenarioSource, parseRoute, scenarioUrlFragment } from '../../services/routing/routes.ts'
-import { loadRouteContent } from '../../services/sharing/route-content.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Lecture } from '#core/scenario/lecture.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { translateStepText, translateStoredName } from '#core/scenario/stored-text.ts'
+import { formatLectureTitle } from '#services/lectures/lectures.ts'
+import { type LinkedScenarioSource, parseRoute, scenarioUrlFragment } from '#services/routing/routes.ts'
+import { loadRouteContent } from '#services/sharing/route-content.ts'
 
 /** A summary of a link's content, written for people who are new to Raft. */
 export interface LinkPreview {

@@ -1,22 +1,22 @@
 import { ChevronDown, ChevronUp, Download, Link, NotebookPen, Printer, Redo2, Undo2, X } from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
 import { useStore } from 'zustand'
-import { t } from '../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import {
   encodeLectureLink,
   type Lecture,
   type LecturePart,
   MAX_LECTURE_DESCRIPTION_LENGTH,
   MAX_LECTURE_NOTES_LENGTH,
-} from '../../core/scenario/lecture.ts'
-import { fitsShareUrlLimit } from '../../core/scenario/link.ts'
-import { MAX_SCENARIO_NAME_LENGTH } from '../../core/scenario/scenario.ts'
+} from '#core/scenario/lecture.ts'
+import { fitsShareUrlLimit } from '#core/scenario/link.ts'
+import { MAX_SCENARIO_NAME_LENGTH } from '#core/scenario/scenario.ts'
 import {
   countTourSteps,
   describeLectureLength,
   resolveLecturePart,
-} from '../../services/lectures/lecture-parts.ts'
-import type { SavedLecture } from '../../services/lectures/lecture-repository.ts'
+} from '#services/lectures/lecture-parts.ts'
+import type { SavedLecture } from '#services/lectures/lecture-repository.ts'
 import {
   downloadLecture,
   lectureStore,
@@ -25,22 +25,22 @@ import {
   updateLecture,
   updateLecturePart,
   watchLectures,
-} from '../../services/lectures/lectures.ts'
-import { sanitizeMultilineInput } from '../../services/persistence/names.ts'
-import { navigate, toAbsoluteUrl } from '../../services/routing/navigation.ts'
+} from '#services/lectures/lectures.ts'
+import { sanitizeMultilineInput } from '#services/persistence/names.ts'
+import { navigate, toAbsoluteUrl } from '#services/routing/navigation.ts'
 import {
   handoutUrlFragment,
   LECTURES_URL_FRAGMENT,
   lecturePlaybackUrlFragment,
-} from '../../services/routing/routes.ts'
-import { copyTextToClipboard } from '../../services/sharing/share.ts'
-import { showToast } from '../../services/ui-state/ui-store.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
-import { useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
+} from '#services/routing/routes.ts'
+import { copyTextToClipboard } from '#services/sharing/share.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { CourseLayout } from '#ui/course/CourseLayout.tsx'
+import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { LectureStorageWarning, PresentLectureButton } from './controls.tsx'
 import { LecturePartPicker } from './LecturePartPicker.tsx'
-import '../../ui/components/field.css'
+import '#ui/components/field.css'
 import './lectures.css'
 
 /** Page for editing the title, description and parts of the saved lecture `id`. */

@@ -1,10 +1,10 @@
 import { FolderOpen, Plus, Trash2 } from 'lucide-react'
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
-import { t } from '../../core/i18n/translate.ts'
-import type { Lecture } from '../../core/scenario/lecture.ts'
-import { describeLectureLength } from '../../services/lectures/lecture-parts.ts'
-import type { SavedLecture } from '../../services/lectures/lecture-repository.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Lecture } from '#core/scenario/lecture.ts'
+import { describeLectureLength } from '#services/lectures/lecture-parts.ts'
+import type { SavedLecture } from '#services/lectures/lecture-repository.ts'
 import {
   addLecture,
   formatLectureTitle,
@@ -12,16 +12,16 @@ import {
   removeLecture,
   restoreLecture,
   watchLectures,
-} from '../../services/lectures/lectures.ts'
-import { navigate } from '../../services/routing/navigation.ts'
+} from '#services/lectures/lectures.ts'
+import { navigate } from '#services/routing/navigation.ts'
 import {
   GRADING_URL_FRAGMENT,
   HOMEWORK_URL_FRAGMENT,
   lectureEditorUrlFragment,
-} from '../../services/routing/routes.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
-import { useFilePicker } from '../../ui/hooks/use-file-picker.ts'
+} from '#services/routing/routes.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { CourseLayout } from '#ui/course/CourseLayout.tsx'
+import { useFilePicker } from '#ui/hooks/use-file-picker.ts'
 import { LectureStorageWarning, PresentLectureButton } from './controls.tsx'
 import './lectures.css'
 

@@ -1,18 +1,18 @@
 import { useCallback, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
-import { t } from '../../core/i18n/translate.ts'
-import type { Lecture } from '../../core/scenario/lecture.ts'
-import { countTourSteps, resolveLectureParts } from '../../services/lectures/lecture-parts.ts'
-import { lectureStore, loadLectureByIdOrLink } from '../../services/lectures/lectures.ts'
-import { navigate, replaceUrlFragment } from '../../services/routing/navigation.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Lecture } from '#core/scenario/lecture.ts'
+import { countTourSteps, resolveLectureParts } from '#services/lectures/lecture-parts.ts'
+import { lectureStore, loadLectureByIdOrLink } from '#services/lectures/lectures.ts'
+import { navigate, replaceUrlFragment } from '#services/routing/navigation.ts'
 import {
   LECTURES_URL_FRAGMENT,
   lectureEditorUrlFragment,
   lecturePlaybackUrlFragment,
   type RouteOfKind,
-} from '../../services/routing/routes.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { TourPage } from '../../ui/tour/TourPage.tsx'
+} from '#services/routing/routes.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { TourPage } from '#ui/tour/TourPage.tsx'
 import { LectureEditor } from './LectureEditor.tsx'
 import { LectureListPage } from './LectureListPage.tsx'
 import { LectureTitlePage } from './LectureTitlePage.tsx'

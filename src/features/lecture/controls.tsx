@@ -1,14 +1,14 @@
 import { Presentation } from 'lucide-react'
 import { useStore } from 'zustand'
-import { t } from '../../core/i18n/translate.ts'
-import type { Lecture } from '../../core/scenario/lecture.ts'
-import { countTourSteps, resolveLectureParts } from '../../services/lectures/lecture-parts.ts'
-import { lectureStore } from '../../services/lectures/lectures.ts'
-import { downloadUnreadableRecords } from '../../services/persistence/files.ts'
-import { navigate } from '../../services/routing/navigation.ts'
-import { lecturePlaybackUrlFragment } from '../../services/routing/routes.ts'
-import { startPresenting } from '../../services/ui-state/ui-store.ts'
-import { Button } from '../../ui/components/Button.tsx'
+import { t } from '#core/i18n/translate.ts'
+import type { Lecture } from '#core/scenario/lecture.ts'
+import { countTourSteps, resolveLectureParts } from '#services/lectures/lecture-parts.ts'
+import { lectureStore } from '#services/lectures/lectures.ts'
+import { downloadUnreadableRecords } from '#services/persistence/files.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { lecturePlaybackUrlFragment } from '#services/routing/routes.ts'
+import { startPresenting } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
 
 /** Button that starts presenting a lecture from its first step. Disabled if the lecture is empty. */
 export function PresentLectureButton({ id, lecture }: { id: string; lecture: Lecture }) {

@@ -1,8 +1,8 @@
-import { parseLectureFile } from '../../core/scenario/lecture.ts'
-import { addLecture } from '../../services/lectures/lectures.ts'
-import { navigate } from '../../services/routing/navigation.ts'
-import { lectureEditorUrlFragment } from '../../services/routing/routes.ts'
-import { showToast } from '../../services/ui-state/ui-store.ts'
+import { parseLectureFile } from '#core/scenario/lecture.ts'
+import { addLecture } from '#services/lectures/lectures.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { lectureEditorUrlFragment } from '#services/routing/routes.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
 
 /**
  * Parses a lecture file, saves the lecture and opens its editor. If the file is invalid, shows a toast and

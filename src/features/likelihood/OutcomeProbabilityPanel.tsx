@@ -1,22 +1,22 @@
 import { type ReactNode, useEffect } from 'react'
-import type { MonteCarloOutcomeKind } from '../../analysis/likelihood/outcome.ts'
-import { describeFact } from '../../content/narration/facts/describe-fact.ts'
+import type { MonteCarloOutcomeKind } from '#analysis/likelihood/outcome.ts'
+import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import {
   describeOutcomeProbability,
   formatConfidenceInterval,
   formatProbability,
   MONTE_CARLO_OUTCOME_TEXT,
-} from '../../content/narration/futures/probability.ts'
-import type { EventSentence } from '../../content/narration/sentence.ts'
-import { joinSentences } from '../../core/i18n/join.ts'
-import { t, tInContext } from '../../core/i18n/translate.ts'
-import type { Fact } from '../../core/simulation/facts.ts'
-import { seekToEvent } from '../../services/actions/playback.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { formatInteger, formatMillisWithoutUnit } from '../../ui/components/format.ts'
-import { tRich } from '../../ui/components/rich-message.ts'
-import { NarrationSentenceText } from '../../ui/components/rich-text.tsx'
-import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
+} from '#content/narration/futures/probability.ts'
+import type { EventSentence } from '#content/narration/sentence.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t, tInContext } from '#core/i18n/translate.ts'
+import type { Fact } from '#core/simulation/facts.ts'
+import { seekToEvent } from '#services/actions/playback.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { formatInteger, formatMillisWithoutUnit } from '#ui/components/format.ts'
+import { tRich } from '#ui/components/rich-message.ts'
+import { NarrationSentenceText } from '#ui/components/rich-text.tsx'
+import { useRun, useThrottledRunState } from '#ui/hooks/run-context.ts'
 import {
   clearProbabilityEstimate,
   type ProbabilityEstimateState,

@@ -1,15 +1,11 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
-import { assert } from '../../core/base/assert.ts'
-import type { Micros } from '../../core/base/ids.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
-import { Run } from '../../engine/client/run/run.ts'
-import { type FakeWorker, stubWorkers } from '../../engine/client/workers/testing/fake-worker.ts'
-import {
-  type TrialRequest,
-  type TrialResponse,
-  TrialWorkerSession,
-} from '../../engine/worker/trials/session.ts'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { assert } from '#core/base/assert.ts'
+import type { Micros } from '#core/base/ids.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { type FakeWorker, stubWorkers } from '#engine/client/workers/testing/fake-worker.ts'
+import { type TrialRequest, type TrialResponse, TrialWorkerSession } from '#engine/worker/trials/session.ts'
 import {
   clearProbabilityEstimate,
   getProbabilityEstimateStore,

@@ -1,4 +1,4 @@
-import type { FeatureModule } from '../../ui/extensions/registry.ts'
+import type { FeatureModule } from '#ui/extensions/registry.ts'
 import { OutcomeProbabilityChart } from './OutcomeProbabilityChart.tsx'
 import { OutcomeProbabilityPanel } from './OutcomeProbabilityPanel.tsx'
 

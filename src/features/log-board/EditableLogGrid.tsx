@@ -1,12 +1,12 @@
 import { Crown } from 'lucide-react'
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from 'react'
-import type { CommitStatus } from '../../analysis/log-board/analyze.ts'
-import type { LogBoardCell, LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
-import { COMMIT_STATUS_LABELS, getServerLabel } from '../../content/narration/log-board.ts'
-import { type ServerId, serverId } from '../../core/base/ids.ts'
-import { t } from '../../core/i18n/translate.ts'
-import { termColor } from '../../ui/components/format.ts'
-import { countTextColumns } from '../../ui/components/text-width.ts'
+import type { CommitStatus } from '#analysis/log-board/analyze.ts'
+import type { LogBoardCell, LogBoardServer, LogBoardState } from '#analysis/log-board/board.ts'
+import { COMMIT_STATUS_LABELS, getServerLabel } from '#content/narration/log-board.ts'
+import { type ServerId, serverId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { termColor } from '#ui/components/format.ts'
+import { countTextColumns } from '#ui/components/text-width.ts'
 import {
   applyLogGridKeyPress,
   defaultNewEntryTerm,

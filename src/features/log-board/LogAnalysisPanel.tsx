@@ -1,11 +1,8 @@
 import { Check, CircleHelp, Play, X } from 'lucide-react'
-import type { LogBoardAnalysis } from '../../analysis/log-board/analyze.ts'
-import type { LogBasedElectionResult, LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
-import type { LogEntryOverwritePlan } from '../../analysis/log-board/entry-loss.ts'
-import {
-  buildScenarioProducingLogs,
-  buildScenarioStartingFromLogs,
-} from '../../content/log-board/scenarios.ts'
+import type { LogBoardAnalysis } from '#analysis/log-board/analyze.ts'
+import type { LogBasedElectionResult, LogBoardCell, LogBoardState } from '#analysis/log-board/board.ts'
+import type { LogEntryOverwritePlan } from '#analysis/log-board/entry-loss.ts'
+import { buildScenarioProducingLogs, buildScenarioStartingFromLogs } from '#content/log-board/scenarios.ts'
 import {
   describeElectionResultFromLogs,
   describeServerLabels,
@@ -14,13 +11,13 @@ import {
   REACHABILITY_VERDICTS,
   summarizeRunThatProducesLogs,
   withServerLabels,
-} from '../../content/narration/log-board.ts'
-import { joinSentences } from '../../core/i18n/join.ts'
-import { t } from '../../core/i18n/translate.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
-import { showToast } from '../../services/ui-state/ui-store.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { GlossaryText, PaperSectionLink } from '../../ui/components/rich-text.tsx'
+} from '#content/narration/log-board.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { GlossaryText, PaperSectionLink } from '#ui/components/rich-text.tsx'
 import { findServersWithEntry, pickLogEntryToExplain, withTourExplainingLogs } from './analysis.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 

@@ -1,9 +1,9 @@
-import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
-import { type Micros, type ServerId, serverId } from '../../core/base/ids.ts'
-import { joinSentences } from '../../core/i18n/join.ts'
-import { t } from '../../core/i18n/translate.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
-import type { TourStep } from '../../core/scenario/tour-step.ts'
+import type { LogBoardCell, LogBoardState } from '#analysis/log-board/board.ts'
+import { type Micros, type ServerId, serverId } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { TourStep } from '#core/scenario/tour-step.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
 /** Returns the servers whose logs contain the given entry and all entries before it. */

@@ -1,5 +1,5 @@
-import type { CommitStatus, LogBoardAnalysis } from '../../analysis/log-board/analyze.ts'
-import type { LogBasedElectionResult, LogBoardState } from '../../analysis/log-board/board.ts'
+import type { CommitStatus, LogBoardAnalysis } from '#analysis/log-board/analyze.ts'
+import type { LogBasedElectionResult, LogBoardState } from '#analysis/log-board/board.ts'
 import {
   COMMIT_STATUS_LABELS,
   describeElectionResultFromLogs,
@@ -9,11 +9,11 @@ import {
   getServerLabel,
   REACHABILITY_VERDICTS,
   withServerLabels,
-} from '../../content/narration/log-board.ts'
-import { formatCitation } from '../../content/narration/paper-sections.ts'
-import { t } from '../../core/i18n/translate.ts'
-import { countTextColumns } from '../../ui/components/text-width.ts'
-import { escapeXml } from '../../ui/images/svg-attributes.ts'
+} from '#content/narration/log-board.ts'
+import { formatCitation } from '#content/narration/paper-sections.ts'
+import { t } from '#core/i18n/translate.ts'
+import { countTextColumns } from '#ui/components/text-width.ts'
+import { escapeXml } from '#ui/images/svg-attributes.ts'
 
 interface LogDiagramOptions {
   /** Whether to color entries by term. Otherwise the image is black on white. */

@@ -6,21 +6,21 @@ import {
   type LogBoardCell,
   type LogBoardServer,
   type LogBoardState,
-} from '../../analysis/log-board/board.ts'
+} from '#analysis/log-board/board.ts'
 import {
   formatClusterLogs,
   MAX_LOG_BOARD_TERM,
   parseClusterLogs,
   SERVER_LABEL_RULE,
-} from '../../content/log-board/board-text.ts'
-import { getServerLabel } from '../../content/narration/log-board.ts'
-import { type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
-import { joinSentences } from '../../core/i18n/join.ts'
-import { t } from '../../core/i18n/translate.ts'
-import { showToast } from '../../services/ui-state/ui-store.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { termColor } from '../../ui/components/format.ts'
-import { tRich } from '../../ui/components/rich-message.ts'
+} from '#content/log-board/board-text.ts'
+import { getServerLabel } from '#content/narration/log-board.ts'
+import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { termColor } from '#ui/components/format.ts'
+import { tRich } from '#ui/components/rich-message.ts'
 import {
   withLogBoardCommitIndex,
   withLogBoardCurrentTerm,

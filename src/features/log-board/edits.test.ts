@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { LogBoardState } from '../../analysis/log-board/board.ts'
-import { logBoardFromStrings } from '../../analysis/log-board/testing/boards.ts'
-import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from '../../content/log-board/board-url.ts'
-import { serverId, term } from '../../core/base/ids.ts'
+import type { LogBoardState } from '#analysis/log-board/board.ts'
+import { logBoardFromStrings } from '#analysis/log-board/testing/boards.ts'
+import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from '#content/log-board/board-url.ts'
+import { serverId, term } from '#core/base/ids.ts'
 import {
   applyLogGridKeyPress,
   withLogBoardCommitIndex,

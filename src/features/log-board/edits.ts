@@ -3,15 +3,15 @@ import {
   type LogBoardCell,
   type LogBoardServer,
   type LogBoardState,
-} from '../../analysis/log-board/board.ts'
-import { chooseCommitIndexOwner, suggestLeaderTerm } from '../../analysis/log-board/claims.ts'
+} from '#analysis/log-board/board.ts'
+import { chooseCommitIndexOwner, suggestLeaderTerm } from '#analysis/log-board/claims.ts'
 import {
   formatClusterLogs,
   MAX_LOG_BOARD_ENTRIES,
   MAX_LOG_BOARD_TERM,
   parseClusterLogs,
-} from '../../content/log-board/board-text.ts'
-import { type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
+} from '#content/log-board/board-text.ts'
+import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 
 // Immutable edits of the logs in the log board, and their keyboard bindings.
 

@@ -1,4 +1,4 @@
-import { t } from '../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 
 /** Example logs in their URL encoding, mostly from the figures of the Raft paper. */
 export const LOG_BOARD_EXAMPLES = [

@@ -1,16 +1,16 @@
-import type { CommitStatus } from '../../analysis/log-board/analyze.ts'
-import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
-import type { LogEntryOverwritePlan } from '../../analysis/log-board/entry-loss.ts'
+import type { CommitStatus } from '#analysis/log-board/analyze.ts'
+import type { LogBoardCell, LogBoardState } from '#analysis/log-board/board.ts'
+import type { LogEntryOverwritePlan } from '#analysis/log-board/entry-loss.ts'
 import {
   describeElectionResultFromLogs,
   describeLeaderHistory,
   describeWhetherEntryIsSafe,
   explainUnreachableLogs,
   formatVerdict,
-} from '../../content/narration/log-board.ts'
-import type { ServerId } from '../../core/base/ids.ts'
-import { joinSentences } from '../../core/i18n/join.ts'
-import { t } from '../../core/i18n/translate.ts'
+} from '#content/narration/log-board.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
 import { findServersWithEntry } from './analysis.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 

@@ -1,4 +1,4 @@
-import { openWorkerPort, type WorkerPort } from '../../engine/client/workers/worker-port.ts'
+import { openWorkerPort, type WorkerPort } from '#engine/client/workers/worker-port.ts'
 import type { LogAnalysisRequest, LogAnalysisResponse } from './worker/protocol.ts'
 
 /** How long a worker request may run before it is aborted in favor of a newer, queued one. */

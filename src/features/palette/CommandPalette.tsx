@@ -2,23 +2,23 @@ import { Autocomplete } from '@base-ui/react/autocomplete'
 import { Dialog } from '@base-ui/react/dialog'
 import { Search, X } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
-import type { CourseSearchResult } from '../../content/lessons/course/search.ts'
-import { t } from '../../core/i18n/translate.ts'
-import { shortcutFromKeyEvent } from '../../services/commands/keys.ts'
+import type { CourseSearchResult } from '#content/lessons/course/search.ts'
+import { t } from '#core/i18n/translate.ts'
+import { shortcutFromKeyEvent } from '#services/commands/keys.ts'
 import {
   closeDialog,
   notifyChunkLoadError,
   openDialog,
   uiStore,
   useUiState,
-} from '../../services/ui-state/ui-store.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { ToastErrorBoundary } from '../../ui/errors/boundaries.tsx'
-import { getActiveViewRun } from '../../ui/extensions/command-table.ts'
-import { useRun } from '../../ui/hooks/run-context.ts'
-import { useCourseLessons } from '../../ui/hooks/use-course-lessons.ts'
+} from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { ToastErrorBoundary } from '#ui/errors/boundaries.tsx'
+import { getActiveViewRun } from '#ui/extensions/command-table.ts'
+import { useRun } from '#ui/hooks/run-context.ts'
+import { useCourseLessons } from '#ui/hooks/use-course-lessons.ts'
 import { listPaletteItems, type PaletteItem, searchPaletteItems, withLessonMatches } from './palette-items.ts'
-import '../../ui/components/dialog.css'
+import '#ui/components/dialog.css'
 import './palette.css'
 
 /** Opens and closes the command palette. */
@@ -136,7 +136,7 @@ const FIND_NOTHING: CourseSearch = () => []
 function useCourseSearch(): CourseSearch {
   const [search, setSearch] = useState(() => FIND_NOTHING)
   useEffect(() => {
-    import('../../content/lessons/course/search.ts').then(
+    import('#content/lessons/course/search.ts').then(
       ({ searchCourse }) => setSearch(() => searchCourse),
       notifyChunkLoadError,
     )

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { COURSE_LESSONS } from '../../content/lessons/course/course.ts'
-import { SETTING_DEFINITIONS } from '../../core/scenario/settings/table.ts'
-import { Run } from '../../engine/client/run/run.ts'
+import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import { SETTING_DEFINITIONS } from '#core/scenario/settings/table.ts'
+import { Run } from '#engine/client/run/run.ts'
 import { listPaletteItems, searchPaletteItems } from './palette-items.ts'
 
 const items = listPaletteItems(new Run(), COURSE_LESSONS)

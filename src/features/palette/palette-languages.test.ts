@@ -8,9 +8,9 @@ const messages = {
 }
 
 vi.resetModules()
-const { activateCatalog } = await import('../../core/i18n/translate.ts')
+const { activateCatalog } = await import('#core/i18n/translate.ts')
 activateCatalog({ locale: 'zh-CN', messages })
-const { Run } = await import('../../engine/client/run/run.ts')
+const { Run } = await import('#engine/client/run/run.ts')
 const { listPaletteItems, searchPaletteItems } = await import('./palette-items.ts')
 afterAll(() => void vi.resetModules())
 

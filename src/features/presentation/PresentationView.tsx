@@ -1,41 +1,41 @@
 import { NotebookText } from 'lucide-react'
 import { type ReactNode, useRef } from 'react'
-import { joinSentences } from '../../core/i18n/join.ts'
-import { t } from '../../core/i18n/translate.ts'
-import { formatScenarioTitle } from '../../services/persistence/names.ts'
-import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { formatScenarioTitle } from '#services/persistence/names.ts'
+import { revealAnswerOrAdvanceTour } from '#services/tour/questions.ts'
 import {
   getCurrentTourPart,
   getTitleIfTourPartBegins,
   returnToTourStep,
   type Tour,
-} from '../../services/tour/tour.ts'
-import { isScreenBlank, showToast, useUiState } from '../../services/ui-state/ui-store.ts'
-import { TermSeekBar } from '../../ui/cluster/playback/TermSeekBar.tsx'
-import { ViolationBanner } from '../../ui/cluster/safety/ViolationBanner.tsx'
-import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
-import { Button } from '../../ui/components/Button.tsx'
-import { tRich } from '../../ui/components/rich-message.ts'
-import { ToastRegion } from '../../ui/components/ToastRegion.tsx'
-import { DebuggerCaption } from '../../ui/debugger/DebuggerPane.tsx'
-import { PanelErrorBoundary, ToastErrorBoundary } from '../../ui/errors/boundaries.tsx'
-import { FeatureSlot } from '../../ui/extensions/registry.ts'
-import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+} from '#services/tour/tour.ts'
+import { isScreenBlank, showToast, useUiState } from '#services/ui-state/ui-store.ts'
+import { TermSeekBar } from '#ui/cluster/playback/TermSeekBar.tsx'
+import { ViolationBanner } from '#ui/cluster/safety/ViolationBanner.tsx'
+import { Timeline } from '#ui/cluster/timeline/Timeline.tsx'
+import { Button } from '#ui/components/Button.tsx'
+import { tRich } from '#ui/components/rich-message.ts'
+import { ToastRegion } from '#ui/components/ToastRegion.tsx'
+import { DebuggerCaption } from '#ui/debugger/DebuggerPane.tsx'
+import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/errors/boundaries.tsx'
+import { FeatureSlot } from '#ui/extensions/registry.ts'
+import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import {
   useIsAtTourStep,
   useIsTourSuspended,
   useTour,
   useTourExperiment,
   useTourStepIndex,
-} from '../../ui/hooks/use-tour.ts'
-import { useIsPointerIdle, useShrinkTextToFit } from '../../ui/presentation/hooks.ts'
-import { PresentationBlackout, PresentationControls } from '../../ui/presentation/PresentationControls.tsx'
-import { PresentationMain } from '../../ui/presentation/PresentationMain.tsx'
-import { BackToExperimentButton, TourExperiment } from '../../ui/tour/TourExperiment.tsx'
-import { type TourEndAction, useNextButtonLabel } from '../../ui/tour/TourNavigation.tsx'
-import { TourSources } from '../../ui/tour/TourSources.tsx'
-import { TourMarkupText, TourStepContent } from '../../ui/tour/TourStepContent.tsx'
-import { DialogAndFileDropOverlays } from '../../ui/workspace/Workspace.tsx'
+} from '#ui/hooks/use-tour.ts'
+import { useIsPointerIdle, useShrinkTextToFit } from '#ui/presentation/hooks.ts'
+import { PresentationBlackout, PresentationControls } from '#ui/presentation/PresentationControls.tsx'
+import { PresentationMain } from '#ui/presentation/PresentationMain.tsx'
+import { BackToExperimentButton, TourExperiment } from '#ui/tour/TourExperiment.tsx'
+import { type TourEndAction, useNextButtonLabel } from '#ui/tour/TourNavigation.tsx'
+import { TourSources } from '#ui/tour/TourSources.tsx'
+import { TourMarkupText, TourStepContent } from '#ui/tour/TourStepContent.tsx'
+import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
 import { usePresentationCommands } from './commands.ts'
 import { openSpeakerWindow, useSpeakerWindowConnection } from './speaker/connection.ts'
 

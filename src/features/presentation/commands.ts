@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'react'
-import { t } from '../../core/i18n/translate.ts'
-import type { Run } from '../../engine/client/run/run.ts'
-import { seekToAdjacentEventOfKind } from '../../services/actions/playback.ts'
-import { createPresentationKeyBindings, type UiCommand } from '../../services/commands/command.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { seekToAdjacentEventOfKind } from '#services/actions/playback.ts'
+import { createPresentationKeyBindings, type UiCommand } from '#services/commands/command.ts'
 import {
   hasActiveStageToolOrSelection,
   stepToAdjacentTourStepOrEvent,
-} from '../../services/commands/core-commands.ts'
-import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
+} from '#services/commands/core-commands.ts'
+import { revealAnswerOrAdvanceTour } from '#services/tour/questions.ts'
 import {
   finishTour,
   getTourStore,
@@ -16,13 +16,13 @@ import {
   isTourSuspended,
   jumpToTourStep,
   returnToTourStep,
-} from '../../services/tour/tour.ts'
-import { showToast, togglePresenting } from '../../services/ui-state/ui-store.ts'
-import { DEBUGGER_BINDINGS } from '../../ui/debugger/DebuggerPane.tsx'
-import { useRun } from '../../ui/hooks/run-context.ts'
-import { useTourExperiment } from '../../ui/hooks/use-tour.ts'
-import { useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
-import { experimentControlOwnsKey } from '../../ui/tour/TourExperiment.tsx'
+} from '#services/tour/tour.ts'
+import { showToast, togglePresenting } from '#services/ui-state/ui-store.ts'
+import { DEBUGGER_BINDINGS } from '#ui/debugger/DebuggerPane.tsx'
+import { useRun } from '#ui/hooks/run-context.ts'
+import { useTourExperiment } from '#ui/hooks/use-tour.ts'
+import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
+import { experimentControlOwnsKey } from '#ui/tour/TourExperiment.tsx'
 
 const group = 'presentation'
 

@@ -1,4 +1,4 @@
-import type { FeatureModule } from '../../ui/extensions/registry.ts'
+import type { FeatureModule } from '#ui/extensions/registry.ts'
 import { PRESENTATION_COMMANDS } from './commands.ts'
 import { PresentationView } from './PresentationView.tsx'
 import { SpeakerWindowConnection } from './speaker/connection.ts'

@@ -1,12 +1,12 @@
 import { Dices } from 'lucide-react'
 import { type FormEvent, useId, useState } from 'react'
-import { t } from '../../core/i18n/translate.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
-import { CLUSTER_SIZES } from '../../services/persistence/cluster-size.ts'
-import { createBlankScenario, parseSeedInput } from '../../services/persistence/library.ts'
-import { randomSeed } from '../../services/persistence/random.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { useRun } from '../../ui/hooks/run-context.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { CLUSTER_SIZES } from '#services/persistence/cluster-size.ts'
+import { createBlankScenario, parseSeedInput } from '#services/persistence/library.ts'
+import { randomSeed } from '#services/persistence/random.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { useRun } from '#ui/hooks/run-context.ts'
 
 /** Form that creates an empty scenario from a server count and a random seed. */
 export function NewClusterForm({ onStart }: { onStart: (scenario: Scenario) => void }) {

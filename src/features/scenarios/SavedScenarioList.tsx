@@ -1,23 +1,23 @@
 import { Trash2 } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import { formatInterventionLabel } from '../../content/narration/interventions.ts'
-import { activeCatalog, t } from '../../core/i18n/translate.ts'
-import { listAbandonedScenarioVersions, type UndoEntry } from '../../engine/client/run/edit-history.ts'
-import { restoreScenarioVersion } from '../../services/actions/edit.ts'
-import { downloadUnreadableRecords } from '../../services/persistence/files.ts'
-import { formatScenarioTitle } from '../../services/persistence/names.ts'
+import { formatInterventionLabel } from '#content/narration/interventions.ts'
+import { activeCatalog, t } from '#core/i18n/translate.ts'
+import { listAbandonedScenarioVersions, type UndoEntry } from '#engine/client/run/edit-history.ts'
+import { restoreScenarioVersion } from '#services/actions/edit.ts'
+import { downloadUnreadableRecords } from '#services/persistence/files.ts'
+import { formatScenarioTitle } from '#services/persistence/names.ts'
 import {
   deleteSavedScenario,
   listSavedScenariosExceptOpen,
   openSavedScenarioById,
   restoreDeletedScenario,
-} from '../../services/persistence/open-scenario.ts'
-import type { StoredDocumentListing, UnreadableStoredRecord } from '../../services/persistence/repository.ts'
-import type { SavedScenario } from '../../services/persistence/scenario-repository.ts'
-import { closeDialog } from '../../services/ui-state/ui-store.ts'
-import { Button } from '../../ui/components/Button.tsx'
+} from '#services/persistence/open-scenario.ts'
+import type { StoredDocumentListing, UnreadableStoredRecord } from '#services/persistence/repository.ts'
+import type { SavedScenario } from '#services/persistence/scenario-repository.ts'
+import { closeDialog } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
 
-import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 
 const EMPTY_CONTENTS: StoredDocumentListing<SavedScenario> = { records: [], unreadable: [], isPartial: false }
 const COLLAPSED_ROW_COUNT = 5

@@ -1,6 +1,6 @@
-import { t } from '../../core/i18n/translate.ts'
-import { createDialogCommand } from '../../services/commands/command.ts'
-import type { FeatureModule } from '../../ui/extensions/registry.ts'
+import { t } from '#core/i18n/translate.ts'
+import { createDialogCommand } from '#services/commands/command.ts'
+import type { FeatureModule } from '#ui/extensions/registry.ts'
 import { ScenariosDialog } from './ScenariosDialog.tsx'
 
 /** Registers the dialog that opens a scenario from the built-in library, a file or browser storage. */

@@ -1,21 +1,21 @@
 import { RotateCcw } from 'lucide-react'
 import { useId } from 'react'
-import { REQUIREMENT_BY_UNSAFE_VARIANT } from '../../content/narration/requirements.ts'
-import { joinSentences } from '../../core/i18n/join.ts'
-import { t } from '../../core/i18n/translate.ts'
+import { REQUIREMENT_BY_UNSAFE_VARIANT } from '#content/narration/requirements.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
 import {
   findUnsafeSettingKeys,
   isUnsafeVariantActive,
   listActiveUnsafeVariants,
   UNSAFE_RAFT_VARIANTS,
   type UnsafeRaftVariant,
-} from '../../core/scenario/settings/unsafe-variants.ts'
-import { findSettingsWarnings } from '../../core/scenario/settings/warnings.ts'
-import { useUiState } from '../../services/ui-state/ui-store.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
-import { OnOffSwitch } from '../../ui/components/OnOffSwitch.tsx'
-import { FeatureSlot } from '../../ui/extensions/registry.ts'
+} from '#core/scenario/settings/unsafe-variants.ts'
+import { findSettingsWarnings } from '#core/scenario/settings/warnings.ts'
+import { useUiState } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { DialogFrame } from '#ui/components/DialogFrame.tsx'
+import { OnOffSwitch } from '#ui/components/OnOffSwitch.tsx'
+import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { RunEndedNotice, SettingDescription } from './SettingField.tsx'
 import { useDraftSettings, useRevealSetting } from './use-draft-settings.ts'
 import './settings-dialog.css'

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useMemo, useState } from 'react'
-import { t } from '../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import {
   formatSettingNumber,
   formatSettingWithUnit,
@@ -8,7 +8,7 @@ import {
   type NumericSettingDefinition,
   nearestSliderIndex,
   parseSettingInput,
-} from '../../ui/settings/setting-scale.ts'
+} from '#ui/settings/setting-scale.ts'
 
 interface Props {
   readonly definition: NumericSettingDefinition

@@ -1,8 +1,8 @@
-import { t } from '../../core/i18n/translate.ts'
-import { SITE_PRESETS } from '../../core/scenario/site-presets.ts'
-import { addIntervention, canEditRun } from '../../services/actions/edit.ts'
-import { createDialogCommand, type UiCommand } from '../../services/commands/command.ts'
-import type { FeatureModule } from '../../ui/extensions/registry.ts'
+import { t } from '#core/i18n/translate.ts'
+import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
+import { addIntervention, canEditRun } from '#services/actions/edit.ts'
+import { createDialogCommand, type UiCommand } from '#services/commands/command.ts'
+import type { FeatureModule } from '#ui/extensions/registry.ts'
 import { BreakRuleDialog } from './BreakRuleDialog.tsx'
 import { SettingsDialog, SitesDialog } from './SettingsDialog.tsx'
 

@@ -1,8 +1,8 @@
 import { useCallback, useEffect, useMemo, useState } from 'react'
-import type { SettingKey } from '../../core/scenario/settings/definition.ts'
-import type { Settings } from '../../core/simulation/settings.ts'
-import { changeRunSettings } from '../../services/actions/settings.ts'
-import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import type { SettingKey } from '#core/scenario/settings/definition.ts'
+import type { Settings } from '#core/simulation/settings.ts'
+import { changeRunSettings } from '#services/actions/settings.ts'
+import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 
 /**
  * Returns the current settings, including values still being edited, and the servers' clock rates.

@@ -1,26 +1,26 @@
 import { Check, ChevronDown, Copy, Download, Printer, QrCode, TriangleAlert } from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
-import { formatNodeName, serverId } from '../../core/base/ids.ts'
-import { t, tInContext } from '../../core/i18n/translate.ts'
-import type { SelectedServerOrMessage } from '../../core/scenario/scenario.ts'
-import { pausePlayback } from '../../services/actions/playback.ts'
-import { downloadCurrentScenario, downloadRunHistory } from '../../services/persistence/files.ts'
-import { formatScenarioTitle } from '../../services/persistence/names.ts'
-import { navigate } from '../../services/routing/navigation.ts'
-import { handoutUrlFragment } from '../../services/routing/routes.ts'
+import { formatNodeName, serverId } from '#core/base/ids.ts'
+import { t, tInContext } from '#core/i18n/translate.ts'
+import type { SelectedServerOrMessage } from '#core/scenario/scenario.ts'
+import { pausePlayback } from '#services/actions/playback.ts'
+import { downloadCurrentScenario, downloadRunHistory } from '#services/persistence/files.ts'
+import { formatScenarioTitle } from '#services/persistence/names.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { handoutUrlFragment } from '#services/routing/routes.ts'
 import {
   copyLinkToClipboard,
   copyTextToClipboard,
   createShareLink,
   type ShareLink,
-} from '../../services/sharing/share.ts'
-import { closeDialog, showToast } from '../../services/ui-state/ui-store.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { CommandButton } from '../../ui/components/CommandButton.tsx'
-import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
-import { formatInteger, formatMillisWithoutUnit, formatPlaybackSpeed } from '../../ui/components/format.ts'
-import { tRich } from '../../ui/components/rich-message.ts'
-import { useRun } from '../../ui/hooks/run-context.ts'
+} from '#services/sharing/share.ts'
+import { closeDialog, showToast } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { CommandButton } from '#ui/components/CommandButton.tsx'
+import { DialogFrame } from '#ui/components/DialogFrame.tsx'
+import { formatInteger, formatMillisWithoutUnit, formatPlaybackSpeed } from '#ui/components/format.ts'
+import { tRich } from '#ui/components/rich-message.ts'
+import { useRun } from '#ui/hooks/run-context.ts'
 import './share-dialog.css'
 
 /** Dialog with a link to the scenario at the current position, and other ways to share or export it. */

@@ -1,6 +1,6 @@
 import { useEffect, useId, useRef, useState } from 'react'
-import { t } from '../../core/i18n/translate.ts'
-import { sanitizeMultilineInput } from '../../services/persistence/names.ts'
+import { t } from '#core/i18n/translate.ts'
+import { sanitizeMultilineInput } from '#services/persistence/names.ts'
 
 interface Props {
   readonly label: string

@@ -1,24 +1,24 @@
 import { Check, Plus, X } from 'lucide-react'
-import { currentLeader } from '../../analysis/queries/cluster.ts'
-import { describeIntervention, formatInterventionQuestion } from '../../content/narration/interventions.ts'
-import { formatMessageTitle } from '../../content/narration/messages.ts'
-import { formatNodeName, type Micros, millis, serverId } from '../../core/base/ids.ts'
-import { t } from '../../core/i18n/translate.ts'
+import { currentLeader } from '#analysis/queries/cluster.ts'
+import { describeIntervention, formatInterventionQuestion } from '#content/narration/interventions.ts'
+import { formatMessageTitle } from '#content/narration/messages.ts'
+import { formatNodeName, type Micros, millis, serverId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
 import {
   MAX_QUESTION_OPTIONS,
   MAX_TOUR_STEP_TEXT_LENGTH,
   type TourQuestion,
   type TourStep,
-} from '../../core/scenario/tour-step.ts'
-import type { Intervention } from '../../core/simulation/script.ts'
-import type { Run } from '../../engine/client/run/run.ts'
-import type { Frame } from '../../engine/protocol/protocol.ts'
-import { TOUR_QUESTION_TEMPLATES, updateTourStep } from '../../services/tour/step-editing.ts'
-import { listPossibleServerInterventions } from '../../ui/cluster/actions/server-actions.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { formatDurationMs, formatServerName } from '../../ui/components/format.ts'
-import { isFeatureSlotFilled } from '../../ui/extensions/registry.ts'
-import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+} from '#core/scenario/tour-step.ts'
+import type { Intervention } from '#core/simulation/script.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { TOUR_QUESTION_TEMPLATES, updateTourStep } from '#services/tour/step-editing.ts'
+import { listPossibleServerInterventions } from '#ui/cluster/actions/server-actions.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { formatDurationMs, formatServerName } from '#ui/components/format.ts'
+import { isFeatureSlotFilled } from '#ui/extensions/registry.ts'
+import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { AutosaveTextField } from './AutosaveTextField.tsx'
 
 type Kind = keyof typeof TOUR_QUESTION_TEMPLATES

@@ -1,28 +1,28 @@
 import { ArrowDown, ArrowUp, MousePointerClick, Trash2, X } from 'lucide-react'
 import { useEffect } from 'react'
-import { serverId } from '../../core/base/ids.ts'
-import { t } from '../../core/i18n/translate.ts'
-import { translateStepText } from '../../core/scenario/stored-text.ts'
+import { serverId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { translateStepText } from '#core/scenario/stored-text.ts'
 import {
   type HighlightTarget,
   MAX_TOUR_STEP_NOTES_LENGTH,
   MAX_TOUR_STEP_TEXT_LENGTH,
   type TourPanelId,
   type TourStep,
-} from '../../core/scenario/tour-step.ts'
-import { toggleStageTool } from '../../services/selection/selection.ts'
+} from '#core/scenario/tour-step.ts'
+import { toggleStageTool } from '#services/selection/selection.ts'
 import {
   deleteTourStep,
   moveTourStepToPlayhead,
   reorderTourStep,
   toggleTourStepHighlight,
   updateTourStep,
-} from '../../services/tour/step-editing.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { smoothScrollIntoView } from '../../ui/components/dom.ts'
-import { formatServerName } from '../../ui/components/format.ts'
-import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
-import { useIsAtTourStep } from '../../ui/hooks/use-tour.ts'
+} from '#services/tour/step-editing.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { smoothScrollIntoView } from '#ui/components/dom.ts'
+import { formatServerName } from '#ui/components/format.ts'
+import { useRun, useRunState } from '#ui/hooks/run-context.ts'
+import { useIsAtTourStep } from '#ui/hooks/use-tour.ts'
 import { AutosaveTextField } from './AutosaveTextField.tsx'
 import { TourQuestionEditor } from './TourQuestionEditor.tsx'
 

@@ -1,8 +1,8 @@
-import { t } from '../../core/i18n/translate.ts'
-import { canEditRun } from '../../services/actions/edit.ts'
-import { createDialogCommand } from '../../services/commands/command.ts'
-import { canOpenDialog } from '../../services/ui-state/ui-store.ts'
-import type { FeatureModule } from '../../ui/extensions/registry.ts'
+import { t } from '#core/i18n/translate.ts'
+import { canEditRun } from '#services/actions/edit.ts'
+import { createDialogCommand } from '#services/commands/command.ts'
+import { canOpenDialog } from '#services/ui-state/ui-store.ts'
+import type { FeatureModule } from '#ui/extensions/registry.ts'
 import { addAndEditTourStep, TourEditorDialog } from './TourEditorDialog.tsx'
 
 /** Registers the editor for the steps and questions of a guided tour. */

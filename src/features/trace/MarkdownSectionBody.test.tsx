@@ -1,6 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { afterEach, expect, test } from 'vitest'
-import { activateCatalog, messageKey, SOURCE_CATALOG } from '../../core/i18n/translate.ts'
+import { activateCatalog, messageKey, SOURCE_CATALOG } from '#core/i18n/translate.ts'
 import { MarkdownSectionBody } from './MarkdownSectionBody.tsx'
 import { MARKDOWN_MESSAGE_CONTEXT } from './markdown-section.ts'
 

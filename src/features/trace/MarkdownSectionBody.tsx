@@ -1,9 +1,9 @@
 import { Copy } from 'lucide-react'
 import { Fragment, type ReactNode } from 'react'
-import { t } from '../../core/i18n/translate.ts'
-import { copyTextToClipboard } from '../../services/sharing/share.ts'
-import { showToast } from '../../services/ui-state/ui-store.ts'
-import { Button } from '../../ui/components/Button.tsx'
+import { t } from '#core/i18n/translate.ts'
+import { copyTextToClipboard } from '#services/sharing/share.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
 import { type MarkdownBlock, type MarkdownSection, translateMarkdown } from './markdown-section.ts'
 
 /** Renders a Markdown section in the active language, with a copy button on each code block. */

@@ -4,21 +4,21 @@ import {
   TRACE_CONVENTION_CHOICES,
   TRACE_NAME_CHOICES,
   type TraceMapping,
-} from '../../analysis/trace/normalize/conventions.ts'
+} from '#analysis/trace/normalize/conventions.ts'
 import {
   formatTraceConvention,
   formatTraceLines,
   TRACE_CONVENTION_LABELS,
-} from '../../content/narration/trace/summary.ts'
-import { joinSentences } from '../../core/i18n/join.ts'
-import { t } from '../../core/i18n/translate.ts'
-import { downloadFile } from '../../services/persistence/files.ts'
-import { getErrorMessage } from '../../services/ui-state/errors.ts'
-import { showToast } from '../../services/ui-state/ui-store.ts'
-import { Button } from '../../ui/components/Button.tsx'
+} from '#content/narration/trace/summary.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { downloadFile } from '#services/persistence/files.ts'
+import { getErrorMessage } from '#services/ui-state/errors.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
 import { type LoadedTrace, startTraceCheck } from './state/trace-check.ts'
 import type { TraceCheckResult } from './worker/protocol.ts'
-import '../../ui/components/field.css'
+import '#ui/components/field.css'
 
 const SETTINGS = Object.keys(TRACE_CONVENTION_CHOICES) as (keyof typeof TRACE_CONVENTION_CHOICES)[]
 const NAME_TABLES = Object.keys(TRACE_NAME_CHOICES) as (keyof typeof TRACE_NAME_CHOICES)[]

@@ -1,8 +1,8 @@
 import { useState } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { Button } from '#ui/components/Button.tsx'
 import { sections as formatSections } from '../../../docs/trace.md'
 import { sections as guide } from '../../../docs/your-own-raft.md'
-import { t } from '../../core/i18n/translate.ts'
-import { Button } from '../../ui/components/Button.tsx'
 import { MarkdownSectionBody } from './MarkdownSectionBody.tsx'
 import { translateMarkdown } from './markdown-section.ts'
 

@@ -1,9 +1,9 @@
 import { ClipboardPaste, FolderOpen } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
-import { t } from '../../core/i18n/translate.ts'
-import { showToast } from '../../services/ui-state/ui-store.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { tRich } from '../../ui/components/rich-message.ts'
+import { t } from '#core/i18n/translate.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { tRich } from '#ui/components/rich-message.ts'
 import { checkTraceFiles, startTraceCheck } from './state/trace-check.ts'
 
 const EXAMPLE_TRACE_NAME = t('Example')

@@ -1,14 +1,14 @@
-import { SAFETY_PROPERTY_TEXT } from '../../content/narration/safety/safety.ts'
-import { formatTraceLines } from '../../content/narration/trace/summary.ts'
-import { FIGURE_3_PROPERTIES, type SafetyPropertyId } from '../../core/check/properties.ts'
-import { t } from '../../core/i18n/translate.ts'
-import { seekToEvent } from '../../services/actions/playback.ts'
-import { tRich } from '../../ui/components/rich-message.ts'
-import { PaperSectionLink } from '../../ui/components/rich-text.tsx'
-import { useRun } from '../../ui/hooks/run-context.ts'
+import { SAFETY_PROPERTY_TEXT } from '#content/narration/safety/safety.ts'
+import { formatTraceLines } from '#content/narration/trace/summary.ts'
+import { FIGURE_3_PROPERTIES, type SafetyPropertyId } from '#core/check/properties.ts'
+import { t } from '#core/i18n/translate.ts'
+import { seekToEvent } from '#services/actions/playback.ts'
+import { tRich } from '#ui/components/rich-message.ts'
+import { PaperSectionLink } from '#ui/components/rich-text.tsx'
+import { useRun } from '#ui/hooks/run-context.ts'
 import { useTrace } from './trace-context.ts'
 import type { TraceCheckResult } from './worker/protocol.ts'
-import '../../ui/cluster/safety/safety.css'
+import '#ui/cluster/safety/safety.css'
 
 /** Shows what the checker established about each safety property in Figure 3 of the Raft paper. */
 export function TraceSafetyPanel() {

@@ -1,4 +1,4 @@
-import { tInContext } from '../../core/i18n/translate.ts'
+import { tInContext } from '#core/i18n/translate.ts'
 
 /** Keeps short table cells and headings, such as "Go", apart from labels with the same English. */
 export const MARKDOWN_MESSAGE_CONTEXT = 'documentation'

@@ -1,16 +1,16 @@
-import type { ClusterStateDiff, ServerDiffField } from '../../analysis/compare/state-diff.ts'
-import { describeServerDifferences } from '../../content/narration/what-if.ts'
-import { t } from '../../core/i18n/translate.ts'
-import { isSameMessageId } from '../../ui/cluster/selectors/messages.ts'
-import { messageProgressFraction } from '../../ui/cluster/stage/canvas/message-glyphs.ts'
-import { getCutLinkMarkPosition } from '../../ui/cluster/stage/layout/cut-marks.ts'
-import { SERVER_DISC_RADIUS } from '../../ui/cluster/stage/layout/glyph-metrics.ts'
+import type { ClusterStateDiff, ServerDiffField } from '#analysis/compare/state-diff.ts'
+import { describeServerDifferences } from '#content/narration/what-if.ts'
+import { t } from '#core/i18n/translate.ts'
+import { isSameMessageId } from '#ui/cluster/selectors/messages.ts'
+import { messageProgressFraction } from '#ui/cluster/stage/canvas/message-glyphs.ts'
+import { getCutLinkMarkPosition } from '#ui/cluster/stage/layout/cut-marks.ts'
+import { SERVER_DISC_RADIUS } from '#ui/cluster/stage/layout/glyph-metrics.ts'
 import {
   formatSvgTransform,
   pointOnMessagePath,
   type StageLayout,
-} from '../../ui/cluster/stage/layout/stage-layout.ts'
-import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+} from '#ui/cluster/stage/layout/stage-layout.ts'
+import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useRunDifferences } from './hooks.ts'
 
 interface Props {

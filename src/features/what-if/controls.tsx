@@ -1,20 +1,15 @@
 import { Split } from 'lucide-react'
-import { t } from '../../core/i18n/translate.ts'
-import type { Intervention } from '../../core/simulation/script.ts'
-import type { Run } from '../../engine/client/run/run.ts'
-import type { ServerViewModel } from '../../engine/protocol/protocol.ts'
-import { pausePlayback } from '../../services/actions/playback.ts'
-import { currentRoute } from '../../services/routing/navigation.ts'
-import {
-  activeComparison,
-  isPresenting,
-  startComparison,
-  useUiState,
-} from '../../services/ui-state/ui-store.ts'
-import { listPossibleServerInterventions } from '../../ui/cluster/actions/server-actions.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import type { FeatureSlotProps, ServerAction } from '../../ui/extensions/registry.ts'
-import { useRun } from '../../ui/hooks/run-context.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Intervention } from '#core/simulation/script.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { ServerViewModel } from '#engine/protocol/protocol.ts'
+import { pausePlayback } from '#services/actions/playback.ts'
+import { currentRoute } from '#services/routing/navigation.ts'
+import { activeComparison, isPresenting, startComparison, useUiState } from '#services/ui-state/ui-store.ts'
+import { listPossibleServerInterventions } from '#ui/cluster/actions/server-actions.ts'
+import { Button } from '#ui/components/Button.tsx'
+import type { FeatureSlotProps, ServerAction } from '#ui/extensions/registry.ts'
+import { useRun } from '#ui/hooks/run-context.ts'
 
 /** Starts a what-if comparison. If an intervention is given, it is applied to the what-if run. */
 export function tryWhatIf(run: Run, intervention?: Intervention): void {

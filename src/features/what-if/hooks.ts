@@ -1,20 +1,20 @@
 import { createContext, useContext, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
-import { findScriptItemsOnlyInFirstRun } from '../../analysis/compare/script-diff.ts'
+import { findScriptItemsOnlyInFirstRun } from '#analysis/compare/script-diff.ts'
 import {
   describeMinorRunDifference,
   describeSettingsBeforeWhatIf,
   describeWhatIfChanges,
   formatWhatIfQuestion,
-} from '../../content/narration/what-if.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
-import { diffSettings } from '../../core/scenario/settings/definition.ts'
-import type { ScriptItem } from '../../core/simulation/script.ts'
-import type { Settings } from '../../core/simulation/settings.ts'
-import { getThrottledRunStores } from '../../engine/client/run/throttled-stores.ts'
-import { startSimulationWorker } from '../../engine/client/workers/simulation-client.ts'
-import type { ComparisonOptions } from '../../services/ui-state/ui-store.ts'
-import { useRun } from '../../ui/hooks/run-context.ts'
+} from '#content/narration/what-if.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { diffSettings } from '#core/scenario/settings/definition.ts'
+import type { ScriptItem } from '#core/simulation/script.ts'
+import type { Settings } from '#core/simulation/settings.ts'
+import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
+import { startSimulationWorker } from '#engine/client/workers/simulation-client.ts'
+import type { ComparisonOptions } from '#services/ui-state/ui-store.ts'
+import { useRun } from '#ui/hooks/run-context.ts'
 import { type RunComparison, type RunDifferencesSoFar, startRunComparison } from './state/comparison.ts'
 import { describeComparisonOutcomes } from './state/outcome.ts'
 import { autosaveRunComparison } from './state/persistence.ts'

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
-import { millis } from '../../core/base/ids.ts'
-import type { RuleId } from '../../core/raft/model/rules.ts'
-import { DEFAULT_SCENARIO, type PlaybackSlowdown, type Scenario } from '../../core/scenario/scenario.ts'
-import type { Fact } from '../../core/simulation/facts.ts'
-import { World } from '../../core/simulation/world.ts'
-import { Run } from '../../engine/client/run/run.ts'
+import { millis } from '#core/base/ids.ts'
+import type { RuleId } from '#core/raft/model/rules.ts'
+import { DEFAULT_SCENARIO, type PlaybackSlowdown, type Scenario } from '#core/scenario/scenario.ts'
+import type { Fact } from '#core/simulation/facts.ts'
+import { World } from '#core/simulation/world.ts'
+import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,
   stubAnimationFrames,
-} from '../../engine/client/run/testing/animation-frames.ts'
-import { InProcessSimulationWorker } from '../../engine/worker/testing/in-process-worker.ts'
+} from '#engine/client/run/testing/animation-frames.ts'
+import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { uiStore } from '../ui-state/ui-store.ts'
 import { clearBreakpoints, toggleBreakpoint } from './breakpoints.ts'
 import { resumePlayback, seekToEvent, seekToRuleEffect, seekToTime } from './playback.ts'

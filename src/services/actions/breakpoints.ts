@@ -1,7 +1,7 @@
-import { getRuleSectionTitle } from '../../content/algorithm/rule-text.ts'
-import { t } from '../../core/i18n/translate.ts'
-import type { RuleId } from '../../core/raft/model/rules.ts'
-import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
+import { getRuleSectionTitle } from '#content/algorithm/rule-text.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { RuleId } from '#core/raft/model/rules.ts'
+import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { setToast, type ToastMessage, uiStore } from '../ui-state/ui-store.ts'
 
 /** Sets or removes the breakpoint that pauses playback when a rule takes effect. */

@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla'
-import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
-import type { Position } from '../../engine/protocol/protocol.ts'
+import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
+import type { Position } from '#engine/protocol/protocol.ts'
 import { pausePlayback } from './playback.ts'
 
 /** The open list of causes behind "Why?". */

@@ -1,17 +1,17 @@
 import { type Draft, produceWithPatches } from 'immer'
-import type { Micros } from '../../core/base/ids.ts'
-import { t } from '../../core/i18n/translate.ts'
-import { MAX_SCRIPT_LENGTH, type Scenario } from '../../core/scenario/scenario.ts'
-import type { TourStep } from '../../core/scenario/tour-step.ts'
-import type { Intervention, ScriptItem } from '../../core/simulation/script.ts'
+import type { Micros } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { MAX_SCRIPT_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
+import type { TourStep } from '#core/scenario/tour-step.ts'
+import type { Intervention, ScriptItem } from '#core/simulation/script.ts'
 import {
   applyEditOperation,
   type EditOperation,
   type PlaybackTimePosition,
   type UndoEntry,
-} from '../../engine/client/run/edit-history.ts'
-import type { Run } from '../../engine/client/run/run.ts'
-import type { Frame, Position } from '../../engine/protocol/protocol.ts'
+} from '#engine/client/run/edit-history.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { Frame, Position } from '#engine/protocol/protocol.ts'
 import { isPresenting, showToast } from '../ui-state/ui-store.ts'
 
 /** Whether a run's scenario can be edited. False for a recorded trace, which is read-only. */

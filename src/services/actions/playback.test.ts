@@ -1,16 +1,16 @@
 import { beforeEach, describe, expect, test } from 'vitest'
-import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
-import { millis } from '../../core/base/ids.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
-import { Run } from '../../engine/client/run/run.ts'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { millis } from '#core/base/ids.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,
   stubAnimationFrames,
-} from '../../engine/client/run/testing/animation-frames.ts'
-import { getScenarioForExport, waitForScenarioToExport } from '../../engine/client/run/view-state.ts'
-import type { Frame } from '../../engine/protocol/protocol.ts'
-import { InProcessSimulationWorker } from '../../engine/worker/testing/in-process-worker.ts'
+} from '#engine/client/run/testing/animation-frames.ts'
+import { getScenarioForExport, waitForScenarioToExport } from '#engine/client/run/view-state.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { renameScenario } from './edit.ts'
 import {
   cancelSeekAndPause,

@@ -1,9 +1,9 @@
-import { formatNodeName, type LogIndex, type Micros, type ServerId } from '../../core/base/ids.ts'
-import { t } from '../../core/i18n/translate.ts'
-import type { RuleId } from '../../core/raft/model/rules.ts'
-import { PLAYBACK_SLOWDOWNS, type PlaybackSlowdown } from '../../core/scenario/scenario.ts'
-import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
-import type { Landmark } from '../../engine/protocol/protocol.ts'
+import { formatNodeName, type LogIndex, type Micros, type ServerId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { RuleId } from '#core/raft/model/rules.ts'
+import { PLAYBACK_SLOWDOWNS, type PlaybackSlowdown } from '#core/scenario/scenario.ts'
+import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
+import type { Landmark } from '#engine/protocol/protocol.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 
 /** Starts playback, unless the run has ended or has no frame yet. */

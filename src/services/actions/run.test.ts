@@ -1,13 +1,13 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { millis, serverId } from '../../core/base/ids.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
-import { reportErrorOnce } from '../../engine/client/run/report-error.ts'
-import { Run } from '../../engine/client/run/run.ts'
-import { InProcessSimulationWorker } from '../../engine/worker/testing/in-process-worker.ts'
+import { millis, serverId } from '#core/base/ids.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { reportErrorOnce } from '#engine/client/run/report-error.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { addIntervention } from './edit.ts'
 import { seekToTime } from './playback.ts'
 
-vi.mock(import('../../engine/client/run/report-error.ts'), () => ({ reportErrorOnce: vi.fn() }))
+vi.mock(import('#engine/client/run/report-error.ts'), () => ({ reportErrorOnce: vi.fn() }))
 
 let ticks: ((time: number) => void)[] = []
 vi.stubGlobal('requestAnimationFrame', (tick: (time: number) => void) => ticks.push(tick))

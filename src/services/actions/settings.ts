@@ -1,14 +1,11 @@
-import { t } from '../../core/i18n/translate.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
-import type { SettingDefinition, SettingGroup, SettingKey } from '../../core/scenario/settings/definition.ts'
-import { SETTING_DEFINITIONS } from '../../core/scenario/settings/table.ts'
-import {
-  findUnsafeSettingKeys,
-  listActiveUnsafeVariants,
-} from '../../core/scenario/settings/unsafe-variants.ts'
-import type { Settings } from '../../core/simulation/settings.ts'
-import type { Run } from '../../engine/client/run/run.ts'
-import type { RunState } from '../../engine/client/run/state.ts'
+import { t } from '#core/i18n/translate.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import type { SettingDefinition, SettingGroup, SettingKey } from '#core/scenario/settings/definition.ts'
+import { SETTING_DEFINITIONS } from '#core/scenario/settings/table.ts'
+import { findUnsafeSettingKeys, listActiveUnsafeVariants } from '#core/scenario/settings/unsafe-variants.ts'
+import type { Settings } from '#core/simulation/settings.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { RunState } from '#engine/client/run/state.ts'
 import { addIntervention } from './edit.ts'
 
 /** A titled group of settings in a settings dialog. */

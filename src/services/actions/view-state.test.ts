@@ -1,10 +1,10 @@
 import { expect, test, vi } from 'vitest'
-import { millis, serverId } from '../../core/base/ids.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
-import { Run } from '../../engine/client/run/run.ts'
-import { getScenarioViewStateAtTime, getViewStateToSave } from '../../engine/client/run/view-state.ts'
-import type { Frame } from '../../engine/protocol/protocol.ts'
-import { InProcessSimulationWorker } from '../../engine/worker/testing/in-process-worker.ts'
+import { millis, serverId } from '#core/base/ids.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { getScenarioViewStateAtTime, getViewStateToSave } from '#engine/client/run/view-state.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { seekToTime } from './playback.ts'
 
 const selection = { kind: 'server', server: serverId(3) } as const

@@ -3,10 +3,10 @@ import {
   type CourseChallenge,
   findAttemptedChallenge,
   hasChallengeSetup,
-} from '../../content/challenges/challenges.ts'
-import type { ChallengeOutcome } from '../../content/challenges/replay.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
-import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
+} from '#content/challenges/challenges.ts'
+import type { ChallengeOutcome } from '#content/challenges/replay.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { setPlaying } from '../actions/playback.ts'
 import { saveHomeworkAnswer } from '../persistence/homework-answer.ts'
 import { getOpenScenarioId, openScenario } from '../persistence/open-scenario.ts'
@@ -57,7 +57,7 @@ export const getChallengeStore = memoizePerRun((run) => {
     if (!hasChallengeSetup(challenge, scenario)) return attempt.setState({ result: { kind: 'otherSetup' } })
     attempt.setState({ result: UNSOLVED })
     // Loaded on demand, because the page otherwise runs the simulator only in workers.
-    import('../../content/challenges/replay.ts').then(({ replayChallenge }) => {
+    import('#content/challenges/replay.ts').then(({ replayChallenge }) => {
       if (replayed !== scenario) return
       outcome = replayChallenge(challenge, scenario.script)
       update()

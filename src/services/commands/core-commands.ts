@@ -1,7 +1,7 @@
-import { LANGUAGES } from '../../content/locales/languages.ts'
-import { t } from '../../core/i18n/translate.ts'
-import type { Run } from '../../engine/client/run/run.ts'
-import type { Landmark } from '../../engine/protocol/protocol.ts'
+import { LANGUAGES } from '#content/locales/languages.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { Landmark } from '#engine/protocol/protocol.ts'
 import { clearBreakpoints } from '../actions/breakpoints.ts'
 import { toggleCauseList } from '../actions/causes.ts'
 import {

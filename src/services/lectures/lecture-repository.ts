@@ -1,4 +1,4 @@
-import { type Lecture, parseLectureFile, serializeLecture } from '../../core/scenario/lecture.ts'
+import { type Lecture, parseLectureFile, serializeLecture } from '#core/scenario/lecture.ts'
 import { DocumentRepository } from '../persistence/repository.ts'
 
 /** A lecture's version vector: maps the ID of each tab that edited it to the time of its last edit. */

@@ -1,6 +1,6 @@
 import 'fake-indexeddb/auto'
 import { beforeEach, expect, test, vi } from 'vitest'
-import { type Lecture, MAX_LECTURE_PARTS, serializeLecture } from '../../core/scenario/lecture.ts'
+import { type Lecture, MAX_LECTURE_PARTS, serializeLecture } from '#core/scenario/lecture.ts'
 import { uiStore } from '../ui-state/ui-store.ts'
 import { lectureRepository } from './lecture-repository.ts'
 import {

@@ -1,5 +1,5 @@
-import { t } from '../../core/i18n/translate.ts'
-import { MAX_SCENARIO_FILE_LENGTH } from '../../core/scenario/file.ts'
+import { t } from '#core/i18n/translate.ts'
+import { MAX_SCENARIO_FILE_LENGTH } from '#core/scenario/file.ts'
 import {
   decodeLectureLink,
   type Lecture,
@@ -7,8 +7,8 @@ import {
   MAX_LECTURE_NOTES_LENGTH,
   MAX_LECTURE_PARTS,
   serializeLecture,
-} from '../../core/scenario/lecture.ts'
-import { createErrorIsolatingStore } from '../../engine/client/run/safe-store.ts'
+} from '#core/scenario/lecture.ts'
+import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { downloadFile } from '../persistence/files.ts'
 import { toScenarioFileName } from '../persistence/names.ts'
 import { createRandomId } from '../persistence/random.ts'

@@ -2,12 +2,12 @@ import {
   formatHistoryAsJson,
   formatHistoryAsMermaid,
   formatHistoryAsText,
-} from '../../content/narration/facts/history-export.ts'
-import { t } from '../../core/i18n/translate.ts'
-import { serializeScenario } from '../../core/scenario/file.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
-import type { Run } from '../../engine/client/run/run.ts'
-import { getScenarioForExport, waitForScenarioToExport } from '../../engine/client/run/view-state.ts'
+} from '#content/narration/facts/history-export.ts'
+import { t } from '#core/i18n/translate.ts'
+import { serializeScenario } from '#core/scenario/file.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { getScenarioForExport, waitForScenarioToExport } from '#engine/client/run/view-state.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 import { toScenarioFileName } from './names.ts'
 import type { UnreadableStoredRecord } from './repository.ts'

@@ -1,4 +1,4 @@
-import { t } from '../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
 import { setHasVolatileWork } from '../ui-state/language-switch.ts'
 import { showToast } from '../ui-state/ui-store.ts'

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import { millis, serverId } from '../../core/base/ids.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
+import { millis, serverId } from '#core/base/ids.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import {
   applyEditOperation,
   createEditHistory,
   type EditHistory,
   type EditOperation,
   type ScenarioChange,
-} from '../../engine/client/run/edit-history.ts'
+} from '#engine/client/run/edit-history.ts'
 import { parseEditJournal } from './journal.ts'
 import { serializeEditJournal, serializeScenarioCompact } from './scenario-repository.ts'
 

@@ -1,15 +1,15 @@
-import { t } from '../../core/i18n/translate.ts'
-import { fillMissingSpeakerNotes, parseScenarioFile } from '../../core/scenario/file.ts'
-import { nonNegativeIntegerCodec, timestampCodec } from '../../core/scenario/intervention-codec.ts'
-import type { Scenario, ScenarioViewState } from '../../core/scenario/scenario.ts'
-import { type ScenarioValidationResult, validateScenario } from '../../core/scenario/validate.ts'
+import { t } from '#core/i18n/translate.ts'
+import { fillMissingSpeakerNotes, parseScenarioFile } from '#core/scenario/file.ts'
+import { nonNegativeIntegerCodec, timestampCodec } from '#core/scenario/intervention-codec.ts'
+import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
+import { type ScenarioValidationResult, validateScenario } from '#core/scenario/validate.ts'
 import {
   applyEditOperation,
   createEditHistory,
   type EditHistory,
   type EditOperation,
   type PlaybackTimePosition,
-} from '../../engine/client/run/edit-history.ts'
+} from '#engine/client/run/edit-history.ts'
 
 /** The restored edit history, or an error message for the user. */
 export type EditJournalParseResult =

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
-import { validateScenario } from '../../core/scenario/validate.ts'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
 import { createBlankScenario, parseSeedInput, SCENARIO_LIBRARY_GROUPS } from './library.ts'
 
 test('every built-in scenario is in one group', () => {

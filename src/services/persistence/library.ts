@@ -1,8 +1,8 @@
-import { SCENARIO_LIBRARY_CHAPTERS } from '../../content/library/entry.ts'
-import { type LibraryEntry, SCENARIO_LIBRARY } from '../../content/library/library.ts'
-import { t } from '../../core/i18n/translate.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
+import { SCENARIO_LIBRARY_CHAPTERS } from '#content/library/entry.ts'
+import { type LibraryEntry, SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 
 interface LibraryGroup {
   readonly name: string

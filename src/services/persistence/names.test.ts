@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
-import { validateScenario } from '../../core/scenario/validate.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
 import { formatScenarioTitle, sanitizeNameInput, toScenarioFileName } from './names.ts'
 
 test('any input is sanitized to a valid name', () => {

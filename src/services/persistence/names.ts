@@ -1,7 +1,7 @@
-import { revealInvisibleChars, sanitizeDisplayName } from '../../core/base/visible.ts'
-import { t } from '../../core/i18n/translate.ts'
-import { MAX_SCENARIO_NAME_LENGTH } from '../../core/scenario/scenario.ts'
-import { translateStoredName } from '../../core/scenario/stored-text.ts'
+import { revealInvisibleChars, sanitizeDisplayName } from '#core/base/visible.ts'
+import { t } from '#core/i18n/translate.ts'
+import { MAX_SCENARIO_NAME_LENGTH } from '#core/scenario/scenario.ts'
+import { translateStoredName } from '#core/scenario/stored-text.ts'
 
 /** Returns a scenario's name for display, translated if it is built in, or "Unnamed" if it is empty. */
 export const formatScenarioTitle = (name: string): string =>

@@ -1,4 +1,4 @@
-import { t } from '../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 import { STORAGE_TIMEOUT_MS, withTimeout } from './database.ts'
 import type { DocumentSaveResult } from './repository.ts'

@@ -1,10 +1,6 @@
-import { MAX_SERVERS } from '../../core/base/ids.ts'
-import {
-  MAX_SCENARIO_NAME_LENGTH,
-  type Scenario,
-  type ScenarioViewState,
-} from '../../core/scenario/scenario.ts'
-import type { EditOperation } from '../../engine/client/run/edit-history.ts'
+import { MAX_SERVERS } from '#core/base/ids.ts'
+import { MAX_SCENARIO_NAME_LENGTH, type Scenario, type ScenarioViewState } from '#core/scenario/scenario.ts'
+import type { EditOperation } from '#engine/client/run/edit-history.ts'
 import { DocumentRepository } from './repository.ts'
 
 /** An edited scenario as stored in the browser: its edit journal, plus a summary for listing it. */

@@ -1,4 +1,4 @@
-import { t } from '../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import { currentRoute, getHistoryEntryScenarioId } from '../routing/navigation.ts'
 import type { SafeStorage } from '../storage/safe-storage.ts'
 import { showToast } from '../ui-state/ui-store.ts'

@@ -1,16 +1,16 @@
 import { afterAll, expect, test, vi } from 'vitest'
-import { importInChinese } from '../../content/locales/testing/chinese.ts'
+import { importInChinese } from '#content/locales/testing/chinese.ts'
 
 async function loadPage() {
   return {
-    ...(await import('../../analysis/experiments/experiment-file.ts')),
-    ...(await import('../../content/challenges/challenges.ts')),
-    ...(await import('../../content/experiments/built-in.ts')),
-    ...(await import('../../content/library/library.ts')),
-    ...(await import('../../core/scenario/file.ts')),
-    ...(await import('../../core/scenario/link.ts')),
-    ...(await import('../../core/scenario/site-presets.ts')),
-    ...(await import('../../core/scenario/stored-text.ts')),
+    ...(await import('#analysis/experiments/experiment-file.ts')),
+    ...(await import('#content/challenges/challenges.ts')),
+    ...(await import('#content/experiments/built-in.ts')),
+    ...(await import('#content/library/library.ts')),
+    ...(await import('#core/scenario/file.ts')),
+    ...(await import('#core/scenario/link.ts')),
+    ...(await import('#core/scenario/site-presets.ts')),
+    ...(await import('#core/scenario/stored-text.ts')),
     ...(await import('../persistence/names.ts')),
     ...(await import('../routing/navigation.ts')),
     ...(await import('./library-links.ts')),

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
-import { millis } from '../../core/base/ids.ts'
-import { parseScenarioFile, serializeScenario } from '../../core/scenario/file.ts'
-import { encodeScenarioLink } from '../../core/scenario/link.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { millis } from '#core/base/ids.ts'
+import { parseScenarioFile, serializeScenario } from '#core/scenario/file.ts'
+import { encodeScenarioLink } from '#core/scenario/link.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import { parseScenarioLink, scenarioUrlFragment } from '../routing/routes.ts'
 import {
   findBuiltInScenarioUrlFragment,

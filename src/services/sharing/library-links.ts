@@ -1,11 +1,7 @@
-import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
-import { t } from '../../core/i18n/translate.ts'
-import {
-  decodeScenarioLink,
-  encodeScenarioLink,
-  type ScenarioLinkDecodeResult,
-} from '../../core/scenario/link.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { t } from '#core/i18n/translate.ts'
+import { decodeScenarioLink, encodeScenarioLink, type ScenarioLinkDecodeResult } from '#core/scenario/link.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import { type LinkedScenarioSource, scenarioUrlFragment } from '../routing/routes.ts'
 
 /** Loads the scenario that a link names. A damaged link or an unknown id gives `ok: false` and a message. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { millis } from '../../core/base/ids.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
-import { scriptItemAtMs, setDiskLatency } from '../../core/scenario/script-builders.ts'
+import { millis } from '#core/base/ids.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { scriptItemAtMs, setDiskLatency } from '#core/scenario/script-builders.ts'
 import { describeFileReplayMismatch, describeLinkReplayMismatch } from './share.ts'
 
 const scenario = { ...DEFAULT_SCENARIO, view: { ...DEFAULT_SCENARIO.view, at: millis(1842.6) } }

@@ -1,7 +1,7 @@
-import type { Lesson } from '../../content/lessons/lesson.ts'
-import { t } from '../../core/i18n/translate.ts'
-import type { Lecture } from '../../core/scenario/lecture.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Lecture } from '#core/scenario/lecture.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import { loadLectureByIdOrLink } from '../lectures/lectures.ts'
 import {
   getScenarioLink,

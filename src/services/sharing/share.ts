@@ -1,14 +1,14 @@
-import { joinSentences } from '../../core/i18n/join.ts'
-import { t } from '../../core/i18n/translate.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
 import {
   describeSharedReplayMismatch,
   encodeScenarioLink,
   fitsShareUrlLimit,
   MAX_SHARE_URL_LENGTH,
-} from '../../core/scenario/link.ts'
-import { ENGINE_VERSION, type Scenario } from '../../core/scenario/scenario.ts'
-import { type Run, viewStateToSeekPosition } from '../../engine/client/run/run.ts'
-import { waitForScenarioToExport } from '../../engine/client/run/view-state.ts'
+} from '#core/scenario/link.ts'
+import { ENGINE_VERSION, type Scenario } from '#core/scenario/scenario.ts'
+import { type Run, viewStateToSeekPosition } from '#engine/client/run/run.ts'
+import { waitForScenarioToExport } from '#engine/client/run/view-state.ts'
 import { pausePlayback } from '../actions/playback.ts'
 import { openScenario } from '../persistence/open-scenario.ts'
 import { currentBrowserNavigation, toAbsoluteUrl } from '../routing/navigation.ts'
@@ -169,7 +169,7 @@ async function isAffectedByCombinedWrites(scenario: Scenario): Promise<boolean> 
     script.some(({ act }) => act.kind === 'SetDisk' || (act.kind === 'Change' && act.settings.diskLatency))
   if (engine >= 5 || !hasDiskLatency) return false
   // Loaded on demand, because the page otherwise runs the simulator only in workers.
-  const check = await import('../../core/scenario/combined-writes.ts').catch(() => null)
+  const check = await import('#core/scenario/combined-writes.ts').catch(() => null)
   return check?.combinesDiskWrites(scenario) ?? true
 }
 

@@ -1,6 +1,6 @@
-import type { ServerId } from '../../core/base/ids.ts'
-import { NO_SERVER_ANSWER } from '../../core/scenario/tour-step.ts'
-import type { Run } from '../../engine/client/run/run.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import { NO_SERVER_ANSWER } from '#core/scenario/tour-step.ts'
+import type { Run } from '#engine/client/run/run.ts'
 import { startComparison } from '../ui-state/ui-store.ts'
 import {
   getTourStepPosition,

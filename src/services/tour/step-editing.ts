@@ -1,14 +1,14 @@
 import type { Draft } from 'immer'
-import type { Micros } from '../../core/base/ids.ts'
-import { t } from '../../core/i18n/translate.ts'
+import type { Micros } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
 import {
   type HighlightTarget,
   MAX_HIGHLIGHT_TARGETS,
   MAX_TOUR_STEPS,
   type TourQuestion,
   type TourStep,
-} from '../../core/scenario/tour-step.ts'
-import type { Run } from '../../engine/client/run/run.ts'
+} from '#core/scenario/tour-step.ts'
+import type { Run } from '#engine/client/run/run.ts'
 import { editScenario } from '../actions/edit.ts'
 import { pausePlayback } from '../actions/playback.ts'
 import { showToast } from '../ui-state/ui-store.ts'

@@ -1,15 +1,15 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
-import { millis, serverId } from '../../core/base/ids.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
-import type { TourStep } from '../../core/scenario/tour-step.ts'
-import { Run } from '../../engine/client/run/run.ts'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { millis, serverId } from '#core/base/ids.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import type { TourStep } from '#core/scenario/tour-step.ts'
+import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,
   stubAnimationFrames,
-} from '../../engine/client/run/testing/animation-frames.ts'
-import { InProcessSimulationWorker } from '../../engine/worker/testing/in-process-worker.ts'
+} from '#engine/client/run/testing/animation-frames.ts'
+import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { addIntervention, redoEdit, renameScenario, undoEdit } from '../actions/edit.ts'
 import { setToast, startPresenting, stopPresenting, uiStore } from '../ui-state/ui-store.ts'
 import { revealAnswerOrAdvanceTour } from './questions.ts'

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { millis } from '../../core/base/ids.ts'
-import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
-import type { TourStep } from '../../core/scenario/tour-step.ts'
-import { Run } from '../../engine/client/run/run.ts'
-import type { Frame } from '../../engine/protocol/protocol.ts'
-import { buildInitialFrame } from '../../engine/worker/testing/in-process-worker.ts'
+import { millis } from '#core/base/ids.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import type { TourStep } from '#core/scenario/tour-step.ts'
+import { Run } from '#engine/client/run/run.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { buildInitialFrame } from '#engine/worker/testing/in-process-worker.ts'
 import { listFramesWithVisibleViolations, shouldShowViolation } from './violations.ts'
 
 const run = new Run()

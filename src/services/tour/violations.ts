@@ -1,8 +1,8 @@
-import { type Fact, isLogTailLoss } from '../../core/simulation/facts.ts'
-import type { FactRecord } from '../../core/simulation/records.ts'
-import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
-import type { RunState } from '../../engine/client/run/state.ts'
-import type { Frame } from '../../engine/protocol/protocol.ts'
+import { type Fact, isLogTailLoss } from '#core/simulation/facts.ts'
+import type { FactRecord } from '#core/simulation/records.ts'
+import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
+import type { RunState } from '#engine/client/run/state.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { getTourStore, type Tour } from './tour.ts'
 
 /**

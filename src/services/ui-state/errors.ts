@@ -1,5 +1,5 @@
-import { t } from '../../core/i18n/translate.ts'
-import type { Run } from '../../engine/client/run/run.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Run } from '#engine/client/run/run.ts'
 import { notifyChunkLoadError, showToast } from './ui-store.ts'
 
 /** Returns the message of an `Error`, or any other thrown value as a string. */

@@ -1,4 +1,4 @@
-import { activeCatalog, t } from '../../core/i18n/translate.ts'
+import { activeCatalog, t } from '#core/i18n/translate.ts'
 import { switchLanguage } from './language.ts'
 import { showToast } from './ui-store.ts'
 

@@ -1,5 +1,5 @@
-import { type Language, matchLanguage } from '../../content/locales/languages.ts'
-import { activateCatalog, activeCatalog } from '../../core/i18n/translate.ts'
+import { type Language, matchLanguage } from '#content/locales/languages.ts'
+import { activateCatalog, activeCatalog } from '#core/i18n/translate.ts'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
 
 const LANGUAGE_KEY = 'whitewater.language'

@@ -1,11 +1,11 @@
 import { useStore } from 'zustand'
-import type { Micros } from '../../core/base/ids.ts'
-import { t } from '../../core/i18n/translate.ts'
-import type { Scenario, ScenarioViewState } from '../../core/scenario/scenario.ts'
-import type { SettingKey } from '../../core/scenario/settings/definition.ts'
-import type { Intervention } from '../../core/simulation/script.ts'
-import type { EditHistory } from '../../engine/client/run/edit-history.ts'
-import { createErrorIsolatingStore } from '../../engine/client/run/safe-store.ts'
+import type { Micros } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
+import type { SettingKey } from '#core/scenario/settings/definition.ts'
+import type { Intervention } from '#core/simulation/script.ts'
+import type { EditHistory } from '#engine/client/run/edit-history.ts'
+import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { reloadPage } from './reload.ts'
 
 /** A temporary notification with an optional action button. */

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { LANGUAGES } from '../../content/locales/languages.ts'
+import { LANGUAGES } from '#content/locales/languages.ts'
 import {
   CATALOG_FOLDER,
   checkTranslation,

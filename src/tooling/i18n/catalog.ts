@@ -5,7 +5,7 @@ import {
   parse,
 } from '@formatjs/icu-messageformat-parser'
 import { type GetTextTranslations, po } from 'gettext-parser'
-import { messageKey } from '../../core/i18n/translate.ts'
+import { messageKey } from '#core/i18n/translate.ts'
 import type { MessageUse } from './extract.ts'
 
 /** The folder of the catalogs, relative to the project's root. */

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 import { parseSync, Visitor } from 'rolldown/utils'
-import { messageKey } from '../../core/i18n/translate.ts'
-import { MARKDOWN_MESSAGE_CONTEXT } from '../../features/trace/markdown-section.ts'
+import { messageKey } from '#core/i18n/translate.ts'
+import { MARKDOWN_MESSAGE_CONTEXT } from '#features/trace/markdown-section.ts'
 import { listMarkdownMessages } from './markdown.ts'
 
 /** The functions whose string literal argument is a message. `tInContext` takes a context first. */

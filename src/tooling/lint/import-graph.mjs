@@ -1,21 +1,30 @@
-// Checks the import rules that need resolved paths or the whole graph, in `src` of the working directory.
-// The order of layers is in biome.json. dependency-cruiser cannot replace this: it does not support TypeScript 7.
+// Checks the import rules of CONTRIBUTING.md in `src` of the working directory.
+// dependency-cruiser cannot replace this: it does not support TypeScript 7.
 import { readdirSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 import { parseSync, Visitor } from 'rolldown/utils'
 
-/** @typedef {{ from: string, to: string, kind: 'static' | 'type' | 'dynamic' }} Import Paths are relative to `src`. */
+/**
+ * @typedef {object} Import
+ * @property {string} from The importing file, relative to `src`.
+ * @property {string} to The imported file, relative to `src`, or `package:NAME`.
+ * @property {'static' | 'type' | 'dynamic'} kind
+ * @property {boolean} isSubpath Whether it is written as a subpath import, such as `#core/base/ids.ts`.
+ */
 
+const LAYERS = 'core analysis content engine services ui features app cli tooling'.split(' ')
 const TEST_CODE = /\.(test|long)\.|\/testing\//
 const WORKER_CODE = /worker(\/|\.ts$)/
 const FEATURE = /^features\/[^/]+/
 
 const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
   .map((path) => path.replaceAll('\\', '/'))
-  .filter((path) => /\.(tsx?|mjs)$/.test(path) && !TEST_CODE.test(path))
+  .filter((path) => /\.(tsx?|mjs)$/.test(path))
   .sort()
-const imports = files.flatMap(parseImports)
+const importsWithTests = files.flatMap(parseImports)
+const imports = importsWithTests.filter(({ from }) => !TEST_CODE.test(from))
 
+for (const edge of importsWithTests) checkLayers(edge)
 for (const edge of imports) {
   const [source, target] = [edge.from, edge.to].map((path) => FEATURE.exec(path)?.[0])
   if (source && target && source !== target) report('Import between features', [edge])
@@ -23,6 +32,22 @@ for (const edge of imports) {
 }
 checkWorkers()
 checkCycles()
+
+/**
+ * Reports an import from a later layer, and one that is not written as a subpath import exactly when it crosses layers.
+ * @param {Import} edge
+ */
+function checkLayers(edge) {
+  const [source = '', target = ''] = [edge.from, edge.to].map((path) => path.split('/')[0])
+  if (!LAYERS.includes(target)) return
+  const contentRank = LAYERS.indexOf('content')
+  const ownRank = source === 'cli' ? contentRank : LAYERS.indexOf(source)
+  // Any test may use the built-in scenarios and the narration.
+  const highestRank = TEST_CODE.test(edge.from) ? Math.max(ownRank, contentRank) : ownRank
+  if (source !== target && LAYERS.indexOf(target) > highestRank) report('Import from a later layer', [edge])
+  if (source !== target && !edge.isSubpath) report(`Relative import instead of #${target}/…`, [edge])
+  if (source === target && edge.isSubpath) report('Subpath import within a layer', [edge])
+}
 
 /**
  * Reports dynamic imports in worker code, other than that of the worker's `main.ts`. A worker must be one file:
@@ -83,7 +108,9 @@ function parseImports(from) {
   const add = (source, kind) => {
     if (source === null) return
     const name = 'value' in source ? String(source.value) : '(computed)'
-    found.push({ from, to: name.startsWith('.') ? posix.join(from, '..', name) : `package:${name}`, kind })
+    const isSubpath = name.startsWith('#')
+    const path = isSubpath ? name.slice(1) : posix.join(from, '..', name)
+    found.push({ from, to: isSubpath || name.startsWith('.') ? path : `package:${name}`, kind, isSubpath })
   }
   new Visitor({
     ImportDeclaration: (node) => add(node.source, node.importKind === 'type' ? 'type' : 'static'),

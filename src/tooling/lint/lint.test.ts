@@ -35,23 +35,6 @@ describe('Biome', () => {
     expect(status).toBe(1)
   }
 
-  test.each([
-    ['static', (path: string) => `import '${path}'`],
-    ['type', typeImport],
-    ['dynamic', (path: string) => `await import('${path}')`],
-  ])('rejects exactly the %s imports that break the order of layers', (_, importOf) => {
-    const layers = 'core analysis content engine services ui features app cli tooling'.split(' ')
-    const files: Files = {}
-    const rejected: string[] = []
-    for (const from of layers)
-      for (const to of layers.filter((layer) => layer !== from)) {
-        files[`${from}/a/${to}.ts`] = importOf(`../../${to}/b/c.ts`)
-        const highest = from === 'cli' ? 'content' : from
-        if (layers.indexOf(to) > layers.indexOf(highest)) rejected.push(`${from}/a/${to}.ts`)
-      }
-    expectRejected(files, rejected)
-  })
-
   test('rejects randomness, clocks and inexact math in the deterministic layers only', () => {
     const forbidden = {
       'core/random.ts': 'Math.random()',
@@ -68,7 +51,28 @@ describe('Biome', () => {
 describe('the import graph check', () => {
   const check = (files: Files) => runOn(files, resolve('./import-graph.mjs'))
 
+  test.each([
+    ['static', (path: string) => `import '${path}'`],
+    ['type', typeImport],
+    ['dynamic', (path: string) => `await import('${path}')`],
+  ])('rejects exactly the %s imports that break the order of layers', (_, importOf) => {
+    const layers = 'core analysis content engine services ui features app cli tooling'.split(' ')
+    const files: Files = {}
+    const rejected: string[] = []
+    for (const from of layers)
+      for (const to of layers.filter((layer) => layer !== from)) {
+        files[`${from}/a/${to}.ts`] = importOf(`#${to}/b/c.ts`)
+        const highest = from === 'cli' ? 'content' : from
+        if (layers.indexOf(to) > layers.indexOf(highest)) rejected.push(`${from}/a/${to}.ts`)
+      }
+    const reported = check(files).stderr.matchAll(/Import from a later layer:\n +(\S+)/g)
+    expect([...reported].map(([, path]) => path).sort()).toEqual(rejected.sort())
+  })
+
   test.each<[string, Files]>([
+    ['Import from a later layer', { 'core/x.test.ts': "import '#engine/y.ts'" }],
+    ['Relative import instead of #core/…', { 'ui/x.ts': "import '../core/y.ts'" }],
+    ['Subpath import within a layer', { 'ui/x.ts': "import '#ui/y.ts'" }],
     ['Import between features', { 'features/a/deep/x.tsx': typeImport('../../b/y.ts') }],
     ['Import of test code', { 'core/x.ts': "import './testing/y.ts'" }],
     ['Cycle (ui/x.ts, ui/y.ts)', { 'ui/x.ts': "import './y.ts'", 'ui/y.ts': typeImport('./x.ts') }],
@@ -83,7 +87,7 @@ describe('the import graph check', () => {
     ],
     [
       'Dynamic import in a worker',
-      { 'engine/worker/x.ts': "import '../../core/y.ts'", 'core/y.ts': "import('d3')" },
+      { 'engine/worker/x.ts': "import '#core/y.ts'", 'core/y.ts': "import('d3')" },
     ],
   ])('reports: %s', (problem, files) => {
     expect(check(files)).toMatchObject({ status: 1, stderr: expect.stringContaining(problem) })
@@ -91,8 +95,9 @@ describe('the import graph check', () => {
 
   test('accepts imports within a feature, test support in tests, and lazy loading outside workers', () => {
     const files = {
-      'features/a/x.ts': "import './deep/y.ts'; import('../../ui/z.ts')",
+      'features/a/x.ts': "import './deep/y.ts'; import('#ui/z.ts')",
       'features/a/x.test.ts': "import './testing/y.ts'",
+      'core/x.test.ts': "import '#content/y.ts'",
     }
     expect(check(files)).toMatchObject({ status: 0, stderr: '' })
   })

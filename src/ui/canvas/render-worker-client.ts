@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react'
-import type { WorkerPort } from '../../engine/client/workers/worker-port.ts'
+import type { WorkerPort } from '#engine/client/workers/worker-port.ts'
 import type { CanvasRenderer, CanvasRendererClass, RenderWorkerMessage } from './renderer.ts'
 
 type RenderWorkerPort = WorkerPort<RenderWorkerMessage, never>

@@ -1,4 +1,4 @@
-import type { UiCommandId } from '../../services/commands/command.ts'
+import type { UiCommandId } from '#services/commands/command.ts'
 import { executeUiCommand, findUiCommand, getShortcutHint } from '../extensions/command-table.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { Button, type ButtonProps } from './Button.tsx'

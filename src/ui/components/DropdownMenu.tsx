@@ -1,6 +1,6 @@
 import { Menu } from '@base-ui/react/menu'
 import type { KeyboardEvent, ReactElement, ReactNode } from 'react'
-import type { UiCommandId } from '../../services/commands/command.ts'
+import type { UiCommandId } from '#services/commands/command.ts'
 import { executeUiCommand, findUiCommand } from '../extensions/command-table.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import './menu.css'

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import { listenForFileDrops } from '../../services/persistence/files.ts'
+import { listenForFileDrops } from '#services/persistence/files.ts'
 import './drop-zone.css'
 
 interface Props {

@@ -1,4 +1,4 @@
-import { tInContext } from '../../core/i18n/translate.ts'
+import { tInContext } from '#core/i18n/translate.ts'
 
 import './switch.css'
 

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
-import { t } from '../../core/i18n/translate.ts'
-import type { Run } from '../../engine/client/run/run.ts'
-import { onThrottledTick } from '../../engine/client/run/throttled-stores.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { onThrottledTick } from '#engine/client/run/throttled-stores.ts'
 import { setElementText } from './dom.ts'
 import { formatMillisWithoutUnit } from './format.ts'
 

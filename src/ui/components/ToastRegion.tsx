@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
-import { t } from '../../core/i18n/translate.ts'
-import { setToast, type ToastMessage, uiStore, useUiState } from '../../services/ui-state/ui-store.ts'
+import { t } from '#core/i18n/translate.ts'
+import { setToast, type ToastMessage, uiStore, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from './Button.tsx'
 import './toast.css'
 

@@ -1,6 +1,6 @@
-import { formatNodeName, serverId } from '../../core/base/ids.ts'
-import { activeCatalog, t } from '../../core/i18n/translate.ts'
-import type { PlaybackSlowdown } from '../../core/scenario/scenario.ts'
+import { formatNodeName, serverId } from '#core/base/ids.ts'
+import { activeCatalog, t } from '#core/i18n/translate.ts'
+import type { PlaybackSlowdown } from '#core/scenario/scenario.ts'
 import { termColorToken } from './term-colors.ts'
 
 const ONE_DECIMAL = new Intl.NumberFormat('en', { minimumFractionDigits: 1 })

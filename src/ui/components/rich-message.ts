@@ -1,5 +1,5 @@
 import { Children, createElement, Fragment, type ReactNode } from 'react'
-import { tParts } from '../../core/i18n/translate.ts'
+import { tParts } from '#core/i18n/translate.ts'
 
 /** Values for a message's placeholders, and a function for each of its tags that renders the tag's content. */
 type Values = Readonly<Record<string, ReactNode | ((content: ReactNode) => ReactNode)>>

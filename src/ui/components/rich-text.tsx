@@ -1,14 +1,14 @@
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
-import { type GlossaryEntry, splitAtGlossaryTerms } from '../../content/narration/glossary.ts'
+import { type GlossaryEntry, splitAtGlossaryTerms } from '#content/narration/glossary.ts'
 import {
   formatCitation,
   formatPaperSectionTitle,
   paperSectionUrl,
-} from '../../content/narration/paper-sections.ts'
-import type { SentencePart } from '../../content/narration/sentence.ts'
-import { ATTACHED_SUFFIX } from '../../content/narration/terms.ts'
-import { t } from '../../core/i18n/translate.ts'
+} from '#content/narration/paper-sections.ts'
+import type { SentencePart } from '#content/narration/sentence.ts'
+import { ATTACHED_SUFFIX } from '#content/narration/terms.ts'
+import { t } from '#core/i18n/translate.ts'
 import './glossary.css'
 
 const SUFFIX_PATTERN = new RegExp(`^${ATTACHED_SUFFIX}`, 'u')

@@ -1,10 +1,10 @@
 import { createStore } from 'zustand/vanilla'
-import { t } from '../../core/i18n/translate.ts'
-import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
-import { getCauseListStore, openCauseList } from '../../services/actions/causes.ts'
-import { hasUnrevealedAnswer } from '../../services/tour/questions.ts'
-import { getTourStore, isAtTourStep } from '../../services/tour/tour.ts'
-import { closeDialog, showToast } from '../../services/ui-state/ui-store.ts'
+import { t } from '#core/i18n/translate.ts'
+import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
+import { getCauseListStore, openCauseList } from '#services/actions/causes.ts'
+import { hasUnrevealedAnswer } from '#services/tour/questions.ts'
+import { getTourStore, isAtTourStep } from '#services/tour/tour.ts'
+import { closeDialog, showToast } from '#services/ui-state/ui-store.ts'
 
 /** The tabs of the debugger pane that stay open during playback. */
 export const PERSISTENT_DEBUGGER_TABS = ['algorithm', 'variables', 'state-machines'] as const

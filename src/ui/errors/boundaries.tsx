@@ -1,7 +1,7 @@
 import { type ReactNode, Suspense } from 'react'
 import { ErrorBoundary } from 'react-error-boundary'
-import { t } from '../../core/i18n/translate.ts'
-import { notifyUnexpectedError } from '../../services/ui-state/errors.ts'
+import { t } from '#core/i18n/translate.ts'
+import { notifyUnexpectedError } from '#services/ui-state/errors.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import './failure.css'
 

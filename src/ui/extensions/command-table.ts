@@ -1,14 +1,14 @@
-import { LANGUAGES } from '../../content/locales/languages.ts'
-import type { Run } from '../../engine/client/run/run.ts'
+import { LANGUAGES } from '#content/locales/languages.ts'
+import type { Run } from '#engine/client/run/run.ts'
 import {
   resolveUiCommandsForView,
   type UiCommand,
   type UiCommandId,
   type ViewCommandOverrides,
-} from '../../services/commands/command.ts'
-import { BUILT_IN_UI_COMMANDS } from '../../services/commands/core-commands.ts'
-import { formatShortcut, isSingleKeyShortcut, type Shortcut } from '../../services/commands/keys.ts'
-import { preferencesStore } from '../../services/ui-state/preferences.ts'
+} from '#services/commands/command.ts'
+import { BUILT_IN_UI_COMMANDS } from '#services/commands/core-commands.ts'
+import { formatShortcut, isSingleKeyShortcut, type Shortcut } from '#services/commands/keys.ts'
+import { preferencesStore } from '#services/ui-state/preferences.ts'
 import { listFeatureModules } from './registry.ts'
 
 /** Returns the core commands, followed by those of the registered features. */

@@ -4,12 +4,12 @@
  */
 
 import { type Attributes, type ComponentType, createElement, Fragment } from 'react'
-import type { LogEntryRef } from '../../analysis/queries/world.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
-import type { Run } from '../../engine/client/run/run.ts'
-import type { Frame, ServerViewModel } from '../../engine/protocol/protocol.ts'
-import type { UiCommand } from '../../services/commands/command.ts'
-import type { ComparisonOptions, DialogId, SidePanelId } from '../../services/ui-state/ui-store.ts'
+import type { LogEntryRef } from '#analysis/queries/world.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { UiCommand } from '#services/commands/command.ts'
+import type { ComparisonOptions, DialogId, SidePanelId } from '#services/ui-state/ui-store.ts'
 
 /** The commands, dialogs, panels and hooks that one feature module plugs into the shared UI. */
 export interface FeatureModule {

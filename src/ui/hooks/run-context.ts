@@ -1,8 +1,8 @@
 import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
-import type { Run } from '../../engine/client/run/run.ts'
-import type { RunState } from '../../engine/client/run/state.ts'
-import { getThrottledRunStores } from '../../engine/client/run/throttled-stores.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { RunState } from '#engine/client/run/state.ts'
+import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
 
 /** Provides the run that descendant components display and control. */
 export const RunContext = createContext<Run | null>(null)

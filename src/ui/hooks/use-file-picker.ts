@@ -1,5 +1,5 @@
 import { createContext, useContext } from 'react'
-import type { Run } from '../../engine/client/run/run.ts'
+import type { Run } from '#engine/client/run/run.ts'
 import { useRun } from './run-context.ts'
 
 /** Opens a file of any supported type and resolves to whether that succeeded. Provided by the application root. */

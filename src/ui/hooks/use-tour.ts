@@ -1,6 +1,6 @@
 import { useStore } from 'zustand'
-import type { RuleId } from '../../core/raft/model/rules.ts'
-import { hasUnrevealedAnswer } from '../../services/tour/questions.ts'
+import type { RuleId } from '#core/raft/model/rules.ts'
+import { hasUnrevealedAnswer } from '#services/tour/questions.ts'
 import {
   getCurrentTourPart,
   getCurrentTourStepIndex,
@@ -8,7 +8,7 @@ import {
   isAtTourStep,
   isTourSuspended,
   type Tour,
-} from '../../services/tour/tour.ts'
+} from '#services/tour/tour.ts'
 import { useRun, useRunState } from './run-context.ts'
 
 /** Selects a value from the current run's tour state and re-renders when it changes. */

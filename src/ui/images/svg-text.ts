@@ -1,4 +1,4 @@
-import { activeCatalog } from '../../core/i18n/translate.ts'
+import { activeCatalog } from '#core/i18n/translate.ts'
 import OUTLINES from '../fonts/outlines.json'
 import { escapeXml, formatSvgColorAttributes, formatSvgNumber } from './svg-attributes.ts'
 

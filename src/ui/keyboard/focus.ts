@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { isAnimating, onAnimationFrame, requestRedraw } from '../../engine/client/run/frame-loop.ts'
+import { isAnimating, onAnimationFrame, requestRedraw } from '#engine/client/run/frame-loop.ts'
 
 interface FocusRecord {
   readonly element: Element

@@ -1,9 +1,9 @@
 import { useLayoutEffect } from 'react'
-import type { Run } from '../../engine/client/run/run.ts'
-import type { ViewCommandOverrides } from '../../services/commands/command.ts'
-import { shortcutFromKeyEvent } from '../../services/commands/keys.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { ViewCommandOverrides } from '#services/commands/command.ts'
+import { shortcutFromKeyEvent } from '#services/commands/keys.ts'
 
-import { isScreenBlank, isSideDialog, uiStore } from '../../services/ui-state/ui-store.ts'
+import { isScreenBlank, isSideDialog, uiStore } from '#services/ui-state/ui-store.ts'
 
 import { activateViewCommandOverrides, executeShortcut } from '../extensions/command-table.ts'
 import { useRun } from '../hooks/run-context.ts'

@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react'
-import { listServerIds } from '../../analysis/practice/clusters.ts'
+import { listServerIds } from '#analysis/practice/clusters.ts'
 import {
   type AppendQuestion,
   getPracticeServer,
   type PracticeAnswer,
   type PracticeQuestion,
-} from '../../analysis/practice/question.ts'
-import { formatNodeName } from '../../core/base/ids.ts'
-import { t } from '../../core/i18n/translate.ts'
+} from '#analysis/practice/question.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
 import { Button } from '../components/Button.tsx'
 
 /** Stands for the reply in a draft answer to an AppendEntries question until the user chooses one. */

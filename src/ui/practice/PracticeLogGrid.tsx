@@ -1,9 +1,9 @@
 import { Crown } from 'lucide-react'
 import type { CSSProperties } from 'react'
-import { listServerIds } from '../../analysis/practice/clusters.ts'
-import { getPracticeServer, type PracticeQuestion } from '../../analysis/practice/question.ts'
-import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
-import { t } from '../../core/i18n/translate.ts'
+import { listServerIds } from '#analysis/practice/clusters.ts'
+import { getPracticeServer, type PracticeQuestion } from '#analysis/practice/question.ts'
+import { formatNodeName, type ServerId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
 import { termColor } from '../components/format.ts'
 import '../course/log-grid.css'
 

@@ -4,10 +4,10 @@ import {
   isPracticeAnswerCorrect,
   type PracticeAnswer,
   type PracticeQuestion,
-} from '../../analysis/practice/practice.ts'
-import { describePracticeQuestion, explainPracticeSolution } from '../../content/practice/question-text.ts'
-import { buildPracticeScenario } from '../../content/practice/scenario.ts'
-import { t } from '../../core/i18n/translate.ts'
+} from '#analysis/practice/practice.ts'
+import { describePracticeQuestion, explainPracticeSolution } from '#content/practice/question-text.ts'
+import { buildPracticeScenario } from '#content/practice/scenario.ts'
+import { t } from '#core/i18n/translate.ts'
 import { Button } from '../components/Button.tsx'
 import { PaperSectionLink } from '../components/rich-text.tsx'
 import { useOpenScenarioWithAutoplay } from '../tour/use-open-in-simulator.ts'

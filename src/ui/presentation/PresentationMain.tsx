@@ -1,5 +1,5 @@
 import { type ReactNode, useRef } from 'react'
-import { t } from '../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
 import { DebuggerPane, useDebuggerTab } from '../debugger/DebuggerPane.tsx'

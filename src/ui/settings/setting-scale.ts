@@ -1,5 +1,5 @@
 import { minIndex } from 'd3'
-import type { SettingDefinition } from '../../core/scenario/settings/definition.ts'
+import type { SettingDefinition } from '#core/scenario/settings/definition.ts'
 
 /** The definition of a setting whose value is a duration, a probability or a count. */
 export type NumericSettingDefinition = Exclude<SettingDefinition, { kind: 'choice' | 'switch' }>

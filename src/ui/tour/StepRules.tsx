@@ -1,5 +1,5 @@
-import { groupRulesIntoSections, RULE_IDS, RULE_TEXT } from '../../content/algorithm/rule-text.ts'
-import { t } from '../../core/i18n/translate.ts'
+import { groupRulesIntoSections, RULE_IDS, RULE_TEXT } from '#content/algorithm/rule-text.ts'
+import { t } from '#core/i18n/translate.ts'
 import { RuleList } from '../cluster/algorithm/RuleList.tsx'
 import { useDebuggerTab } from '../debugger/DebuggerPane.tsx'
 import { useThrottledRunState } from '../hooks/run-context.ts'

@@ -1,11 +1,7 @@
 import { ChevronLeft } from 'lucide-react'
-import { t, tInContext } from '../../core/i18n/translate.ts'
-import {
-  hasUnrevealedAnswer,
-  isAwaitingAnswer,
-  revealAnswerOrAdvanceTour,
-} from '../../services/tour/questions.ts'
-import { finishTour, goToAdjacentTourStep, jumpToTourStep, type Tour } from '../../services/tour/tour.ts'
+import { t, tInContext } from '#core/i18n/translate.ts'
+import { hasUnrevealedAnswer, isAwaitingAnswer, revealAnswerOrAdvanceTour } from '#services/tour/questions.ts'
+import { finishTour, goToAdjacentTourStep, jumpToTourStep, type Tour } from '#services/tour/tour.ts'
 import { Button } from '../components/Button.tsx'
 import { useRun } from '../hooks/run-context.ts'
 import { useIsAtTourStep, useTour, useTourStepIndex } from '../hooks/use-tour.ts'

@@ -1,15 +1,15 @@
 import { ChevronLeft, Image, Printer } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
-import { type LessonAnswers, listGradedQuestions } from '../../content/lessons/grading.ts'
-import { t } from '../../core/i18n/translate.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
-import { Run } from '../../engine/client/run/run.ts'
-import { getScenarioForExport } from '../../engine/client/run/view-state.ts'
-import { pausePlayback } from '../../services/actions/playback.ts'
-import type { ViewCommandHandler } from '../../services/commands/command.ts'
-import { currentUrlFragment, navigate } from '../../services/routing/navigation.ts'
-import { experimentUrlFragment, handoutUrlFragment } from '../../services/routing/routes.ts'
-import { isAwaitingAnswer, revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
+import { type LessonAnswers, listGradedQuestions } from '#content/lessons/grading.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { getScenarioForExport } from '#engine/client/run/view-state.ts'
+import { pausePlayback } from '#services/actions/playback.ts'
+import type { ViewCommandHandler } from '#services/commands/command.ts'
+import { currentUrlFragment, navigate } from '#services/routing/navigation.ts'
+import { experimentUrlFragment, handoutUrlFragment } from '#services/routing/routes.ts'
+import { isAwaitingAnswer, revealAnswerOrAdvanceTour } from '#services/tour/questions.ts'
 import {
   endTourDetour,
   finishTour,
@@ -20,7 +20,7 @@ import {
   returnToTourStep,
   startTour,
   type TourPartWithScenarios,
-} from '../../services/tour/tour.ts'
+} from '#services/tour/tour.ts'
 import {
   activeComparison,
   endComparison,
@@ -28,7 +28,7 @@ import {
   showToast,
   stopPresenting,
   useUiState,
-} from '../../services/ui-state/ui-store.ts'
+} from '#services/ui-state/ui-store.ts'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
 import { Timeline } from '../cluster/timeline/Timeline.tsx'

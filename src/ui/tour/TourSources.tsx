@@ -1,5 +1,5 @@
-import type { LessonSource } from '../../content/lessons/lesson.ts'
-import { activeCatalog, t, tInContext } from '../../core/i18n/translate.ts'
+import type { LessonSource } from '#content/lessons/lesson.ts'
+import { activeCatalog, t, tInContext } from '#core/i18n/translate.ts'
 import { tRich } from '../components/rich-message.ts'
 import './tour-sources.css'
 

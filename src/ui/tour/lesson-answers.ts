@@ -1,8 +1,8 @@
 import { createContext, useEffect, useLayoutEffect, useMemo } from 'react'
-import { type LessonAnswers, listGradedQuestions } from '../../content/lessons/grading.ts'
-import { restoreTourAnswer } from '../../services/tour/questions.ts'
-import { getCurrentTourPart, getTourStore } from '../../services/tour/tour.ts'
-import { isPresenting, useUiState } from '../../services/ui-state/ui-store.ts'
+import { type LessonAnswers, listGradedQuestions } from '#content/lessons/grading.ts'
+import { restoreTourAnswer } from '#services/tour/questions.ts'
+import { getCurrentTourPart, getTourStore } from '#services/tour/tour.ts'
+import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { useRun } from '../hooks/run-context.ts'
 import { useTour } from '../hooks/use-tour.ts'
 

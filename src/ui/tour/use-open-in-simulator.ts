@@ -1,12 +1,8 @@
 import { createStore } from 'zustand/vanilla'
-import type { Scenario } from '../../core/scenario/scenario.ts'
-import { setPlaying } from '../../services/actions/playback.ts'
-import { openScenario } from '../../services/persistence/open-scenario.ts'
-import {
-  clearHistoryEntryScenarioId,
-  currentUrlFragment,
-  navigate,
-} from '../../services/routing/navigation.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { setPlaying } from '#services/actions/playback.ts'
+import { openScenario } from '#services/persistence/open-scenario.ts'
+import { clearHistoryEntryScenarioId, currentUrlFragment, navigate } from '#services/routing/navigation.ts'
 import { useRun } from '../hooks/run-context.ts'
 
 /** Holds the URL fragment of the page, such as a lesson, from which the user opened the simulator, if any. */

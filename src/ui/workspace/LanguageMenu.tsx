@@ -1,8 +1,8 @@
 import { Menu } from '@base-ui/react/menu'
 import { Languages } from 'lucide-react'
-import { DEFAULT_LANGUAGE, LANGUAGES } from '../../content/locales/languages.ts'
-import { activeCatalog, t } from '../../core/i18n/translate.ts'
-import { requestLanguageSwitch } from '../../services/ui-state/language-switch.ts'
+import { DEFAULT_LANGUAGE, LANGUAGES } from '#content/locales/languages.ts'
+import { activeCatalog, t } from '#core/i18n/translate.ts'
+import { requestLanguageSwitch } from '#services/ui-state/language-switch.ts'
 import { Button } from '../components/Button.tsx'
 import { DropdownMenu } from '../components/DropdownMenu.tsx'
 

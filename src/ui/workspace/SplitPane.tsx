@@ -2,8 +2,8 @@ import { ChevronLeft } from 'lucide-react'
 import { type ReactNode, useLayoutEffect, useState } from 'react'
 import { Group, Panel, Separator, usePanelRef } from 'react-resizable-panels'
 import { useStore } from 'zustand'
-import { t } from '../../core/i18n/translate.ts'
-import { type PaneId, paneStore, resetPanes, updatePane } from '../../services/ui-state/panes.ts'
+import { t } from '#core/i18n/translate.ts'
+import { type PaneId, paneStore, resetPanes, updatePane } from '#services/ui-state/panes.ts'
 
 /** The fixed properties of a resizable pane. */
 export interface PaneDefinition {

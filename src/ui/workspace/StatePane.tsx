@@ -1,6 +1,6 @@
 import { type ComponentType, useRef } from 'react'
-import { t } from '../../core/i18n/translate.ts'
-import { type StateTabId, selectStateTab, useUiState } from '../../services/ui-state/ui-store.ts'
+import { t } from '#core/i18n/translate.ts'
+import { type StateTabId, selectStateTab, useUiState } from '#services/ui-state/ui-store.ts'
 import { ClientsPanel } from '../cluster/clients/ClientsPanel.tsx'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
 import { StateMachinesTable } from '../cluster/variables/StateMachinesTable.tsx'

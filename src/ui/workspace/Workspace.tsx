@@ -1,5 +1,5 @@
 import { type PropsWithChildren, useContext, useEffect } from 'react'
-import { t } from '../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import {
   activeComparison,
   closeDialog,
@@ -7,7 +7,7 @@ import {
   isPresenting,
   stopPresenting,
   useUiState,
-} from '../../services/ui-state/ui-store.ts'
+} from '#services/ui-state/ui-store.ts'
 import { FileDropZone } from '../components/FileDropZone.tsx'
 import { ToastErrorBoundary } from '../errors/boundaries.tsx'
 import {

@@ -1,4 +1,4 @@
-import { activeComparison, endComparison, notifyComparisonOpen } from '../../services/ui-state/ui-store.ts'
+import { activeComparison, endComparison, notifyComparisonOpen } from '#services/ui-state/ui-store.ts'
 import { getActiveViewRun } from '../extensions/command-table.ts'
 
 /**

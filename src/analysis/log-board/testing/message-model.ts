@@ -1,4 +1,4 @@
-import { serverId, type Term } from '../../../core/base/ids.ts'
+import { serverId, type Term } from '#core/base/ids.ts'
 import { computeCommitStatuses } from '../analyze.ts'
 import type { LogBoardState } from '../board.ts'
 import { findLeaderHistoryProducingLogs } from '../history.ts'

@@ -1,4 +1,4 @@
-import { t } from '../../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import type { LineParseResult, TraceEventKind, TraceLineReader } from '../parsed-line.ts'
 import { convertEtcdMessage } from './etcd-messages.ts'
 import { JsonFieldReader } from './fields.ts'

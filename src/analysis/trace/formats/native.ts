@@ -1,4 +1,4 @@
-import { t } from '../../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import { MAX_TRACE_SERVERS } from '../event.ts'
 import type {
   LineParseResult,

@@ -1,5 +1,5 @@
-import { countLeadingMatches } from '../../../core/base/count-while.ts'
-import type { Log } from '../../../core/raft/model/log.ts'
+import { countLeadingMatches } from '#core/base/count-while.ts'
+import type { Log } from '#core/raft/model/log.ts'
 import type { TraceEvent, TraceRun } from '../event.ts'
 import { computeCausalOrder } from '../order/causal-order.ts'
 import { pairSendsWithReceives, type SendReceivePairing } from '../order/message-pairing.ts'

@@ -1,6 +1,6 @@
 // Queries on logs and messages in which some entries are compacted or have an unknown term, written as 0.
 
-import type { Log, LogEntry } from '../../../core/raft/model/log.ts'
+import type { Log, LogEntry } from '#core/raft/model/log.ts'
 import type { RecordedEntryId, TraceMessage } from '../parsed-line.ts'
 
 /** Returns the entry at `index`, or `undefined` if it is compacted or absent. */

@@ -1,6 +1,6 @@
 // Counts majorities from the servers' own states and from the replies that arrived.
 
-import { countLeadingMatches } from '../../../core/base/count-while.ts'
+import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { RunHistory } from './history.ts'
 import type { TraceStep } from './step.ts'
 

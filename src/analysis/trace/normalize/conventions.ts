@@ -1,4 +1,4 @@
-import { t } from '../../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import { isNonArrayObject } from '../formats/fields.ts'
 
 /** The values that each convention of a trace can have. */

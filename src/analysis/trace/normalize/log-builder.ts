@@ -1,4 +1,4 @@
-import { logIndex, term as toTerm } from '../../../core/base/ids.ts'
+import { logIndex, term as toTerm } from '#core/base/ids.ts'
 import {
   appendToLog,
   compactLogTo,
@@ -6,7 +6,7 @@ import {
   emptyLogAfterSnapshot,
   type Log,
   type LogEntry,
-} from '../../../core/raft/model/log.ts'
+} from '#core/raft/model/log.ts'
 import type { RecordedEntryId, RecordedLogEntry } from '../parsed-line.ts'
 
 /** Builds simulator logs from trace lines. Logs share their entries, so a long trace uses little memory. */

@@ -1,7 +1,7 @@
 // Infers what a program's names for message types, message fields and roles mean.
 
 import { group } from 'd3'
-import type { Role } from '../../../core/raft/model/server.ts'
+import type { Role } from '#core/raft/model/server.ts'
 import { normalizeName } from '../formats/fields.ts'
 import type { NumberedTraceLine, RawFieldValue, RawTraceMessage, TraceMessage } from '../parsed-line.ts'
 import type { TraceConventions, TraceMapping } from './conventions.ts'

@@ -1,6 +1,6 @@
-import { logIndex, term as toTerm } from '../../../core/base/ids.ts'
-import type { Log } from '../../../core/raft/model/log.ts'
-import type { Role } from '../../../core/raft/model/server.ts'
+import { logIndex, term as toTerm } from '#core/base/ids.ts'
+import type { Log } from '#core/raft/model/log.ts'
+import type { Role } from '#core/raft/model/server.ts'
 import {
   MAX_TRACE_SERVERS,
   NO_VOTE,

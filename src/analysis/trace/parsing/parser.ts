@@ -1,4 +1,4 @@
-import { t } from '../../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import { MAX_TRACE_SERVERS } from '../event.ts'
 import { isNonArrayObject } from '../formats/fields.ts'
 import { TRACE_FORMATS } from '../formats/formats.ts'

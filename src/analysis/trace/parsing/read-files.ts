@@ -1,5 +1,5 @@
 import { DecodeUTF8, Gunzip } from 'fflate'
-import { t } from '../../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import type { TraceMapping } from '../normalize/conventions.ts'
 import { type ParsedTrace, TraceParser } from './parser.ts'
 

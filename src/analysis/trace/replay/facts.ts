@@ -1,17 +1,17 @@
-import { AssertionFailedError } from '../../../core/base/assert.ts'
-import { logIndex, type Micros, type ServerId, term as toTerm } from '../../../core/base/ids.ts'
-import { InvariantViolationError, type RaftContext } from '../../../core/raft/model/effects.ts'
-import type { RaftFact } from '../../../core/raft/model/facts.ts'
-import { type Log, termAt } from '../../../core/raft/model/log.ts'
+import { AssertionFailedError } from '#core/base/assert.ts'
+import { logIndex, type Micros, type ServerId, term as toTerm } from '#core/base/ids.ts'
+import { InvariantViolationError, type RaftContext } from '#core/raft/model/effects.ts'
+import type { RaftFact } from '#core/raft/model/facts.ts'
+import { type Log, termAt } from '#core/raft/model/log.ts'
 import {
   copyServer,
   emptyPersistentState,
   initialConfiguration,
   startServer,
-} from '../../../core/raft/model/server.ts'
-import { BASIC_RAFT_SETTINGS } from '../../../core/raft/model/settings.ts'
-import { stepServer } from '../../../core/raft/step.ts'
-import type { Fact } from '../../../core/simulation/facts.ts'
+} from '#core/raft/model/server.ts'
+import { BASIC_RAFT_SETTINGS } from '#core/raft/model/settings.ts'
+import { stepServer } from '#core/raft/step.ts'
+import type { Fact } from '#core/simulation/facts.ts'
 import type { TraceEvent } from '../event.ts'
 import { toPeerMessage } from './peer-message.ts'
 import { nodeIndexToServerId, type TraceReplay } from './replay.ts'

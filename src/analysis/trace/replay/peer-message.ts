@@ -1,6 +1,6 @@
-import { logIndex, type ServerId, type Term, term } from '../../../core/base/ids.ts'
-import { NO_CONFIGURATION } from '../../../core/raft/model/configuration.ts'
-import type { PeerMessage } from '../../../core/raft/model/messages.ts'
+import { logIndex, type ServerId, type Term, term } from '#core/base/ids.ts'
+import { NO_CONFIGURATION } from '#core/raft/model/configuration.ts'
+import type { PeerMessage } from '#core/raft/model/messages.ts'
 import type { TraceLogBuilder } from '../normalize/log-builder.ts'
 import type { TraceMessage } from '../parsed-line.ts'
 

@@ -1,4 +1,4 @@
-import { countLeadingMatches } from '../../../core/base/count-while.ts'
+import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { TraceEvent } from '../event.ts'
 import type { TraceMessage } from '../parsed-line.ts'
 import type { TraceTimeline } from './timeline.ts'

@@ -1,4 +1,4 @@
-import type { World } from '../../../core/simulation/world.ts'
+import type { World } from '#core/simulation/world.ts'
 import { checkTrace } from '../checks/checker.ts'
 import type { TraceFinding } from '../checks/finding.ts'
 import type { TraceMapping } from '../normalize/conventions.ts'

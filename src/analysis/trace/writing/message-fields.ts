@@ -1,6 +1,6 @@
-import { formatEntryPayload } from '../../../core/raft/model/format-command.ts'
-import type { LogEntry } from '../../../core/raft/model/log.ts'
-import type { Message } from '../../../core/raft/model/messages.ts'
+import { formatEntryPayload } from '#core/raft/model/format-command.ts'
+import type { LogEntry } from '#core/raft/model/log.ts'
+import type { Message } from '#core/raft/model/messages.ts'
 
 /**
  * Returns a message's fields for a trace line, under the paper's names in PascalCase. Client messages give

@@ -1,7 +1,7 @@
 // Ways to read an observed step, and the checks that several rules share.
 
-import type { ServerId } from '../../../core/base/ids.ts'
-import type { ServerMessage } from '../../../core/raft/model/messages.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import type { ServerMessage } from '#core/raft/model/messages.ts'
 import type {
   CommittedTerm,
   ElectionTimeout,
@@ -9,10 +9,10 @@ import type {
   QuorumCount,
   RuleOutcome,
   TermComparison,
-} from '../../../core/raft/model/rules.ts'
-import type { Server } from '../../../core/raft/model/server.ts'
-import type { RaftSettings } from '../../../core/raft/model/settings.ts'
-import type { ServerStep } from '../../../core/simulation/notable-events.ts'
+} from '#core/raft/model/rules.ts'
+import type { Server } from '#core/raft/model/server.ts'
+import type { RaftSettings } from '#core/raft/model/settings.ts'
+import type { ServerStep } from '#core/simulation/notable-events.ts'
 
 /** A step of a server, with copies of its state on both sides. `now` is on the server's clock. */
 export interface ObservedStep extends ServerStep {

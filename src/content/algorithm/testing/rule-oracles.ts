@@ -1,8 +1,8 @@
 // What each reported rule claims about the server, checked against its state before and after the step. Nothing
 // here calls the code that makes the decisions.
 
-import type { ServerId } from '../../../core/base/ids.ts'
-import type { RuleId, RuleValues } from '../../../core/raft/model/rules.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import type { RuleId, RuleValues } from '#core/raft/model/rules.ts'
 import {
   checkQuorum,
   committedTerm,

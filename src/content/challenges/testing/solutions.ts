@@ -9,8 +9,8 @@ import {
   partitionNetwork,
   restartServer,
   scriptItemAtMs,
-} from '../../../core/scenario/script-builders.ts'
-import type { ScriptItem } from '../../../core/simulation/script.ts'
+} from '#core/scenario/script-builders.ts'
+import type { ScriptItem } from '#core/simulation/script.ts'
 
 /** A solution for each challenge, by ID. Without interventions, S3 leads from 183 ms. */
 export const CHALLENGE_SOLUTIONS: Readonly<Record<string, readonly ScriptItem[]>> = {

@@ -1,4 +1,4 @@
-import { generatePracticeQuestion } from '../../../analysis/practice/practice.ts'
+import { generatePracticeQuestion } from '#analysis/practice/practice.ts'
 import { CHALLENGE_SOLUTIONS } from '../../challenges/testing/solutions.ts'
 import { listGradedQuestions } from '../../lessons/grading.ts'
 import type { Assignment } from '../assignment.ts'

@@ -1,12 +1,12 @@
-import { msg, t } from '../../../core/i18n/translate.ts'
-import { DEFAULT_SCENARIO } from '../../../core/scenario/scenario.ts'
+import { msg, t } from '#core/i18n/translate.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import {
   buildPutCommand,
   clientRequest,
   crashServer,
   scriptItemAtMs,
-} from '../../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightServers } from '../../../core/scenario/tour-step.ts'
+} from '#core/scenario/script-builders.ts'
+import { highlightEntry, highlightServers } from '#core/scenario/tour-step.ts'
 import { listSearchTerms } from '../../narration/terms.ts'
 import {
   createLessonScene,

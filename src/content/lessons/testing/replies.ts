@@ -1,5 +1,5 @@
-import { MANUAL_CLIENT_ID } from '../../../core/simulation/clients.ts'
-import type { World } from '../../../core/simulation/world.ts'
+import { MANUAL_CLIENT_ID } from '#core/simulation/clients.ts'
+import type { World } from '#core/simulation/world.ts'
 
 /** Lists what has become of each of C1's commands, in the notation of `LessonStepAssertions.replies`. */
 export function listReplies(world: World): readonly (string | null)[] {

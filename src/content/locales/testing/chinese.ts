@@ -8,7 +8,7 @@ import { messages } from '../zh-CN.po'
 export async function importInChinese<Modules>(load: () => Promise<Modules>): Promise<Modules> {
   vi.resetModules()
   try {
-    const { activateCatalog } = await import('../../../core/i18n/translate.ts')
+    const { activateCatalog } = await import('#core/i18n/translate.ts')
     activateCatalog({ locale: 'zh-CN', messages })
     return await load()
   } finally {

@@ -1,8 +1,8 @@
-import { unreachable } from '../../../core/base/assert.ts'
-import { formatNodeName } from '../../../core/base/ids.ts'
-import { msg, t } from '../../../core/i18n/translate.ts'
-import type { InvariantViolationFact, RuleBrokenFact } from '../../../core/raft/model/facts.ts'
-import type { BreakableRule } from '../../../core/raft/model/settings.ts'
+import { unreachable } from '#core/base/assert.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { msg, t } from '#core/i18n/translate.ts'
+import type { InvariantViolationFact, RuleBrokenFact } from '#core/raft/model/facts.ts'
+import type { BreakableRule } from '#core/raft/model/settings.ts'
 import { tSentence } from '../sentence.ts'
 import type { FactDescription, FactFormatters, FactOfKind } from './fact-description.ts'
 

@@ -1,7 +1,7 @@
-import { unreachable } from '../../../core/base/assert.ts'
-import { formatNodeName, logIndex } from '../../../core/base/ids.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import type { CommitFact } from '../../../core/raft/model/replication-facts.ts'
+import { unreachable } from '#core/base/assert.ts'
+import { formatNodeName, logIndex } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { CommitFact } from '#core/raft/model/replication-facts.ts'
 import { formatEntryRange, formatNodeList, tSentence } from '../sentence.ts'
 import type { FactDescription, FactFormatters, FactOfKind } from './fact-description.ts'
 

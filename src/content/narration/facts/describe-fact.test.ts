@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { BREAKABLE_RULES } from '../../../core/raft/model/settings.ts'
-import type { Fact } from '../../../core/simulation/facts.ts'
+import { BREAKABLE_RULES } from '#core/raft/model/settings.ts'
+import type { Fact } from '#core/simulation/facts.ts'
 import { importInChinese } from '../../locales/testing/chinese.ts'
 import {
   type EventSentence,

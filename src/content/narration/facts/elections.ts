@@ -1,14 +1,14 @@
-import { unreachable } from '../../../core/base/assert.ts'
-import { formatNodeName, type Micros } from '../../../core/base/ids.ts'
-import { t } from '../../../core/i18n/translate.ts'
+import { unreachable } from '#core/base/assert.ts'
+import { formatNodeName, type Micros } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
 import type {
   ElectionFact,
   LeaderEligibilityFact,
   PreVoteFact,
   VoteRefusalReason,
   VoteTally,
-} from '../../../core/raft/model/election-facts.ts'
-import type { BreakableRule } from '../../../core/raft/model/settings.ts'
+} from '#core/raft/model/election-facts.ts'
+import type { BreakableRule } from '#core/raft/model/settings.ts'
 import { describeMessageKind } from '../messages.ts'
 import { describeDuration, formatNodeList, tSentence } from '../sentence.ts'
 import {

@@ -1,5 +1,5 @@
-import { t } from '../../../core/i18n/translate.ts'
-import type { Fact, FactAnnotations, FactKind } from '../../../core/simulation/facts.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Fact, FactAnnotations, FactKind } from '#core/simulation/facts.ts'
 import type { SentencePart } from '../sentence.ts'
 
 /** The text for something that happened in a run, before `describeFact` adds its citation and importance. */

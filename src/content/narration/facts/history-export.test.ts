@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { type Micros, millis, serverId } from '../../../core/base/ids.ts'
-import type { FactRecord, MessageRecord } from '../../../core/simulation/records.ts'
+import { type Micros, millis, serverId } from '#core/base/ids.ts'
+import type { FactRecord, MessageRecord } from '#core/simulation/records.ts'
 import { formatHistoryAsJson, formatHistoryAsMermaid, formatHistoryAsText } from './history-export.ts'
 
 const [one, two] = [serverId(1), serverId(2)]

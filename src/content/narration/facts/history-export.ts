@@ -1,6 +1,6 @@
-import { formatNodeName } from '../../../core/base/ids.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import type { FactRecord, MessageRecord } from '../../../core/simulation/records.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { FactRecord, MessageRecord } from '#core/simulation/records.ts'
 import { formatMessageTitle } from '../messages.ts'
 import {
   describeDuration,

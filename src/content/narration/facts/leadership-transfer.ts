@@ -1,7 +1,7 @@
-import { unreachable } from '../../../core/base/assert.ts'
-import { formatNodeName } from '../../../core/base/ids.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import type { LeadershipTransferFact } from '../../../core/raft/model/membership-facts.ts'
+import { unreachable } from '#core/base/assert.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { LeadershipTransferFact } from '#core/raft/model/membership-facts.ts'
 import { tSentence } from '../sentence.ts'
 import type { FactFormatters, FactOfKind } from './fact-description.ts'
 

@@ -1,7 +1,7 @@
-import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import { type Configuration, isLearner, listLearners } from '../../../core/raft/model/configuration.ts'
-import type { MembershipFact } from '../../../core/raft/model/membership-facts.ts'
+import { formatNodeName, type ServerId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { type Configuration, isLearner, listLearners } from '#core/raft/model/configuration.ts'
+import type { MembershipFact } from '#core/raft/model/membership-facts.ts'
 import { describeDuration, formatNodeList, type SentencePart, tSentence } from '../sentence.ts'
 import {
   type FactDescription,

@@ -1,10 +1,7 @@
-import { unreachable } from '../../../core/base/assert.ts'
-import { formatNodeName } from '../../../core/base/ids.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import type {
-  ReplicationFact,
-  ReplicationOptimizationFact,
-} from '../../../core/raft/model/replication-facts.ts'
+import { unreachable } from '#core/base/assert.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { ReplicationFact, ReplicationOptimizationFact } from '#core/raft/model/replication-facts.ts'
 import { formatEntryRange, formatNodeList, type SentencePart, tSentence } from '../sentence.ts'
 import {
   describeReplyWaitingForDisk,

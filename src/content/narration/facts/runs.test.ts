@@ -4,7 +4,7 @@ import {
   ELECT_S1_SCRIPT,
   RecordingTestSimulation,
   scriptItemAt,
-} from '../../../core/simulation/testing/observed-run.ts'
+} from '#core/simulation/testing/observed-run.ts'
 import { formatEventSentenceAsText } from '../sentence.ts'
 import { describeFact } from './describe-fact.ts'
 

@@ -1,7 +1,7 @@
-import { unreachable } from '../../../core/base/assert.ts'
-import { formatNodeName, logIndex } from '../../../core/base/ids.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import type { SnapshotFact } from '../../../core/raft/model/replication-facts.ts'
+import { unreachable } from '#core/base/assert.ts'
+import { formatNodeName, logIndex } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { SnapshotFact } from '#core/raft/model/replication-facts.ts'
 import { formatEntryRange, tSentence } from '../sentence.ts'
 import {
   describeReplyWaitingForDisk,

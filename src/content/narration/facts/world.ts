@@ -1,8 +1,8 @@
-import { unreachable } from '../../../core/base/assert.ts'
-import { formatNodeName, isServer } from '../../../core/base/ids.ts'
-import { formatList } from '../../../core/i18n/join.ts'
-import { msg, t } from '../../../core/i18n/translate.ts'
-import { translateStoredName } from '../../../core/scenario/stored-text.ts'
+import { unreachable } from '#core/base/assert.ts'
+import { formatNodeName, isServer } from '#core/base/ids.ts'
+import { formatList } from '#core/i18n/join.ts'
+import { msg, t } from '#core/i18n/translate.ts'
+import { translateStoredName } from '#core/scenario/stored-text.ts'
 import type {
   ClientSideFact,
   EnvironmentChangeFact,
@@ -10,7 +10,7 @@ import type {
   MessageFact,
   SimulatorFact,
   SiteFact,
-} from '../../../core/simulation/facts.ts'
+} from '#core/simulation/facts.ts'
 import { describeLostWrite } from '../forced-configuration.ts'
 import { describeMessageKind } from '../messages.ts'
 import {

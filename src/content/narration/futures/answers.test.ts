@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { ClusterProgressAnalysis, EntryCommitAnalysis } from '../../../analysis/ask/ask.ts'
-import type { CommitRecoveryStep } from '../../../analysis/ask/commit-recovery.ts'
-import type { EntryLossAnalysis } from '../../../analysis/ask/loss.ts'
-import { logIndex, type Micros, serverId, term } from '../../../core/base/ids.ts'
+import type { ClusterProgressAnalysis, EntryCommitAnalysis } from '#analysis/ask/ask.ts'
+import type { CommitRecoveryStep } from '#analysis/ask/commit-recovery.ts'
+import type { EntryLossAnalysis } from '#analysis/ask/loss.ts'
+import { logIndex, type Micros, serverId, term } from '#core/base/ids.ts'
 import {
   type ClusterQuestionAnswerText,
   explainHowEntryCanCommit,

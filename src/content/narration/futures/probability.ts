@@ -1,5 +1,5 @@
-import type { MonteCarloOutcomeKind } from '../../../analysis/likelihood/outcome.ts'
-import { type MessageValues, t } from '../../../core/i18n/translate.ts'
+import type { MonteCarloOutcomeKind } from '#analysis/likelihood/outcome.ts'
+import { type MessageValues, t } from '#core/i18n/translate.ts'
 import { type SentencePart, tSentence } from '../sentence.ts'
 
 interface OutcomeText {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { clientId, logIndex, type Micros, serverId, term } from '../../../core/base/ids.ts'
-import type { ObservedClientOperation } from '../../../core/check/linearizability/client-operation.ts'
-import { FIGURE_3_PROPERTIES, type SafetyViolation } from '../../../core/check/properties.ts'
-import type { KeyValueCommand } from '../../../core/raft/model/commands.ts'
+import { clientId, logIndex, type Micros, serverId, term } from '#core/base/ids.ts'
+import type { ObservedClientOperation } from '#core/check/linearizability/client-operation.ts'
+import { FIGURE_3_PROPERTIES, type SafetyViolation } from '#core/check/properties.ts'
+import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { describeClientOperation, describeSafetyViolation, SAFETY_PROPERTY_TEXT } from './safety.ts'
 import { getSafetyPropertyStatus } from './status.ts'
 

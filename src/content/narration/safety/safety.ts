@@ -1,15 +1,12 @@
-import { unreachable } from '../../../core/base/assert.ts'
-import { formatNodeName, type NodeId, type ServerId } from '../../../core/base/ids.ts'
-import type {
-  ObservedClientOperation,
-  StoredKeyValue,
-} from '../../../core/check/linearizability/client-operation.ts'
-import type { LinearizabilityEvidence } from '../../../core/check/linearizability/evidence.ts'
-import type { SafetyPropertyId, SafetyViolation } from '../../../core/check/properties.ts'
-import { formatList, joinSentences } from '../../../core/i18n/join.ts'
-import { t, tInContext } from '../../../core/i18n/translate.ts'
-import type { PaperSection } from '../../../core/raft/model/facts.ts'
-import { formatCommandAsInLog, formatCommandResult } from '../../../core/raft/model/format-command.ts'
+import { unreachable } from '#core/base/assert.ts'
+import { formatNodeName, type NodeId, type ServerId } from '#core/base/ids.ts'
+import type { ObservedClientOperation, StoredKeyValue } from '#core/check/linearizability/client-operation.ts'
+import type { LinearizabilityEvidence } from '#core/check/linearizability/evidence.ts'
+import type { SafetyPropertyId, SafetyViolation } from '#core/check/properties.ts'
+import { formatList, joinSentences } from '#core/i18n/join.ts'
+import { t, tInContext } from '#core/i18n/translate.ts'
+import type { PaperSection } from '#core/raft/model/facts.ts'
+import { formatCommandAsInLog, formatCommandResult } from '#core/raft/model/format-command.ts'
 import { formatNodeList } from '../sentence.ts'
 
 /** A safety property's display name, definition and section in the Raft paper. */

@@ -1,13 +1,13 @@
-import type { Micros, ServerId } from '../../../core/base/ids.ts'
+import type { Micros, ServerId } from '#core/base/ids.ts'
 import {
   type NonFatalCheckerFinding,
   type SafetyPropertyId,
   type SafetyViolation,
   violatesRaftGuarantee,
-} from '../../../core/check/properties.ts'
-import { formatList } from '../../../core/i18n/join.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import type { Fact } from '../../../core/simulation/facts.ts'
+} from '#core/check/properties.ts'
+import { formatList } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Fact } from '#core/simulation/facts.ts'
 import { formatNodeList } from '../sentence.ts'
 
 /** Whether a safety property holds at some point in a run. `note` is a caveat to show with the status. */

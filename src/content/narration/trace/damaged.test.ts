@@ -1,15 +1,15 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { InMemoryTraceWriter } from '../../../analysis/trace/testing/helpers.ts'
-import { toCourseLabFormat } from '../../../analysis/trace/testing/transforms.ts'
-import type { TraceOutputLine } from '../../../analysis/trace/writing/trace-writer.ts'
+import { InMemoryTraceWriter } from '#analysis/trace/testing/helpers.ts'
+import { toCourseLabFormat } from '#analysis/trace/testing/transforms.ts'
+import type { TraceOutputLine } from '#analysis/trace/writing/trace-writer.ts'
 import {
   clientPutIntervention,
   createTestSimulationConfig,
   ELECT_S1_SCRIPT,
   scriptItemAt,
-} from '../../../core/simulation/testing/observed-run.ts'
-import { World } from '../../../core/simulation/world.ts'
+} from '#core/simulation/testing/observed-run.ts'
+import { World } from '#core/simulation/world.ts'
 import { listTraceFindings } from './testing/trace-builders.ts'
 
 function someTrace(): readonly TraceOutputLine[] {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { TRACE_RULES } from '../../../analysis/trace/checks/rules/rules.ts'
+import { TRACE_RULES } from '#analysis/trace/checks/rules/rules.ts'
 import { PROGRESS_EXAMPLES } from './testing/progress-examples.ts'
 import { LOG_RULE_EXAMPLES, SERVER_RULE_EXAMPLES } from './testing/rule-examples.ts'
 import { listTraceFindings, listTraceProblems, reportOnTrace } from './testing/trace-builders.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { computeCausalOrder } from '../../../analysis/trace/order/causal-order.ts'
-import { pairSendsWithReceives } from '../../../analysis/trace/order/message-pairing.ts'
-import { type ParsedTrace, TraceParser } from '../../../analysis/trace/parsing/parser.ts'
+import { computeCausalOrder } from '#analysis/trace/order/causal-order.ts'
+import { pairSendsWithReceives } from '#analysis/trace/order/message-pairing.ts'
+import { type ParsedTrace, TraceParser } from '#analysis/trace/parsing/parser.ts'
 import { reportOnTrace } from './testing/trace-builders.ts'
 
 function read(text: string, size = text.length): ParsedTrace {

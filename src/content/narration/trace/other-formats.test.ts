@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { TraceParser } from '../../../analysis/trace/parsing/parser.ts'
+import { TraceParser } from '#analysis/trace/parsing/parser.ts'
 import { listTraceFindings } from './testing/trace-builders.ts'
 
 const change = (lines: readonly string[], line: number, from: string, to: string) =>

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import { TraceParser } from '../../../analysis/trace/parsing/parser.ts'
-import { deriveReplayFacts } from '../../../analysis/trace/replay/facts.ts'
-import { TraceReplay } from '../../../analysis/trace/replay/replay.ts'
-import { TraceWriter } from '../../../analysis/trace/writing/trace-writer.ts'
-import { millis } from '../../../core/base/ids.ts'
-import { advanceWorldTo } from '../../../core/simulation/position.ts'
+import { TraceParser } from '#analysis/trace/parsing/parser.ts'
+import { deriveReplayFacts } from '#analysis/trace/replay/facts.ts'
+import { TraceReplay } from '#analysis/trace/replay/replay.ts'
+import { TraceWriter } from '#analysis/trace/writing/trace-writer.ts'
+import { millis } from '#core/base/ids.ts'
+import { advanceWorldTo } from '#core/simulation/position.ts'
 import {
   clientPutIntervention,
   createTestSimulationConfig,
   ELECT_S1_SCRIPT,
   scriptItemAt,
-} from '../../../core/simulation/testing/observed-run.ts'
-import { World } from '../../../core/simulation/world.ts'
+} from '#core/simulation/testing/observed-run.ts'
+import { World } from '#core/simulation/world.ts'
 import { describeFact } from '../facts/describe-fact.ts'
 import { formatEventSentenceAsText } from '../sentence.ts'
 

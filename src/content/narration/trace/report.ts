@@ -1,17 +1,17 @@
-import { checkTrace } from '../../../analysis/trace/checks/checker.ts'
+import { checkTrace } from '#analysis/trace/checks/checker.ts'
 import type {
   TraceFinding,
   TraceRuleId,
   TraceVerdict,
   UncheckedRules,
-} from '../../../analysis/trace/checks/finding.ts'
-import type { MissingEvidence } from '../../../analysis/trace/checks/rules/rule.ts'
-import { TRACE_RULES } from '../../../analysis/trace/checks/rules/rules.ts'
-import type { TraceConventions } from '../../../analysis/trace/normalize/conventions.ts'
-import type { ParsedTrace, UnreadableLine } from '../../../analysis/trace/parsing/parser.ts'
-import { formatList, joinSentences } from '../../../core/i18n/join.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import type { RuleId } from '../../../core/raft/model/rules.ts'
+} from '#analysis/trace/checks/finding.ts'
+import type { MissingEvidence } from '#analysis/trace/checks/rules/rule.ts'
+import { TRACE_RULES } from '#analysis/trace/checks/rules/rules.ts'
+import type { TraceConventions } from '#analysis/trace/normalize/conventions.ts'
+import type { ParsedTrace, UnreadableLine } from '#analysis/trace/parsing/parser.ts'
+import { formatList, joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { RuleId } from '#core/raft/model/rules.ts'
 import { findRuleForTraceFinding } from './algorithm-rules.ts'
 import { TRACE_RULE_TEXT } from './findings/findings.ts'
 import { createTraceFormatter } from './findings/formatter.ts'

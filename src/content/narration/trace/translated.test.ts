@@ -18,7 +18,7 @@ afterEach(() => void vi.resetModules())
 
 test('in Chinese, a report’s prose is translated and everything else is the same', async () => {
   vi.resetModules()
-  const { activateCatalog } = await import('../../../core/i18n/translate.ts')
+  const { activateCatalog } = await import('#core/i18n/translate.ts')
   activateCatalog({ locale: 'zh-CN', messages })
   const chinese = await import('./testing/trace-builders.ts')
   const withoutProse = (report: object) =>

@@ -1,10 +1,10 @@
 // The policy of the Auto playback speed. A "rate" is in simulated µs per real millisecond.
 
-import { canServerReachQuorum, currentLeader } from '../../../analysis/queries/cluster.ts'
-import type { Message } from '../../../core/raft/model/messages.ts'
-import { PLAYBACK_SLOWDOWNS } from '../../../core/scenario/scenario.ts'
-import { type InFlightMessage, MESSAGE_PROGRESS_AT_ARRIVAL } from '../../../core/simulation/network.ts'
-import type { Settings } from '../../../core/simulation/settings.ts'
+import { canServerReachQuorum, currentLeader } from '#analysis/queries/cluster.ts'
+import type { Message } from '#core/raft/model/messages.ts'
+import { PLAYBACK_SLOWDOWNS } from '#core/scenario/scenario.ts'
+import { type InFlightMessage, MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/network.ts'
+import type { Settings } from '#core/simulation/settings.ts'
 import type { Frame, UpcomingSimulationEvent } from '../../protocol/protocol.ts'
 import type { RunState } from './state.ts'
 

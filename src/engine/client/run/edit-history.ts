@@ -1,5 +1,5 @@
 import { applyPatches, enablePatches, type Patch } from 'immer'
-import type { Scenario, ScenarioViewState } from '../../../core/scenario/scenario.ts'
+import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
 
 enablePatches()
 

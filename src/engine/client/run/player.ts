@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla'
-import type { Micros } from '../../../core/base/ids.ts'
-import type { InFlightMessage } from '../../../core/simulation/network.ts'
+import type { Micros } from '#core/base/ids.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
 import type { Frame, LogWindow, Position } from '../../protocol/protocol.ts'
 import type { SimulationWorkerClient } from '../workers/simulation-client.ts'
 import { AutoSpeed, messageTransitTime } from './auto-speed.ts'

@@ -1,5 +1,5 @@
 import type { StoreApi } from 'zustand/vanilla'
-import { DEFAULT_SCENARIO, type Scenario, type ScenarioViewState } from '../../../core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO, type Scenario, type ScenarioViewState } from '#core/scenario/scenario.ts'
 import {
   type Frame,
   type LogWindow,

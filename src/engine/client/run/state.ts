@@ -1,6 +1,6 @@
-import type { ServerId } from '../../../core/base/ids.ts'
-import type { RuleId } from '../../../core/raft/model/rules.ts'
-import type { PlaybackSlowdown, Scenario, SelectedServerOrMessage } from '../../../core/scenario/scenario.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import type { RuleId } from '#core/raft/model/rules.ts'
+import type { PlaybackSlowdown, Scenario, SelectedServerOrMessage } from '#core/scenario/scenario.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { createEditHistory, type EditHistory } from './edit-history.ts'
 

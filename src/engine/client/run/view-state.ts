@@ -1,11 +1,11 @@
-import { MAX_SERVERS, type Micros } from '../../../core/base/ids.ts'
+import { MAX_SERVERS, type Micros } from '#core/base/ids.ts'
 import {
   countScenarioServers,
   ENGINE_VERSION,
   type Scenario,
   type ScenarioViewState,
   type SelectedServerOrMessage,
-} from '../../../core/scenario/scenario.ts'
+} from '#core/scenario/scenario.ts'
 import type { Run } from './run.ts'
 import type { RunState } from './state.ts'
 

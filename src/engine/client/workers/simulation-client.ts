@@ -1,4 +1,4 @@
-import { t } from '../../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import { type EncodedWorkerResponse, WorkerResponseDecoder } from '../../protocol/encoding.ts'
 import type {
   WorkerRequest,

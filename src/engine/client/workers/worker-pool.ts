@@ -1,4 +1,4 @@
-import { t } from '../../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import type { WorkerPort } from './worker-port.ts'
 
 interface WorkerPoolOptions<Job, Report> {

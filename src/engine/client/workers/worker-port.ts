@@ -1,4 +1,4 @@
-import { activeCatalog, t } from '../../../core/i18n/translate.ts'
+import { activeCatalog, t } from '#core/i18n/translate.ts'
 
 /** The page's typed connection to a worker. */
 export interface WorkerPort<Request, Response> {

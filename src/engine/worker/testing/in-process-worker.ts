@@ -1,5 +1,5 @@
 import { freeze } from 'immer'
-import type { Scenario } from '../../../core/scenario/scenario.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import { type EncodedWorkerResponse, WorkerResponseDecoder } from '../../protocol/encoding.ts'
 import type { Frame, WorkerRequestEnvelope, WorkerResponseEnvelope } from '../../protocol/protocol.ts'
 import { createWorkerRequestHandler } from '../dispatcher.ts'

@@ -1,11 +1,11 @@
-import { type Micros, type ServerId, serverId } from '../../../core/base/ids.ts'
-import { RandomPurpose, randomUint32 } from '../../../core/base/random.ts'
-import type { Intervention } from '../../../core/simulation/script.ts'
+import { type Micros, type ServerId, serverId } from '#core/base/ids.ts'
+import { RandomPurpose, randomUint32 } from '#core/base/random.ts'
+import type { Intervention } from '#core/simulation/script.ts'
 import {
   ALL_INTERVENTION_KINDS,
   buildIntervention,
   createSiteFieldFactories,
-} from '../../../core/simulation/testing/observed-run.ts'
+} from '#core/simulation/testing/observed-run.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 
 /** A deterministic random number generator for randomized tests. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Micros } from '../../../core/base/ids.ts'
-import { createTestSimulationConfig, ELECT_S1_SCRIPT } from '../../../core/simulation/testing/observed-run.ts'
+import type { Micros } from '#core/base/ids.ts'
+import { createTestSimulationConfig, ELECT_S1_SCRIPT } from '#core/simulation/testing/observed-run.ts'
 import { TrialWorkerSession } from './session.ts'
 
 test('two sessions give identical responses to the same requests', () => {

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, test } from 'vitest'
-import { formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
-import { decodeScenarioLink } from '../../../core/scenario/link.ts'
-import { validateScenario } from '../../../core/scenario/validate.ts'
-import { DEFAULT_SETTINGS, type Settings } from '../../../core/simulation/settings.ts'
+import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
+import { decodeScenarioLink } from '#core/scenario/link.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
 import { CounterexampleSearcher } from './counterexample-searcher.ts'
 import type { ViolationSearchRequest, ViolationSearchWorkerMessage } from './search-messages.ts'
 

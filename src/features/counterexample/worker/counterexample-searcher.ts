@@ -2,14 +2,14 @@ import {
   type InjectableRaftBug,
   listActiveBugs,
   listViolationKindsExpectedFromBugs,
-} from '../../../analysis/search/bugs.ts'
-import type { Counterexample, SearchableViolationKind } from '../../../analysis/search/counterexample.ts'
-import { CounterexampleSearch } from '../../../analysis/search/search.ts'
-import { shrinkCounterexampleStepwise } from '../../../analysis/search/shrink.ts'
+} from '#analysis/search/bugs.ts'
+import type { Counterexample, SearchableViolationKind } from '#analysis/search/counterexample.ts'
+import { CounterexampleSearch } from '#analysis/search/search.ts'
+import { shrinkCounterexampleStepwise } from '#analysis/search/shrink.ts'
 import {
   buildCounterexampleScenario,
   encodeCounterexampleLink,
-} from '../../../content/counterexample/counterexample-scenario.ts'
+} from '#content/counterexample/counterexample-scenario.ts'
 import type { ViolationSearchRequest, ViolationSearchWorkerMessage } from './search-messages.ts'
 
 type Task = Extract<ViolationSearchRequest, { kind: 'search' }>

@@ -1,6 +1,6 @@
-import type { SearchableViolationKind } from '../../../analysis/search/counterexample.ts'
-import type { CounterexampleScenario } from '../../../content/counterexample/counterexample-scenario.ts'
-import type { Settings } from '../../../core/simulation/settings.ts'
+import type { SearchableViolationKind } from '#analysis/search/counterexample.ts'
+import type { CounterexampleScenario } from '#content/counterexample/counterexample-scenario.ts'
+import type { Settings } from '#core/simulation/settings.ts'
 
 /** A message from the page to a counterexample search worker. */
 export type ViolationSearchRequest =

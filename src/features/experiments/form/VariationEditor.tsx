@@ -1,15 +1,11 @@
 import { group } from 'd3'
 import { Plus, X } from 'lucide-react'
 import { type FormEvent, useId, useState } from 'react'
-import {
-  type ExperimentDefinition,
-  MAX_SERIES,
-  type Variation,
-} from '../../../analysis/experiments/definition.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import { translateStoredName } from '../../../core/scenario/stored-text.ts'
-import { seriesColor } from '../../../ui/charts/PlotDrawing.tsx'
-import { Button } from '../../../ui/components/Button.tsx'
+import { type ExperimentDefinition, MAX_SERIES, type Variation } from '#analysis/experiments/definition.ts'
+import { t } from '#core/i18n/translate.ts'
+import { translateStoredName } from '#core/scenario/stored-text.ts'
+import { seriesColor } from '#ui/charts/PlotDrawing.tsx'
+import { Button } from '#ui/components/Button.tsx'
 import { withParameter } from '../state/edits.ts'
 import { findParameter, listSeriesNames, PARAMETERS, type Parameter } from '../state/parameters.ts'
 import { setExperiment } from '../state/store.ts'

@@ -1,18 +1,18 @@
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
-import { serializeExperiment } from '../../../analysis/experiments/experiment-file.ts'
-import { joinSentences } from '../../../core/i18n/join.ts'
-import { t, tInContext } from '../../../core/i18n/translate.ts'
-import { downloadFile } from '../../../services/persistence/files.ts'
-import { formatScenarioTitle, toScenarioFileName } from '../../../services/persistence/names.ts'
-import { showToast } from '../../../services/ui-state/ui-store.ts'
-import { PlotDrawing, SeriesSymbol, seriesColor } from '../../../ui/charts/PlotDrawing.tsx'
-import { layOutPlot } from '../../../ui/charts/plot-layout.ts'
-import { formatInteger } from '../../../ui/components/format.ts'
-import { serializeSvgElement } from '../../../ui/images/serialize-svg.ts'
-import { escapeXml } from '../../../ui/images/svg-attributes.ts'
-import { rasterizeToPng, type SvgImage } from '../../../ui/images/svg-image.ts'
-import { loadExportFonts } from '../../../ui/images/svg-text.ts'
+import { serializeExperiment } from '#analysis/experiments/experiment-file.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t, tInContext } from '#core/i18n/translate.ts'
+import { downloadFile } from '#services/persistence/files.ts'
+import { formatScenarioTitle, toScenarioFileName } from '#services/persistence/names.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { PlotDrawing, SeriesSymbol, seriesColor } from '#ui/charts/PlotDrawing.tsx'
+import { layOutPlot } from '#ui/charts/plot-layout.ts'
+import { formatInteger } from '#ui/components/format.ts'
+import { serializeSvgElement } from '#ui/images/serialize-svg.ts'
+import { escapeXml } from '#ui/images/svg-attributes.ts'
+import { rasterizeToPng, type SvgImage } from '#ui/images/svg-image.ts'
+import { loadExportFonts } from '#ui/images/svg-text.ts'
 import { startsWithSites } from '../state/parameters.ts'
 import { type ExperimentResults, experimentStore } from '../state/store.ts'
 import {
@@ -22,7 +22,7 @@ import {
   STATISTICS,
   toPlotData,
 } from './statistics.ts'
-import '../../../ui/images/offscreen.css'
+import '#ui/images/offscreen.css'
 
 const WIDTH_PX = 1120
 const MARGIN_PX = 24

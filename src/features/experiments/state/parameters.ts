@@ -1,20 +1,20 @@
 // The things that the form can vary between the series of an experiment. A file can combine any of them.
 
 import { range } from 'd3'
-import type { ExperimentDefinition, Variation } from '../../../analysis/experiments/definition.ts'
-import { MAX_SERVERS, micros, serverId } from '../../../core/base/ids.ts'
-import { msg, t } from '../../../core/i18n/translate.ts'
-import type { Scenario } from '../../../core/scenario/scenario.ts'
-import type { SettingDefinition, SettingKey } from '../../../core/scenario/settings/definition.ts'
-import { getSettingDefinition, SETTING_DEFINITIONS } from '../../../core/scenario/settings/table.ts'
-import { translateStoredName } from '../../../core/scenario/stored-text.ts'
-import { formatClusterSize } from '../../../services/persistence/cluster-size.ts'
+import type { ExperimentDefinition, Variation } from '#analysis/experiments/definition.ts'
+import { MAX_SERVERS, micros, serverId } from '#core/base/ids.ts'
+import { msg, t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { SettingDefinition, SettingKey } from '#core/scenario/settings/definition.ts'
+import { getSettingDefinition, SETTING_DEFINITIONS } from '#core/scenario/settings/table.ts'
+import { translateStoredName } from '#core/scenario/stored-text.ts'
+import { formatClusterSize } from '#services/persistence/cluster-size.ts'
 import {
   formatSettingNumber,
   formatSettingWithUnit,
   type NumericSettingDefinition,
   parseSettingInput,
-} from '../../../ui/settings/setting-scale.ts'
+} from '#ui/settings/setting-scale.ts'
 
 /** Something that can differ between the series of an experiment. */
 export interface Parameter {

@@ -1,32 +1,32 @@
 // Keeps the open experiment in the URL, and in session storage in case it is too large for a link.
 
 import { useEffect, useState } from 'react'
-import type { ExperimentDefinition } from '../../../analysis/experiments/definition.ts'
+import type { ExperimentDefinition } from '#analysis/experiments/definition.ts'
 import {
   encodeExperimentLink,
   parseExperimentFile,
   serializeExperiment,
-} from '../../../analysis/experiments/experiment-file.ts'
+} from '#analysis/experiments/experiment-file.ts'
 import {
   BUILT_IN_EXPERIMENTS,
   type BuiltInExperiment,
   DEFAULT_EXPERIMENT,
-} from '../../../content/experiments/built-in.ts'
-import { SCENARIO_LIBRARY } from '../../../content/library/library.ts'
-import type { Run } from '../../../engine/client/run/run.ts'
-import { getOpenScenarioId } from '../../../services/persistence/open-scenario.ts'
-import { safeSessionStorage } from '../../../services/persistence/tab-state.ts'
-import { currentRoute, navigate, replaceUrlFragment } from '../../../services/routing/navigation.ts'
+} from '#content/experiments/built-in.ts'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { getOpenScenarioId } from '#services/persistence/open-scenario.ts'
+import { safeSessionStorage } from '#services/persistence/tab-state.ts'
+import { currentRoute, navigate, replaceUrlFragment } from '#services/routing/navigation.ts'
 import {
   EXPERIMENTS_URL_FRAGMENT,
   experimentUrlFragment,
   OPEN_SCENARIO_SOURCE,
   type RouteOfKind,
-} from '../../../services/routing/routes.ts'
-import { loadExperimentSource } from '../../../services/sharing/experiment-source.ts'
-import { getErrorMessage } from '../../../services/ui-state/errors.ts'
-import { showToast } from '../../../services/ui-state/ui-store.ts'
-import { useRun } from '../../../ui/hooks/run-context.ts'
+} from '#services/routing/routes.ts'
+import { loadExperimentSource } from '#services/sharing/experiment-source.ts'
+import { getErrorMessage } from '#services/ui-state/errors.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { useRun } from '#ui/hooks/run-context.ts'
 import { createExperiment, withScenario } from './edits.ts'
 import { experimentStore, resumeRuns, setExperiment, suspendRuns, useExperimentState } from './store.ts'
 

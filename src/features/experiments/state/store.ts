@@ -6,11 +6,11 @@ import {
   type ExperimentDefinition,
   InvalidExperimentError,
   resolveExperiment,
-} from '../../../analysis/experiments/definition.ts'
-import type { Experiment, ExperimentSeries } from '../../../analysis/experiments/experiment.ts'
-import type { Measurement } from '../../../analysis/experiments/metrics.ts'
-import { runExperiment } from '../../../engine/client/experiments/run-experiment.ts'
-import { getErrorMessage } from '../../../services/ui-state/errors.ts'
+} from '#analysis/experiments/definition.ts'
+import type { Experiment, ExperimentSeries } from '#analysis/experiments/experiment.ts'
+import type { Measurement } from '#analysis/experiments/metrics.ts'
+import { runExperiment } from '#engine/client/experiments/run-experiment.ts'
+import { getErrorMessage } from '#services/ui-state/errors.ts'
 
 /** Measurements, by series and then by run, together with the experiment that they belong to. */
 export interface ExperimentResults {

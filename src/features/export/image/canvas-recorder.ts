@@ -1,6 +1,6 @@
-import { type Context2D, getSvgPathData } from '../../../ui/canvas/renderer.ts'
-import { formatSvgColorAttributes, formatSvgNumber } from '../../../ui/images/svg-attributes.ts'
-import { renderTextAsSvg } from '../../../ui/images/svg-text.ts'
+import { type Context2D, getSvgPathData } from '#ui/canvas/renderer.ts'
+import { formatSvgColorAttributes, formatSvgNumber } from '#ui/images/svg-attributes.ts'
+import { renderTextAsSvg } from '#ui/images/svg-text.ts'
 
 /** Distance from the alphabetic baseline to the `middle` baseline. */
 const MIDDLE_BASELINE_EM = 0.364

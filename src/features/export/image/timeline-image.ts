@@ -1,27 +1,24 @@
-import { t } from '../../../core/i18n/translate.ts'
-import type { Run } from '../../../engine/client/run/run.ts'
-import type { Context2D } from '../../../ui/canvas/renderer.ts'
-import { timelineCamera } from '../../../ui/cluster/timeline/camera.ts'
-import { drawInterventionMarks, drawTimeAxis } from '../../../ui/cluster/timeline/canvas/draw-annotations.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { Context2D } from '#ui/canvas/renderer.ts'
+import { timelineCamera } from '#ui/cluster/timeline/camera.ts'
+import { drawInterventionMarks, drawTimeAxis } from '#ui/cluster/timeline/canvas/draw-annotations.ts'
 import {
   drawLaneGuides,
   drawServerLanes,
   drawTimelineEventIcons,
   drawTimelineTermBand,
-} from '../../../ui/cluster/timeline/canvas/draw-lanes.ts'
-import { drawMessageLines } from '../../../ui/cluster/timeline/canvas/draw-messages.ts'
-import { readTimelinePalette } from '../../../ui/cluster/timeline/canvas/palette.ts'
-import { layOutInterventionMarks } from '../../../ui/cluster/timeline/intervention-marks.ts'
-import {
-  ServerStatusHistory,
-  TimelineEventIconIndex,
-} from '../../../ui/cluster/timeline/model/lane-indexes.ts'
-import type { TimelineViewport } from '../../../ui/cluster/timeline/model/layout.ts'
-import { computeTimelineLayout, serverLaneY } from '../../../ui/cluster/timeline/model/layout.ts'
-import { MessageIntervalIndex } from '../../../ui/cluster/timeline/model/message-index.ts'
-import { packMessageLines } from '../../../ui/cluster/timeline/model/message-lines.ts'
-import { formatServerName } from '../../../ui/components/format.ts'
-import { formatSvgNumber } from '../../../ui/images/svg-attributes.ts'
+} from '#ui/cluster/timeline/canvas/draw-lanes.ts'
+import { drawMessageLines } from '#ui/cluster/timeline/canvas/draw-messages.ts'
+import { readTimelinePalette } from '#ui/cluster/timeline/canvas/palette.ts'
+import { layOutInterventionMarks } from '#ui/cluster/timeline/intervention-marks.ts'
+import { ServerStatusHistory, TimelineEventIconIndex } from '#ui/cluster/timeline/model/lane-indexes.ts'
+import type { TimelineViewport } from '#ui/cluster/timeline/model/layout.ts'
+import { computeTimelineLayout, serverLaneY } from '#ui/cluster/timeline/model/layout.ts'
+import { MessageIntervalIndex } from '#ui/cluster/timeline/model/message-index.ts'
+import { packMessageLines } from '#ui/cluster/timeline/model/message-lines.ts'
+import { formatServerName } from '#ui/components/format.ts'
+import { formatSvgNumber } from '#ui/images/svg-attributes.ts'
 import { recordCanvasAsSvg } from './canvas-recorder.ts'
 
 /** Width of the column of server names. */

@@ -1,19 +1,16 @@
-import { computeCommitStatuses } from '../../../analysis/log-board/analyze.ts'
+import { computeCommitStatuses } from '#analysis/log-board/analyze.ts'
 import {
   getLogEnd,
   isLogEndUpToDate,
   type LogBoardState,
   predictElectionsFromLogs,
-} from '../../../analysis/log-board/board.ts'
-import { findLeaderHistoryProducingLogs } from '../../../analysis/log-board/history.ts'
-import { runRandomRaftModel } from '../../../analysis/log-board/random-model.ts'
-import {
-  findUnreachableLogsReason,
-  type UnreachableLogsReason,
-} from '../../../analysis/log-board/unreachable.ts'
-import { encodeClusterLogsForUrl } from '../../../content/log-board/board-url.ts'
-import { term } from '../../../core/base/ids.ts'
-import { RandomPurpose, randomIntBetween } from '../../../core/base/random.ts'
+} from '#analysis/log-board/board.ts'
+import { findLeaderHistoryProducingLogs } from '#analysis/log-board/history.ts'
+import { runRandomRaftModel } from '#analysis/log-board/random-model.ts'
+import { findUnreachableLogsReason, type UnreachableLogsReason } from '#analysis/log-board/unreachable.ts'
+import { encodeClusterLogsForUrl } from '#content/log-board/board-url.ts'
+import { term } from '#core/base/ids.ts'
+import { RandomPurpose, randomIntBetween } from '#core/base/random.ts'
 
 const PUZZLE_COUNT = 20
 const UNREACHABLE_PUZZLE_NUMBERS = [3, 7, 10, 14, 17, 20]

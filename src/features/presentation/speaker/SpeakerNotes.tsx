@@ -1,16 +1,13 @@
 import { useEffect, useState } from 'react'
-import type { ElectionForecast } from '../../../analysis/ask/elections.ts'
-import {
-  describeElectionForecast,
-  describeElectionWinners,
-} from '../../../content/narration/futures/answers.ts'
-import { formatList } from '../../../core/i18n/join.ts'
-import { t, tInContext } from '../../../core/i18n/translate.ts'
-import type { TourQuestion } from '../../../core/scenario/tour-step.ts'
-import type { Position } from '../../../engine/protocol/protocol.ts'
-import { formatServerName } from '../../../ui/components/format.ts'
-import { useRun, useRunState } from '../../../ui/hooks/run-context.ts'
-import { TourMarkupText } from '../../../ui/tour/TourStepContent.tsx'
+import type { ElectionForecast } from '#analysis/ask/elections.ts'
+import { describeElectionForecast, describeElectionWinners } from '#content/narration/futures/answers.ts'
+import { formatList } from '#core/i18n/join.ts'
+import { t, tInContext } from '#core/i18n/translate.ts'
+import type { TourQuestion } from '#core/scenario/tour-step.ts'
+import type { Position } from '#engine/protocol/protocol.ts'
+import { formatServerName } from '#ui/components/format.ts'
+import { useRun, useRunState } from '#ui/hooks/run-context.ts'
+import { TourMarkupText } from '#ui/tour/TourStepContent.tsx'
 import type { PresentationStatus } from './channel.ts'
 
 /** Shows the presenter's private notes, the current tour step with its answer, and the next step. */

@@ -1,9 +1,9 @@
-import type { Scenario } from '../../../core/scenario/scenario.ts'
-import type { TourQuestion } from '../../../core/scenario/tour-step.ts'
-import type { EditOperation } from '../../../engine/client/run/edit-history.ts'
-import type { Position } from '../../../engine/protocol/protocol.ts'
-import type { UiCommandId } from '../../../services/commands/command.ts'
-import type { UiCommandState } from '../../../ui/extensions/command-table.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { TourQuestion } from '#core/scenario/tour-step.ts'
+import type { EditOperation } from '#engine/client/run/edit-history.ts'
+import type { Position } from '#engine/protocol/protocol.ts'
+import type { UiCommandId } from '#services/commands/command.ts'
+import type { UiCommandState } from '#ui/extensions/command-table.ts'
 
 /**
  * The presentation's current state, sent from the audience (projector) window to the speaker-notes window.

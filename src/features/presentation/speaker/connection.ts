@@ -1,20 +1,20 @@
 import { useEffect, useState } from 'react'
-import { translateStepText } from '../../../core/scenario/stored-text.ts'
-import type { Run } from '../../../engine/client/run/run.ts'
-import { replayEditOperation } from '../../../services/actions/edit.ts'
-import { createRandomId } from '../../../services/persistence/random.ts'
-import { speakerWindowUrlFragment } from '../../../services/routing/routes.ts'
-import { createSafeStorage } from '../../../services/storage/safe-storage.ts'
+import { translateStepText } from '#core/scenario/stored-text.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { replayEditOperation } from '#services/actions/edit.ts'
+import { createRandomId } from '#services/persistence/random.ts'
+import { speakerWindowUrlFragment } from '#services/routing/routes.ts'
+import { createSafeStorage } from '#services/storage/safe-storage.ts'
 import {
   getCurrentTourPart,
   getTourStepPosition,
   getTourStore,
   isTourSuspended,
   jumpToTourStep,
-} from '../../../services/tour/tour.ts'
-import { activeComparison, closeDialog, isScreenBlank, uiStore } from '../../../services/ui-state/ui-store.ts'
-import { executeUiCommand, listUiCommandStates } from '../../../ui/extensions/command-table.ts'
-import { useRun } from '../../../ui/hooks/run-context.ts'
+} from '#services/tour/tour.ts'
+import { activeComparison, closeDialog, isScreenBlank, uiStore } from '#services/ui-state/ui-store.ts'
+import { executeUiCommand, listUiCommandStates } from '#ui/extensions/command-table.ts'
+import { useRun } from '#ui/hooks/run-context.ts'
 import { openSpeakerWindowChannel, type PresentationStatus } from './channel.ts'
 
 /** Lets the speaker-notes window control the current run. Returns whether that window has connected. */

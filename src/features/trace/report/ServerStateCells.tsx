@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import { t } from '../../../core/i18n/translate.ts'
-import type { ServerViewModel } from '../../../engine/protocol/protocol.ts'
-import { ROLE_NAMES } from '../../../ui/cluster/selectors/roles.ts'
-import { formatServerName } from '../../../ui/components/format.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { ServerViewModel } from '#engine/protocol/protocol.ts'
+import { ROLE_NAMES } from '#ui/cluster/selectors/roles.ts'
+import { formatServerName } from '#ui/components/format.ts'
 
 /** Table cells for a server's role, term, vote, commitIndex and log (`children`), as far as they are known. */
 export function ServerStateCells({ server, children }: { server: ServerViewModel; children: ReactNode }) {

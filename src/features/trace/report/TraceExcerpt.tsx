@@ -1,6 +1,6 @@
-import { locateTraceLine } from '../../../analysis/trace/parsing/parser.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import { formatInteger } from '../../../ui/components/format.ts'
+import { locateTraceLine } from '#analysis/trace/parsing/parser.ts'
+import { t } from '#core/i18n/translate.ts'
+import { formatInteger } from '#ui/components/format.ts'
 import type { TraceCheckResult } from '../worker/protocol.ts'
 
 interface Props {

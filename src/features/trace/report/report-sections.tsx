@@ -1,11 +1,7 @@
 import { CircleCheck } from 'lucide-react'
-import {
-  formatTraceLines,
-  getTraceOutcome,
-  TRACE_OUTCOME_TEXT,
-} from '../../../content/narration/trace/summary.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import { tRich } from '../../../ui/components/rich-message.ts'
+import { formatTraceLines, getTraceOutcome, TRACE_OUTCOME_TEXT } from '#content/narration/trace/summary.ts'
+import { t } from '#core/i18n/translate.ts'
+import { tRich } from '#ui/components/rich-message.ts'
 
 import type { TraceCheckResult } from '../worker/protocol.ts'
 

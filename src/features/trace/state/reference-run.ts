@@ -1,10 +1,10 @@
-import { joinSentences } from '../../../core/i18n/join.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import type { Scenario } from '../../../core/scenario/scenario.ts'
-import { Run } from '../../../engine/client/run/run.ts'
-import { createErrorIsolatingStore } from '../../../engine/client/run/safe-store.ts'
-import { sanitizeNameInput } from '../../../services/persistence/names.ts'
-import { showToast } from '../../../services/ui-state/ui-store.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
+import { sanitizeNameInput } from '#services/persistence/names.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
 
 /**
  * Holds the simulation of correct Raft that is shown beside a trace for comparison, or `null` if none is

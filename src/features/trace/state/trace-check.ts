@@ -1,13 +1,13 @@
-import type { Micros } from '../../../core/base/ids.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import { DEFAULT_SCENARIO, PLAYBACK_SLOWDOWNS } from '../../../core/scenario/scenario.ts'
-import { Run } from '../../../engine/client/run/run.ts'
-import { createErrorIsolatingStore } from '../../../engine/client/run/safe-store.ts'
-import { connectFrameSource, type FrameSourcePort } from '../../../engine/client/workers/simulation-client.ts'
-import { openWorkerPort, type WorkerPort } from '../../../engine/client/workers/worker-port.ts'
-import { pausePlayback, seekToEvent } from '../../../services/actions/playback.ts'
-import { setHasVolatileWork } from '../../../services/ui-state/language-switch.ts'
-import { notifyChunkLoadError, selectSidePanelTab } from '../../../services/ui-state/ui-store.ts'
+import type { Micros } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { DEFAULT_SCENARIO, PLAYBACK_SLOWDOWNS } from '#core/scenario/scenario.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
+import { connectFrameSource, type FrameSourcePort } from '#engine/client/workers/simulation-client.ts'
+import { openWorkerPort, type WorkerPort } from '#engine/client/workers/worker-port.ts'
+import { pausePlayback, seekToEvent } from '#services/actions/playback.ts'
+import { setHasVolatileWork } from '#services/ui-state/language-switch.ts'
+import { notifyChunkLoadError, selectSidePanelTab } from '#services/ui-state/ui-store.ts'
 import type {
   TraceCheckResult,
   TraceMetadata,

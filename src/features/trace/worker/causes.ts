@@ -1,8 +1,8 @@
-import type { TraceEvent } from '../../../analysis/trace/event.ts'
-import { isReplyMessage } from '../../../analysis/trace/parsed-line.ts'
-import { deriveReplayFacts } from '../../../analysis/trace/replay/facts.ts'
-import type { TraceReplay } from '../../../analysis/trace/replay/replay.ts'
-import { buildEventCaption, type CaptionedEvent } from '../../../content/counterexample/captions.ts'
+import type { TraceEvent } from '#analysis/trace/event.ts'
+import { isReplyMessage } from '#analysis/trace/parsed-line.ts'
+import { deriveReplayFacts } from '#analysis/trace/replay/facts.ts'
+import type { TraceReplay } from '#analysis/trace/replay/replay.ts'
+import { buildEventCaption, type CaptionedEvent } from '#content/counterexample/captions.ts'
 
 const MAX_CRASHES = 6
 

@@ -1,5 +1,5 @@
-import { TraceWriter } from '../../../analysis/trace/writing/trace-writer.ts'
-import { millis } from '../../../core/base/ids.ts'
+import { TraceWriter } from '#analysis/trace/writing/trace-writer.ts'
+import { millis } from '#core/base/ids.ts'
 import {
   buildPutCommand,
   buildScenario,
@@ -10,9 +10,9 @@ import {
   isolateServer,
   LONG_CLIENT_TIMEOUTS,
   scriptItemAtMs,
-} from '../../../core/scenario/script-builders.ts'
-import { advanceWorldTo } from '../../../core/simulation/position.ts'
-import { World } from '../../../core/simulation/world.ts'
+} from '#core/scenario/script-builders.ts'
+import { advanceWorldTo } from '#core/simulation/position.ts'
+import { World } from '#core/simulation/world.ts'
 
 /**
  * The scenario behind the example trace: S3 lacks an entry but is elected, because voters do not compare

@@ -1,12 +1,12 @@
-import type { TraceMapping } from '../../../analysis/trace/normalize/conventions.ts'
-import type { ParsedTrace } from '../../../analysis/trace/parsing/parser.ts'
+import type { TraceMapping } from '#analysis/trace/normalize/conventions.ts'
+import type { ParsedTrace } from '#analysis/trace/parsing/parser.ts'
 import type {
   ReportedTraceProblem,
   TraceProblemSummary,
   TraceReport,
-} from '../../../content/narration/trace/report.ts'
-import type { Micros, ServerId } from '../../../core/base/ids.ts'
-import type { SafetyPropertyId } from '../../../core/check/properties.ts'
+} from '#content/narration/trace/report.ts'
+import type { Micros, ServerId } from '#core/base/ids.ts'
+import type { SafetyPropertyId } from '#core/check/properties.ts'
 
 /** Tells the trace worker what to check. Sent with a MessagePort for playback requests. */
 export interface TraceWorkerRequest {

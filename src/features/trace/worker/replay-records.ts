@@ -1,19 +1,19 @@
-import { deriveReplayFacts } from '../../../analysis/trace/replay/facts.ts'
-import { toPeerMessage } from '../../../analysis/trace/replay/peer-message.ts'
-import { nodeIndexToServerId, type TraceReplay } from '../../../analysis/trace/replay/replay.ts'
-import type { ReplayMessage } from '../../../analysis/trace/replay/replay-messages.ts'
-import { countLeadingMatches } from '../../../core/base/count-while.ts'
-import type { Micros } from '../../../core/base/ids.ts'
-import { type InFlightMessage, MESSAGE_PROGRESS_AT_ARRIVAL } from '../../../core/simulation/network.ts'
-import { factImportance } from '../../../core/simulation/notable-events.ts'
+import { deriveReplayFacts } from '#analysis/trace/replay/facts.ts'
+import { toPeerMessage } from '#analysis/trace/replay/peer-message.ts'
+import { nodeIndexToServerId, type TraceReplay } from '#analysis/trace/replay/replay.ts'
+import type { ReplayMessage } from '#analysis/trace/replay/replay-messages.ts'
+import { countLeadingMatches } from '#core/base/count-while.ts'
+import type { Micros } from '#core/base/ids.ts'
+import { type InFlightMessage, MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/network.ts'
+import { factImportance } from '#core/simulation/notable-events.ts'
 import {
   type FactRecord,
   type MessageRecord,
   MIN_RETAINED_RUN_RECORDS,
   RunRecords,
   toMessageRecord,
-} from '../../../core/simulation/records.ts'
-import type { RunRecordsSource } from '../../../engine/worker/record-sync.ts'
+} from '#core/simulation/records.ts'
+import type { RunRecordsSource } from '#engine/worker/record-sync.ts'
 
 /** How many trace events before the playback position to build records for. */
 const EVENTS_BEFORE = 3000

@@ -1,8 +1,8 @@
-import type { TraceServerState } from '../../../analysis/trace/event.ts'
-import { locateTraceLine } from '../../../analysis/trace/parsing/parser.ts'
-import { deriveReplayFacts } from '../../../analysis/trace/replay/facts.ts'
-import { nodeIndexToServerId, type TraceReplay } from '../../../analysis/trace/replay/replay.ts'
-import { shortenServerNames } from '../../../analysis/trace/replay/server-names.ts'
+import type { TraceServerState } from '#analysis/trace/event.ts'
+import { locateTraceLine } from '#analysis/trace/parsing/parser.ts'
+import { deriveReplayFacts } from '#analysis/trace/replay/facts.ts'
+import { nodeIndexToServerId, type TraceReplay } from '#analysis/trace/replay/replay.ts'
+import { shortenServerNames } from '#analysis/trace/replay/server-names.ts'
 import {
   type LogIndex,
   logIndex,
@@ -11,13 +11,13 @@ import {
   type ServerId,
   type Term,
   term,
-} from '../../../core/base/ids.ts'
-import { emptyLog, entriesBetween, lastIndex, lastTerm } from '../../../core/raft/model/log.ts'
-import { factImportance } from '../../../core/simulation/notable-events.ts'
-import type { RunPosition } from '../../../core/simulation/position.ts'
-import { BASIC_CLUSTER_SETTINGS } from '../../../core/simulation/settings.ts'
-import { FLAT_TOPOLOGY } from '../../../core/simulation/topology.ts'
-import type { VariableChange } from '../../../core/simulation/variables.ts'
+} from '#core/base/ids.ts'
+import { emptyLog, entriesBetween, lastIndex, lastTerm } from '#core/raft/model/log.ts'
+import { factImportance } from '#core/simulation/notable-events.ts'
+import type { RunPosition } from '#core/simulation/position.ts'
+import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/settings.ts'
+import { FLAT_TOPOLOGY } from '#core/simulation/topology.ts'
+import type { VariableChange } from '#core/simulation/variables.ts'
 import {
   type Frame,
   type LogWindow,
@@ -28,9 +28,9 @@ import {
   type TraceWorkerApi,
   type WorkerRequestParams,
   type WorkerResponseMap,
-} from '../../../engine/protocol/protocol.ts'
-import { getTermsOfLastLogEntries } from '../../../engine/worker/frame.ts'
-import { RunRecordsBatcher } from '../../../engine/worker/record-sync.ts'
+} from '#engine/protocol/protocol.ts'
+import { getTermsOfLastLogEntries } from '#engine/worker/frame.ts'
+import { RunRecordsBatcher } from '#engine/worker/record-sync.ts'
 import { describeTraceCausalChain, describeTraceEventCauses } from './causes.ts'
 import type { TraceLinePosition, TraceMetadata } from './protocol.ts'
 import { InFlightMessageIndex, TraceTimelineCache } from './replay-records.ts'

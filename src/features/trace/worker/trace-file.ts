@@ -1,16 +1,16 @@
-import { checkTraceIncrementally } from '../../../analysis/trace/checks/checker.ts'
-import type { TraceVerdict } from '../../../analysis/trace/checks/finding.ts'
-import type { TraceMapping } from '../../../analysis/trace/normalize/conventions.ts'
-import type { ParsedTrace } from '../../../analysis/trace/parsing/parser.ts'
-import { readTraceFiles } from '../../../analysis/trace/parsing/read-files.ts'
-import { shortenServerNames } from '../../../analysis/trace/replay/server-names.ts'
+import { checkTraceIncrementally } from '#analysis/trace/checks/checker.ts'
+import type { TraceVerdict } from '#analysis/trace/checks/finding.ts'
+import type { TraceMapping } from '#analysis/trace/normalize/conventions.ts'
+import type { ParsedTrace } from '#analysis/trace/parsing/parser.ts'
+import { readTraceFiles } from '#analysis/trace/parsing/read-files.ts'
+import { shortenServerNames } from '#analysis/trace/replay/server-names.ts'
 import {
   buildTraceReport,
   type ReportedTraceProblem,
   type TraceReport,
-} from '../../../content/narration/trace/report.ts'
-import { type Micros, serverId } from '../../../core/base/ids.ts'
-import { FIGURE_3_PROPERTIES } from '../../../core/check/properties.ts'
+} from '#content/narration/trace/report.ts'
+import { type Micros, serverId } from '#core/base/ids.ts'
+import { FIGURE_3_PROPERTIES } from '#core/check/properties.ts'
 import type { SeekableTraceProblem, TraceCheckResult, TraceFileData, TraceLinePosition } from './protocol.ts'
 
 /** The number of trace lines shown before and after a line that has a problem. */

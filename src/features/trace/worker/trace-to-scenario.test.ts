@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
-import { TraceParser } from '../../../analysis/trace/parsing/parser.ts'
-import { TraceReplay } from '../../../analysis/trace/replay/replay.ts'
-import { InMemoryTraceWriter } from '../../../analysis/trace/testing/helpers.ts'
-import { millis, serverId } from '../../../core/base/ids.ts'
-import { validateScenario } from '../../../core/scenario/validate.ts'
-import { advanceWorldTo } from '../../../core/simulation/position.ts'
-import type { SimulationConfig } from '../../../core/simulation/script.ts'
+import { TraceParser } from '#analysis/trace/parsing/parser.ts'
+import { TraceReplay } from '#analysis/trace/replay/replay.ts'
+import { InMemoryTraceWriter } from '#analysis/trace/testing/helpers.ts'
+import { millis, serverId } from '#core/base/ids.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+import { advanceWorldTo } from '#core/simulation/position.ts'
+import type { SimulationConfig } from '#core/simulation/script.ts'
 import {
   clientPutIntervention,
   createTestSimulationConfig,
   ELECT_S1_SCRIPT,
   scriptItemAt,
-} from '../../../core/simulation/testing/observed-run.ts'
-import { World } from '../../../core/simulation/world.ts'
+} from '#core/simulation/testing/observed-run.ts'
+import { World } from '#core/simulation/world.ts'
 import { convertTraceToScenario } from './trace-to-scenario.ts'
 
 const original = createTestSimulationConfig({

@@ -1,16 +1,16 @@
-import type { LagBetweenRuns, RunComparisonMetric } from '../../../analysis/compare/run-diff.ts'
-import { findLastLeaderAgreementTime, summarizeLeadership } from '../../../analysis/compare/status-diff.ts'
-import { isRunningLeader, runningLeaders } from '../../../analysis/queries/cluster.ts'
-import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
+import type { LagBetweenRuns, RunComparisonMetric } from '#analysis/compare/run-diff.ts'
+import { findLastLeaderAgreementTime, summarizeLeadership } from '#analysis/compare/status-diff.ts'
+import { isRunningLeader, runningLeaders } from '#analysis/queries/cluster.ts'
+import { SAFETY_PROPERTY_TEXT } from '#content/narration/safety/safety.ts'
 import {
   type ComparedRunOutcome,
   describeComparedRunOutcome,
   type ServerValueInComparedRuns,
-} from '../../../content/narration/what-if.ts'
-import type { Micros } from '../../../core/base/ids.ts'
-import type { Fact } from '../../../core/simulation/facts.ts'
-import type { Run } from '../../../engine/client/run/run.ts'
-import type { Frame, ServerViewModel } from '../../../engine/protocol/protocol.ts'
+} from '#content/narration/what-if.ts'
+import type { Micros } from '#core/base/ids.ts'
+import type { Fact } from '#core/simulation/facts.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 
 /** Describes what has happened in two runs since they diverged. Each gets a headline and a line of detail. */
 export function describeComparisonOutcomes(

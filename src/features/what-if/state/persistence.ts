@@ -1,29 +1,24 @@
-import { t } from '../../../core/i18n/translate.ts'
-import { encodeScenarioLink, fitsShareUrlLimit } from '../../../core/scenario/link.ts'
-import type { ScenarioViewState } from '../../../core/scenario/scenario.ts'
-import { getScenarioForExport, getViewStateToSave } from '../../../engine/client/run/view-state.ts'
-import { pausePlayback } from '../../../services/actions/playback.ts'
-import { parseEditJournal } from '../../../services/persistence/journal.ts'
-import { serializeEditJournal } from '../../../services/persistence/scenario-repository.ts'
+import { t } from '#core/i18n/translate.ts'
+import { encodeScenarioLink, fitsShareUrlLimit } from '#core/scenario/link.ts'
+import type { ScenarioViewState } from '#core/scenario/scenario.ts'
+import { getScenarioForExport, getViewStateToSave } from '#engine/client/run/view-state.ts'
+import { pausePlayback } from '#services/actions/playback.ts'
+import { parseEditJournal } from '#services/persistence/journal.ts'
+import { serializeEditJournal } from '#services/persistence/scenario-repository.ts'
 import {
   COMPARISON_STORAGE_KEY,
   currentNonScenarioUrlFragment,
   safeSessionStorage,
-} from '../../../services/persistence/tab-state.ts'
+} from '#services/persistence/tab-state.ts'
 import {
   currentUrlFragment,
   getHistoryEntryScenarioId,
   replaceUrlFragment,
   toAbsoluteUrl,
-} from '../../../services/routing/navigation.ts'
-import { COMPARISON_LINK_SEPARATOR } from '../../../services/routing/routes.ts'
-import { copyTextToClipboard, createShareLink } from '../../../services/sharing/share.ts'
-import {
-  type ComparisonOptions,
-  showToast,
-  startComparison,
-  uiStore,
-} from '../../../services/ui-state/ui-store.ts'
+} from '#services/routing/navigation.ts'
+import { COMPARISON_LINK_SEPARATOR } from '#services/routing/routes.ts'
+import { copyTextToClipboard, createShareLink } from '#services/sharing/share.ts'
+import { type ComparisonOptions, showToast, startComparison, uiStore } from '#services/ui-state/ui-store.ts'
 import type { RunComparison } from './comparison.ts'
 
 interface SavedComparison {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { DEFAULT_SCENARIO } from '../../../core/scenario/scenario.ts'
-import { Run } from '../../../engine/client/run/run.ts'
-import type { Frame, ServerViewModel } from '../../../engine/protocol/protocol.ts'
-import { buildInitialFrame } from '../../../engine/worker/testing/in-process-worker.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { Run } from '#engine/client/run/run.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { buildInitialFrame } from '#engine/worker/testing/in-process-worker.ts'
 import type { ServerAction } from '../../extensions/registry.ts'
 import { listServerActions } from './server-actions.ts'
 

@@ -1,10 +1,10 @@
-import { clusterLearners } from '../../../analysis/queries/cluster.ts'
-import { formatNodeName, type Micros, millis, type ServerId } from '../../../core/base/ids.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import { translateStoredName } from '../../../core/scenario/stored-text.ts'
-import type { Intervention } from '../../../core/simulation/script.ts'
-import type { Run } from '../../../engine/client/run/run.ts'
-import type { Frame, ServerViewModel } from '../../../engine/protocol/protocol.ts'
+import { clusterLearners } from '#analysis/queries/cluster.ts'
+import { formatNodeName, type Micros, millis, type ServerId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { translateStoredName } from '#core/scenario/stored-text.ts'
+import type { Intervention } from '#core/simulation/script.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import {
   crashOrRestartServer,
   isServerIsolated,
@@ -15,9 +15,9 @@ import {
   whyCannotChangeMembers,
   whyCannotTransferLeadership,
   whyCannotTriggerElectionTimeout,
-} from '../../../services/actions/cluster.ts'
-import { addIntervention } from '../../../services/actions/edit.ts'
-import { openClientCommandInput } from '../../../services/selection/selection.ts'
+} from '#services/actions/cluster.ts'
+import { addIntervention } from '#services/actions/edit.ts'
+import { openClientCommandInput } from '#services/selection/selection.ts'
 import { formatDurationMs } from '../../components/format.ts'
 import { getShortcutHint } from '../../extensions/command-table.ts'
 import { listFeatureModules, type ServerAction } from '../../extensions/registry.ts'

@@ -1,6 +1,6 @@
 import { type PointerEvent, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
-import type { Frame } from '../../../engine/protocol/protocol.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { getCaptionStore } from '../caption/use-caption.ts'
 

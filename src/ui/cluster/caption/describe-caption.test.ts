@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest'
-import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
-import { formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
-import { millis } from '../../../core/base/ids.ts'
-import { RunChecker } from '../../../core/check/run-checker.ts'
-import { SimulationHistory } from '../../../core/simulation/history.ts'
-import type { FactRecord } from '../../../core/simulation/records.ts'
-import type { ScriptItem } from '../../../core/simulation/script.ts'
+import { describeFact } from '#content/narration/facts/describe-fact.ts'
+import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
+import { millis } from '#core/base/ids.ts'
+import { RunChecker } from '#core/check/run-checker.ts'
+import { SimulationHistory } from '#core/simulation/history.ts'
+import type { FactRecord } from '#core/simulation/records.ts'
+import type { ScriptItem } from '#core/simulation/script.ts'
 import {
   clientPutIntervention,
   createTestSimulationConfig,
   ELECT_S1_SCRIPT,
   scriptItemAt,
-} from '../../../core/simulation/testing/observed-run.ts'
-import type { RunRecordsDelta } from '../../../engine/protocol/protocol.ts'
-import type { SafetyCheckedSimulationHistory } from '../../../engine/worker/frame.ts'
-import { buildFrame } from '../../../engine/worker/frame.ts'
+} from '#core/simulation/testing/observed-run.ts'
+import type { RunRecordsDelta } from '#engine/protocol/protocol.ts'
+import type { SafetyCheckedSimulationHistory } from '#engine/worker/frame.ts'
+import { buildFrame } from '#engine/worker/frame.ts'
 import { buildEventCaptionText, findCaptionFact } from './describe-caption.ts'
 
 /** Every message takes 10 ms. S1 leads from 21 ms, appends a command at 110 ms, and commits it at 130 ms. */

@@ -5,24 +5,19 @@ import {
   currentLeader,
   getCommitStateAtIndex,
   runningLeaders,
-} from '../../../analysis/queries/cluster.ts'
-import { findMostImportantFact } from '../../../content/narration/fact-highlights.ts'
-import { describeFact, describeFactBriefly } from '../../../content/narration/facts/describe-fact.ts'
-import { describeDuration, formatSentenceParts } from '../../../content/narration/sentence.ts'
-import { formatNodeName, type LogIndex, type ServerId, type Term } from '../../../core/base/ids.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import {
-  hasQuorum,
-  isSameConfiguration,
-  isVoter,
-  listMembers,
-} from '../../../core/raft/model/configuration.ts'
-import type { VoteRefusalReason } from '../../../core/raft/model/election-facts.ts'
-import type { Fact } from '../../../core/simulation/facts.ts'
-import { factImportance } from '../../../core/simulation/notable-events.ts'
-import type { FactRecord } from '../../../core/simulation/records.ts'
-import type { RunRecordsCache } from '../../../engine/client/run/record-cache.ts'
-import type { Frame, ServerViewModel } from '../../../engine/protocol/protocol.ts'
+} from '#analysis/queries/cluster.ts'
+import { findMostImportantFact } from '#content/narration/fact-highlights.ts'
+import { describeFact, describeFactBriefly } from '#content/narration/facts/describe-fact.ts'
+import { describeDuration, formatSentenceParts } from '#content/narration/sentence.ts'
+import { formatNodeName, type LogIndex, type ServerId, type Term } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { hasQuorum, isSameConfiguration, isVoter, listMembers } from '#core/raft/model/configuration.ts'
+import type { VoteRefusalReason } from '#core/raft/model/election-facts.ts'
+import type { Fact } from '#core/simulation/facts.ts'
+import { factImportance } from '#core/simulation/notable-events.ts'
+import type { FactRecord } from '#core/simulation/records.ts'
+import type { RunRecordsCache } from '#engine/client/run/record-cache.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { getLastIndexOnDisk } from '../selectors/storage.ts'
 
 /** The text of the caption below the stage. */

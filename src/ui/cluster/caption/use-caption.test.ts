@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
-import type { Unbranded } from '../../../core/raft/testing/server-test-bench.ts'
-import type { Fact } from '../../../core/simulation/facts.ts'
-import type { FactRecord } from '../../../core/simulation/records.ts'
-import { Run } from '../../../engine/client/run/run.ts'
-import type { Frame } from '../../../engine/protocol/protocol.ts'
+import type { Unbranded } from '#core/raft/testing/server-test-bench.ts'
+import type { Fact } from '#core/simulation/facts.ts'
+import type { FactRecord } from '#core/simulation/records.ts'
+import { Run } from '#engine/client/run/run.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { getCaptionStore } from './use-caption.ts'
 
 const common = { server: 3, rule: '§5.2', term: 4 } as const

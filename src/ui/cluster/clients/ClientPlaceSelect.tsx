@@ -1,8 +1,8 @@
-import { type ClientId, formatNodeName } from '../../../core/base/ids.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { addIntervention } from '../../../services/actions/edit.ts'
-import { formatClientPlace, listClientPlaces } from '../../../services/actions/sites.ts'
+import { type ClientId, formatNodeName } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { addIntervention } from '#services/actions/edit.ts'
+import { formatClientPlace, listClientPlaces } from '#services/actions/sites.ts'
 import { useRun } from '../../hooks/run-context.ts'
 
 interface Props {

@@ -1,8 +1,8 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
-import { clientId, logIndex, micros, serverId } from '../../../core/base/ids.ts'
-import type { ClientOperation } from '../../../core/simulation/clients.ts'
-import { Run } from '../../../engine/client/run/run.ts'
+import { clientId, logIndex, micros, serverId } from '#core/base/ids.ts'
+import type { ClientOperation } from '#core/simulation/clients.ts'
+import { Run } from '#engine/client/run/run.ts'
 import { RunContext } from '../../hooks/run-context.ts'
 import { ClientOperationRow } from './ClientsPanel.tsx'
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
-import { type Micros, serverId, term } from '../../../core/base/ids.ts'
-import { WORKLOAD_CLIENT_ID } from '../../../core/simulation/clients.ts'
-import type { Fact } from '../../../core/simulation/facts.ts'
-import type { FactRecord, ServerStatusChange } from '../../../core/simulation/records.ts'
+import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
+import { type Micros, serverId, term } from '#core/base/ids.ts'
+import { WORKLOAD_CLIENT_ID } from '#core/simulation/clients.ts'
+import type { Fact } from '#core/simulation/facts.ts'
+import type { FactRecord, ServerStatusChange } from '#core/simulation/records.ts'
 import { buildEventListSlice, findServerLeadershipTermAtEvent } from './rows.ts'
 
 const crashed = (server: number): Fact => ({

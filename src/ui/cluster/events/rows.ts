@@ -1,10 +1,10 @@
-import { describeEventWithoutFacts, describeFact } from '../../../content/narration/facts/describe-fact.ts'
-import type { EventSentence } from '../../../content/narration/sentence.ts'
-import { countLeadingMatches } from '../../../core/base/count-while.ts'
-import { type Micros, type ServerId, serverId } from '../../../core/base/ids.ts'
-import type { Fact } from '../../../core/simulation/facts.ts'
-import type { FactRecord, ServerStatusChange } from '../../../core/simulation/records.ts'
-import type { Frame } from '../../../engine/protocol/protocol.ts'
+import { describeEventWithoutFacts, describeFact } from '#content/narration/facts/describe-fact.ts'
+import type { EventSentence } from '#content/narration/sentence.ts'
+import { countLeadingMatches } from '#core/base/count-while.ts'
+import { type Micros, type ServerId, serverId } from '#core/base/ids.ts'
+import type { Fact } from '#core/simulation/facts.ts'
+import type { FactRecord, ServerStatusChange } from '#core/simulation/records.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 
 /** Whether the event list shows only notable events or minor ones too. */
 export type EventListFilter = 'notable' | 'all'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { logIndex, serverId } from '../../../core/base/ids.ts'
-import type { PeerViewModel } from '../../../engine/protocol/protocol.ts'
+import { logIndex, serverId } from '#core/base/ids.ts'
+import type { PeerViewModel } from '#engine/protocol/protocol.ts'
 import { formatReplicationMode, formatVoteTally } from './PeersTable.tsx'
 
 const ids = (...numbers: number[]) => numbers.map(serverId)

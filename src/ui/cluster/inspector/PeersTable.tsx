@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
-import { formatNodeName, type Micros } from '../../../core/base/ids.ts'
-import { joinPhrases } from '../../../core/i18n/join.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import { majoritySize } from '../../../core/raft/model/configuration.ts'
-import type { Settings } from '../../../core/simulation/settings.ts'
-import type { PeerViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
+import { formatNodeName, type Micros } from '#core/base/ids.ts'
+import { joinPhrases } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { majoritySize } from '#core/raft/model/configuration.ts'
+import type { Settings } from '#core/simulation/settings.ts'
+import type { PeerViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
 
 interface Props {

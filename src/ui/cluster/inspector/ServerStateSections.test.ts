@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { logIndex, serverId, term } from '../../../core/base/ids.ts'
-import type { ServerViewModel } from '../../../engine/protocol/protocol.ts'
+import { logIndex, serverId, term } from '#core/base/ids.ts'
+import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { findCatchUpLeaderFor } from './ServerStateSections.tsx'
 
 const leader = (id: number, leaderTerm: number, learner: number, state: ServerViewModel['state'] = 'up') =>

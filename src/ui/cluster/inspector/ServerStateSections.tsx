@@ -1,17 +1,11 @@
 import { HardDrive, MemoryStick } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { formatEntryRange } from '../../../content/narration/sentence.ts'
-import {
-  formatNodeName,
-  type LogIndex,
-  logIndex,
-  type Micros,
-  type ServerId,
-} from '../../../core/base/ids.ts'
-import { joinPhrases } from '../../../core/i18n/join.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import { isLearner, isVoter, majoritySize } from '../../../core/raft/model/configuration.ts'
-import type { Frame, LeaderViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
+import { formatEntryRange } from '#content/narration/sentence.ts'
+import { formatNodeName, type LogIndex, logIndex, type Micros, type ServerId } from '#core/base/ids.ts'
+import { joinPhrases } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { isLearner, isVoter, majoritySize } from '#core/raft/model/configuration.ts'
+import type { Frame, LeaderViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatDurationMs, termColor } from '../../components/format.ts'
 import { tRich } from '../../components/rich-message.ts'
 import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'

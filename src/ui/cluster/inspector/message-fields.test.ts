@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { clientId, logIndex, serverId, term } from '../../../core/base/ids.ts'
-import type { Message } from '../../../core/raft/model/messages.ts'
+import { clientId, logIndex, serverId, term } from '#core/base/ids.ts'
+import type { Message } from '#core/raft/model/messages.ts'
 import { listMessageFields } from './message-fields.ts'
 
 const [s1, s2] = [serverId(1), serverId(2)]

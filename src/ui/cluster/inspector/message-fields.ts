@@ -1,9 +1,9 @@
-import { unreachable } from '../../../core/base/assert.ts'
-import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import { describeMembershipRefusal, formatCommandAsInLog } from '../../../core/raft/model/format-command.ts'
-import type { ClientReply, Message } from '../../../core/raft/model/messages.ts'
-import type { Snapshot } from '../../../core/raft/model/state-machine.ts'
+import { unreachable } from '#core/base/assert.ts'
+import { formatNodeName, type ServerId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { describeMembershipRefusal, formatCommandAsInLog } from '#core/raft/model/format-command.ts'
+import type { ClientReply, Message } from '#core/raft/model/messages.ts'
+import type { Snapshot } from '#core/raft/model/state-machine.ts'
 import { formatCompactConfiguration } from '../selectors/members.ts'
 
 /** A message field formatted for display. `note` explains fields that are not in the paper. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { logIndex, serverId } from '../../../core/base/ids.ts'
-import type { ServerViewModel } from '../../../engine/protocol/protocol.ts'
+import { logIndex, serverId } from '#core/base/ids.ts'
+import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { findLogCellForKeyPress, findRenderedLogCellId } from './cell-navigation.ts'
 import {
   computeFittedLogMatrixSizes,

@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent } from 'react'
-import { listRuleEntries } from '../../../content/algorithm/rule-highlights.ts'
+import { listRuleEntries } from '#content/algorithm/rule-highlights.ts'
 import { useRunState } from '../../hooks/run-context.ts'
 import { useDecidingRule } from '../selectors/deciding-rule.ts'
 import type { LogScrollState } from './use-log-scroll.ts'

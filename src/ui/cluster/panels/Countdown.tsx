@@ -1,6 +1,6 @@
 import { memo, useLayoutEffect, useRef } from 'react'
-import { isSlowedByAtLeast } from '../../../engine/client/run/auto-speed.ts'
-import { memoizePerRun, type Run } from '../../../engine/client/run/run.ts'
+import { isSlowedByAtLeast } from '#engine/client/run/auto-speed.ts'
+import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { setElementText } from '../../components/dom.ts'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
 import { useRun } from '../../hooks/run-context.ts'

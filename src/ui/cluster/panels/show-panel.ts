@@ -1,10 +1,10 @@
-import { updatePane } from '../../../services/ui-state/panes.ts'
+import { updatePane } from '#services/ui-state/panes.ts'
 import {
   type SidePanelId,
   type StateTabId,
   selectSidePanelTab,
   selectStateTab,
-} from '../../../services/ui-state/ui-store.ts'
+} from '#services/ui-state/ui-store.ts'
 import { smoothScrollIntoView } from '../../components/dom.ts'
 
 /** Opens a tab of the side panel, and expands the panel or scrolls to it if necessary. */

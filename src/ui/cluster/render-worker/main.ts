@@ -1,6 +1,6 @@
 // The worker that draws the stage and timeline canvases. Each is drawn at most once per animation frame.
 
-import { assert, unreachable } from '../../../core/base/assert.ts'
+import { assert, unreachable } from '#core/base/assert.ts'
 import type { CanvasRenderer, RenderWorkerMessage } from '../../canvas/renderer.ts'
 import { StageRenderer } from '../stage/canvas/stage-renderer.ts'
 import { TimelineRenderer } from '../timeline/canvas/timeline-renderer.ts'

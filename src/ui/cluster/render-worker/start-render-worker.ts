@@ -1,4 +1,4 @@
-import { openWorkerPort, type WorkerPort } from '../../../engine/client/workers/worker-port.ts'
+import { openWorkerPort, type WorkerPort } from '#engine/client/workers/worker-port.ts'
 import type { RenderWorkerMessage } from '../../canvas/renderer.ts'
 import inter from '../../fonts/inter.woff2?url'
 

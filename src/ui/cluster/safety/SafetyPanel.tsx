@@ -1,29 +1,29 @@
-import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
-import { RAFT_PAPER_URL } from '../../../content/narration/paper-sections.ts'
+import { describeFact } from '#content/narration/facts/describe-fact.ts'
+import { RAFT_PAPER_URL } from '#content/narration/paper-sections.ts'
 import {
   describeClientOperation,
   describeSafetyViolation,
   SAFETY_PROPERTY_TEXT,
-} from '../../../content/narration/safety/safety.ts'
+} from '#content/narration/safety/safety.ts'
 import {
   describeHaltReason,
   formatSimulationHaltTitle,
   getSafetyPropertyStatus,
   type SafetyPropertyStatus,
-} from '../../../content/narration/safety/status.ts'
-import { formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
-import type { SafetyPropertyId } from '../../../core/check/properties.ts'
-import { formatList, joinSentences } from '../../../core/i18n/join.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import type { Frame, SafetyCheckSummary } from '../../../engine/protocol/protocol.ts'
-import { undoEdit } from '../../../services/actions/edit.ts'
-import { resumePlayback, seekToEvent } from '../../../services/actions/playback.ts'
-import { describeActiveUnsafeVariants } from '../../../services/actions/settings.ts'
+} from '#content/narration/safety/status.ts'
+import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
+import type { SafetyPropertyId } from '#core/check/properties.ts'
+import { formatList, joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Frame, SafetyCheckSummary } from '#engine/protocol/protocol.ts'
+import { undoEdit } from '#services/actions/edit.ts'
+import { resumePlayback, seekToEvent } from '#services/actions/playback.ts'
+import { describeActiveUnsafeVariants } from '#services/actions/settings.ts'
 import {
   findLastRaftRuleBreach,
   isHaltOrGuaranteeViolation,
   listFramesWithVisibleViolations,
-} from '../../../services/tour/violations.ts'
+} from '#services/tour/violations.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
 import { tRich } from '../../components/rich-message.ts'

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { findServerWithCurrentMembership } from '../../../analysis/queries/cluster.ts'
-import { logIndex, type Micros, serverId, term } from '../../../core/base/ids.ts'
-import type { Role } from '../../../core/raft/model/server.ts'
-import type { ServerViewModel } from '../../../engine/protocol/protocol.ts'
+import { findServerWithCurrentMembership } from '#analysis/queries/cluster.ts'
+import { logIndex, type Micros, serverId, term } from '#core/base/ids.ts'
+import type { Role } from '#core/raft/model/server.ts'
+import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { IDLE_LEADER_STATE } from '../testing/fixtures.ts'
 import {
   describeRequiredMajority,

@@ -2,12 +2,12 @@ import {
   clusterConfiguration,
   findServerWithCurrentMembership,
   listLeaders,
-} from '../../../analysis/queries/cluster.ts'
-import type { ServerId } from '../../../core/base/ids.ts'
-import { formatList, joinPhrases } from '../../../core/i18n/join.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import { type Configuration, isLearner, majoritySize } from '../../../core/raft/model/configuration.ts'
-import type { MembershipViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
+} from '#analysis/queries/cluster.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import { formatList, joinPhrases } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { type Configuration, isLearner, majoritySize } from '#core/raft/model/configuration.ts'
+import type { MembershipViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../components/format.ts'
 
 /**

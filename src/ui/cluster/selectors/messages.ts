@@ -1,9 +1,9 @@
-import type { ClientId } from '../../../core/base/ids.ts'
-import type { SelectedServerOrMessage } from '../../../core/scenario/scenario.ts'
-import type { ClientOperation } from '../../../core/simulation/clients.ts'
-import type { FactRecord } from '../../../core/simulation/records.ts'
-import type { MessageId } from '../../../core/simulation/script.ts'
-import type { Run } from '../../../engine/client/run/run.ts'
+import type { ClientId } from '#core/base/ids.ts'
+import type { SelectedServerOrMessage } from '#core/scenario/scenario.ts'
+import type { ClientOperation } from '#core/simulation/clients.ts'
+import type { FactRecord } from '#core/simulation/records.ts'
+import type { MessageId } from '#core/simulation/script.ts'
+import type { Run } from '#engine/client/run/run.ts'
 
 /** Whether `selection` refers to the given message. */
 export function isMessageSelected(selection: SelectedServerOrMessage | null, name: MessageId): boolean {

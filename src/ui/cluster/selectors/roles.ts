@@ -1,5 +1,5 @@
-import { t } from '../../../core/i18n/translate.ts'
-import type { ServerViewModel } from '../../../engine/protocol/protocol.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 
 type RoleNames = Readonly<Record<ServerViewModel['role'], string>>
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { ServerViewModel } from '../../../engine/protocol/protocol.ts'
+import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { areServersEqualIgnoringTimers } from './stable-servers.ts'
 
 const peer = { id: 2, matchIndex: 3, heartbeatDue: 10 }

@@ -1,6 +1,6 @@
 import { useRef } from 'react'
-import type { RunState } from '../../../engine/client/run/state.ts'
-import type { PeerViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
+import type { RunState } from '#engine/client/run/state.ts'
+import type { PeerViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
 
 /**
  * Returns a selector for the frame's servers that keeps its previous result if only timers changed. Views

@@ -1,5 +1,5 @@
-import { unreachable } from '../../../core/base/assert.ts'
-import type { SafetyViolation } from '../../../core/check/properties.ts'
+import { unreachable } from '#core/base/assert.ts'
+import type { SafetyViolation } from '#core/check/properties.ts'
 
 /** Returns the log indexes involved in a violation. Empty if it does not concern particular entries. */
 export function logIndexesInViolation(violation: SafetyViolation): readonly number[] {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
-import { serverId, term } from '../../../core/base/ids.ts'
-import type { Role } from '../../../core/raft/model/server.ts'
+import { SAFETY_PROPERTY_TEXT } from '#content/narration/safety/safety.ts'
+import { serverId, term } from '#core/base/ids.ts'
+import type { Role } from '#core/raft/model/server.ts'
 import { formatLeaders, SAFETY_PROPERTY_COUNT } from './ClusterStatusChips.tsx'
 
 const server = (id: number, role: Role, currentTerm: number) => ({

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
-import { getFixedSlowdown } from '../../../engine/client/run/auto-speed.ts'
-import type { Run } from '../../../engine/client/run/run.ts'
-import type { Frame } from '../../../engine/protocol/protocol.ts'
+import { getFixedSlowdown } from '#engine/client/run/auto-speed.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import {
   attachCanvasRenderer,
   type CanvasRendererHandle,

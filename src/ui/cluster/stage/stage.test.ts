@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { logIndex, type Micros, micros, NEVER, serverId, term } from '../../../core/base/ids.ts'
-import type { LogEntry } from '../../../core/raft/model/log.ts'
-import type { InstallSnapshot, Message } from '../../../core/raft/model/messages.ts'
-import type { InFlightMessage } from '../../../core/simulation/network.ts'
-import { BASIC_CLUSTER_SETTINGS } from '../../../core/simulation/settings.ts'
-import type { LeaderViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
+import { logIndex, type Micros, micros, NEVER, serverId, term } from '#core/base/ids.ts'
+import type { LogEntry } from '#core/raft/model/log.ts'
+import type { InstallSnapshot, Message } from '#core/raft/model/messages.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
+import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/settings.ts'
+import type { LeaderViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
 import {
   encodeMessageGlyphData,
   getCandidateIdFromMessage,

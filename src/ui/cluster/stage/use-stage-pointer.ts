@@ -1,21 +1,21 @@
 import { type MouseEvent, type PointerEvent, useCallback, useEffect, useRef, useState } from 'react'
-import { formatMessageTitle } from '../../../content/narration/messages.ts'
-import { formatNodeName } from '../../../core/base/ids.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import type { InFlightMessage } from '../../../core/simulation/network.ts'
-import type { Run } from '../../../engine/client/run/run.ts'
-import type { ServerPair } from '../../../engine/client/run/state.ts'
-import { getLinkCut } from '../../../services/actions/cluster.ts'
-import { pauseUntilNextEdit } from '../../../services/actions/playback.ts'
-import { hasActiveStageToolOrSelection } from '../../../services/commands/core-commands.ts'
+import { formatMessageTitle } from '#content/narration/messages.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { ServerPair } from '#engine/client/run/state.ts'
+import { getLinkCut } from '#services/actions/cluster.ts'
+import { pauseUntilNextEdit } from '#services/actions/playback.ts'
+import { hasActiveStageToolOrSelection } from '#services/commands/core-commands.ts'
 import {
   applyStageToolToSite,
   resetStageTool,
   selectAndOpenSidePanel,
   setSelection,
   toggleAndSelectLink,
-} from '../../../services/selection/selection.ts'
-import { toggleTourStepHighlight } from '../../../services/tour/step-editing.ts'
+} from '#services/selection/selection.ts'
+import { toggleTourStepHighlight } from '#services/tour/step-editing.ts'
 import { reducedMotionQuery } from '../../hooks/browser.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { findMessageAtPoint } from './canvas/message-glyphs.ts'

@@ -3,12 +3,12 @@
 // futures.
 import { isDeepStrictEqual } from 'node:util'
 import { expect, test } from 'vitest'
-import { analyzeClusterProgress, analyzeEntryCommit } from '../../../analysis/ask/ask.ts'
-import type { CommitRecoveryPlan } from '../../../analysis/ask/commit-recovery.ts'
-import { forecastElections } from '../../../analysis/ask/elections.ts'
-import { type ForkedSimulationScript, SimulationForkPoint } from '../../../analysis/ask/forked-simulation.ts'
-import { analyzeEntryLoss } from '../../../analysis/ask/loss.ts'
-import { summarizeCluster } from '../../../analysis/queries/world.ts'
+import { analyzeClusterProgress, analyzeEntryCommit } from '#analysis/ask/ask.ts'
+import type { CommitRecoveryPlan } from '#analysis/ask/commit-recovery.ts'
+import { forecastElections } from '#analysis/ask/elections.ts'
+import { type ForkedSimulationScript, SimulationForkPoint } from '#analysis/ask/forked-simulation.ts'
+import { analyzeEntryLoss } from '#analysis/ask/loss.ts'
+import { summarizeCluster } from '#analysis/queries/world.ts'
 import {
   type ClusterQuestionAnswerText,
   describeElectionForecast,
@@ -16,18 +16,18 @@ import {
   explainHowEntryCanCommit,
   explainWhetherClusterCanProgress,
   explainWhetherEntryCanBeLost,
-} from '../../../content/narration/futures/answers.ts'
-import { formatNoQuorumWarning } from '../../../content/narration/quorum.ts'
-import { logIndex, millis, NEVER, type ServerId, serverId } from '../../../core/base/ids.ts'
-import type { Configuration } from '../../../core/raft/model/configuration.ts'
-import type { Log, LogEntry } from '../../../core/raft/model/log.ts'
-import { SITE_PRESETS } from '../../../core/scenario/site-presets.ts'
-import { MANUAL_CLIENT_ID } from '../../../core/simulation/clients.ts'
-import { type Host, scheduleNextHostEvent } from '../../../core/simulation/host.ts'
-import type { Intervention, ScriptItem, SimulationConfig } from '../../../core/simulation/script.ts'
-import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.ts'
-import { World } from '../../../core/simulation/world.ts'
-import { buildSimulatedServerViewModel } from '../../../engine/worker/frame.ts'
+} from '#content/narration/futures/answers.ts'
+import { formatNoQuorumWarning } from '#content/narration/quorum.ts'
+import { logIndex, millis, NEVER, type ServerId, serverId } from '#core/base/ids.ts'
+import type { Configuration } from '#core/raft/model/configuration.ts'
+import type { Log, LogEntry } from '#core/raft/model/log.ts'
+import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
+import { MANUAL_CLIENT_ID } from '#core/simulation/clients.ts'
+import { type Host, scheduleNextHostEvent } from '#core/simulation/host.ts'
+import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/script.ts'
+import { DEFAULT_SETTINGS } from '#core/simulation/settings.ts'
+import { World } from '#core/simulation/world.ts'
+import { buildSimulatedServerViewModel } from '#engine/worker/frame.ts'
 import { describeRequiredMajority } from '../selectors/members.ts'
 import { describeLeadership } from './ClusterStatusChips.tsx'
 

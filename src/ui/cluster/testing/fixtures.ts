@@ -1,5 +1,5 @@
-import { logIndex, NEVER } from '../../../core/base/ids.ts'
-import type { LeaderViewModel } from '../../../engine/protocol/protocol.ts'
+import { logIndex, NEVER } from '#core/base/ids.ts'
+import type { LeaderViewModel } from '#engine/protocol/protocol.ts'
 
 /** Test fixture: a leader with no transfer, membership change, pending read, lease or batch. */
 export const IDLE_LEADER_STATE: LeaderViewModel = {

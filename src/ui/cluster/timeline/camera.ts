@@ -1,4 +1,4 @@
-import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
+import { requestRedraw } from '#engine/client/run/frame-loop.ts'
 
 /** The timeline's scale when fully zoomed in, in simulated µs per CSS pixel. */
 const MIN_MICROS_PER_PIXEL = 10

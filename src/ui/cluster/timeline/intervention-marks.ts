@@ -1,5 +1,5 @@
-import { formatInterventionLabel } from '../../../content/narration/interventions.ts'
-import type { Intervention, ScriptItem } from '../../../core/simulation/script.ts'
+import { formatInterventionLabel } from '#content/narration/interventions.ts'
+import type { Intervention, ScriptItem } from '#core/simulation/script.ts'
 import type { Context2D } from '../../canvas/renderer.ts'
 import {
   INTERVENTION_LABEL_INSET_PX,

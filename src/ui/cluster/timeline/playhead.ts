@@ -1,12 +1,12 @@
 import type { KeyboardEvent } from 'react'
-import type { Run } from '../../../engine/client/run/run.ts'
+import type { Run } from '#engine/client/run/run.ts'
 import {
   seekToAdjacentEventOfKind,
   seekToEnd,
   seekToStart,
   stepPlaybackByEvent,
   stepPlaybackByTime,
-} from '../../../services/actions/playback.ts'
+} from '#services/actions/playback.ts'
 import { timelineCamera } from './camera.ts'
 
 /** The distance beyond the timeline's edge at which the playhead is fully hidden. */

@@ -1,5 +1,5 @@
-import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
-import type { Run } from '../../../engine/client/run/run.ts'
+import { requestRedraw } from '#engine/client/run/frame-loop.ts'
+import type { Run } from '#engine/client/run/run.ts'
 import { attachCanvasRenderer, type CanvasRendererHandle } from '../../canvas/render-worker-client.ts'
 import { timelineCamera } from './camera.ts'
 import type {

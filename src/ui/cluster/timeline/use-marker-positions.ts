@@ -1,5 +1,5 @@
 import { type RefObject, useEffect } from 'react'
-import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
+import { requestRedraw } from '#engine/client/run/frame-loop.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { timelineCamera } from './camera.ts'
 

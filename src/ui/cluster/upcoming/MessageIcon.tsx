@@ -1,4 +1,4 @@
-import type { InFlightMessage } from '../../../core/simulation/network.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
 import { candidateColor } from '../../components/format.ts'
 import {
   getCandidateIdFromMessage,

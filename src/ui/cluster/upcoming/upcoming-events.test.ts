@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { type Micros, serverId, term } from '../../../core/base/ids.ts'
-import type { UpcomingSimulationEvent } from '../../../engine/protocol/protocol.ts'
+import { type Micros, serverId, term } from '#core/base/ids.ts'
+import type { UpcomingSimulationEvent } from '#engine/protocol/protocol.ts'
 import { getUpcomingEventInfo, isSameUpcomingEvent, upcomingEventKey } from './upcoming-events.ts'
 
 const arrival = (serial: number, at: number): UpcomingSimulationEvent => ({

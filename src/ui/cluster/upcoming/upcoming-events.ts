@@ -1,8 +1,8 @@
-import type { UpcomingEventInfo } from '../../../content/narration/upcoming.ts'
-import { unreachable } from '../../../core/base/assert.ts'
-import type { InFlightMessage } from '../../../core/simulation/network.ts'
-import type { ScriptItem } from '../../../core/simulation/script.ts'
-import type { UpcomingSimulationEvent } from '../../../engine/protocol/protocol.ts'
+import type { UpcomingEventInfo } from '#content/narration/upcoming.ts'
+import { unreachable } from '#core/base/assert.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { ScriptItem } from '#core/simulation/script.ts'
+import type { UpcomingSimulationEvent } from '#engine/protocol/protocol.ts'
 
 /**
  * Returns the details needed to describe an upcoming event, or `null` if it is an intervention that has just

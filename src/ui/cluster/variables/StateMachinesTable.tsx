@@ -1,4 +1,4 @@
-import { t } from '../../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import { formatServerName } from '../../components/format.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { compareStateMachines, type StateMachineComparison, type StateMachineRow } from './table-model.ts'

@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { millis, serverId } from '../../../core/base/ids.ts'
-import { brokenRuleFuzzPlans, safeFuzzPlans } from '../../../core/check/testing/fuzz-plans.ts'
-import { runFuzzPlan } from '../../../core/check/testing/fuzz-run.ts'
-import { DEFAULT_SCENARIO, type Scenario } from '../../../core/scenario/scenario.ts'
-import { copyHost, crashHost, type Host } from '../../../core/simulation/host.ts'
-import { World } from '../../../core/simulation/world.ts'
-import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { SimulationWorkerSession } from '../../../engine/worker/session.ts'
+import { millis, serverId } from '#core/base/ids.ts'
+import { brokenRuleFuzzPlans, safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
+import { runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
+import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { copyHost, crashHost, type Host } from '#core/simulation/host.ts'
+import { World } from '#core/simulation/world.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { SimulationWorkerSession } from '#engine/worker/session.ts'
 import {
   buildVariableCells,
   compareStateMachines,

@@ -1,10 +1,10 @@
 // What the variables table and the state machines table show, as plain data.
 
-import { listLeaders } from '../../../analysis/queries/cluster.ts'
-import type { ServerId } from '../../../core/base/ids.ts'
-import { t } from '../../../core/i18n/translate.ts'
-import type { LeaderVariableName, ServerVariableName } from '../../../core/simulation/variables.ts'
-import type { Frame, ServerViewModel } from '../../../engine/protocol/protocol.ts'
+import { listLeaders } from '#analysis/queries/cluster.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { LeaderVariableName, ServerVariableName } from '#core/simulation/variables.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../components/format.ts'
 
 /** The parts of a frame that the tables show. */

@@ -2,8 +2,8 @@
 
 import { Crown, Pause, PowerOff } from 'lucide-react'
 import { memo, type ReactNode, useRef } from 'react'
-import { t } from '../../../core/i18n/translate.ts'
-import type { ServerViewModel } from '../../../engine/protocol/protocol.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName, termColor } from '../../components/format.ts'
 import { useElementSize } from '../../hooks/browser.ts'
 import { useThrottledRunState } from '../../hooks/run-context.ts'

@@ -1,6 +1,6 @@
 // Why entries are not replicated, committed or applied (§5.3). Each rule waits for a pattern that lasts.
 
-import { countLeadingMatches } from '../../../../core/base/count-while.ts'
+import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { RunHistory } from '../../history/history.ts'
 import { findTerm, lacksEntry, lastCoveredIndex, outcomeOf } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'

@@ -1,6 +1,6 @@
 // Figure 3 of the Raft paper: the properties that hold at all times.
 
-import type { Log } from '../../../../core/raft/model/log.ts'
+import type { Log } from '#core/raft/model/log.ts'
 import { commandOf, countCommonEntries, findTerm, lacksEntry, termsDiffer } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
 import { becomesLeader, changes, defineRule, oncePerRun } from './rule.ts'

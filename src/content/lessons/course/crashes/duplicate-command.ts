@@ -1,5 +1,5 @@
-import { clientId } from '../../../../core/base/ids.ts'
-import { msg, t } from '../../../../core/i18n/translate.ts'
+import { clientId } from '#core/base/ids.ts'
+import { msg, t } from '#core/i18n/translate.ts'
 import {
   buildPutCommand,
   changeSettingsIntervention,
@@ -7,8 +7,8 @@ import {
   dropNthMessage,
   expireElectionTimer,
   scriptItemAtMs,
-} from '../../../../core/scenario/script-builders.ts'
-import { highlightEntry } from '../../../../core/scenario/tour-step.ts'
+} from '#core/scenario/script-builders.ts'
+import { highlightEntry } from '#core/scenario/tour-step.ts'
 import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 

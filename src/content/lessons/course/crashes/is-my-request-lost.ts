@@ -1,6 +1,6 @@
-import { clientId } from '../../../../core/base/ids.ts'
-import { msg, t } from '../../../../core/i18n/translate.ts'
-import { DEFAULT_SCENARIO } from '../../../../core/scenario/scenario.ts'
+import { clientId } from '#core/base/ids.ts'
+import { msg, t } from '#core/i18n/translate.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -11,8 +11,8 @@ import {
   isolateServer,
   restartServer,
   scriptItemAtMs,
-} from '../../../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+} from '#core/scenario/script-builders.ts'
+import { highlightEntry, highlightServers } from '#core/scenario/tour-step.ts'
 import { listSearchTerms } from '../../../narration/terms.ts'
 import {
   createLessonScene,

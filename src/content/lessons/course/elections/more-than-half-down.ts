@@ -1,13 +1,13 @@
-import { msg, t } from '../../../../core/i18n/translate.ts'
-import { DEFAULT_SCENARIO } from '../../../../core/scenario/scenario.ts'
+import { msg, t } from '#core/i18n/translate.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import {
   buildPutCommand,
   clientRequest,
   crashServer,
   restartServer,
   scriptItemAtMs,
-} from '../../../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+} from '#core/scenario/script-builders.ts'
+import { highlightEntry, highlightServers } from '#core/scenario/tour-step.ts'
 import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 

@@ -1,6 +1,6 @@
-import { msg, t } from '../../../../core/i18n/translate.ts'
-import { expireElectionTimer, scriptItemAtMs } from '../../../../core/scenario/script-builders.ts'
-import { highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { msg, t } from '#core/i18n/translate.ts'
+import { expireElectionTimer, scriptItemAtMs } from '#core/scenario/script-builders.ts'
+import { highlightServers } from '#core/scenario/tour-step.ts'
 import { splitVoteScenario } from '../../../library/elections.ts'
 import { listSearchTerms } from '../../../narration/terms.ts'
 import {

@@ -1,8 +1,8 @@
-import { millis } from '../../../../core/base/ids.ts'
-import { msg, t } from '../../../../core/i18n/translate.ts'
-import { DEFAULT_SCENARIO } from '../../../../core/scenario/scenario.ts'
-import { changeSettingsIntervention, scriptItemAtMs } from '../../../../core/scenario/script-builders.ts'
-import { highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { millis } from '#core/base/ids.ts'
+import { msg, t } from '#core/i18n/translate.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { changeSettingsIntervention, scriptItemAtMs } from '#core/scenario/script-builders.ts'
+import { highlightServers } from '#core/scenario/tour-step.ts'
 import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 

@@ -1,6 +1,6 @@
-import { msg, t } from '../../../../core/i18n/translate.ts'
-import { crashServer, scriptItemAtMs } from '../../../../core/scenario/script-builders.ts'
-import { highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { msg, t } from '#core/i18n/translate.ts'
+import { crashServer, scriptItemAtMs } from '#core/scenario/script-builders.ts'
+import { highlightServers } from '#core/scenario/tour-step.ts'
 import { listSearchTerms } from '../../../narration/terms.ts'
 import {
   createLessonScene,

@@ -1,4 +1,4 @@
-import { msg, t } from '../../../../core/i18n/translate.ts'
+import { msg, t } from '#core/i18n/translate.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -7,8 +7,8 @@ import {
   HEAL_NETWORK,
   restartServer,
   scriptItemAtMs,
-} from '../../../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+} from '#core/scenario/script-builders.ts'
+import { highlightEntry, highlightServers } from '#core/scenario/tour-step.ts'
 import { figure8OpeningScript, figure8ScenarioOptions } from '../../../library/replication.ts'
 import { listSearchTerms } from '../../../narration/terms.ts'
 import {

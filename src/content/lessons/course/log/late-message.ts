@@ -1,14 +1,14 @@
-import { millis } from '../../../../core/base/ids.ts'
-import { msg, t } from '../../../../core/i18n/translate.ts'
+import { millis } from '#core/base/ids.ts'
+import { msg, t } from '#core/i18n/translate.ts'
 import {
   buildPutCommand,
   clientRequest,
   expireElectionTimer,
   LONG_CLIENT_TIMEOUTS,
   scriptItemAtMs,
-} from '../../../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
-import type { Intervention } from '../../../../core/simulation/script.ts'
+} from '#core/scenario/script-builders.ts'
+import { highlightEntry, highlightServers } from '#core/scenario/tour-step.ts'
+import type { Intervention } from '#core/simulation/script.ts'
 import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 

@@ -1,5 +1,5 @@
-import { msg, t } from '../../../../core/i18n/translate.ts'
-import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+import { msg, t } from '#core/i18n/translate.ts'
+import { highlightEntry, highlightServers } from '#core/scenario/tour-step.ts'
 import { figure7Scenario } from '../../../library/replication.ts'
 import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'

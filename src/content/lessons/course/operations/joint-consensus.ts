@@ -1,4 +1,4 @@
-import { msg, t } from '../../../../core/i18n/translate.ts'
+import { msg, t } from '#core/i18n/translate.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -8,8 +8,8 @@ import {
   membershipChange,
   partitionNetwork,
   scriptItemAtMs,
-} from '../../../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+} from '#core/scenario/script-builders.ts'
+import { highlightEntry, highlightServers } from '#core/scenario/tour-step.ts'
 import { listSearchTerms } from '../../../narration/terms.ts'
 import {
   createLessonScene,

@@ -1,4 +1,4 @@
-import { msg, t } from '../../../../core/i18n/translate.ts'
+import { msg, t } from '#core/i18n/translate.ts'
 import {
   buildGetCommand,
   buildPutCommand,
@@ -6,9 +6,9 @@ import {
   expireElectionTimer,
   forceSurvivors,
   scriptItemAtMs,
-} from '../../../../core/scenario/script-builders.ts'
-import { SITE_PRESETS } from '../../../../core/scenario/site-presets.ts'
-import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+} from '#core/scenario/script-builders.ts'
+import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
+import { highlightEntry, highlightServers } from '#core/scenario/tour-step.ts'
 import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonScene, createLessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 import { defineOutage } from './outage.ts'

@@ -1,8 +1,8 @@
-import { joinSentences } from '../../../../core/i18n/join.ts'
-import { t } from '../../../../core/i18n/translate.ts'
-import { type ScenarioOptions, scriptItemAtMs } from '../../../../core/scenario/script-builders.ts'
-import type { HighlightTarget } from '../../../../core/scenario/tour-step.ts'
-import type { Intervention } from '../../../../core/simulation/script.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { type ScenarioOptions, scriptItemAtMs } from '#core/scenario/script-builders.ts'
+import type { HighlightTarget } from '#core/scenario/tour-step.ts'
+import type { Intervention } from '#core/simulation/script.ts'
 import {
   createLessonScene,
   createLessonStep,

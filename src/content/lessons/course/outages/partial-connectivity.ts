@@ -1,4 +1,4 @@
-import { msg, t } from '../../../../core/i18n/translate.ts'
+import { msg, t } from '#core/i18n/translate.ts'
 import {
   buildPutCommand,
   changeSettingsIntervention,
@@ -7,8 +7,8 @@ import {
   expireElectionTimer,
   LONG_CLIENT_TIMEOUTS,
   scriptItemAtMs,
-} from '../../../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+} from '#core/scenario/script-builders.ts'
+import { highlightEntry, highlightServers } from '#core/scenario/tour-step.ts'
 import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonStep, type LessonSource, multipleChoiceQuestion } from '../../lesson.ts'
 import { defineOutage } from './outage.ts'

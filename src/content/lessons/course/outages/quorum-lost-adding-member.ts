@@ -1,4 +1,4 @@
-import { msg, t } from '../../../../core/i18n/translate.ts'
+import { msg, t } from '#core/i18n/translate.ts'
 import {
   buildPutCommand,
   changeSettingsIntervention,
@@ -8,8 +8,8 @@ import {
   LONG_CLIENT_TIMEOUTS,
   membershipChange,
   scriptItemAtMs,
-} from '../../../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+} from '#core/scenario/script-builders.ts'
+import { highlightEntry, highlightServers } from '#core/scenario/tour-step.ts'
 import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 import { defineOutage } from './outage.ts'

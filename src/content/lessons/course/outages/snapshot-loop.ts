@@ -1,12 +1,12 @@
-import { msg, t } from '../../../../core/i18n/translate.ts'
+import { msg, t } from '#core/i18n/translate.ts'
 import {
   changeSettingsIntervention,
   crashServer,
   expireElectionTimer,
   restartServer,
   scriptItemAtMs,
-} from '../../../../core/scenario/script-builders.ts'
-import { highlightServers } from '../../../../core/scenario/tour-step.ts'
+} from '#core/scenario/script-builders.ts'
+import { highlightServers } from '#core/scenario/tour-step.ts'
 import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 import { defineOutage } from './outage.ts'

@@ -1,5 +1,5 @@
-import { millis } from '../../../../core/base/ids.ts'
-import { msg, t } from '../../../../core/i18n/translate.ts'
+import { millis } from '#core/base/ids.ts'
+import { msg, t } from '#core/i18n/translate.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -7,8 +7,8 @@ import {
   expireElectionTimer,
   scriptItemAtMs,
   stallDisk,
-} from '../../../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+} from '#core/scenario/script-builders.ts'
+import { highlightEntry, highlightServers } from '#core/scenario/tour-step.ts'
 import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 import { defineOutage } from './outage.ts'

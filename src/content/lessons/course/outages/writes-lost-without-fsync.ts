@@ -1,5 +1,5 @@
-import { millis } from '../../../../core/base/ids.ts'
-import { msg, t } from '../../../../core/i18n/translate.ts'
+import { millis } from '#core/base/ids.ts'
+import { msg, t } from '#core/i18n/translate.ts'
 import {
   buildGetCommand,
   buildPutCommand,
@@ -9,8 +9,8 @@ import {
   expireElectionTimer,
   restartServer,
   scriptItemAtMs,
-} from '../../../../core/scenario/script-builders.ts'
-import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
+} from '#core/scenario/script-builders.ts'
+import { highlightEntry, highlightServers } from '#core/scenario/tour-step.ts'
 import { listSearchTerms } from '../../../narration/terms.ts'
 import { createLessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 import { defineOutage } from './outage.ts'

@@ -1,5 +1,5 @@
-import { joinSentences } from '../../../../core/i18n/join.ts'
-import { t } from '../../../../core/i18n/translate.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
 import type { TraceRuleTexts } from './formatter.ts'
 
 /** The text of the findings about voting and becoming leader. */

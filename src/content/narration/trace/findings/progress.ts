@@ -1,4 +1,4 @@
-import { t } from '../../../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import { describeDuration } from '../../sentence.ts'
 import type { TraceRuleTexts } from './formatter.ts'
 

@@ -1,4 +1,4 @@
-import { t } from '../../../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import type { TraceRuleTexts } from './formatter.ts'
 
 /** The text of the findings about replicating, committing and compacting the log. */

@@ -1,5 +1,5 @@
 import { range } from 'd3'
-import type { TraceRuleId } from '../../../../analysis/trace/checks/finding.ts'
+import type { TraceRuleId } from '#analysis/trace/checks/finding.ts'
 import {
   acceptLine,
   appendEntries,

@@ -1,4 +1,4 @@
-import type { TraceRuleId } from '../../../../analysis/trace/checks/finding.ts'
+import type { TraceRuleId } from '#analysis/trace/checks/finding.ts'
 import {
   acceptLine,
   appendEntries,

@@ -1,6 +1,6 @@
-import { checkTrace } from '../../../../analysis/trace/checks/checker.ts'
-import type { TraceMapping } from '../../../../analysis/trace/normalize/conventions.ts'
-import { parseTraceLines } from '../../../../analysis/trace/testing/helpers.ts'
+import { checkTrace } from '#analysis/trace/checks/checker.ts'
+import type { TraceMapping } from '#analysis/trace/normalize/conventions.ts'
+import { parseTraceLines } from '#analysis/trace/testing/helpers.ts'
 import { buildTraceReport, describeTraceFinding, type TraceReport } from '../report.ts'
 
 /** A trace line as a JSON object. */

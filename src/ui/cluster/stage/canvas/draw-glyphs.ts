@@ -1,4 +1,4 @@
-import { unreachable } from '../../../../core/base/assert.ts'
+import { unreachable } from '#core/base/assert.ts'
 import { type AnyCanvas, type Context2D, createBufferCanvas, getContext2D } from '../../../canvas/renderer.ts'
 import {
   MAX_ENTRIES_PER_MESSAGE_GLYPH,

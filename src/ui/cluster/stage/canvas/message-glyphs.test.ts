@@ -1,9 +1,6 @@
 import { expect, test } from 'vitest'
-import {
-  createTestSimulationConfig,
-  ELECT_S1_SCRIPT,
-} from '../../../../core/simulation/testing/observed-run.ts'
-import { World } from '../../../../core/simulation/world.ts'
+import { createTestSimulationConfig, ELECT_S1_SCRIPT } from '#core/simulation/testing/observed-run.ts'
+import { World } from '#core/simulation/world.ts'
 import { computeStageLayout, defaultStageInsets, pointOnMessagePath } from '../layout/stage-layout.ts'
 import { findMessageAtPoint, messageProgressFraction, quantizeMessageProgress } from './message-glyphs.ts'
 

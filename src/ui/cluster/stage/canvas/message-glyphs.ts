@@ -1,8 +1,8 @@
-import { unreachable } from '../../../../core/base/assert.ts'
-import { countLeadingMatches } from '../../../../core/base/count-while.ts'
-import type { Message } from '../../../../core/raft/model/messages.ts'
-import type { InFlightMessage } from '../../../../core/simulation/network.ts'
-import type { MessageRecord } from '../../../../core/simulation/records.ts'
+import { unreachable } from '#core/base/assert.ts'
+import { countLeadingMatches } from '#core/base/count-while.ts'
+import type { Message } from '#core/raft/model/messages.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { MessageRecord } from '#core/simulation/records.ts'
 import { TERM_COLOR_TOKENS } from '../../../components/term-colors.ts'
 import { pointOnMessagePath, type StageLayout } from '../layout/stage-layout.ts'
 

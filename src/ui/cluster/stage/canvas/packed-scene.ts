@@ -1,7 +1,7 @@
-import type { InFlightMessage } from '../../../../core/simulation/network.ts'
-import type { MessageRecord } from '../../../../core/simulation/records.ts'
-import type { Settings } from '../../../../core/simulation/settings.ts'
-import type { ServerViewModel } from '../../../../engine/protocol/protocol.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { MessageRecord } from '#core/simulation/records.ts'
+import type { Settings } from '#core/simulation/settings.ts'
+import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { encodeMessageGlyphData, getMessageGlyphKind, MESSAGE_GLYPH_KINDS } from './message-glyphs.ts'
 
 /**

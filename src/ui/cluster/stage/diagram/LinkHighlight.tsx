@@ -1,6 +1,6 @@
 import { Link2, Scissors } from 'lucide-react'
-import type { ServerPair } from '../../../../engine/client/run/state.ts'
-import { getLinkCut } from '../../../../services/actions/cluster.ts'
+import type { ServerPair } from '#engine/client/run/state.ts'
+import { getLinkCut } from '#services/actions/cluster.ts'
 import { useRunState } from '../../../hooks/run-context.ts'
 import { getCutLinkMarkPosition } from '../layout/cut-marks.ts'
 import type { StageLayout } from '../layout/stage-layout.ts'

@@ -1,15 +1,15 @@
 import { type ReactNode, useCallback } from 'react'
-import { findServerWithCurrentMembership } from '../../../../analysis/queries/cluster.ts'
-import type { HighlightTarget } from '../../../../core/scenario/tour-step.ts'
-import type { Run } from '../../../../engine/client/run/run.ts'
-import type { ServerPair } from '../../../../engine/client/run/state.ts'
-import { applyStageToolToServer, applyStageToolToSite } from '../../../../services/selection/selection.ts'
+import { findServerWithCurrentMembership } from '#analysis/queries/cluster.ts'
+import type { HighlightTarget } from '#core/scenario/tour-step.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { ServerPair } from '#engine/client/run/state.ts'
+import { applyStageToolToServer, applyStageToolToSite } from '#services/selection/selection.ts'
 import {
   chooseTourAnswer,
   isServerChoiceQuestion,
   isTourAwaitingServerClick,
-} from '../../../../services/tour/questions.ts'
-import { getTourStore, isAtTourStep } from '../../../../services/tour/tour.ts'
+} from '#services/tour/questions.ts'
+import { getTourStore, isAtTourStep } from '#services/tour/tour.ts'
 import { reducedMotionQuery } from '../../../hooks/browser.ts'
 import { useRun, useRunState } from '../../../hooks/run-context.ts'
 import { useTour } from '../../../hooks/use-tour.ts'

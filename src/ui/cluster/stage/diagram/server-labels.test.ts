@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { clientId, logIndex, micros, serverId, term } from '../../../../core/base/ids.ts'
-import type { LeaderViewModel, ServerViewModel } from '../../../../engine/protocol/protocol.ts'
+import { clientId, logIndex, micros, serverId, term } from '#core/base/ids.ts'
+import type { LeaderViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { IDLE_LEADER_STATE } from '../../testing/fixtures.ts'
 import { listServerBacklogLabels, listServerStatusLabels } from './server-labels.ts'
 

@@ -1,9 +1,9 @@
 // The text below a server on the stage, and the server's accessible name.
 
-import type { ServerId } from '../../../../core/base/ids.ts'
-import { joinPhrases } from '../../../../core/i18n/join.ts'
-import { t, tInContext } from '../../../../core/i18n/translate.ts'
-import type { ServerViewModel } from '../../../../engine/protocol/protocol.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import { joinPhrases } from '#core/i18n/join.ts'
+import { t, tInContext } from '#core/i18n/translate.ts'
+import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { describeMembershipSource, type MembershipStatus } from '../../selectors/members.ts'
 import { ROLE_NAMES, ROLE_TITLES } from '../../selectors/roles.ts'

@@ -1,5 +1,5 @@
-import { type ServerId, serverId } from '../../../../core/base/ids.ts'
-import type { ClientPlace, Site } from '../../../../core/simulation/topology.ts'
+import { type ServerId, serverId } from '#core/base/ids.ts'
+import type { ClientPlace, Site } from '#core/simulation/topology.ts'
 import { getCutLinkMarkPosition, linkFractionHiddenByNode, placeCutLinkMarks } from './cut-marks.ts'
 import {
   type CenteredBox,

@@ -1,12 +1,12 @@
 // Lays out a cluster with sites or placed clients. The servers stay on a ring, so that no two links overlap. Each
 // site takes one arc of the ring, and its outline is the sector of the stage around that arc.
 
-import { formatSiteLatency } from '../../../../content/narration/sites.ts'
-import type { ClientId } from '../../../../core/base/ids.ts'
-import { t } from '../../../../core/i18n/translate.ts'
-import { translateStoredName } from '../../../../core/scenario/stored-text.ts'
-import { CLIENT_IDS, findSiteIndex, type Topology } from '../../../../core/simulation/topology.ts'
-import type { Frame } from '../../../../engine/protocol/protocol.ts'
+import { formatSiteLatency } from '#content/narration/sites.ts'
+import type { ClientId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { translateStoredName } from '#core/scenario/stored-text.ts'
+import { CLIENT_IDS, findSiteIndex, type Topology } from '#core/simulation/topology.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { estimateTextWidthEm } from '../../../components/text-width.ts'
 import { placeCutLinkMarks } from './cut-marks.ts'
 import { type Bounds, FreeSpace } from './free-space.ts'

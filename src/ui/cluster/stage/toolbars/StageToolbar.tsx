@@ -1,24 +1,20 @@
 import { MousePointer2, Network, Plus, Power, Scissors, Terminal, TimerOff, Users, X } from 'lucide-react'
 import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react'
-import { clusterLearners, currentLeader } from '../../../../analysis/queries/cluster.ts'
-import { formatNodeName, type ServerId } from '../../../../core/base/ids.ts'
-import { t } from '../../../../core/i18n/translate.ts'
-import { requestRedraw } from '../../../../engine/client/run/frame-loop.ts'
-import type { ClusterDiagramTool } from '../../../../engine/client/run/state.ts'
-import type { Frame } from '../../../../engine/protocol/protocol.ts'
+import { clusterLearners, currentLeader } from '#analysis/queries/cluster.ts'
+import { formatNodeName, type ServerId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { requestRedraw } from '#engine/client/run/frame-loop.ts'
+import type { ClusterDiagramTool } from '#engine/client/run/state.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import {
   addServerToCluster,
   getNextServerId,
   requestMembershipChange,
   whyCannotChangeMembers,
-} from '../../../../services/actions/cluster.ts'
-import { addIntervention } from '../../../../services/actions/edit.ts'
-import {
-  applyDraftPartition,
-  resetStageTool,
-  toPartitionGroups,
-} from '../../../../services/selection/selection.ts'
-import { isPresenting, openDialog, useUiState } from '../../../../services/ui-state/ui-store.ts'
+} from '#services/actions/cluster.ts'
+import { addIntervention } from '#services/actions/edit.ts'
+import { applyDraftPartition, resetStageTool, toPartitionGroups } from '#services/selection/selection.ts'
+import { isPresenting, openDialog, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '../../../components/Button.tsx'
 import { CommandButton } from '../../../components/CommandButton.tsx'
 import { ToastErrorBoundary } from '../../../errors/boundaries.tsx'

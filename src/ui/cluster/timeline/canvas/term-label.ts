@@ -1,4 +1,4 @@
-import { t } from '../../../../core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import type { Context2D } from '../../../canvas/renderer.ts'
 import { findLastIndexAtOrBeforeTime, type TimelineTermStart } from '../model/lane-indexes.ts'
 import type { TimelineLayout } from '../model/layout.ts'

@@ -1,4 +1,4 @@
-import { unreachable } from '../../../../core/base/assert.ts'
+import { unreachable } from '#core/base/assert.ts'
 import {
   type AnyCanvas,
   type CanvasRenderer,

@@ -1,5 +1,5 @@
-import { countLeadingMatches } from '../../../../core/base/count-while.ts'
-import type { FactRecord, ServerStatusChange } from '../../../../core/simulation/records.ts'
+import { countLeadingMatches } from '#core/base/count-while.ts'
+import type { FactRecord, ServerStatusChange } from '#core/simulation/records.ts'
 
 /** The kinds of events that get an icon on a server's timeline lane. */
 export type TimelineEventIconKind =
