@@ -1,8 +1,8 @@
 import type { Locator, Page } from '@playwright/test'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
-import type { GradedQuestion } from '#content/lessons/grading.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { NO_SERVER_ANSWER, type TourStep } from '#core/scenario/tour-step.ts'
+import type { GradedQuestion } from '#services/lessons/grading.ts'
 
 // Tests take a lesson's text and answers from its data, so that editing a lesson does not break them.
 

@@ -1,12 +1,16 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { generatePracticeQuestion } from '#analysis/practice/practice.ts'
-import { type Assignment, decodeAssignmentLink, encodeAssignmentLink } from '#content/homework/assignment.ts'
-import { getAssignmentVariant } from '#content/homework/variant.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
-import { listGradedQuestions } from '#content/lessons/grading.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/question-text.ts'
+import {
+  type Assignment,
+  decodeAssignmentLink,
+  encodeAssignmentLink,
+} from '#features/homework/model/assignment.ts'
+import { getAssignmentVariant } from '#features/homework/model/variant.ts'
+import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { clickPlay, serverButton, waitForCluster } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'

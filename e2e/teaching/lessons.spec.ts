@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { listGradedQuestions } from '#content/lessons/grading.ts'
+import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { clickPlay, expectPaused, openApp, readShareLink, readTimeMs, serverButton } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import {

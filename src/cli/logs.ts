@@ -3,13 +3,13 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util'
 import { analyzeLogBoard, type LogBoardAnalysis } from '#analysis/log-board/analyze.ts'
 import type { LogBoardState } from '#analysis/log-board/board.ts'
-import { parseClusterLogs } from '#content/log-board/board-text.ts'
-import { buildScenarioProducingLogs } from '#content/log-board/scenarios.ts'
+import { parseClusterLogs } from '#analysis/log-board/text/board-text.ts'
 import {
   describeElectionResultFromLogs,
   describeWhetherLogsCanOccur,
   formatVerdict,
 } from '#content/narration/log-board.ts'
+import { buildScenarioProducingLogs } from '#content/narration/log-board-scenarios.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { printOutput, runCliCommand, UsageError } from './command.ts'

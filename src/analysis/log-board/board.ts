@@ -29,6 +29,9 @@ export interface LogBoardCell {
   readonly index: number
 }
 
+/** Returns the label of the server with this ID, or its default name such as `S1`. */
+export const getServerLabel = (board: LogBoardState, id: number): string => board[id - 1]?.label ?? `S${id}`
+
 /** Returns the board's current leader with its ID and term, or `null` if the user has not named one. */
 export function findLogBoardLeader(
   board: LogBoardState,

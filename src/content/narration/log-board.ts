@@ -2,6 +2,7 @@ import type { CommitStatus, LogBoardAnalysis, ReachableLogsAnalysis } from '#ana
 import {
   findLogBoardCommit,
   findLogBoardLeader,
+  getServerLabel,
   type LogBasedElectionResult,
   type LogBoardState,
 } from '#analysis/log-board/board.ts'
@@ -35,9 +36,6 @@ export const COMMIT_STATUS_LABELS: Readonly<Record<CommitStatus, string>> = {
   maybe: t('possibly committed'),
   no: t('not committed'),
 }
-
-/** Returns the label of the server with this ID, or its default name such as `S1`. */
-export const getServerLabel = (board: LogBoardState, id: number): string => board[id - 1]?.label ?? `S${id}`
 
 /** Replaces the names `S1`, `S2` and so on in a sentence with the labels that the board gives its servers. */
 export const withServerLabels = (text: string, board: LogBoardState): string =>

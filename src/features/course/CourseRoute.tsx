@@ -1,11 +1,11 @@
 import { useCallback, useEffect, useMemo, useState } from 'react'
 import type { CourseChallenge } from '#content/challenges/challenges.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
-import { gradeLesson } from '#content/lessons/grading.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { startChallenge } from '#services/challenges/challenge-attempt.ts'
 import { findLesson, lessonToTourPart } from '#services/lectures/lecture-parts.ts'
+import { gradeLesson } from '#services/lessons/grading.ts'
 import { markCourseItemDone } from '#services/persistence/progress.ts'
 import { navigate, replaceUrlFragment } from '#services/routing/navigation.ts'
 import {

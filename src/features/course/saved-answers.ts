@@ -1,4 +1,4 @@
-import type { LessonAnswers } from '#content/lessons/grading.ts'
+import type { LessonAnswers } from '#services/lessons/grading.ts'
 import { courseProgressStore } from '#services/persistence/progress.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 

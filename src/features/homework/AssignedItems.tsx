@@ -1,8 +1,5 @@
 import { useCallback, useMemo } from 'react'
 import { generatePracticeQuestion, type PracticeKind } from '#analysis/practice/practice.ts'
-import type { Assignment } from '#content/homework/assignment.ts'
-import type { Submission } from '#content/homework/result-file.ts'
-import { getAssignmentVariant, type PracticeSlot } from '#content/homework/variant.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/question-text.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -13,6 +10,9 @@ import { Button } from '#ui/components/Button.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { PracticeQuestionView } from '#ui/practice/PracticeQuestionView.tsx'
 import { TourPage } from '#ui/tour/TourPage.tsx'
+import type { Assignment } from './model/assignment.ts'
+import type { Submission } from './model/result-file.ts'
+import { getAssignmentVariant, type PracticeSlot } from './model/variant.ts'
 
 interface Props {
   readonly assignment: Assignment

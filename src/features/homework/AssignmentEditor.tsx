@@ -1,18 +1,10 @@
 import { useEffect, useState } from 'react'
 import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
-import {
-  type AssignmentDefinition,
-  encodeAssignmentLink,
-  MAX_NAME_LENGTH,
-  MAX_PRACTICE_COUNT,
-  resolveAssignment,
-} from '#content/homework/assignment.ts'
-import { listQuestionIds } from '#content/homework/result-file.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
-import { listGradedQuestions } from '#content/lessons/grading.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/question-text.ts'
 import { t } from '#core/i18n/translate.ts'
+import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { navigate, toAbsoluteUrl } from '#services/routing/navigation.ts'
 import { assignmentUrlFragment, gradingUrlFragment } from '#services/routing/routes.ts'
 import { copyTextToClipboard } from '#services/sharing/share.ts'
@@ -20,6 +12,14 @@ import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
+import {
+  type AssignmentDefinition,
+  encodeAssignmentLink,
+  MAX_NAME_LENGTH,
+  MAX_PRACTICE_COUNT,
+  resolveAssignment,
+} from './model/assignment.ts'
+import { listQuestionIds } from './model/result-file.ts'
 import { EMPTY_DRAFT, loadDraft, saveDraft } from './storage.ts'
 
 const LESSON_CHOICES = COURSE_LESSONS.map((lesson) => ({

@@ -1,6 +1,6 @@
 import { memo, type ReactNode } from 'react'
-import type { ClassReport } from '#content/homework/grading.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
+import type { ClassReport } from './model/grading.ts'
 import { describeIrregularities, listUncountedFiles } from './report-text.ts'
 
 const MAX_MISSED_QUESTIONS = 10

@@ -1,7 +1,5 @@
 import { Download, FolderOpen } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
-import type { Assignment } from '#content/homework/assignment.ts'
-import { buildClassReport, type GradedFile, gradeFile, type RejectedFile } from '#content/homework/grading.ts'
 import { t } from '#core/i18n/translate.ts'
 import { downloadFile } from '#services/persistence/files.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
@@ -13,6 +11,8 @@ import { Button } from '#ui/components/Button.tsx'
 import { FileDropZone } from '#ui/components/FileDropZone.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { ClassReportView } from './ClassReportView.tsx'
+import type { Assignment } from './model/assignment.ts'
+import { buildClassReport, type GradedFile, gradeFile, type RejectedFile } from './model/grading.ts'
 import { formatGradesAsCsv } from './report-text.ts'
 
 /** Asks for the link of the assignment to grade. The questions come from it, never from a student's file. */

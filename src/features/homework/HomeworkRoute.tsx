@@ -1,14 +1,10 @@
 import { useEffect, useState } from 'react'
-import {
-  type Assignment,
-  type AssignmentLinkProblem,
-  decodeAssignmentLink,
-} from '#content/homework/assignment.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RouteOfKind } from '#services/routing/routes.ts'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { AssignmentEditor } from './AssignmentEditor.tsx'
 import { AssignmentLinkForm, GradingPage } from './GradingPage.tsx'
+import { type Assignment, type AssignmentLinkProblem, decodeAssignmentLink } from './model/assignment.ts'
 import { StudentAssignment } from './StudentAssignment.tsx'
 import '#ui/components/field.css'
 import './homework.css'

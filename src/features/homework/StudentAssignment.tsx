@@ -1,9 +1,5 @@
 import { Check } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
-import { type Assignment, MAX_NAME_LENGTH } from '#content/homework/assignment.ts'
-import { gradeSubmission, type ItemGrade } from '#content/homework/grading.ts'
-import { type Submission, serializeResultFile } from '#content/homework/result-file.ts'
-import { normalizeStudentName } from '#content/homework/variant.ts'
 import { sanitizeDisplayName } from '#core/base/visible.ts'
 import { t } from '#core/i18n/translate.ts'
 import { startChallenge } from '#services/challenges/challenge-attempt.ts'
@@ -16,6 +12,10 @@ import { Button } from '#ui/components/Button.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { AssignedLesson, AssignedPractice } from './AssignedItems.tsx'
+import { type Assignment, MAX_NAME_LENGTH } from './model/assignment.ts'
+import { gradeSubmission, type ItemGrade } from './model/grading.ts'
+import { type Submission, serializeResultFile } from './model/result-file.ts'
+import { normalizeStudentName } from './model/variant.ts'
 import {
   getAnswerKey,
   loadCurrentStudent,

@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest'
 import { PRACTICE_KINDS } from '#analysis/practice/practice.ts'
-import type { Assignment } from '#content/homework/assignment.ts'
 import { importInChinese } from '#content/locales/testing/chinese.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
+import type { Assignment } from './model/assignment.ts'
 
 async function loadHomework() {
   return {
     ...(await import('#content/challenges/challenges.ts')),
-    ...(await import('#content/homework/assignment.ts')),
-    ...(await import('#content/homework/grading.ts')),
-    ...(await import('#content/homework/result-file.ts')),
-    ...(await import('#content/homework/testing/submissions.ts')),
-    ...(await import('#content/homework/variant.ts')),
+    ...(await import('./model/assignment.ts')),
+    ...(await import('./model/grading.ts')),
+    ...(await import('./model/result-file.ts')),
+    ...(await import('./model/testing/submissions.ts')),
+    ...(await import('./model/variant.ts')),
     ...(await import('#content/lessons/course/course.ts')),
-    ...(await import('#content/lessons/grading.ts')),
-    ...(await import('#content/lessons/option-order.ts')),
+    ...(await import('#services/lessons/grading.ts')),
+    ...(await import('#services/lessons/option-order.ts')),
     ...(await import('./report-text.ts')),
   }
 }

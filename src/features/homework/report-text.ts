@@ -1,8 +1,8 @@
-import type { ClassReport, DuplicateFile, GradedFile, RejectedFile } from '#content/homework/grading.ts'
 import { revealInvisibleChars } from '#core/base/visible.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { formatCsv } from '#services/persistence/csv.ts'
+import type { ClassReport, DuplicateFile, GradedFile, RejectedFile } from './model/grading.ts'
 
 const PROBLEM_TEXT: Readonly<Record<RejectedFile['problem'], string>> = {
   damaged: t('This result file is damaged. Ask the student to save it again.'),

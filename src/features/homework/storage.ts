@@ -1,19 +1,14 @@
+import { saveHomeworkAnswer } from '#services/persistence/homework-answer.ts'
+import { safeSessionStorage } from '#services/persistence/tab-state.ts'
+import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import {
   type Assignment,
   type AssignmentDefinition,
   isAssignmentDefinition,
   resolveAssignment,
-} from '#content/homework/assignment.ts'
-import {
-  isAnswer,
-  isChallengeScript,
-  listQuestionIds,
-  type Submission,
-} from '#content/homework/result-file.ts'
-import { normalizeStudentName } from '#content/homework/variant.ts'
-import { saveHomeworkAnswer } from '#services/persistence/homework-answer.ts'
-import { safeSessionStorage } from '#services/persistence/tab-state.ts'
-import { safeLocalStorage } from '#services/storage/safe-storage.ts'
+} from './model/assignment.ts'
+import { isAnswer, isChallengeScript, listQuestionIds, type Submission } from './model/result-file.ts'
+import { normalizeStudentName } from './model/variant.ts'
 
 const DRAFT_KEY = 'whitewater.homework.draft'
 

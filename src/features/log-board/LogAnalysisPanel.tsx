@@ -2,7 +2,6 @@ import { Check, CircleHelp, Play, X } from 'lucide-react'
 import type { LogBoardAnalysis } from '#analysis/log-board/analyze.ts'
 import type { LogBasedElectionResult, LogBoardCell, LogBoardState } from '#analysis/log-board/board.ts'
 import type { LogEntryOverwritePlan } from '#analysis/log-board/entry-loss.ts'
-import { buildScenarioProducingLogs, buildScenarioStartingFromLogs } from '#content/log-board/scenarios.ts'
 import {
   describeElectionResultFromLogs,
   describeServerLabels,
@@ -12,6 +11,10 @@ import {
   summarizeRunThatProducesLogs,
   withServerLabels,
 } from '#content/narration/log-board.ts'
+import {
+  buildScenarioProducingLogs,
+  buildScenarioStartingFromLogs,
+} from '#content/narration/log-board-scenarios.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'

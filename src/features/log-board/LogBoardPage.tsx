@@ -1,7 +1,7 @@
 import { Check, QrCode, Undo2 } from 'lucide-react'
 import { useState } from 'react'
 import { useStore } from 'zustand'
-import { encodeClusterLogsForUrl } from '#content/log-board/board-url.ts'
+import { encodeClusterLogsForUrl } from '#analysis/log-board/text/board-url.ts'
 import { MAX_SERVERS } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { courseProgressStore } from '#services/persistence/progress.ts'

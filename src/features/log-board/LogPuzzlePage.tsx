@@ -2,12 +2,9 @@ import { Check } from 'lucide-react'
 import { useState } from 'react'
 import type { CommitStatus } from '#analysis/log-board/analyze.ts'
 import type { LogBoardCell, LogBoardState } from '#analysis/log-board/board.ts'
-import { decodeClusterLogsFromUrl } from '#content/log-board/board-url.ts'
-import {
-  describeLeaderAndCommitIndex,
-  getServerLabel,
-  withServerLabels,
-} from '#content/narration/log-board.ts'
+import { getServerLabel } from '#analysis/log-board/board.ts'
+import { decodeClusterLogsFromUrl } from '#analysis/log-board/text/board-url.ts'
+import { describeLeaderAndCommitIndex, withServerLabels } from '#content/narration/log-board.ts'
 import { type ServerId, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { markCourseItemDone } from '#services/persistence/progress.ts'

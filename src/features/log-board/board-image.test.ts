@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { analyzeLogBoard } from '#analysis/log-board/analyze.ts'
-import { decodeClusterLogsFromUrl } from '#content/log-board/board-url.ts'
+import { decodeClusterLogsFromUrl } from '#analysis/log-board/text/board-url.ts'
 import { LIGHT_THEME_TERM_COLORS, renderLogDiagramSvg } from './board-image.ts'
 
 const font = 'AAAA'

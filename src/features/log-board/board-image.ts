@@ -1,12 +1,12 @@
 import type { CommitStatus, LogBoardAnalysis } from '#analysis/log-board/analyze.ts'
 import type { LogBasedElectionResult, LogBoardState } from '#analysis/log-board/board.ts'
+import { getServerLabel } from '#analysis/log-board/board.ts'
 import {
   COMMIT_STATUS_LABELS,
   describeElectionResultFromLogs,
   describeLeaderAndCommitIndex,
   explainUnreachableLogs,
   formatVerdict,
-  getServerLabel,
   REACHABILITY_VERDICTS,
   withServerLabels,
 } from '#content/narration/log-board.ts'

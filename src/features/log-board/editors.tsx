@@ -3,6 +3,7 @@ import { type CSSProperties, useId, useState } from 'react'
 import {
   findLogBoardCommit,
   findLogBoardLeader,
+  getServerLabel,
   type LogBoardCell,
   type LogBoardServer,
   type LogBoardState,
@@ -12,8 +13,7 @@ import {
   MAX_LOG_BOARD_TERM,
   parseClusterLogs,
   SERVER_LABEL_RULE,
-} from '#content/log-board/board-text.ts'
-import { getServerLabel } from '#content/narration/log-board.ts'
+} from '#analysis/log-board/text/board-text.ts'
 import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'

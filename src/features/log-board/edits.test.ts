@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { LogBoardState } from '#analysis/log-board/board.ts'
 import { logBoardFromStrings } from '#analysis/log-board/testing/boards.ts'
-import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from '#content/log-board/board-url.ts'
+import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from '#analysis/log-board/text/board-url.ts'
 import { serverId, term } from '#core/base/ids.ts'
 import {
   applyLogGridKeyPress,

@@ -10,7 +10,7 @@ import {
   MAX_LOG_BOARD_ENTRIES,
   MAX_LOG_BOARD_TERM,
   parseClusterLogs,
-} from '#content/log-board/board-text.ts'
+} from '#analysis/log-board/text/board-text.ts'
 import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 
 // Immutable edits of the logs in the log board, and their keyboard bindings.

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { analyzeLogBoard } from '#analysis/log-board/analyze.ts'
 import { findLogEntryOverwritePlan } from '#analysis/log-board/entry-loss.ts'
-import { decodeClusterLogsFromUrl } from '#content/log-board/board-url.ts'
+import { decodeClusterLogsFromUrl } from '#analysis/log-board/text/board-url.ts'
 import { serverId } from '#core/base/ids.ts'
 import { pickLogEntryToExplain } from './analysis.ts'
 import { EMPTY_PUZZLE_GUESS, explainPuzzleMistakes, isPuzzleGuessComplete, LOG_PUZZLES } from './puzzles.ts'

@@ -4,7 +4,6 @@ import {
   findAttemptedChallenge,
   hasChallengeSetup,
 } from '#content/challenges/challenges.ts'
-import type { ChallengeOutcome } from '#content/challenges/replay.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { setPlaying } from '../actions/playback.ts'
@@ -13,6 +12,7 @@ import { getOpenScenarioId, openScenario } from '../persistence/open-scenario.ts
 import { markCourseItemDone } from '../persistence/progress.ts'
 import { safeSessionStorage } from '../persistence/tab-state.ts'
 import { notifyChunkLoadError } from '../ui-state/ui-store.ts'
+import type { ChallengeOutcome } from './replay.ts'
 
 /** The challenge that the open scenario is an attempt at. `challenge` is `null` if there is none. */
 interface ChallengeAttempt {
@@ -57,7 +57,7 @@ export const getChallengeStore = memoizePerRun((run) => {
     if (!hasChallengeSetup(challenge, scenario)) return attempt.setState({ result: { kind: 'otherSetup' } })
     attempt.setState({ result: UNSOLVED })
     // Loaded on demand, because the page otherwise runs the simulator only in workers.
-    import('#content/challenges/replay.ts').then(({ replayChallenge }) => {
+    import('./replay.ts').then(({ replayChallenge }) => {
       if (replayed !== scenario) return
       outcome = replayChallenge(challenge, scenario.script)
       update()

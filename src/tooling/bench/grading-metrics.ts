@@ -1,14 +1,14 @@
 import type { Page } from '@playwright/test'
 import { PRACTICE_KINDS } from '#analysis/practice/practice.ts'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
+import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import {
   type AssignmentDefinition,
   encodeAssignmentLink,
   resolveAssignment,
-} from '#content/homework/assignment.ts'
-import { listQuestionIds, serializeResultFile } from '#content/homework/result-file.ts'
-import { buildPerfectSubmission } from '#content/homework/testing/submissions.ts'
-import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+} from '#features/homework/model/assignment.ts'
+import { listQuestionIds, serializeResultFile } from '#features/homework/model/result-file.ts'
+import { buildPerfectSubmission } from '#features/homework/model/testing/submissions.ts'
 
 /** A large assignment: ten lessons, twenty practice questions and every challenge. */
 const DEFINITION: AssignmentDefinition = {

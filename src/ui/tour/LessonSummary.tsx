@@ -1,7 +1,7 @@
 import { Check, Minus, X } from 'lucide-react'
-import { gradeLesson, type LessonAnswers, listGradedQuestions } from '#content/lessons/grading.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
+import { gradeLesson, type LessonAnswers, listGradedQuestions } from '#services/lessons/grading.ts'
 import { experimentUrlFragment } from '#services/routing/routes.ts'
 import { jumpToTourStep } from '#services/tour/tour.ts'
 import { Button } from '../components/Button.tsx'

@@ -1,5 +1,5 @@
 import { createContext, useEffect, useLayoutEffect, useMemo } from 'react'
-import { type LessonAnswers, listGradedQuestions } from '#content/lessons/grading.ts'
+import { type LessonAnswers, listGradedQuestions } from '#services/lessons/grading.ts'
 import { restoreTourAnswer } from '#services/tour/questions.ts'
 import { getCurrentTourPart, getTourStore } from '#services/tour/tour.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'

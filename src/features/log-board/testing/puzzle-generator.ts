@@ -7,8 +7,8 @@ import {
 } from '#analysis/log-board/board.ts'
 import { findLeaderHistoryProducingLogs } from '#analysis/log-board/history.ts'
 import { runRandomRaftModel } from '#analysis/log-board/random-model.ts'
+import { encodeClusterLogsForUrl } from '#analysis/log-board/text/board-url.ts'
 import { findUnreachableLogsReason, type UnreachableLogsReason } from '#analysis/log-board/unreachable.ts'
-import { encodeClusterLogsForUrl } from '#content/log-board/board-url.ts'
 import { term } from '#core/base/ids.ts'
 import { RandomPurpose, randomIntBetween } from '#core/base/random.ts'
 

@@ -1,7 +1,7 @@
 import { analyzeLogBoard } from '#analysis/log-board/analyze.ts'
 import type { LogBoardState } from '#analysis/log-board/board.ts'
 import { findLogEntryOverwritePlan } from '#analysis/log-board/entry-loss.ts'
-import { buildEntryLossScenario } from '#content/log-board/scenarios.ts'
+import { buildEntryLossScenario } from '#content/narration/log-board-scenarios.ts'
 import { unreachable } from '#core/base/assert.ts'
 import { serverId } from '#core/base/ids.ts'
 import type { LogAnalysisRequest, LogAnalysisResponse } from './protocol.ts'

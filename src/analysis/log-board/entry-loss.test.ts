@@ -1,0 +1,78 @@
+import { expect, test } from 'vitest'
+import { describeWhetherEntryIsSafe, formatVerdict } from '#content/narration/log-board.ts'
+import {
+  buildEntryLossScenario,
+  buildScenarioStartingFromLogs,
+} from '#content/narration/log-board-scenarios.ts'
+import { serverId } from '#core/base/ids.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+import { World } from '#core/simulation/world.ts'
+import { analyzeLogBoard, computeCommitStatuses } from './analyze.ts'
+import type { LogBoardState } from './board.ts'
+import { findLogEntryOverwritePlan } from './entry-loss.ts'
+import { findLeaderHistoryProducingLogs } from './history.ts'
+import {
+  enumerateLogCombinations,
+  generateAllPossibleLogs,
+  logBoardFromStrings,
+  logBoardFromWorld,
+} from './testing/boards.ts'
+
+const entry = (server: number, index: number) => ({ server: serverId(server), index })
+const down = (board: LogBoardState, ...ids: number[]): LogBoardState =>
+  board.map((server, s) => (ids.includes(s + 1) ? { ...server, up: false } : server))
+
+const figure8c = down(logBoardFromStrings(['1124', '112', '112', '11', '113']), 5)
+
+test('Figure 8 (c): the entry on a majority can be lost, and the engine shows it', () => {
+  const loss = findLogEntryOverwritePlan(figure8c, entry(1, 3))
+  const analysis = analyzeLogBoard(figure8c)
+  if (loss === null || analysis.kind !== 'possible') throw new Error('it can be lost')
+  expect(formatVerdict(describeWhetherEntryIsSafe('no', 3, 5, loss))).toBe(
+    'It is not safe. It is stored on 3 of 5 servers. If S5 restarts, it can win with votes from S2, S3 and S4 and overwrite the entry.',
+  )
+  const run = buildEntryLossScenario(
+    figure8c,
+    buildScenarioStartingFromLogs(figure8c, analysis.replay),
+    loss,
+    entry(1, 3),
+  )
+  expect(validateScenario(run)).toEqual({ ok: true, scenario: run })
+  const world = new World(run)
+  while (world.now < 1_000_000 && world.advance());
+  expect(logBoardFromWorld(world).map(({ log }) => log.join(''))).toEqual(Array(5).fill('1135'))
+})
+
+test.each([
+  [logBoardFromStrings(['112', '112', '112', '11', '1']), entry(1, 3), null],
+  [
+    logBoardFromStrings(['112', '112', '11', '11', '1']),
+    entry(1, 3),
+    'It is not safe. It is stored on 2 of 5 servers. S3 can win with votes from S4 and S5 and overwrite the entry.',
+  ],
+  [
+    down(logBoardFromStrings(['112', '112', '11', '11', '1']), 3, 4),
+    entry(1, 3),
+    'It is not safe. It is stored on 2 of 5 servers. If all crashed servers restart, S3 can win with votes from S4 and S5 and overwrite the entry.',
+  ],
+])('%#', (board, cell, sentence) => {
+  const loss = findLogEntryOverwritePlan(board, cell)
+  const holders = board.filter(({ log }) => log[cell.index - 1] === 2).length
+  expect(loss && formatVerdict(describeWhetherEntryIsSafe('no', holders, board.length, loss))).toBe(sentence)
+})
+
+test('an entry that can be lost was never committed', () => {
+  const all = generateAllPossibleLogs(2, 3)
+  let lost = 0
+  for (const logs of enumerateLogCombinations([all, all, all])) {
+    const board = logBoardFromStrings(logs)
+    if (findLeaderHistoryProducingLogs(board) === null) continue
+    for (const [s, statuses] of computeCommitStatuses(board).entries())
+      for (const [i, status] of statuses.entries()) {
+        if (findLogEntryOverwritePlan(board, entry(s + 1, i + 1)) === null) continue
+        expect(status, `${logs}, S${s + 1}, entry ${i + 1}`).toBe('no')
+        lost++
+      }
+  }
+  expect(lost).toBeGreaterThan(50)
+})

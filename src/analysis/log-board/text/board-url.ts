@@ -1,0 +1,79 @@
+import { t } from '#core/i18n/translate.ts'
+import type { LogBoardState } from '../board.ts'
+import {
+  type ClusterLogsParseResult,
+  isValidServerLabel,
+  MAX_BOARD_TEXT_LENGTH,
+  parseClusterLogs,
+} from './board-text.ts'
+
+/**
+ * Encodes a log board for a URL. Each digit is one entry's term, and dots separate the servers.
+ *
+ * `1124.112.0.113d` is four logs, with S3's empty and S4
+ * down. A log may be followed by the server's term and vote (`113t4v2`; `v0` means no vote). If any term
+ * exceeds 9, every term in that log is prefixed with a dash (`-9-10-11`).
+ *
+ * Last come `L` for the leader, `c` and the commit index, and `~` and the label (`124t4Lc1~Node_20_0`). In a
+ * label, anything but an ASCII letter or digit is written as its hexadecimal code between underscores.
+ */
+export function encodeClusterLogsForUrl(board: LogBoardState): string {
+  return board
+    .map(({ log, currentTerm, votedFor, up, isLeader, commitIndex, label }) => {
+      const terms = log.some((term) => term > 9) ? log.map((term) => `-${term}`).join('') : log.join('')
+      return [
+        terms || '0',
+        currentTerm === null ? '' : `t${currentTerm}`,
+        votedFor === null ? '' : `v${votedFor === 'nobody' ? 0 : votedFor}`,
+        up ? '' : 'd',
+        isLeader ? 'L' : '',
+        commitIndex === undefined ? '' : `c${commitIndex}`,
+        label === undefined
+          ? ''
+          : `~${label.replace(/[^a-zA-Z\d]/gu, (char) => `_${char.codePointAt(0)?.toString(16)}_`)}`,
+      ].join('')
+    })
+    .join('.')
+}
+
+/**
+ * Parses server logs from their URL form, such as `1124.112.0`. Returns a user-facing error message if
+ * invalid.
+ */
+export function decodeClusterLogsFromUrl(encoded: string): ClusterLogsParseResult {
+  if (encoded.length > MAX_BOARD_TEXT_LENGTH)
+    return { ok: false, sentence: t('The link to these logs is too long.') }
+  const lines: string[] = []
+  const labels: (string | undefined)[] = []
+  for (const [s, part] of encoded.split('.').entries()) {
+    const [, terms, currentTerm, vote, down, leader, commit, escaped] = SERVER_PATTERN.exec(part) ?? []
+    const label = escaped?.replace(/_([\da-f]{1,5})_/g, (_, code) =>
+      String.fromCodePoint(Number.parseInt(code, 16)),
+    )
+    if (terms === undefined || (label !== undefined && !isValidServerLabel(label)))
+      return {
+        ok: false,
+        sentence: t('The link to these logs is incomplete. Copy the whole link and try again.'),
+      }
+    labels.push(label)
+    const parts = [
+      `S${s + 1}:`,
+      terms === '0' ? '-' : terms.split(terms.includes('-') ? '-' : '').join(' '),
+      currentTerm && `term ${currentTerm}`,
+      vote && `vote ${vote === '0' ? 'none' : vote}`,
+      down && 'down',
+      leader && 'leader',
+      commit && `commit ${commit}`,
+    ]
+    lines.push(parts.join(' '))
+  }
+  const parsed = parseClusterLogs(lines.join('\n'))
+  if (!parsed.ok) return parsed
+  const board = parsed.board.map((server, s) => {
+    const label = labels[s]
+    return label === undefined ? server : { ...server, label }
+  })
+  return { ok: true, board }
+}
+
+const SERVER_PATTERN = /^([\d-]+)(?:t(\d+))?(?:v(\d))?(d)?(L)?(?:c(\d+))?(?:~(\w+))?$/

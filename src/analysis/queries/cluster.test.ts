@@ -1,0 +1,107 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import {
+  type ClusterQuestionAnswerText,
+  describeElectionForecast,
+  describeElectionWinners,
+  explainHowEntryCanCommit,
+  explainWhetherClusterCanProgress,
+} from '#content/narration/futures/answers.ts'
+import { formatNoQuorumWarning } from '#content/narration/quorum.ts'
+import { logIndex, millis, serverId, term } from '#core/base/ids.ts'
+import { parseScenarioFile } from '#core/scenario/file.ts'
+import { crashServer, scriptItemAtMs } from '#core/scenario/script-builders.ts'
+import { advanceWorldTo } from '#core/simulation/position.ts'
+import type { ScriptItem } from '#core/simulation/script.ts'
+import { World } from '#core/simulation/world.ts'
+import { analyzeClusterProgress, analyzeEntryCommit } from '../ask/ask.ts'
+import { forecastElections } from '../ask/elections.ts'
+import { SimulationForkPoint } from '../ask/forked-simulation.ts'
+import { clusterConfiguration } from './cluster.ts'
+import { summarizeCluster } from './world.ts'
+
+function open(name: string, ms: number, ...more: ScriptItem[]): SimulationForkPoint {
+  const file = parseScenarioFile(
+    readFileSync(new URL(`testing/scenarios/${name}.json`, import.meta.url), 'utf8'),
+  )
+  if (!file.ok) throw new Error(file.sentence)
+  const world = new World({ ...file.scenario, script: [...file.scenario.script, ...more] })
+  advanceWorldTo(world, millis(ms), null)
+  return new SimulationForkPoint(world.setup, world.snapshot(), millis(ms))
+}
+
+const text = ({ answer, reasons }: ClusterQuestionAnswerText) => [answer, ...reasons].join(' ')
+const askProgress = (fork: SimulationForkPoint) =>
+  text(explainWhetherClusterCanProgress(analyzeClusterProgress(fork)))
+const askCommit = (fork: SimulationForkPoint, index: number) =>
+  text(explainHowEntryCanCommit(analyzeEntryCommit(fork, { index: logIndex(index), term: term(1) })))
+
+test('a deposed leader cannot win', () => {
+  const { setup, state } = open('deposed-leader', 1000)
+  const electionForecasts = forecastElections(setup, state)
+  expect(describeElectionWinners(electionForecasts)).toBe('S2 and S3 can win.')
+  expect(electionForecasts.map(describeElectionForecast)[0]).toContain(
+    'cannot win: it cannot reach a majority and lacks a committed entry',
+  )
+})
+
+test('a deposed leader’s entry is still lost after the others have compacted its index', () => {
+  const put = scriptItemAtMs(200, {
+    kind: 'Command',
+    server: serverId(1),
+    command: { kind: 'Put', key: 'x', value: '1' },
+  })
+  const fork = open(
+    'deposed-leader',
+    3000,
+    put,
+    scriptItemAtMs(900, { kind: 'Change', settings: { snapshotAt: 2, clientRate: 20 } }),
+  )
+  expect(fork.state.hosts[1]?.server.log.base).toBeGreaterThan(2)
+  expect(askCommit(fork, 2)).toMatch(/^It can never be committed/)
+})
+
+test('the members are not read from a removed server', () => {
+  const cluster = summarizeCluster(open('rolling-replacement', 5000).state)
+  expect(clusterConfiguration(cluster.servers).voters).toEqual([3, 4, 5])
+  expect(formatNoQuorumWarning(cluster)).toBeNull()
+  const outage = [
+    crashServer(3),
+    crashServer(4),
+    crashServer(5),
+    { kind: 'Restart', server: serverId(1) } as const,
+  ]
+  const { state } = open('rolling-replacement', 6000, ...outage.map((act) => scriptItemAtMs(5000, act)))
+  expect(formatNoQuorumWarning(summarizeCluster(state))).toBe(
+    'No leader possible: 0 of 3 members are up; a quorum requires 2.',
+  )
+})
+
+test('a stall comes with its cause, and with remedies as examples', () => {
+  const answer = askProgress(open('hub-with-prevote', 3000))
+  expect(answer).toMatch(
+    /S3, cannot exchange messages with a majority\. S1 can reach a majority, .*heal the network.*crash S3/,
+  )
+  expect(answer).not.toContain('must')
+})
+
+test('an entry can be committed without any running server knowing it', () => {
+  expect(askCommit(open('commit-unknown', 1000), 1)).toMatch(
+    /^It is committed, but no running server knows that/,
+  )
+})
+
+test('a wiped follower stays behind until the next election', () => {
+  expect(askProgress(open('wiped-follower', 2000))).toMatch(
+    /^Yes.*matchIndex still counts entries that S3 has lost/,
+  )
+  expect(askProgress(open('wiped-follower', 2000, scriptItemAtMs(1000, crashServer(2))))).toMatch(
+    /stalled.*matchIndex.*crash and restart S1/,
+  )
+})
+
+test('an entry that waits for the leader’s disk is neither stored nor sent', () => {
+  expect(askCommit(open('slow-leader-disk', 426), 2)).toMatch(
+    /0 of 3 servers have it on disk.*S1 are waiting for a disk write/,
+  )
+})

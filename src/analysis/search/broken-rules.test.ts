@@ -1,0 +1,261 @@
+import { describe, expect, it, test } from 'vitest'
+import {
+  buildCounterexampleScenario,
+  encodeCounterexampleLink,
+  formatCounterexampleName,
+  summarizeFoundViolation,
+} from '#content/counterexample/counterexample-scenario.ts'
+import { RunChecker } from '#core/check/run-checker.ts'
+import { BREAKABLE_RULES } from '#core/raft/model/settings.ts'
+import { decodeScenarioLink } from '#core/scenario/link.ts'
+import { MAX_SCENARIO_NAME_LENGTH } from '#core/scenario/scenario.ts'
+import { UNSAFE_RAFT_VARIANTS } from '#core/scenario/settings/unsafe-variants.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+import type { ScriptItem, SimulationConfig } from '#core/simulation/script.ts'
+import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
+import { World } from '#core/simulation/world.ts'
+import { LastEventRecorder } from '../likelihood/sampling.ts'
+import {
+  findInjectableBugByName,
+  INJECTABLE_RAFT_BUGS,
+  type InjectableRaftBug,
+  SEARCH_HINTS_BY_UNSAFE_VARIANT,
+  settingsWithBugs,
+} from './bugs.ts'
+import {
+  type Counterexample,
+  createViolationKindFilter,
+  reproduceViolation,
+  SEARCHABLE_VIOLATION_KINDS,
+  type SearchableViolationKind,
+} from './counterexample.ts'
+import { CounterexampleSearch } from './search.ts'
+import { shrinkCounterexample } from './shrink.ts'
+
+function getBug(name: string): InjectableRaftBug {
+  const bug = findInjectableBugByName(name)
+  if (bug === undefined) throw new Error(`there is no ${name}`)
+  return bug
+}
+
+function searchFor(name: string, seed: number): { search: CounterexampleSearch; settings: Settings } {
+  const bug = getBug(name)
+  const { symptoms: wanted, extraFaults } = bug
+  const settings = settingsWithBugs([bug])
+  return { settings, search: new CounterexampleSearch({ settings, wanted, extraFaults, seed }) }
+}
+
+/** Searches up to `limit` scenarios, and throws if none is a counterexample. */
+function find(name: string, seed: number, limit: number): { found: Counterexample; settings: Settings } {
+  const { search, settings } = searchFor(name, seed)
+  const { found } = search.step(limit)
+  if (found === null) throw new Error(`${name} is not found with seed ${seed} in ${limit} scenarios`)
+  return { found, settings }
+}
+
+/** Replays a counterexample with the app's checker. Returns the first violation of the same kind, or `null`. */
+function replay({ setup, finding }: Counterexample): { kind: string; event: number } | null {
+  const world = new World(setup)
+  const checker = new RunChecker(world)
+  while (world.events <= finding.event && world.advance()) {
+    const violation = checker.afterEvent(world)
+    for (const { kind, event } of violation === null ? checker.notes : [violation, ...checker.notes])
+      if (kind === finding.kind) return { kind, event }
+    if (violation !== null) return null
+  }
+  return null
+}
+
+/** Undoes a bug by restoring its settings or removing its clock and disk faults. */
+function withRuleRestored(
+  { name, extraFaults }: InjectableRaftBug,
+  setup: SimulationConfig,
+): SimulationConfig {
+  const isExtraFault = ({ act }: ScriptItem) => extraFaults.some((kind) => kind === act.kind)
+  if (extraFaults.length > 0) return { ...setup, script: setup.script.filter((item) => !isExtraFault(item)) }
+  const variant = UNSAFE_RAFT_VARIANTS.find(({ id }) => id === name)
+  return { ...setup, settings: { ...setup.settings, ...variant?.safeSettings } }
+}
+
+/** Returns the rules named by `RuleBroken` facts up to the violation. */
+function reportedBrokenRules({ setup, finding }: Counterexample): Set<string> {
+  const world = new World(setup)
+  const last = new LastEventRecorder()
+  world.observer = last
+  const reported = new Set<string>()
+  while (world.events <= finding.event && world.advance())
+    for (const fact of last.facts) if (fact.kind === 'RuleBroken') reported.add(fact.broken)
+  return reported
+}
+
+/** Asserts that the bug causes the violation: it disappears once the rule is restored. */
+function expectCausedByBug(bug: InjectableRaftBug, minimized: Counterexample): void {
+  const setup = withRuleRestored(bug, minimized.setup)
+  expect(setup).not.toEqual(minimized.setup)
+  expect(reproduceViolation(setup, minimized.filter, minimized.finding.event + 200)).toBeNull()
+  const rules = BREAKABLE_RULES.filter((rule) => bug.settings[rule] === true)
+  const reported = reportedBrokenRules(minimized)
+  for (const rule of rules) expect(reported).toContain(rule)
+}
+
+const CORE_PROPERTIES = ['ElectionSafety', 'LeaderCompleteness', 'StateMachineSafety'] as const
+/** Columns: bug, scenario limit, acceptable violations, and optionally a seed that is faster than 1. */
+const CASES: readonly (readonly [string, number, readonly SearchableViolationKind[], number?])[] = [
+  ['vote-without-comparing', 200, ['LeaderCompleteness']],
+  ['vote-twice', 200, ['ElectionSafety']],
+  ['forget-vote', 3000, ['ElectionSafety'], 8],
+  ['forget-term', 2000, CORE_PROPERTIES],
+  ['commit-old-terms', 20_000, ['LeaderCompleteness', 'StateMachineSafety'], 5],
+  ['truncate-always', 1000, ['LeaderCompleteness', 'StateMachineSafety']],
+  ['skip-consistency-check', 500, ['LogMatching', 'LeaderCompleteness', 'StateMachineSafety']],
+  ['count-minority', 100, CORE_PROPERTIES],
+  ['apply-uncommitted', 1000, ['StateMachineSafety']],
+  ['read-before-own-entry', 2000, ['Linearizability']],
+  ['ignore-snapshot-boundary', 1000, ['LeaderCompleteness', 'StateMachineSafety']],
+  ['accept-stale-snapshot', 5000, ['CommitRises', 'CommittedStays', 'LeaderCompleteness']],
+  ['keep-old-votes', 20_000, CORE_PROPERTIES, 8],
+  ['ignore-terms-in-replies', 20_000, ['Linearizability'], 4],
+  ['jump-between-configurations', 1000, CORE_PROPERTIES],
+  ['change-before-own-entry', 20_000, CORE_PROPERTIES, 6],
+  ['read-locally', 1000, ['Linearizability']],
+  ['stale-follower-reads', 1000, ['Linearizability']],
+  ['drifting-clocks', 20_000, ['Linearizability']],
+  ['reply-before-fsync', 500, ['LeaderCompleteness', 'StateMachineSafety'], 2],
+  ['no-sessions', 500, ['ExactlyOnce', 'Linearizability']],
+  ['faulty-disks', 500, CORE_PROPERTIES],
+]
+
+describe('the search finds a counterexample for each bug', { timeout: 120_000 }, () => {
+  test.for(CASES)('%s', async ([name, limit, kinds, seed = 1]) => {
+    const { found, settings } = find(name, seed, limit)
+    expect(kinds).toContain(found.finding.kind)
+    expect(reproduceViolation(found.setup, found.filter, found.finding.event + 2)?.finding).toEqual(
+      found.finding,
+    )
+    const minimized = shrinkCounterexample(found, { settings })
+    const { kind, event } = minimized.finding
+    expect(kind).toBe(found.finding.kind)
+    expect(minimized.setup.script.length).toBeLessThanOrEqual(Math.min(found.setup.script.length, 16))
+    expect(replay(minimized)).toEqual({ kind, event })
+    expectCausedByBug(getBug(name), minimized)
+    const opened = buildCounterexampleScenario(minimized, getBug(name).title)
+    expect(validateScenario(opened.scenario)).toMatchObject({ ok: true })
+    expect(await decodeScenarioLink(await encodeCounterexampleLink(minimized, opened))).toMatchObject({
+      ok: true,
+      scenario: opened.scenario,
+    })
+    expect(opened.captions.at(-1)?.event).toBe(event)
+  })
+
+  it('covers every bug', () => {
+    const variantIds = UNSAFE_RAFT_VARIANTS.map(({ id }) => id)
+    expect(CASES.map(([name]) => name)).toEqual(expect.arrayContaining([...variantIds, 'faulty-disks']))
+    expect(INJECTABLE_RAFT_BUGS.map(({ name }) => name)).toEqual([...variantIds, 'faulty-disks'])
+    expect(Object.keys(SEARCH_HINTS_BY_UNSAFE_VARIANT).sort()).toEqual([...variantIds].sort())
+    expect(CASES).toHaveLength(INJECTABLE_RAFT_BUGS.length)
+  })
+})
+
+describe('in a cluster without sessions', { timeout: 120_000 }, () => {
+  const searchIn = (settings: Partial<Settings>, seed: number) =>
+    new CounterexampleSearch({
+      settings: { ...DEFAULT_SETTINGS, ...settings },
+      wanted: ['Linearizability'],
+      seed,
+    })
+
+  it('finds a linearizability violation from a duplicate command only on request', () => {
+    const { found } = searchIn({ reads: 'readIndex' }, 1).step(20_000)
+    expect(found?.finding.kind).toBe('Linearizability')
+    if (found === null) return
+    const limit = found.finding.event + 2
+    expect(
+      reproduceViolation(found.setup, createViolationKindFilter('Linearizability'), limit)?.finding,
+    ).toEqual(found.finding)
+    expect(
+      reproduceViolation(found.setup, createViolationKindFilter('Linearizability', false), limit),
+    ).toBeNull()
+  })
+
+  test.for([
+    ['read-before-own-entry', 1],
+    ['ignore-terms-in-replies', 2],
+    ['read-locally', 3],
+    ['read-locally', 4],
+  ] as const)('does not blame %s for a duplicate command (seed %i)', ([name, seed]) => {
+    const settings = { ...DEFAULT_SETTINGS, ...getBug(name).settings }
+    const { found } = searchIn(settings, seed).step(20_000)
+    if (found === null) throw new Error('nothing is found')
+    expectCausedByBug(getBug(name), shrinkCounterexample(found, { settings }))
+  })
+})
+
+describe('the search finds no violation in a correct cluster', () => {
+  const tries = process.env['WHITEWATER_LONG'] === '1' ? 20_000 : 500
+  test.for<Partial<Settings>>([
+    {},
+    { preVote: true, checkQuorum: true, membership: 'joint', snapshotAt: 3 },
+    { sessions: true },
+    { reads: 'readIndex', pipeline: 3, parallelWrite: true, diskLatency: DEFAULT_SETTINGS.latencyMin },
+    { reads: 'lease', noOp: false, snapshotAt: 1, mostSessions: 1 },
+  ])('%j', (settings) => {
+    const search = new CounterexampleSearch({
+      settings: { ...DEFAULT_SETTINGS, ...settings },
+      wanted: null,
+      seed: 1,
+    })
+    const { scenarios, found } = search.step(tries)
+    expect(found).toBeNull()
+    expect(scenarios).toBe(tries)
+  })
+})
+
+describe('a search', { timeout: 60_000 }, () => {
+  it('gives the same result regardless of batch size', () => {
+    const whole = searchFor('commit-old-terms', 7).search.step(600)
+    const { search } = searchFor('commit-old-terms', 7)
+    for (let i = 0; i < 6; i++) search.step(100)
+    expect(search.progress()).toEqual(whole)
+    expect(whole.events).toBeGreaterThan(600 * 20)
+  })
+
+  it('stops at the first counterexample', () => {
+    const { search } = searchFor('count-minority', 1)
+    const first = search.step(200)
+    expect(first.found).not.toBeNull()
+    expect(search.step(200)).toEqual(first)
+  })
+
+  it('can be split across workers without overlap', () => {
+    const settings = { ...DEFAULT_SETTINGS }
+    const events = (first: number, stride: number, count: number) =>
+      new CounterexampleSearch({ settings, wanted: null, seed: 3, first, stride }).step(count).events
+    expect(events(0, 2, 30) + events(1, 2, 30)).toBe(events(0, 1, 60))
+  })
+
+  it('looks only for the requested properties', () => {
+    const settings = { ...DEFAULT_SETTINGS, forgetVote: true }
+    const kindFor = (wanted: readonly SearchableViolationKind[] | null) =>
+      new CounterexampleSearch({ settings, wanted, seed: 2 }).step(3000).found?.finding.kind
+    expect(kindFor(null)).toBe('OneVote')
+    expect(kindFor(['ElectionSafety'])).toBe('ElectionSafety')
+  })
+
+  it('reports duplicate commands without sessions only on request (§8)', () => {
+    const find = (wanted: readonly SearchableViolationKind[] | null) =>
+      new CounterexampleSearch({ settings: DEFAULT_SETTINGS, wanted, seed: 1 }).step(600).found?.finding.kind
+    expect(find(null)).toBeUndefined()
+    expect(find(['ExactlyOnce'])).toBe('ExactlyOnce')
+  })
+
+  it('keeps every scenario name within the length limit', () => {
+    for (const { title } of INJECTABLE_RAFT_BUGS) {
+      for (const kind of SEARCHABLE_VIOLATION_KINDS) {
+        const finding = { kind, at: 0, event: 0, servers: [], violation: null } as never
+        expect(formatCounterexampleName(title, summarizeFoundViolation(finding)).length).toBeLessThanOrEqual(
+          MAX_SCENARIO_NAME_LENGTH,
+        )
+      }
+    }
+  })
+})

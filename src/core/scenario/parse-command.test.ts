@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest'
+import { formatClientCommand } from '../raft/model/format-command.ts'
+import { parseClientCommand } from './parse-command.ts'
+import { DEFAULT_SCENARIO } from './scenario.ts'
+import { validateScenario } from './validate.ts'
+
+describe('parseClientCommand', () => {
+  it.each([
+    ['put x 3', 'put x 3'],
+    ['  PUT   x  3 ', 'put x 3'],
+    ['set x 3', 'put x 3'],
+    ['get x', 'get x'],
+    ['delete x', 'delete x'],
+    ['del x', 'delete x'],
+    ['cas x 3 5', 'cas x 3 5'],
+    ['x=3', 'put x 3'],
+    ['x = 3', 'put x 3'],
+    ['x<-3', 'put x 3'],
+    ['x <- 3', 'put x 3'],
+    ['x←3', 'put x 3'],
+    ['x=-3', 'put x -3'],
+    ['get=3', 'put get 3'],
+    ['put größe 3,5', 'put größe 3,5'],
+    ['put 0123456789abcdef **', 'put 0123456789abcdef **'],
+    ['put 😀😀😀😀😀😀😀😀 1', 'put 😀😀😀😀😀😀😀😀 1'],
+    ['put कुंजी ❤️', 'put कुंजी ❤️'],
+    ['put می‌خواهم 👩‍👩‍👧', 'put می‌خواهم 👩‍👩‍👧'],
+  ])('parses %s', (text, expected) => {
+    const parsed = parseClientCommand(text)
+    expect(parsed.ok && formatClientCommand(parsed.command)).toBe(expected)
+  })
+
+  it.each([
+    ['', 'Type a command, for example put x 3.'],
+    ['   ', 'Type a command, for example put x 3.'],
+    ['push x', 'There is no command “push”. Try put x 3, get x, delete x or cas x 3 5.'],
+    ['=3', 'There is no command “=3”. Try put x 3, get x, delete x or cas x 3 5.'],
+    ['x=', 'There is no command “x=”. Try put x 3, get x, delete x or cas x 3 5.'],
+    ['put x', 'put needs a key and a value: put x 3.'],
+    ['put x 3 4', 'put needs a key and a value: put x 3.'],
+    ['get', 'get needs one key: get x.'],
+    ['delete', 'delete needs one key: delete x.'],
+    ['cas x 3', 'cas needs a key, the expected value and the new value: cas x 3 5.'],
+    ['put 0123456789abcdefg 1', '“0123456789abcdefg” has more than 16 characters.'],
+    ['x=0123456789abcdefg', '“0123456789abcdefg” has more than 16 characters.'],
+    ['put a\u0007b 1', '“a�b” contains an invisible character.'],
+    ['put a\u200bb 1', '“a�b” contains an invisible character.'],
+    ['get a\u202eb', '“a�b” contains an invisible character.'],
+    ['get \u3164', '“�” contains an invisible character.'],
+  ])('rejects %j with an error message', (text, sentence) => {
+    expect(parseClientCommand(text)).toEqual({ ok: false, sentence })
+  })
+})
+
+it('an oversized command is rejected by its length, before it is parsed', () => {
+  expect(parseClientCommand(`${'<-'.repeat(100_000)} a b`)).toEqual({
+    ok: false,
+    sentence: expect.stringMatching(/^This command is too long/),
+  })
+})
+
+it.each([`put ${'😀'.repeat(16)} ${'𝒳'.repeat(16)}`, 'put ❤️ 👩‍👩‍👧', 'put कुंजी می‌خواهم'])(
+  'an accepted command also passes scenario validation: %s',
+  (text) => {
+    const parsed = parseClientCommand(text)
+    if (!parsed.ok) throw new Error(parsed.sentence)
+    const script = [{ at: 0, skip: 0, act: { kind: 'Command', server: null, command: parsed.command } }]
+    expect(validateScenario({ ...DEFAULT_SCENARIO, script })).toMatchObject({ ok: true })
+  },
+)

@@ -1,0 +1,154 @@
+import { expect, test } from 'vitest'
+import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS } from '#analysis/practice/practice.ts'
+import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
+import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import { serializeScenario } from '#core/scenario/file.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import {
+  type AssignmentDefinition,
+  decodeAssignmentLink,
+  encodeAssignmentLink,
+  resolveAssignment,
+} from './assignment.ts'
+import { buildClassReport, type GradedFile, gradeFile, gradeSubmission } from './grading.ts'
+import { listQuestionIds, MAX_RESULT_FILE_BYTES, serializeResultFile } from './result-file.ts'
+import { buildPerfectSubmission } from './testing/submissions.ts'
+import { getAssignmentVariant } from './variant.ts'
+
+const DEFINITION: AssignmentDefinition = {
+  title: 'Week 3',
+  lessons: COURSE_LESSONS.slice(1, 3).map(({ id }) => id),
+  practice: PRACTICE_KINDS.map((kind) => ({ kind, count: 3 })),
+  challenges: ['elect-s4', 'read-the-past'],
+}
+const assignment = resolveAssignment(DEFINITION)
+const TOTAL = listQuestionIds(assignment).length + 2
+const ada = buildPerfectSubmission(assignment, 'Ada Lovelace')
+const adaText = serializeResultFile(assignment, ada, TOTAL)
+
+const edited = (change: object) => JSON.stringify({ ...JSON.parse(adaText), ...change })
+const grade = (text: string, name = 'a.json') =>
+  gradeFile(assignment, { name, size: text.length, text: async () => text })
+const scoreOf = async (text: string) => ((await grade(text)) as GradedFile).grade.score
+
+test('a link restores its assignment, and a bad link reports why it cannot', async () => {
+  const link = await encodeAssignmentLink(DEFINITION)
+  expect(await decodeAssignmentLink(link)).toEqual(assignment)
+  expect(await decodeAssignmentLink(link.slice(0, -8))).toBe('truncated')
+  const newer = await encodeAssignmentLink({ ...DEFINITION, version: PRACTICE_GENERATOR_VERSION + 1 })
+  expect(await decodeAssignmentLink(newer)).toBe('otherVersion')
+  expect(await decodeAssignmentLink('nonsense')).toBe('damaged')
+  expect(await decodeAssignmentLink(await encodeAssignmentLink({ ...DEFINITION, lessons: ['gone'] }))).toBe(
+    'otherVersion',
+  )
+})
+
+test('lessons, kinds of practice and challenges have distinct IDs, which routes and storage rely on', () => {
+  const ids = [...[...COURSE_LESSONS, ...COURSE_CHALLENGES].map(({ id }) => id), ...PRACTICE_KINDS]
+  expect(new Set(ids).size).toBe(ids.length)
+})
+
+test('a variant depends on the assignment and the name, but not on how the name is typed', () => {
+  const variant = getAssignmentVariant(assignment, 'Zoë Li')
+  expect(getAssignmentVariant(assignment, '  ZOE\u0308 \u200b\u202e li')).toEqual(variant)
+  expect(getAssignmentVariant(assignment, 'Zoe Li')).not.toEqual(variant)
+  expect(getAssignmentVariant(resolveAssignment({ ...DEFINITION, title: 'Week 4' }), 'Zoë Li')).not.toEqual(
+    variant,
+  )
+})
+
+test.each([
+  ['张三', '张\u3000三'],
+  ['张三', '\u3000张 三 '],
+  ['张三 2024001', '张三２０２４００１'],
+  ['买买提·艾力', '买买提・艾力'],
+])('%j and %j are one student', async (name, retyped) => {
+  const text = serializeResultFile(assignment, buildPerfectSubmission(assignment, name), TOTAL)
+  const files = await Promise.all([
+    grade(text),
+    grade(JSON.stringify({ ...JSON.parse(text), student: retyped })),
+  ])
+  expect(files).toMatchObject([{ grade: { score: TOTAL } }, { grade: { score: TOTAL } }])
+  const { students, duplicates } = buildClassReport(assignment, files)
+  expect([students.length, duplicates.length]).toEqual([1, 1])
+})
+
+test('classmates with the same name are told apart by their student IDs', () => {
+  expect(getAssignmentVariant(assignment, '张伟 01')).not.toEqual(getAssignmentVariant(assignment, '张伟 02'))
+})
+
+test('a link and a result file of version 1 are still graded with its questions', async () => {
+  const first = await decodeAssignmentLink('h0.DuJVFuEGV2VlayAxAAICAgMGAA')
+  if (typeof first === 'string') throw new Error(first)
+  const text =
+    '{"whitewaterResult":1,"title":"Week 1","student":"张 三","score":8,"assignment":"1s8bgea","questions":"k5j7kd","answers":{"commit-1-v1":[3],"commit-2-v1":[5],"winners-1-v1":[1,2],"winners-2-v1":[1,2,3],"winners-3-v1":[3],"winners-4-v1":[3,4,5],"winners-5-v1":[2,4],"winners-6-v1":[1]},"scripts":{}}'
+  const graded = await gradeFile(first, { name: 'a.json', size: text.length, text: async () => text })
+  expect(graded).toMatchObject({ grade: { score: 8, total: 8 } })
+})
+
+test('the score comes from the answers, the name and a replay, never from the stated score', async () => {
+  expect(await scoreOf(edited({ score: 0 }))).toBe(TOTAL)
+  expect(await scoreOf(edited({ answers: {}, scripts: {} }))).toBe(0)
+  expect(
+    await scoreOf(edited({ scripts: { 'elect-s4': [], 'read-the-past': ada.scripts['elect-s4'] } })),
+  ).toBe(TOTAL - 2)
+  expect(await scoreOf(edited({ student: 'Someone Else' }))).toBeLessThan(TOTAL)
+})
+
+test.each([
+  ['damaged', adaText.slice(0, 100)],
+  ['damaged', edited({ student: '\u200b ' })],
+  ['damaged', edited({ student: 'x'.repeat(500) })],
+  ['damaged', edited({ answers: null })],
+  ['damaged', edited({ answers: { [listQuestionIds(assignment)[0] ?? '']: 'yes' } })],
+  ['damaged', edited({ scripts: { 'elect-s4': [{ at: 0, skip: 0, act: { kind: 'Crash', server: 9 } }] } })],
+  ['notResult', ''],
+  ['notResult', 'null'],
+  ['scenario', serializeScenario(DEFAULT_SCENARIO)],
+  ['otherAssignment', serializeResultFile(resolveAssignment({ ...DEFINITION, title: 'Week 4' }), ada, 0)],
+  ['otherVersion', edited({ questions: 'old' })],
+  ['otherVersion', edited({ whitewaterResult: 2 })],
+  ['tooLarge', adaText.padEnd(MAX_RESULT_FILE_BYTES + 1)],
+])('bad file %# is rejected as %s', async (problem, text) => {
+  expect(await grade(text)).toEqual({ fileName: 'a.json', problem })
+})
+
+test('each student counts once, whatever the order of the files', async () => {
+  const partial = edited({ student: 'ada  LOVELACE', scripts: {} })
+  const files = await Promise.all([
+    grade(partial, 'partial'),
+    grade(adaText, 'full'),
+    grade(adaText, 'copy'),
+    grade('?'),
+  ])
+  for (const report of [
+    buildClassReport(assignment, files),
+    buildClassReport(assignment, [...files].reverse()),
+  ]) {
+    expect(report.students.map(({ grade }) => grade.score)).toEqual([TOTAL])
+    expect(report.duplicates.map(({ isIdentical }) => isIdentical)).toEqual([true, false])
+    expect(report.rejected).toHaveLength(1)
+  }
+})
+
+test('the most-missed questions count wrong and missing answers separately', () => {
+  const [first = ''] = listQuestionIds(assignment)
+  const files = ['A', 'B', 'C'].map((student) => {
+    const { answers, scripts } = buildPerfectSubmission(assignment, student)
+    const submission = {
+      student,
+      answers: student === 'C' ? answers : { ...answers, [first]: [99] },
+      scripts: student === 'A' ? { 'elect-s4': scripts['elect-s4'] ?? [] } : scripts,
+    }
+    return {
+      fileName: student,
+      submission,
+      statedScore: null,
+      grade: gradeSubmission(assignment, submission),
+    }
+  })
+  expect(buildClassReport(assignment, files).missed).toMatchObject([
+    { id: first, wrong: 2, unanswered: 0, asked: 3 },
+    { id: 'read-the-past', wrong: 0, unanswered: 1, asked: 3 },
+  ])
+})

@@ -1,0 +1,104 @@
+// The JSON file that a student hands in. It holds answers and scripts, but not the assignment itself.
+
+import type { CourseChallenge } from '#content/challenges/challenges.ts'
+import { Hasher } from '#core/base/hash.ts'
+import { sanitizeDisplayName } from '#core/base/visible.ts'
+import { isJsonObject } from '#core/scenario/encoding/codec.ts'
+import { ENGINE_VERSION } from '#core/scenario/scenario.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+import type { ScriptItem } from '#core/simulation/script.ts'
+import { listGradedQuestions } from '#services/lessons/grading.ts'
+import { type Assignment, shortTextCodec } from './assignment.ts'
+import { getAssignmentVariant, normalizeStudentName } from './variant.ts'
+
+const FILE_VERSION = 1
+const MAX_ANSWER_LENGTH = 64
+/** The size limit for result files, in bytes. A typical one has a few thousand. */
+export const MAX_RESULT_FILE_BYTES = 2_000_000
+
+/** One student's work on an assignment. */
+export interface Submission {
+  readonly student: string
+  /** The answers to lesson and practice questions, by question ID. */
+  readonly answers: Readonly<Record<string, readonly number[]>>
+  /** The scripts that are claimed to solve challenges, by challenge ID. */
+  readonly scripts: Readonly<Record<string, readonly ScriptItem[]>>
+}
+
+/** Why a file is not a result of the assignment that is being graded. */
+export type ResultFileProblem = 'damaged' | 'scenario' | 'notResult' | 'otherAssignment' | 'otherVersion'
+
+/** Whether untrusted data has the shape of an answer. A wrong answer can be any number that was typed. */
+export const isAnswer = (value: unknown): value is readonly number[] =>
+  Array.isArray(value) && value.length <= MAX_ANSWER_LENGTH && value.every((item) => typeof item === 'number')
+
+/** Whether untrusted data is a script that can run from the challenge's scenario. */
+export const isChallengeScript = (
+  { scenario }: CourseChallenge,
+  script: unknown,
+): script is readonly ScriptItem[] => validateScenario({ ...scenario, script }).ok
+
+/** Lists the IDs of an assignment's lesson and practice questions, which are the same for all students. */
+export const listQuestionIds = (assignment: Assignment): readonly string[] => [
+  ...assignment.lessons.flatMap(listGradedQuestions).map(({ id }) => id),
+  ...getAssignmentVariant(assignment, '').practice.map(({ id }) => id),
+]
+
+/** Returns a checksum that changes when an update changes how the assignment is graded, but not with wording. */
+function getQuestionsVersion(assignment: Assignment): string {
+  const hasher = new Hasher().string(listQuestionIds(assignment).join())
+  if (assignment.practice.length > 0) hasher.number(assignment.version)
+  if (assignment.challenges.length > 0) hasher.number(ENGINE_VERSION)
+  return hasher.value().toString(36)
+}
+
+/** Formats a result file. The title and `score` are for human readers; grading does not rely on them. */
+export const serializeResultFile = (assignment: Assignment, submission: Submission, score: number): string =>
+  `${JSON.stringify({
+    whitewaterResult: FILE_VERSION,
+    title: assignment.title,
+    student: submission.student,
+    score,
+    assignment: assignment.id,
+    questions: getQuestionsVersion(assignment),
+    answers: submission.answers,
+    scripts: submission.scripts,
+  })}\n`
+
+/**
+ * Parses and validates a result file. Problems are returned, not thrown. Only the answers that the assignment asks
+ * for are kept, in its order. `statedScore` is `null` unless the file states a number.
+ */
+export function parseResultFile(
+  assignment: Assignment,
+  text: string,
+): { readonly submission: Submission; readonly statedScore: number | null } | ResultFileProblem {
+  let json: unknown
+  try {
+    json = JSON.parse(text)
+  } catch {
+    return text.includes('"whitewaterResult"') ? 'damaged' : 'notResult'
+  }
+  if (!isJsonObject(json)) return 'notResult'
+  const { whitewaterResult, assignment: id, questions, student, score, answers, scripts } = json
+  if (whitewaterResult === undefined) return 'whitewater' in json ? 'scenario' : 'notResult'
+  if (whitewaterResult !== FILE_VERSION) return 'otherVersion'
+  if (typeof id !== 'string' || typeof questions !== 'string') return 'damaged'
+  if (id !== assignment.id) return 'otherAssignment'
+  if (questions !== getQuestionsVersion(assignment)) return 'otherVersion'
+  if (typeof student !== 'string' || shortTextCodec.validate(student) !== null) return 'damaged'
+  if (normalizeStudentName(assignment, student) === '' || !isJsonObject(answers) || !isJsonObject(scripts))
+    return 'damaged'
+  const answered = listQuestionIds(assignment).filter((id) => Object.hasOwn(answers, id))
+  const attempted = assignment.challenges.filter(({ id }) => Object.hasOwn(scripts, id))
+  if (!answered.every((id) => isAnswer(answers[id]))) return 'damaged'
+  if (!attempted.every((challenge) => isChallengeScript(challenge, scripts[challenge.id]))) return 'damaged'
+  return {
+    submission: {
+      student: sanitizeDisplayName(student),
+      answers: Object.fromEntries(answered.map((id) => [id, answers[id] as readonly number[]])),
+      scripts: Object.fromEntries(attempted.map(({ id }) => [id, scripts[id] as readonly ScriptItem[]])),
+    },
+    statedScore: typeof score === 'number' ? score : null,
+  }
+}

@@ -1,0 +1,19 @@
+import { generatePracticeQuestion } from '#analysis/practice/practice.ts'
+import { CHALLENGE_SOLUTIONS } from '#content/challenges/testing/solutions.ts'
+import { listGradedQuestions } from '#services/lessons/grading.ts'
+import type { Assignment } from '../assignment.ts'
+import type { Submission } from '../result-file.ts'
+import { getAssignmentVariant } from '../variant.ts'
+
+/** Returns a submission that gets every question and challenge of the student's variant right. */
+export const buildPerfectSubmission = (assignment: Assignment, student: string): Submission => ({
+  student,
+  answers: Object.fromEntries([
+    ...assignment.lessons.flatMap(listGradedQuestions).map(({ id, correct }) => [id, correct]),
+    ...getAssignmentVariant(assignment, student).practice.map(({ id, kind, seed }) => [
+      id,
+      generatePracticeQuestion(kind, seed, assignment.version).solution,
+    ]),
+  ]),
+  scripts: Object.fromEntries(assignment.challenges.map(({ id }) => [id, CHALLENGE_SOLUTIONS[id] ?? []])),
+})
