@@ -25,7 +25,8 @@ import type { Fact } from '#core/simulation/facts.ts'
 import { SimulationHistory } from '#core/simulation/history.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/script.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
-import { formatEventSentenceAsText } from '../narration/sentence.ts'
+import { formatSentenceForSnapshot } from '../narration/facts/testing/format-sentence.ts'
+import { replayEvent } from './captions.ts'
 import { buildEventCauses } from './event-causes.ts'
 
 type Script = readonly (readonly [ms: number, act: Intervention])[]
@@ -50,8 +51,9 @@ function findCauses(setup: SimulationConfig, matches = isTimeout, nth = 0) {
   history.goTo({ kind: 'time', at: millis(2000), skip: null })
   const record = history.recording.facts.filter(({ fact }) => matches(fact)).at(nth)
   if (record === undefined) return null
-  return buildEventCauses(history, record.event).map(({ sentences, origin }) => {
-    const text = sentences.map((sentence) => formatEventSentenceAsText({ ...sentence, rule: null })).join(' ')
+  return buildEventCauses(history, record.event).map(({ event, sentences, origin }) => {
+    const facts = replayEvent(history, event)?.facts ?? []
+    const text = sentences.map((sentence) => formatSentenceForSnapshot(sentence, facts)).join('; ')
     return origin === undefined ? text : `[${origin}] ${text}`
   })
 }

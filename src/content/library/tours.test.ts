@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import type { HighlightTarget } from '#core/scenario/tour-step.ts'
 import type { Fact } from '#core/simulation/facts.ts'
+import { factImportance } from '#core/simulation/notable-events.ts'
 import type { MessageId } from '#core/simulation/script.ts'
+import { formatFactAsData } from '#core/simulation/testing/format-fact.ts'
 import { World } from '#core/simulation/world.ts'
-import { describeFact } from '../narration/facts/describe-fact.ts'
-import { formatEventSentenceAsText } from '../narration/sentence.ts'
 import { SCENARIO_LIBRARY } from './library.ts'
 
 /*
- * testing/tours.txt lists each tour step next to the latest notable event, so a reviewer can check that they
+ * testing/tours.txt lists each tour step next to the latest notable fact, so a reviewer can check that they
  * agree. Regenerate it with `npx vitest run library/tours --update`.
  */
 
@@ -24,15 +24,12 @@ function formatTour({ id, scenario }: (typeof SCENARIO_LIBRARY)[number]): string
   let last = { at: 0, fact: null as Fact | null }
   const ignore = () => {}
   const fact = (recorded: Fact) => {
-    if (describeFact(recorded).importance === 'notable') last = { at: world.now, fact: recorded }
+    if (factImportance(recorded) === 'notable') last = { at: world.now, fact: recorded }
   }
   world.observer = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
   const lines = scenario.stops.map(({ at, text }) => {
     while (world.nextAt() <= at && world.advance());
-    const lastEvent =
-      last.fact === null
-        ? 'nothing yet'
-        : `${ms(last.at)} ms: ${formatEventSentenceAsText(describeFact(last.fact))}`
+    const lastEvent = last.fact === null ? 'nothing yet' : `${ms(last.at)} ms: ${formatFactAsData(last.fact)}`
     return `${ms(at).padStart(8)}  ${text}\n${' '.repeat(10)}${lastEvent}`
   })
   return [id, ...lines].join('\n')

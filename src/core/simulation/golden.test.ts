@@ -1,26 +1,26 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { describeFact } from '#content/narration/facts/describe-fact.ts'
-import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
 import { type Micros, micros, millis, type ServerId, serverId, term } from '../base/ids.ts'
 import { parseClientCommand } from '../scenario/parse-command.ts'
 import { MANUAL_CLIENT_ID } from './clients.ts'
 import type { SimulationObserver } from './event-context.ts'
 import type { Fact } from './facts.ts'
+import { factImportance } from './notable-events.ts'
 import type { InitialServerState, Intervention, MessageId, ScriptItem, SimulationConfig } from './script.ts'
 import { BASIC_CLUSTER_SETTINGS, type Settings } from './settings.ts'
+import { formatFactAsData } from './testing/format-fact.ts'
 import { World } from './world.ts'
 
 /*
- * Each file in testing/golden/ holds a scenario interleaved with its narration, as below. Regenerate the
- * narration with `npx vitest run golden --update`, and check every changed line against the paper.
+ * Each file in testing/golden/ holds a scenario interleaved with the facts that it produces, as below. Regenerate
+ * the facts with `npx vitest run golden --update`, and check every changed line against the paper.
  *
  *   # What it shows.
  *   seed 7; servers 5; heartbeatInterval 60ms
  *   disk S1: term 2, votedFor S1, log 12
  *   > 120ms crash S1
- *   131.402 S5 became a candidate in term 3: … §5.2
+ *   131.402 S5 BecameCandidate term=3 waited=128.2ms why=TimedOut §5.2
  *   > until 400ms
  */
 const FOLDER = fileURLToPath(new URL('testing/golden/', import.meta.url))
@@ -37,33 +37,33 @@ describe('golden traces', () => {
   })
 })
 
-/** Runs the scenario in a golden file and returns the file with regenerated narration. */
+/** Runs the scenario in a golden file and returns the file with regenerated facts. */
 function replay(given: string): string {
   const lines = given.split('\n')
   const directives = lines.filter((line) => line.startsWith('> '))
   const head = lines.filter((line) => /^(#|seed |disk )/.test(line))
   const { script, until } = parseDirectives(directives)
-  const narration = narrateRun({ ...readHead(head), script }, until)
+  const factLines = recordFacts({ ...readHead(head), script }, until)
   const body = directives.flatMap((directive, i) => [
-    ...narration.filter(({ interventionCount }) => interventionCount === i).map(({ text }) => text),
+    ...factLines.filter(({ interventionCount }) => interventionCount === i).map(({ text }) => text),
     directive,
   ])
   return `${[...head, ...body].join('\n')}\n`
 }
 
-interface NarratedLine {
+interface FactLine {
   /** Number of interventions applied before this line. */
   readonly interventionCount: number
   readonly text: string
 }
 
-function narrateRun(setup: SimulationConfig, until: Micros): NarratedLine[] {
+function recordFacts(setup: SimulationConfig, until: Micros): FactLine[] {
   const world = new World(setup)
-  const narration: NarratedLine[] = []
+  const factLines: FactLine[] = []
   const fact = (recorded: Fact) => {
-    const sentence = describeFact(recorded)
-    const text = `${(world.now / 1000).toFixed(3)} ${formatEventSentenceAsText(sentence)}`
-    if (sentence.importance !== 'quiet') narration.push({ interventionCount: world.scriptDone, text })
+    if (factImportance(recorded) === 'quiet') return
+    const text = `${(world.now / 1000).toFixed(3)} ${formatFactAsData(recorded)}`
+    factLines.push({ interventionCount: world.scriptDone, text })
   }
   const ignore = () => {}
   world.observer = {
@@ -74,7 +74,7 @@ function narrateRun(setup: SimulationConfig, until: Micros): NarratedLine[] {
     redirected: ignore,
   } satisfies SimulationObserver
   while (world.nextAt() <= until) world.advance()
-  return narration
+  return factLines
 }
 
 function readHead(lines: readonly string[]): Omit<SimulationConfig, 'script'> {

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest'
-import { describeFact } from '#content/narration/facts/describe-fact.ts'
-import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
 import { millis } from '#core/base/ids.ts'
 import { advanceWorldTo } from '#core/simulation/position.ts'
+import { formatFactAsData } from '#core/simulation/testing/format-fact.ts'
 import {
   clientPutIntervention,
   createTestSimulationConfig,
@@ -88,29 +87,27 @@ test('keeps messages whose send line is missing', () => {
   expect(messages.every(({ sentAt, endsAt }) => sentAt <= endsAt)).toBe(true)
 })
 
-test('describes trace events like simulated ones', () => {
+test('derives facts from trace events like simulated ones', () => {
   const replay = replayOf(traceOf(420))
-  const sentences = replay.timeline.events.flatMap((_, step) =>
-    deriveReplayFacts(replay, step).map((fact) => formatEventSentenceAsText(describeFact(fact))),
-  )
-  const notable = sentences.filter((text) => !/heartbeat/.test(text))
+  const facts = replay.timeline.events.flatMap((_, step) => deriveReplayFacts(replay, step))
+  const notable = facts.filter(({ kind }) => !kind.startsWith('Heartbeat')).map(formatFactAsData)
   expect(notable).toMatchInlineSnapshot(`
     [
-      "S1 became a candidate in term 1. Its election timer expired. §5.2",
-      "S3 moved to term 1. S1’s vote request has a higher term (1 > 0). §5.1",
-      "S3 voted for S1 in term 1. It had not voted yet, and S1’s log is at least as up-to-date. §5.2",
-      "S2 moved to term 1. S1’s vote request has a higher term (1 > 0). §5.1",
-      "S2 voted for S1 in term 1. It had not voted yet, and S1’s log is at least as up-to-date. §5.2",
-      "S1 was elected leader of term 1 with votes from S3 (2 of 3). §5.2",
-      "S1 appended x←1 as entry 1 in term 1. §5.3",
-      "S3 appended entry 1 from leader S1. §5.3",
-      "S2 appended entry 1 from leader S1. §5.3",
-      "S1 committed entry 1. S1, S2 and S3 have entry 1, which is from the current term. §5.4.2",
-      "S1 appended x←2 as entry 2 in term 1. §5.3",
-      "S2 became a candidate in term 2. Its election timer expired. §5.2",
-      "S3 moved to term 2. S2’s vote request has a higher term (2 > 1). §5.1",
-      "S3 voted for S2 in term 2. It had not voted yet, and S2’s log is at least as up-to-date. §5.2",
-      "S2 was elected leader of term 2 with votes from S3 (2 of 3). §5.2",
+      "S1 BecameCandidate term=1 waited=null why=TimedOut §5.2",
+      "S3 TermAdopted was=0 term=1 role=follower from=S1 message=RequestVote §5.1",
+      "S3 VoteGranted candidate=S1 term=1 §5.2",
+      "S2 TermAdopted was=0 term=1 role=follower from=S1 message=RequestVote §5.1",
+      "S2 VoteGranted candidate=S1 term=1 §5.2",
+      "S1 BecameLeader term=1 voters=[S1 S3] servers=3 §5.2",
+      "S1 EntryAdded index=1 term=1 text=x←1 §5.3",
+      "S3 EntriesAppended leader=S1 first=1 last=1 §5.3",
+      "S2 EntriesAppended leader=S1 first=1 last=1 §5.3",
+      "S1 Committed first=1 last=1 storedOn=[S1 S2 S3] earlier=0 §5.4.2",
+      "S1 EntryAdded index=2 term=1 text=x←2 §5.3",
+      "S2 BecameCandidate term=2 waited=null why=TimedOut §5.2",
+      "S3 TermAdopted was=1 term=2 role=follower from=S2 message=RequestVote §5.1",
+      "S3 VoteGranted candidate=S2 term=2 §5.2",
+      "S2 BecameLeader term=2 voters=[S2 S3] servers=3 §5.2",
     ]
   `)
 })

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
 import { checkTrace } from '#analysis/trace/checks/checker.ts'
 import { TraceParser } from '#analysis/trace/parsing/parser.ts'
+import { deriveReplayFacts } from '#analysis/trace/replay/facts.ts'
 import { TraceReplay } from '#analysis/trace/replay/replay.ts'
-import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
+import { formatSentenceForSnapshot } from '#content/narration/facts/testing/format-sentence.ts'
 import { logIndex, NEVER, serverId } from '#core/base/ids.ts'
 import { generateExampleTrace } from './example-trace.ts'
 import { TraceReplaySession } from './replay-session.ts'
@@ -18,21 +19,24 @@ test('the causes of a problem are derived from the trace', () => {
   const event = replay.stepsThroughLine(checkTrace(recording).findings[0]?.line ?? 0) - 1
   const { links } = session.causes({ event })
   expect(
-    links.map(({ isStep, sentences }) => [isStep, ...sentences.map(formatEventSentenceAsText)]),
+    links.map(({ event, isStep, sentences }) => [
+      isStep,
+      ...sentences.map((sentence) => formatSentenceForSnapshot(sentence, deriveReplayFacts(replay, event))),
+    ]),
   ).toMatchInlineSnapshot(`
     [
       [
         true,
-        "S1 appended x←4 as entry 2 in term 1. §5.3",
+        "S1 EntryAdded index=2 term=1 text=x←4 §5.3",
       ],
       [
         true,
-        "S3 became a candidate in term 2. Its election timer expired. §5.2",
+        "S3 BecameCandidate term=2 waited=null why=TimedOut §5.2",
       ],
       [
         true,
-        "S1 stepped down. S3’s vote request has a higher term (2 > 1). §5.1",
-        "S1 voted for S3 in term 2. §5.2",
+        "S1 TermAdopted was=1 term=2 role=leader from=S3 message=RequestVote §5.1",
+        "S1 VoteGranted candidate=S3 term=2 broke=[voteTwice voteWithoutComparing] §5.2",
       ],
     ]
   `)
@@ -124,10 +128,6 @@ test('a frame lists the known variables that differ from the previous frame', ()
 test('Why? follows a trace from an election win back to the timeout, newest first', () => {
   const elected = session.find({ what: 'election', from: 0, direction: 1 }).events ?? 0
   const { links } = session.causes({ event: elected - 1, of: 'event' })
-  const texts = links.map(({ sentences }) => sentences.map(formatEventSentenceAsText).join(' '))
-  expect(texts).toEqual([
-    expect.stringContaining('was elected leader'),
-    expect.stringContaining('voted for'),
-    expect.stringContaining('became a candidate'),
-  ])
+  const kinds = links.map(({ event }) => deriveReplayFacts(replay, event).at(-1)?.kind)
+  expect(kinds).toEqual(['BecameLeader', 'VoteGranted', 'BecameCandidate'])
 })
