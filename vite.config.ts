@@ -14,13 +14,11 @@ import {
 } from './src/tooling/vite/script-plugins.ts'
 
 const ISOLATED_LAYERS = '{engine/client,services,ui,features,app,tooling}'
-/** `npm run test:long` selects the mode `long`, which runs `*.long.ts` instead of the quick tests. */
-const testOptions = (folders: string, mode: string) =>
-  mode === 'long'
-    ? { include: [`src/${folders}/**/*.long.ts`], testTimeout: 3_600_000, env: { WHITEWATER_LONG: '1' } }
-    : { include: [`src/${folders}/**/*.test.{ts,tsx}`], testTimeout: 60_000 }
+const testsIn = (folders: string) => [`src/${folders}/**/*.test.{ts,tsx}`]
+const testSize =
+  (['full', 'long'] as const).find((size) => size === process.env['WHITEWATER_SIZE']) ?? 'quick'
 
-export default defineConfig(({ mode }) => ({
+export default defineConfig({
   base: './', // Relative URLs let the build work from any directory.
   plugins: [
     react(),
@@ -46,7 +44,13 @@ export default defineConfig(({ mode }) => ({
   },
   test: {
     environment: 'node',
+    // For `byTestSize` and `FUZZ_SEED`.
+    provide: {
+      testSize,
+      fuzzSeed: Number(process.env['WHITEWATER_SEED'] ?? 1),
+    },
     // Generous, because speed is measured by the benchmarks.
+    testTimeout: testSize === 'long' ? 3_600_000 : 120_000,
     expect: { poll: { timeout: 30_000 } },
     // By default one processor is left idle.
     maxWorkers: '100%',
@@ -54,16 +58,16 @@ export default defineConfig(({ mode }) => ({
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
     projects: [
       // These layers have module-level state and use module mocks, so their test files need isolation.
-      { extends: true, test: { name: 'page', ...testOptions(ISOLATED_LAYERS, mode) } },
+      { extends: true, test: { name: 'page', include: testsIn(ISOLATED_LAYERS) } },
       {
         extends: true,
         test: {
           name: 'core',
-          ...testOptions('*', mode),
+          include: testsIn('*'),
           exclude: [`src/${ISOLATED_LAYERS}/**`],
           isolate: false,
         },
       },
     ],
   },
-}))
+})

@@ -11,7 +11,11 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 300
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [properties, liveness, linearizability, search, log-board, traces, mutants, snippets, captions, verdicts]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -19,6 +23,20 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci
-      - run: npm run test:long
+      # The runner already has Go, Java, Python and Rust.
+      - if: matrix.part == 'snippets'
+        run: sudo apt-get update && sudo apt-get install -y libgoogle-gson-java librust-serde-json-dev
+      - run: npm run test:long -- ${{ matrix.part }} --seed ${{ github.run_number }}
+
+  monkey:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
       - run: npm run build
       - run: npm run monkey -- --seed ${{ github.run_number }}

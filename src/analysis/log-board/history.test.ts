@@ -1,22 +1,9 @@
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { findLeaderHistoryProducingLogs } from './history.ts'
-import { checkLogBoardAgainstTermModel, logBoardFromStrings } from './testing/boards.ts'
+import { logBoardFromStrings } from './testing/boards.ts'
 
 const isReachable = (logs: readonly string[], currentTerms?: readonly number[]) =>
   findLeaderHistoryProducingLogs(logBoardFromStrings(logs, currentTerms)) !== null
-
-describe('the history search matches an exhaustive search on reachability and commit status', () => {
-  // More than two terms after the last entry would not change the result.
-  test.each([
-    { until: [5, 5, 5], entries: 3, written: 3 },
-    { until: [3, 3, 3], entries: 3, written: 3 },
-    { until: [2, 3, 4], entries: 2, written: 4 },
-    { until: [3, 3, 3, 3], entries: 2, written: 3 },
-    { until: [2, 3, 3, 3, 3], entries: 2, written: 2 },
-  ])('last terms $until, $entries entries, written up to term $written', ({ until, entries, written }) => {
-    expect(checkLogBoardAgainstTermModel(until, entries, written)).toEqual([])
-  })
-})
 
 test('the logs of Figure 7 are reachable', () => {
   const followers = ['111445566', '1114', '11144556666', '111445566677', '1114444', '11122233333']

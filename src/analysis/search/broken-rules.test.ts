@@ -5,6 +5,7 @@ import {
   formatCounterexampleName,
   summarizeFoundViolation,
 } from '#content/counterexample/counterexample-scenario.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import { BREAKABLE_RULES } from '#core/raft/model/settings.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
@@ -125,7 +126,7 @@ const CASES: readonly (readonly [string, number, readonly SearchableViolationKin
   ['faulty-disks', 500, CORE_PROPERTIES],
 ]
 
-describe('the search finds a counterexample for each bug', { timeout: 120_000 }, () => {
+describe('the search finds a counterexample for each bug', () => {
   test.for(CASES)('%s', async ([name, limit, kinds, seed = 1]) => {
     const { found, settings } = find(name, seed, limit)
     expect(kinds).toContain(found.finding.kind)
@@ -156,7 +157,7 @@ describe('the search finds a counterexample for each bug', { timeout: 120_000 },
   })
 })
 
-describe('in a cluster without sessions', { timeout: 120_000 }, () => {
+describe('in a cluster without sessions', () => {
   const searchIn = (settings: Partial<Settings>, seed: number) =>
     new CounterexampleSearch({
       settings: { ...DEFAULT_SETTINGS, ...settings },
@@ -191,7 +192,7 @@ describe('in a cluster without sessions', { timeout: 120_000 }, () => {
 })
 
 describe('the search finds no violation in a correct cluster', () => {
-  const tries = process.env['WHITEWATER_LONG'] === '1' ? 20_000 : 500
+  const tries = byTestSize({ quick: 150, full: 500, long: 20_000 })
   test.for<Partial<Settings>>([
     {},
     { preVote: true, checkQuorum: true, membership: 'joint', snapshotAt: 3 },
@@ -210,7 +211,7 @@ describe('the search finds no violation in a correct cluster', () => {
   })
 })
 
-describe('a search', { timeout: 60_000 }, () => {
+describe('a search', () => {
   it('gives the same result regardless of batch size', () => {
     const whole = searchFor('commit-old-terms', 7).search.step(600)
     const { search } = searchFor('commit-old-terms', 7)

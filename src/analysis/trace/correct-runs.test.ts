@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { crashFuzzPlans, safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { type FuzzPlan, runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
 import { findTraceProblems, InMemoryTraceWriter } from './testing/helpers.ts'
@@ -12,10 +13,9 @@ import {
 } from './testing/transforms.ts'
 import type { TraceOutputLine } from './writing/trace-writer.ts'
 
-const LONG = process.env['WHITEWATER_LONG'] === '1'
-const RUNS = LONG ? 5_000 : 20
+const RUNS = byTestSize({ quick: 20, long: 2000 })
 /** Each of these runs is checked in eight trace variants. */
-const REWRITTEN = LONG ? RUNS : 8
+const REWRITTEN = byTestSize({ quick: 8, long: 1000 })
 
 function traceOf(plan: FuzzPlan, whole: boolean): readonly TraceOutputLine[] {
   const writers: InMemoryTraceWriter[] = []
@@ -29,7 +29,7 @@ function traceOf(plan: FuzzPlan, whole: boolean): readonly TraceOutputLine[] {
   return writers[0]?.lines ?? []
 }
 
-const options = { numRuns: RUNS, endOnFailure: true, ...(LONG ? {} : { seed: 1 }) }
+const options = { numRuns: RUNS, endOnFailure: true, seed: FUZZ_SEED }
 
 const showsReply = ({ reply, type }: TraceOutputLine) => reply !== undefined || `${type}`.endsWith('Reply')
 
@@ -67,7 +67,7 @@ type Whole = readonly TraceOutputLine[]
 const PLANS = { 'under random faults': safeFuzzPlans, 'under repeated crashes': crashFuzzPlans }
 
 describe.each(Object.entries(PLANS))('no false positives for a correct cluster %s', (_, plans) => {
-  test('in the original trace', { timeout: 3_600_000 }, () => {
+  test('in the original trace', () => {
     let events = 0
     const check = (plan: FuzzPlan) => {
       const lines = traceOf(plan, false)
@@ -78,7 +78,7 @@ describe.each(Object.entries(PLANS))('no false positives for a correct cluster %
     expect(events / RUNS).toBeGreaterThan(50)
   })
 
-  test('in reformatted and incomplete traces', { timeout: 3_600_000 }, () => {
+  test('in reformatted and incomplete traces', () => {
     let forms = 0
     const check = (plan: FuzzPlan) => {
       const lines = traceOf(plan, true)

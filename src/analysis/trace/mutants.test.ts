@@ -5,6 +5,7 @@ import fc from 'fast-check'
 import { rolldown } from 'rolldown'
 import { expect, test } from 'vitest'
 import type { Micros } from '#core/base/ids.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
 import { safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { type FuzzPlan, runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
 import { BREAKABLE_RULES } from '#core/raft/model/settings.ts'
@@ -16,7 +17,6 @@ import { MutationTestOracle } from './testing/oracle.ts'
 
 const SRC = fileURLToPath(new URL('../..', import.meta.url))
 const CACHE = join(SRC, '../node_modules/.cache/whitewater/mutants')
-const LONG = process.env['WHITEWATER_LONG'] === '1'
 
 /** Bundles and returns a fuzz runner whose Raft core has the mutation applied. */
 async function runnerWith({ name, file, from, to }: RaftMutant): Promise<typeof runFuzzPlan> {
@@ -121,7 +121,7 @@ test.for(['voteTwice', 'forgetVote', 'a vote compares only terms', 'a leader cou
 )
 
 // A detection rate needs every bug and hundreds of runs, so only the long suite claims one.
-if (LONG)
+if (byTestSize({ quick: false, long: true }))
   test('at least 95% of the bugs that show in a trace are reported where they first show', async () => {
     const tallies: Tally[] = []
     for (const { measure } of BUGS) tallies.push(await measure(10))

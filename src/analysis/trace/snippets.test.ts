@@ -13,6 +13,7 @@ import { delimiter, dirname, isAbsolute, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { byTestSize } from '#core/base/testing/test-size.ts'
 import { listTraceFindings } from './testing/trace-builders.ts'
 
 const SNIPPETS_DIR = fileURLToPath(new URL('testing/snippets/', import.meta.url))
@@ -38,7 +39,7 @@ interface Language {
   readonly programPath?: string
   readonly build?: readonly (readonly string[])[]
   readonly run: readonly string[]
-  /** Executables and absolute paths that must exist, or the test is skipped. */
+  /** Executables and absolute paths that must exist, or the test fails. */
   readonly needs: readonly string[]
 }
 
@@ -121,16 +122,19 @@ const LINES_PER_RUN = 13
 const WRONG_VOTE = 'S2 voted for S3, though S2’s log is more up-to-date.'
 const BUILD_TIMEOUT_MS = 300_000
 
-const languages = process.env['WHITEWATER_LONG'] === '1' ? { ...QUICK, ...EXTERNAL } : QUICK
+const languages = byTestSize({ quick: QUICK, long: { ...QUICK, ...EXTERNAL } })
 for (const [name, language] of Object.entries(languages)) {
-  const missing = language.needs.filter((need) => !isInstalled(need))
-  const prefix = missing.length > 0 ? `NOT TESTED, for lack of ${missing.join(', ')}: ` : ''
-  describe.skipIf(missing.length > 0)(`${prefix}the ${name} snippet`, () => {
+  describe(`the ${name} snippet`, () => {
     let folder = ''
     const run = (env = {}) => execute(folder, language.run, env)
     const linesOf = (file: string) => readFileSync(join(folder, file), 'utf8').trim().split('\n')
     beforeAll(async () => {
       folder = mkdtempSync(join(tmpdir(), 'raft-trace-'))
+      const missing = language.needs.filter((need) => !isInstalled(need))
+      if (missing.length > 0)
+        throw new Error(
+          `Cannot test the ${name} snippet without ${missing.join(' and ')}. See CONTRIBUTING.md.`,
+        )
       await buildProgram(folder, language)
     }, BUILD_TIMEOUT_MS)
     afterAll(() => rmSync(folder, { recursive: true }))

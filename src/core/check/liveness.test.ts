@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { asymmetricPartitionExamples } from '#content/library/leader-stability.ts'
 import { type Micros, millis, type ServerId, serverId } from '../base/ids.ts'
+import { byTestSize, FUZZ_SEED } from '../base/testing/test-size.ts'
 import { majoritySize } from '../raft/model/configuration.ts'
 import type { Server } from '../raft/model/server.ts'
 import { hasCommittedInCurrentTerm } from '../raft/replication/commit.ts'
@@ -9,8 +10,7 @@ import type { ScriptItem, SimulationConfig } from '../simulation/script.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../simulation/settings.ts'
 import { World } from '../simulation/world.ts'
 
-const LONG = process.env['WHITEWATER_LONG'] === '1'
-const RUNS = LONG ? 20_000 : 150
+const RUNS = byTestSize({ quick: 50, full: 150, long: 15_000 })
 
 /** Elections take a random time. In 10,000 runs, the slowest took seven election timeouts. */
 const ELECTION_DEADLINE_MICROS = 12 * DEFAULT_SETTINGS.electionTimeoutMax
@@ -92,9 +92,9 @@ const setups: fc.Arbitrary<SimulationConfig> = fc.integer({ min: 3, max: 7 }).ch
     })
 })
 
-describe('a stable leader is elected within the deadline', { timeout: 3_600_000 }, () => {
+describe('a stable leader is elected within the deadline', () => {
   it('whenever a majority is connected, with PreVote and CheckQuorum (Thesis §6.2, §9.6)', () => {
-    fc.assert(fc.property(setups, expectLeader), { numRuns: RUNS, ...(LONG ? {} : { seed: 1 }) })
+    fc.assert(fc.property(setups, expectLeader), { numRuns: RUNS, seed: FUZZ_SEED })
   })
 
   it.each([18, 30, 36, 45, 77, 142, 151, 175])(

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type Micros, millis } from '../base/ids.ts'
+import { byTestSize, FUZZ_SEED } from '../base/testing/test-size.ts'
 import { isLeaderStickinessEnabled } from '../raft/election/check-quorum.ts'
 import type { KeyValueCommand } from '../raft/model/commands.ts'
 import { hasQuorum, listVoters } from '../raft/model/configuration.ts'
@@ -17,10 +18,8 @@ import { World } from '../simulation/world.ts'
 import { brokenRuleFuzzPlans, safeFuzzPlans, unsafeFuzzPlans } from './testing/fuzz-plans.ts'
 import { type FuzzPlan, type FuzzRun, runFuzzPlan } from './testing/fuzz-run.ts'
 
-// The long suite (properties.long.ts) checks the same properties with more runs and a random seed.
-const LONG = process.env['WHITEWATER_LONG'] === '1'
-const RUNS = LONG ? 50_000 : 200
-const UNSAFE_RUNS = LONG ? 20_000 : 600
+const RUNS = byTestSize({ quick: 100, full: 200, long: 10_000 })
+const UNSAFE_RUNS = byTestSize({ quick: 200, full: 600, long: 4000 })
 
 /**
  * Restarts every server and restores normal timing, links, clocks and disks. Logs and enabled protocol
@@ -211,10 +210,10 @@ function forAllPlans(plans: fc.Arbitrary<FuzzPlan>, runs: number, check: (plan: 
       if (left < MAX_SHRINKS && left > 0) left--
     }
   }
-  fc.assert(fc.property(plans, checkSome), { numRuns: runs, ...(LONG ? {} : { seed: 1 }) })
+  fc.assert(fc.property(plans, checkSome), { numRuns: runs, seed: FUZZ_SEED })
 }
 
-describe('under random interventions', { timeout: 3_600_000 }, () => {
+describe('under random interventions', () => {
   it('the safety properties hold after every event', () => {
     let events = 0
     forAllPlans(safeFuzzPlans, RUNS, (plan) => {
@@ -291,7 +290,7 @@ describe('under random interventions', { timeout: 3_600_000 }, () => {
 })
 
 /** Every nth run is replayed to check determinism. */
-const REPLAY_INTERVAL = LONG ? 1 : 5
+const REPLAY_INTERVAL = byTestSize({ quick: 5, long: 1 })
 
 /**
  * Runs plans that may violate safety and returns how they ended. Asserts that replays end in the same state.

@@ -7,7 +7,7 @@ import { listMarkdownMessages } from './markdown.ts'
 
 /** The functions whose string literal argument is a message. `tInContext` takes a context first. */
 const MESSAGE_FUNCTIONS = new Set(['t', 'tInContext', 'tParts', 'tRich', 'tSentence', 'msg'])
-const NOT_SHIPPED = /\.(test|long|d)\.|\/testing\/|^tooling\//
+const NOT_SHIPPED = /\.(test|d)\.|\/testing\/|^tooling\//
 
 /** One call that passes a message to a translation function. */
 export interface MessageUse {

@@ -13,7 +13,7 @@ import { parseSync, Visitor } from 'rolldown/utils'
  */
 
 const LAYERS = 'core analysis content engine services ui features app cli tooling'.split(' ')
-const TEST_CODE = /\.(test|long)\.|\/testing\//
+const TEST_CODE = /\.test\.|\/testing\//
 const WORKER_CODE = /worker(\/|\.ts$)/
 const FEATURE = /^features\/[^/]+/
 

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { clientId, micros } from '../../base/ids.ts'
+import { byTestSize } from '../../base/testing/test-size.ts'
 import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
 import { LinearizabilityChecker } from './checker.ts'
 import { inferKeyValueAccess, type ObservedClientOperation } from './client-operation.ts'
@@ -12,7 +13,7 @@ import {
 import { checkLinearizabilityOffline } from './testing/offline-checker.ts'
 import { findLinearization } from './wing-gong.ts'
 
-const RUNS = process.env['WHITEWATER_LONG'] === '1' ? 50_000 : 2500
+const RUNS = byTestSize({ quick: 2500, long: 50_000 })
 
 const put = (value: string, key = 'x'): KeyValueCommand => ({ kind: 'Put', key, value })
 const get = (key = 'x'): KeyValueCommand => ({ kind: 'Get', key })
@@ -397,7 +398,7 @@ const drafts = (maxLength: number) => fc.array(draft, { minLength: 1, maxLength:
 const forAll = <T>(arbitrary: fc.Arbitrary<T>, check: (value: T) => void, runs = RUNS) =>
   fc.assert(fc.property(arbitrary, check), { numRuns: runs, seed: 4 })
 
-describe('on small histories', { timeout: 3_600_000 }, () => {
+describe('on small histories', () => {
   const lostIn = (all: readonly Draft[]) => (operation: ObservedClientOperation) =>
     all[(operation.client ?? 11) - 11]?.lost ?? false
 
@@ -521,7 +522,7 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
   })
 })
 
-describe('on longer histories', { timeout: 3_600_000 }, () => {
+describe('on longer histories', () => {
   it('the offline and online checkers agree', () => {
     let wrong = 0
     let unknown = 0

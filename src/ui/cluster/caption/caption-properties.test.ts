@@ -8,6 +8,7 @@ import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { isServer, logIndex, type ServerId } from '#core/base/ids.ts'
 import { RandomPurpose, randomUint32 } from '#core/base/random.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import { crashFuzzPlans, safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { type FuzzPlan, runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
@@ -24,7 +25,7 @@ import type { SafetyCheckedSimulationHistory } from '#engine/worker/frame.ts'
 import { buildFrame } from '#engine/worker/frame.ts'
 import { buildEventCaptionText, findCaptionFact } from './describe-caption.ts'
 
-const LONG = process.env['WHITEWATER_LONG'] === '1'
+const LONG = byTestSize({ quick: false, long: true })
 const SAMPLE_COUNT = LONG ? 100_000 : 5_000
 
 interface OracleContext {

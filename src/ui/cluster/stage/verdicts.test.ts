@@ -19,6 +19,7 @@ import {
 } from '#content/narration/futures/answers.ts'
 import { formatNoQuorumWarning } from '#content/narration/quorum.ts'
 import { logIndex, millis, NEVER, type ServerId, serverId } from '#core/base/ids.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
 import type { Configuration } from '#core/raft/model/configuration.ts'
 import type { Log, LogEntry } from '#core/raft/model/log.ts'
 import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
@@ -31,7 +32,7 @@ import { buildSimulatedServerViewModel } from '#engine/worker/frame.ts'
 import { describeRequiredMajority } from '../selectors/members.ts'
 import { describeLeadership } from './ClusterStatusChips.tsx'
 
-const RUNS = process.env['WHITEWATER_LONG'] === '1' ? 5000 : 60
+const RUNS = byTestSize({ quick: 60, long: 5000 })
 const SAMPLES_PER_RUN = 20
 /** Each sample checks the status line, the chips, and one of these questions. */
 const QUESTIONS = [checkWinners, checkProgress, checkCommit, checkLoss]

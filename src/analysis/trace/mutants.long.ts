@@ -1,2 +1,0 @@
-// Runs the imported tests for every mutant, with many more iterations.
-import './mutants.test.ts'

@@ -1,2 +1,0 @@
-// Runs the same tests on many more random clusters.
-import './liveness.test.ts'

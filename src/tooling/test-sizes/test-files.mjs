@@ -1,0 +1,42 @@
+import { readdirSync, readFileSync } from 'node:fs'
+
+const ROOT = new URL('../../../', import.meta.url)
+
+/**
+ * The parts of `npm run test:long`, each with the start of its test files' paths. A part should finish within
+ * ten minutes on two cores.
+ * @type {Readonly<Record<string, string>>}
+ */
+export const LONG_TEST_PARTS = {
+  properties: 'src/core/check/properties.',
+  liveness: 'src/core/check/liveness.',
+  linearizability: 'src/core/check/linearizability/',
+  search: 'src/analysis/search/',
+  'log-board': 'src/analysis/log-board/',
+  traces: 'src/analysis/trace/correct-runs.',
+  mutants: 'src/analysis/trace/mutants.',
+  snippets: 'src/analysis/trace/snippets.',
+  captions: 'src/ui/cluster/caption/',
+  verdicts: 'src/ui/cluster/stage/',
+}
+
+/**
+ * Returns the test files that give `byTestSize` a value for `size`, relative to the project's root.
+ * @param {'full' | 'long'} size
+ */
+export function listTestFilesWithSize(size) {
+  const sizedCall = new RegExp(`\\bbyTestSize[(<][^]*\\b${size}: `)
+  return readdirSync(new URL('src', ROOT), { recursive: true, encoding: 'utf8' })
+    .map((path) => `src/${path.replaceAll('\\', '/')}`)
+    .filter((path) => /\.test\.tsx?$/.test(path) && sizedCall.test(readFileSync(new URL(path, ROOT), 'utf8')))
+    .sort()
+}
+
+/**
+ * Returns the test files of a part of `npm run test:long`.
+ * @param {string} part A key of `LONG_TEST_PARTS`. An unknown one has no files.
+ */
+export function listLongTestFiles(part) {
+  const prefix = LONG_TEST_PARTS[part]
+  return prefix === undefined ? [] : listTestFilesWithSize('long').filter((path) => path.startsWith(prefix))
+}

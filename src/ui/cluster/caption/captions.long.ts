@@ -1,2 +1,0 @@
-// Runs the caption property test with 100,000 samples.
-import './caption-properties.test.ts'

@@ -1,2 +1,0 @@
-// Runs the verdict property test with 100,000 samples.
-import './verdicts.test.ts'
