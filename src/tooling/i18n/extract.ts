@@ -5,8 +5,17 @@ import { messageKey } from '#core/i18n/translate.ts'
 import { MARKDOWN_MESSAGE_CONTEXT } from '#features/trace/markdown-section.ts'
 import { listMarkdownMessages } from './markdown.ts'
 
-/** The functions whose string literal argument is a message. `tInContext` takes a context first. */
-const MESSAGE_FUNCTIONS = new Set(['t', 'tInContext', 'tParts', 'tRich', 'tSentence', 'msg'])
+/** The functions whose string literal argument is a message. `tInContext` takes a context first, and `claim` an ID. */
+const MESSAGE_FUNCTIONS = new Set([
+  't',
+  'tInContext',
+  'tParts',
+  'tRich',
+  'tSentence',
+  'msg',
+  'claim',
+  'remark',
+])
 const NOT_SHIPPED = /\.(test|d)\.|\/testing\/|^tooling\//
 
 /** One call that passes a message to a translation function. */
@@ -59,7 +68,8 @@ export function extractMessages(file: string, source: string): MessageUse[] {
   new Visitor({
     CallExpression({ callee, arguments: args }) {
       if (callee.type !== 'Identifier' || !MESSAGE_FUNCTIONS.has(callee.name)) return
-      const [context, message, values] = callee.name === 'tInContext' ? args : [undefined, ...args]
+      const [context, message, values] =
+        callee.name === 'tInContext' ? args : [undefined, ...args.slice(callee.name === 'claim' ? 1 : 0)]
       if (message === undefined) return
       if (['TemplateLiteral', 'BinaryExpression', 'ConditionalExpression'].includes(message.type))
         throw new Error(

@@ -1,10 +1,8 @@
 import { unreachable } from '#core/base/assert.ts'
-import { formatNodeName } from '#core/base/ids.ts'
-import { t } from '#core/i18n/translate.ts'
+import type { ClientId, ServerId } from '#core/base/ids.ts'
 import type { CommandHandlingFact, ReadOnlyQueryFact } from '#core/raft/model/client-facts.ts'
-import { formatCommandAsInLog, formatCommandResult } from '#core/raft/model/format-command.ts'
 import type { ClientSideFact } from '#core/simulation/facts.ts'
-import { describeDuration, formatNodeList, tSentence } from '../sentence.ts'
+import { type Claim, claim, remark } from './claim.ts'
 import { type FactFormatters, type FactOfKind, type Reason, simpleReason } from './fact-description.ts'
 import { CHANGE_REFUSAL_REASONS } from './membership.ts'
 
@@ -12,84 +10,88 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
   CommandAppended: ({ client, index, term, command }, server) => {
     const values = {
       server,
-      client: formatNodeName(client),
-      command: formatCommandAsInLog(command),
+      client,
+      command,
       index,
       term,
     }
     return {
-      summary: [t('{server} appends {command} to its log.', values), t('It is not committed yet.')],
-      statement: tSentence(
+      summary: [
+        claim('appendedCommand', '{server} appends {command} to its log.', values),
+        claim('entryIsUncommitted', 'It is not committed yet.'),
+      ],
+      statement: claim(
+        'appendedCommand',
         '{server} <b>appended {command}</b> from {client} as entry {index} in term {term}.',
         values,
       ),
     }
   },
   CommandRedirected: ({ client, leader }, server) => {
-    const names = { server, client: formatNodeName(client) }
+    const names = { server, client }
     if (leader === null) {
-      const reason = t('It is not the leader and knows of no leader.')
+      const reason = claim('knowsNoLeader', 'It is not the leader and knows of no leader.')
       return {
-        summary: [t('{server} rejects {client}’s request.', names), reason],
-        statement: tSentence('{server} <b>rejected {client}’s request</b>.', names),
+        summary: [claim('rejectedRequest', '{server} rejects {client}’s request.', names), reason],
+        statement: claim('rejectedRequest', '{server} <b>rejected {client}’s request</b>.', names),
         explanation: [reason],
       }
     }
-    const values = { ...names, leader: formatNodeName(leader) }
-    const reason = t('Only the leader accepts commands.')
+    const values = { ...names, leader }
+    const reason = remark('Only the leader accepts commands.')
     return {
-      summary: [t('{server} redirects {client} to {leader}.', values), reason],
-      statement: tSentence('{server} <b>redirected {client} to {leader}</b>.', values),
+      summary: [claim('redirected', '{server} redirects {client} to {leader}.', values), reason],
+      statement: claim('redirected', '{server} <b>redirected {client} to {leader}</b>.', values),
       explanation: [reason],
     }
   },
   CommandAnswered: ({ client, index, command, result, skipped }, server) => ({
-    statement: tSentence('{server} <b>replied to {client}’s {command}</b>: {result}.', {
+    statement: claim('answeredCommand', '{server} <b>replied to {client}’s {command}</b>: {result}.', {
       server,
-      client: formatNodeName(client),
-      command: formatCommandAsInLog(command),
-      result: formatCommandResult(command, result),
+      client,
+      command,
+      result: { command, result },
     }),
-    explanation: skipped === null ? [t('Entry {index} has been applied.', { index })] : [],
+    explanation:
+      skipped === null ? [claim('entryWasApplied', 'Entry {index} has been applied.', { index })] : [],
   }),
   CommandHeldOff: ({ client, to }, server) => ({
-    statement: tSentence('{server} <b>asked {client} to retry</b>.', {
-      server,
-      client: formatNodeName(client),
-    }),
-    explanation: [t('Leadership is being transferred to {target}.', { target: formatNodeName(to) })],
+    statement: claim('askedToRetry', '{server} <b>asked {client} to retry</b>.', { server, client }),
+    explanation: [
+      claim('transferIsUnderWay', 'Leadership is being transferred to {target}.', { target: to }),
+    ],
   }),
   CommandSkipped: ({ client, index, serial, why }, server) => {
-    const values = { server, client: formatNodeName(client), index, serial }
+    const values = { server, client, index, serial }
     const [summary, reason] =
       why === 'Repeated'
         ? [
-            t('It has already applied that command.'),
-            t('{client}’s request {serial} has already been applied.', values),
+            claim('commandIsRepeated', 'It has already applied that command.'),
+            claim('commandIsRepeated', '{client}’s request {serial} has already been applied.', values),
           ]
         : [
-            t('{client}’s session has expired.', values),
-            t('The session for {client}’s request {serial} has expired.', values),
+            claim('commandHasNoSession', '{client}’s session has expired.', values),
+            claim('commandHasNoSession', 'The session for {client}’s request {serial} has expired.', values),
           ]
     return {
-      summary: [t('{server} skips entry {index}.', values), summary],
-      statement: tSentence('{server} <b>did not apply entry {index}</b>.', values),
+      summary: [claim('skippedEntry', '{server} skips entry {index}.', values), summary],
+      statement: claim('skippedEntry', '{server} <b>did not apply entry {index}</b>.', values),
       explanation: [reason],
     }
   },
   SessionOpened: ({ client, session }, server) => ({
-    statement: tSentence('{server} <b>opened a session for {client}</b> with entry {index}.', {
+    statement: claim('openedSession', '{server} <b>opened a session for {client}</b> with entry {index}.', {
       server,
-      client: formatNodeName(client),
+      client,
       index: session,
     }),
   }),
   SessionEnded: ({ client, session }, server) => {
-    const values = { server, client: formatNodeName(client), session }
-    const reason = t('It was the least recently used session.')
+    const values = { server, client, session }
+    const reason = claim('endedSession', 'It was the least recently used session.')
     return {
-      summary: [t('{server} ends {client}’s session.', values), reason],
-      statement: tSentence('{server} <b>ended {client}’s session {session}</b>.', values),
+      summary: [claim('endedSession', '{server} ends {client}’s session.', values), reason],
+      statement: claim('endedSession', '{server} <b>ended {client}’s session {session}</b>.', values),
       explanation: [reason],
     }
   },
@@ -97,109 +99,119 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
 
 const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
   ClientSent: ({ command, server, attempt }, client) => {
-    const values = { client, command: formatCommandAsInLog(command), server: formatNodeName(server), attempt }
+    const values = { client, command, server, attempt }
     return {
       statement:
         attempt > 1
-          ? tSentence('{client} <b>sent {command}</b> to {server} (attempt {attempt}).', values)
-          : tSentence('{client} <b>sent {command}</b> to {server}.', values),
+          ? claim('clientResent', '{client} <b>sent {command}</b> to {server} (attempt {attempt}).', values)
+          : claim('clientSent', '{client} <b>sent {command}</b> to {server}.', values),
     }
   },
   ClientSentOn: ({ command, server, leader }, client) => ({
-    statement: tSentence('{client} <b>sent {command}</b> to {server}.', {
+    statement: claim('clientSent', '{client} <b>sent {command}</b> to {server}.', {
       client,
-      command: formatCommandAsInLog(command),
-      server: formatNodeName(leader),
+      command,
+      server: leader,
     }),
-    explanation: [
-      t('{server} said that {leader} is the leader.', {
-        server: formatNodeName(server),
-        leader: formatNodeName(leader),
-      }),
-    ],
+    explanation: [claim('wasRedirected', '{server} said that {leader} is the leader.', { server, leader })],
   }),
   ClientIgnoredRedirect: ({ command, leader, next }, client) => ({
-    statement: tSentence('{client} <b>sent {command}</b> to {server}.', {
+    statement: claim('clientSent', '{client} <b>sent {command}</b> to {server}.', {
       client,
-      command: formatCommandAsInLog(command),
-      server: formatNodeName(next),
+      command,
+      server: next,
     }),
     explanation: [
-      t('It was redirected to {server}, which it had already tried twice.', {
-        server: formatNodeName(leader),
+      claim('ignoredRedirect', 'It was redirected to {server}, which it had already tried twice.', {
+        server: leader,
       }),
     ],
   }),
   ClientToldNoLeader: ({ command, server }, client) => ({
-    statement: tSentence('{client} <b>will retry {command} later</b>.', {
-      client,
-      command: formatCommandAsInLog(command),
-    }),
-    explanation: [t('{server} does not know who the leader is.', { server: formatNodeName(server) })],
+    statement: claim('willRetry', '{client} <b>will retry {command} later</b>.', { client, command }),
+    explanation: [claim('serverKnewNoLeader', '{server} does not know who the leader is.', { server })],
   }),
   ClientToldToWait: ({ command, server }, client) => ({
-    statement: tSentence('{client} <b>will retry {command} later</b>.', {
-      client,
-      command: formatCommandAsInLog(command),
-    }),
-    explanation: [t('{server} cannot accept the command right now.', { server: formatNodeName(server) })],
+    statement: claim('willRetry', '{client} <b>will retry {command} later</b>.', { client, command }),
+    explanation: [claim('serverWasBusy', '{server} cannot accept the command right now.', { server })],
   }),
   ClientNeedsSession: ({ command }, client) => ({
-    statement: tSentence('{client} <b>cannot send {command} yet</b>.', {
-      client,
-      command: formatCommandAsInLog(command),
-    }),
-    explanation: [t('It needs a session first.')],
+    statement: claim('needsSession', '{client} <b>cannot send {command} yet</b>.', { client, command }),
+    explanation: [claim('needsSession', 'It needs a session first.')],
   }),
   ClientLostSession: ({ command }, client) => {
-    const values = { client, command: formatCommandAsInLog(command) }
+    const values = { client, command }
     return {
-      summary: [t('{client} gives up on {command}.', values), t('It does not know the outcome.')],
-      statement: tSentence('{client} <b>gave up on {command}</b>.', values),
-      explanation: [t('Its session has expired, so it cannot tell whether the command took effect.')],
+      summary: [
+        claim('clientGaveUp', '{client} gives up on {command}.', values),
+        claim('clientGaveUp', 'It does not know the outcome.'),
+      ],
+      statement: claim('clientGaveUp', '{client} <b>gave up on {command}</b>.', values),
+      explanation: [
+        claim(
+          'sessionExpired',
+          'Its session has expired, so it cannot tell whether the command took effect.',
+        ),
+      ],
     }
   },
   ClientTimedOut: ({ server, command, waited }, client) => {
-    const names = { client, server: formatNodeName(server) }
+    const names = { client, server }
     return {
-      summary: [t('{client} stops waiting for {server}.', names), t('It sends its command again.')],
-      statement: tSentence('{client} <b>stopped waiting for {server}</b>.', names),
+      summary: [
+        claim('clientTimedOut', '{client} stops waiting for {server}.', names),
+        claim('clientResent', 'It sends its command again.'),
+      ],
+      statement: claim('clientTimedOut', '{client} <b>stopped waiting for {server}</b>.', names),
       explanation: [
-        t('It got no reply to {command} within {duration}.', {
-          command: formatCommandAsInLog(command),
-          duration: describeDuration(waited),
+        claim('clientTimedOut', 'It got no reply to {command} within {duration}.', {
+          command,
+          duration: waited,
         }),
       ],
     }
   },
   ClientGaveUp: ({ command, waited }, client) => {
-    const values = { client, command: formatCommandAsInLog(command), duration: describeDuration(waited) }
+    const values = { client, command, duration: waited }
     return {
-      summary: [t('{client} gives up on {command}.', values), t('It does not know the outcome.')],
-      statement: tSentence('{client} <b>gave up on {command}</b>.', values),
+      summary: [
+        claim('clientGaveUp', '{client} gives up on {command}.', values),
+        claim('clientGaveUp', 'It does not know the outcome.'),
+      ],
+      statement: claim('clientGaveUp', '{client} <b>gave up on {command}</b>.', values),
       explanation: [
-        t('It has no result after {duration} and cannot tell whether the command will take effect.', values),
+        claim(
+          'ranOutOfPatience',
+          'It has no result after {duration} and cannot tell whether the command will take effect.',
+          values,
+        ),
       ],
     }
   },
   ClientAnswered: (fact, client) => ({
     summary: summarizeReply(fact, client),
-    statement: tSentence('{client} <b>got {server}’s reply to {command}</b> after {duration}: {result}.', {
-      client,
-      server: formatNodeName(fact.server),
-      command: formatCommandAsInLog(fact.command),
-      duration: describeDuration(fact.took),
-      result: formatCommandResult(fact.command, fact.result),
-    }),
+    statement: claim(
+      'gotReply',
+      '{client} <b>got {server}’s reply to {command}</b> after {duration}: {result}.',
+      {
+        client,
+        server: fact.server,
+        command: fact.command,
+        duration: fact.took,
+        result: { command: fact.command, result: fact.result },
+      },
+    ),
     explanation: fact.stale
-      ? [t('The result is stale: a newer write was acknowledged before the request was sent.')]
+      ? [
+          claim(
+            'readIsStale',
+            'The result is stale: a newer write was acknowledged before the request was sent.',
+          ),
+        ]
       : [],
   }),
   ClientReplyIgnored: ({ server }, client) => ({
-    statement: tSentence('{client} ignored a late reply from {server}.', {
-      client,
-      server: formatNodeName(server),
-    }),
+    statement: claim('ignoredLateReply', '{client} ignored a late reply from {server}.', { client, server }),
   }),
 }
 
@@ -208,22 +220,25 @@ export const CLIENT_FACT_FORMATTERS = { ...SERVER_SIDE, ...CLIENT_SIDE }
 
 function summarizeReply(
   { command, result, took, stale }: FactOfKind<'ClientAnswered'>,
-  client: string,
-): readonly string[] {
+  client: ClientId,
+): readonly Claim[] {
   const detail = stale
-    ? t('That value is stale.')
-    : t('It took {duration}.', { duration: describeDuration(took) })
+    ? claim('readIsStale', 'That value is stale.')
+    : claim('gotReply', 'It took {duration}.', { duration: took })
   switch (result.kind) {
     case 'Done':
       return [
-        t('{client} learns that {command} succeeded.', { client, command: formatCommandAsInLog(command) }),
+        claim('commandSucceeded', '{client} learns that {command} succeeded.', { client, command }),
         detail,
       ]
     case 'ChangeRefused':
-      return [t('{client}’s change was refused.', { client }), CHANGE_REFUSAL_REASONS[result.why]]
+      return [
+        claim('changeWasRefused', '{client}’s change was refused.', { client }),
+        CHANGE_REFUSAL_REASONS[result.why],
+      ]
     default:
       return [
-        t('{client} gets its reply: {result}.', { client, result: formatCommandResult(command, result) }),
+        claim('gotReply', '{client} gets its reply: {result}.', { client, result: { command, result } }),
         detail,
       ]
   }
@@ -235,125 +250,146 @@ export const CLIENT_READ_FACT_FORMATTERS: FactFormatters<ReadOnlyQueryFact['kind
     statement:
       fact.follower === undefined
         ? describeWaitingRead(fact, server)
-        : tSentence('{server} <b>is holding {follower}’s ReadIndex request</b>.', {
+        : claim('holdsReadIndexRequest', '{server} <b>is holding {follower}’s ReadIndex request</b>.', {
             server,
-            follower: formatNodeName(fact.follower),
+            follower: fact.follower,
           }),
     explanation: [describeReadQuorum(fact)],
   }),
   ReadHeld: (fact, server) => ({
     summary: [
-      t('{server} cannot reply to {client} yet.', { server, client: formatNodeName(fact.client) }),
-      t('It does not know what is committed.'),
+      claim('holdsRead', '{server} cannot reply to {client} yet.', { server, client: fact.client }),
+      claim('hasNoOwnCommit', 'It does not know what is committed.'),
     ],
     statement: describeWaitingRead(fact, server),
-    explanation: [t('It has not yet committed an entry from its own term ({term}).', { term: fact.term })],
+    explanation: [
+      claim('hasNoOwnCommit', 'It has not yet committed an entry from its own term ({term}).', {
+        term: fact.term,
+      }),
+    ],
   }),
   LeaseOver: ({ client, key }, server) => ({
-    statement: tSentence('{server} <b>has no valid lease</b>.', { server }),
+    statement: claim('hasNoLease', '{server} <b>has no valid lease</b>.', { server }),
     explanation: [
-      t('It must confirm its leadership before serving {client}’s get {key}.', {
-        client: formatNodeName(client),
+      claim('hasNoLease', 'It must confirm its leadership before serving {client}’s get {key}.', {
+        client,
         key,
       }),
     ],
   }),
   ReadAnswered: ({ client, key, value, index, way }, server) => {
-    const result = formatCommandResult({ kind: 'Get', key }, { kind: 'Found', value })
-    const values = { server, client: formatNodeName(client), result, index }
+    const result = { command: { kind: 'Get', key }, result: { kind: 'Found', value } } as const
+    const values = { server, client, result, index }
     const [summary, reason] = explainRead(way)
     return {
-      summary: [t('{server} replies to {client}: {result}.', values), summary],
-      statement: tSentence('{server} <b>replied to {client}: {result}</b>, as of entry {index}.', values),
+      summary: [claim('answeredRead', '{server} replies to {client}: {result}.', values), summary],
+      statement: claim(
+        'answeredRead',
+        '{server} <b>replied to {client}: {result}</b>, as of entry {index}.',
+        values,
+      ),
       explanation: [reason],
     }
   },
   ReadsDropped: ({ count }, server) => ({
-    statement: tSentence('{server} <b>rejected {count, plural, one {# read} other {# reads}}</b>.', {
-      server,
-      count,
-    }),
-    explanation: [t('It is no longer the leader.')],
+    statement: claim(
+      'droppedReads',
+      '{server} <b>rejected {count, plural, one {# read} other {# reads}}</b>.',
+      { server, count },
+    ),
+    explanation: [claim('isNoLongerLeader', 'It is no longer the leader.')],
   }),
   ReadIndexRequested: ({ client, key, leader }, server) => {
-    const values = { server, leader: formatNodeName(leader), client: formatNodeName(client), key }
+    const values = { server, leader, client, key }
     return {
-      summary: [t('{server} asks {leader} for a readIndex.', values), t('The read must wait for the reply.')],
-      statement: tSentence(
+      summary: [
+        claim('askedForReadIndex', '{server} asks {leader} for a readIndex.', values),
+        claim('askedForReadIndex', 'The read must wait for the reply.'),
+      ],
+      statement: claim(
+        'askedForReadIndex',
         '{server} <b>asked {leader} for a readIndex</b> to serve {client}’s get {key}.',
         values,
       ),
     }
   },
   ReadIndexGranted: ({ follower, index, byLease }, server) => ({
-    statement: tSentence('{server} <b>sent readIndex {index} to {follower}</b>.', {
+    statement: claim('sentReadIndex', '{server} <b>sent readIndex {index} to {follower}</b>.', {
       server,
       index,
-      follower: formatNodeName(follower),
+      follower,
     }),
     explanation: [
-      byLease ? t('Its lease is still valid.') : t('It has confirmed that it is still the leader.'),
+      byLease
+        ? claim('hasLease', 'Its lease is still valid.')
+        : claim('confirmedLeadership', 'It has confirmed that it is still the leader.'),
     ],
   }),
   ReadIndexRefused: ({ follower, why }, server) => ({
-    statement: tSentence('{server} <b>refused {follower}’s ReadIndex request</b>.', {
+    statement: claim('refusedReadIndex', '{server} <b>refused {follower}’s ReadIndex request</b>.', {
       server,
-      follower: formatNodeName(follower),
+      follower,
     }),
     explanation: [
-      why === 'NotLeader' ? t('It is not the leader.') : t('The request is from an earlier term.'),
+      why === 'NotLeader'
+        ? claim('isNotLeader', 'It is not the leader.')
+        : claim('requestTermIsOver', 'The request is from an earlier term.'),
     ],
   }),
   ReadIndexReplyIgnored: ({ leader }, server) => ({
-    statement: tSentence('{server} ignored a late ReadIndex reply from {leader}.', {
+    statement: claim('ignoredReadIndexReply', '{server} ignored a late ReadIndex reply from {leader}.', {
       server,
-      leader: formatNodeName(leader),
+      leader,
     }),
   }),
   FollowerReadWaiting: (fact, server) => {
     const { client, index, lastApplied } = fact
     return {
       summary: [
-        t('{server} cannot reply to {client} yet.', { server, client: formatNodeName(client) }),
-        t('It must first apply entry {index}.', { index }),
+        claim('holdsRead', '{server} cannot reply to {client} yet.', { server, client }),
+        claim('mustApplyReadIndex', 'It must first apply entry {index}.', { index }),
       ],
       statement: describeWaitingRead(fact, server),
       explanation: [
-        t('The readIndex is {index}, but lastApplied is only {lastApplied}.', { index, lastApplied }),
+        claim('mustApplyReadIndex', 'The readIndex is {index}, but lastApplied is only {lastApplied}.', {
+          index,
+          lastApplied,
+        }),
       ],
     }
   },
   FollowerReadFailed: ({ client, key, leader }, server) => ({
-    statement: tSentence('{server} <b>told {client} to retry get {key}</b>.', {
+    statement: claim('failedFollowerRead', '{server} <b>told {client} to retry get {key}</b>.', {
       server,
-      client: formatNodeName(client),
+      client,
       key,
     }),
-    explanation: [t('It got no readIndex from {leader}.', { leader: formatNodeName(leader) })],
+    explanation: [claim('failedFollowerRead', 'It got no readIndex from {leader}.', { leader })],
   }),
 }
 
 const describeWaitingRead = (
   { client, key }: FactOfKind<'ReadStarted' | 'ReadHeld' | 'FollowerReadWaiting'>,
-  server: string,
-) =>
-  tSentence('{server} <b>is holding {client}’s get {key}</b>.', {
-    server,
-    client: formatNodeName(client),
-    key,
-  })
+  server: ServerId,
+) => claim('holdsRead', '{server} <b>is holding {client}’s get {key}</b>.', { server, client, key })
 
-function describeReadQuorum({ askedOf, index }: FactOfKind<'ReadStarted'>): string {
+function describeReadQuorum({ askedOf, index }: FactOfKind<'ReadStarted'>): Claim {
   switch (askedOf) {
     case undefined:
-      return t('A majority must confirm that it is still the leader (readIndex {index}).', { index })
+      return claim(
+        'majorityMustConfirm',
+        'A majority must confirm that it is still the leader (readIndex {index}).',
+        { index },
+      )
     case 'Majorities':
-      return t(
+      return claim(
+        'majoritiesMustConfirm',
         'Majorities of both the old and new members must confirm that it is still the leader (readIndex {index}).',
         { index },
       )
     case 'Minority':
-      return t(
+      return claim(
+        'minorityMustConfirm',
         'It treats a minority as a quorum, so only a minority must confirm that it is still the leader (readIndex {index}).',
         { index },
       )
@@ -367,38 +403,44 @@ function explainRead(method: FactOfKind<'ReadAnswered'>['way']): Reason {
   switch (method.kind) {
     case 'readIndex': {
       if (method.heard.length === 0)
-        return [t('It needs no confirmation.'), t('No other server has to confirm its leadership.')]
-      const servers = formatNodeList(method.heard)
+        return [
+          claim('needsNoConfirmation', 'It needs no confirmation.'),
+          claim('needsNoConfirmation', 'No other server has to confirm its leadership.'),
+        ]
+      const servers = method.heard
       return method.unchecked === true
         ? [
-            t('It did not check the replies.'),
-            t('It did not check the term in the reply from {servers}.', { servers }),
+            claim('didNotCheckReplies', 'It did not check the replies.'),
+            claim('didNotCheckReplies', 'It did not check the term in the reply from {servers}.', {
+              servers,
+            }),
           ]
         : [
-            t('Other servers confirmed its leadership.'),
-            t('{servers} confirmed that it is still the leader.', { servers }),
+            claim('othersConfirmed', 'Other servers confirmed its leadership.'),
+            claim('othersConfirmed', '{servers} confirmed that it is still the leader.', { servers }),
           ]
     }
     case 'lease':
       return [
-        t('It holds a lease, so it can reply directly.'),
-        t('Its lease is valid for another {duration}.', { duration: describeDuration(method.left) }),
+        claim('hasLease', 'It holds a lease, so it can reply directly.'),
+        claim('hasLease', 'Its lease is valid for another {duration}.', { duration: method.left }),
       ]
     case 'follower':
       return [
-        t('It has caught up to the readIndex.'),
-        t('It has applied the log through readIndex {index}, which it got from {leader}.', {
-          index: method.readIndex,
-          leader: formatNodeName(method.leader),
-        }),
+        claim('appliedReadIndex', 'It has caught up to the readIndex.'),
+        claim(
+          'appliedReadIndex',
+          'It has applied the log through readIndex {index}, which it got from {leader}.',
+          { index: method.readIndex, leader: method.leader },
+        ),
       ]
     case 'stale':
       return [
-        t('It did not ask the leader.'),
-        t('Stale follower reads are on, so it did not ask the leader.'),
+        claim('readWithoutLeader', 'It did not ask the leader.'),
+        claim('readWithoutLeader', 'Stale follower reads are on, so it did not ask the leader.'),
       ]
     case 'local':
-      return simpleReason(t('It did not confirm its leadership.'))
+      return simpleReason(claim('readWithoutConfirming', 'It did not confirm its leadership.'))
     default:
       return unreachable(method)
   }

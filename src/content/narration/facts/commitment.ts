@@ -1,8 +1,7 @@
 import { unreachable } from '#core/base/assert.ts'
-import { formatNodeName, logIndex } from '#core/base/ids.ts'
-import { t } from '#core/i18n/translate.ts'
+import { logIndex, type ServerId } from '#core/base/ids.ts'
 import type { CommitFact } from '#core/raft/model/replication-facts.ts'
-import { formatEntryRange, formatNodeList, tSentence } from '../sentence.ts'
+import { type Claim, claim } from './claim.ts'
 import type { FactDescription, FactFormatters, FactOfKind } from './fact-description.ts'
 
 /** Formatters for committing and applying entries (Raft §5.3, §5.4.2). */
@@ -13,15 +12,17 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
     if (alreadyCommitted)
       return {
         summary: [
-          t('Entry {index} is committed.', { index }),
-          t('{server} does not know that yet.', { server }),
+          claim('isCommitted', 'Entry {index} is committed.', { index }),
+          claim('doesNotKnowCommit', '{server} does not know that yet.', { server }),
         ],
-        statement: tSentence('{server} <b>could not tell that entry {index} is committed</b>.', {
-          server,
-          index,
-        }),
+        statement: claim(
+          'couldNotTellCommit',
+          '{server} <b>could not tell that entry {index} is committed</b>.',
+          { server, index },
+        ),
         explanation: [
-          t(
+          claim(
+            'entryIsFromEarlierTerm',
             'The entry is from term {entryTerm}, and a leader counts replicas only for entries from its own term ({term}).',
             { entryTerm, term },
           ),
@@ -30,77 +31,91 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
     return {
       summary: [
         storedBy === 'Minority' || lostBy !== undefined
-          ? t('Entry {index} is not committed yet.', { index })
-          : t('A majority has entry {index}.', { index }),
-        t('An entry from an earlier term must wait.'),
+          ? claim('oldEntryIsUncommitted', 'Entry {index} is not committed yet.', { index })
+          : claim('majorityHasOldEntry', 'A majority has entry {index}.', { index }),
+        claim('entryIsFromEarlierTerm', 'An entry from an earlier term must wait.'),
       ],
-      statement: tSentence('{server} <b>cannot commit entry {index} yet</b>.', { server, index }),
+      statement: claim('oldEntryIsUncommitted', '{server} <b>cannot commit entry {index} yet</b>.', {
+        server,
+        index,
+      }),
       explanation: [
         describeReplicas(fact),
-        t('But the entry is from term {entryTerm}, not the current term ({term}).', { entryTerm, term }),
+        claim(
+          'entryIsFromEarlierTerm',
+          'But the entry is from term {entryTerm}, not the current term ({term}).',
+          { entryTerm, term },
+        ),
       ],
     }
   },
   CommitLearned: ({ first, last, leader }, server) => {
-    const values = { server, leader: formatNodeName(leader), first, last }
+    const values = { server, leader, first, last }
     return {
       statement:
         first === last
-          ? tSentence('{server} learned from {leader} that <b>entry {last} is committed</b>.', values)
-          : tSentence(
+          ? claim(
+              'learnedCommit',
+              '{server} learned from {leader} that <b>entry {last} is committed</b>.',
+              values,
+            )
+          : claim(
+              'learnedCommit',
               '{server} learned from {leader} that <b>entries {first}–{last} are committed</b>.',
               values,
             ),
     }
   },
   Applied: ({ first, last }, server) => ({
-    statement: tSentence('{server} applied {entries} to its state machine.', {
+    statement: claim('applied', '{server} applied {entries} to its state machine.', {
       server,
-      entries: formatEntryRange(first, last),
+      entries: { first, last },
     }),
   }),
 }
 
-function describeCommit(fact: FactOfKind<'Committed'>, server: string): FactDescription {
+function describeCommit(fact: FactOfKind<'Committed'>, server: ServerId): FactDescription {
   const { first, last, storedOn, earlier, lostBy } = fact
-  const entries = formatEntryRange(first, last)
-  const statement = tSentence('{server} <b>committed {entries}</b>.', { server, entries })
-  const replicas = { servers: formatNodeList(storedOn), count: storedOn.length, index: last }
+  const entries = { first, last }
+  const statement = claim('committed', '{server} <b>committed {entries}</b>.', { server, entries })
+  const replicas = { servers: storedOn, count: storedOn.length, index: last }
   if (lostBy !== undefined)
     return {
       summary: [
-        t('{server} commits {entries}.', { server, entries }),
-        t('It counted a replica that had been lost.'),
+        claim('committed', '{server} commits {entries}.', { server, entries }),
+        claim('countedLostReplica', 'It counted a replica that had been lost.'),
       ],
       statement,
       explanation: [
-        t('{servers} stored entry {index}, but {faultyServers} lost it afterward.', {
-          ...replicas,
-          faultyServers: formatNodeList(lostBy),
-        }),
+        claim(
+          'countedLostReplica',
+          '{servers} stored entry {index}, but {faultyServers} lost it afterward.',
+          { ...replicas, faultyServers: lostBy },
+        ),
       ],
     }
   const isCurrentTerm = first + earlier <= last
   return {
     summary: [
       first === last
-        ? t('Entry {index} is committed.', { index: last })
-        : t('Entries {first}–{last} are committed.', { first, last }),
+        ? claim('isCommitted', 'Entry {index} is committed.', { index: last })
+        : claim('areCommitted', 'Entries {first}–{last} are committed.', { first, last }),
       describeCommitSafety(fact, isCurrentTerm),
     ],
     statement,
     explanation: [
       isCurrentTerm
-        ? t(
+        ? claim(
+            'replicasOfOwnEntry',
             '{servers} {count, plural, one {has} other {have}} entry {index}, which is from the current term.',
             replicas,
           )
-        : t('{servers} {count, plural, one {has} other {have}} entry {index}.', replicas),
+        : claim('replicas', '{servers} {count, plural, one {has} other {have}} entry {index}.', replicas),
       isCurrentTerm && earlier > 0
-        ? t('This also commits the older {entries}.', {
-            entries: formatEntryRange(first, logIndex(first + earlier - 1)),
+        ? claim('committedOlderEntries', 'This also commits the older {entries}.', {
+            entries: { first, last: logIndex(first + earlier - 1) },
           })
-        : '',
+        : null,
     ],
   }
 }
@@ -112,24 +127,26 @@ function describeCommit(fact: FactOfKind<'Committed'>, server: string): FactDesc
 function describeCommitSafety(
   { first, last, onMinority }: FactOfKind<'Committed'>,
   isCurrentTerm: boolean,
-): string {
+): Claim {
   if (onMinority)
-    return first === last ? t('But only a minority has it.') : t('But only a minority has them.')
-  if (!isCurrentTerm) return t('But counting old-term replicas is unsafe.')
+    return first === last
+      ? claim('committedOnMinority', 'But only a minority has it.')
+      : claim('committedOnMinority', 'But only a minority has them.')
+  if (!isCurrentTerm) return claim('committedOldTerm', 'But counting old-term replicas is unsafe.')
   return first === last
-    ? t('Raft guarantees it will never be lost.')
-    : t('Raft guarantees they will never be lost.')
+    ? claim('neverLost', 'Raft guarantees it will never be lost.')
+    : claim('neverLost', 'Raft guarantees they will never be lost.')
 }
 
-function describeReplicas({ storedBy, lostBy }: FactOfKind<'CommitHeld'>): string {
-  if (lostBy !== undefined) return t('Enough servers acknowledged it.')
+function describeReplicas({ storedBy, lostBy }: FactOfKind<'CommitHeld'>): Claim {
+  if (lostBy !== undefined) return claim('oldEntryWasAcknowledged', 'Enough servers acknowledged it.')
   switch (storedBy) {
     case undefined:
-      return t('A majority has it.')
+      return claim('majorityHadOldEntry', 'A majority has it.')
     case 'Majorities':
-      return t('Majorities of both the old and new members have it.')
+      return claim('majoritiesHadOldEntry', 'Majorities of both the old and new members have it.')
     case 'Minority':
-      return t('Only a minority has it, but the leader treats that as a quorum.')
+      return claim('minorityHadOldEntry', 'Only a minority has it, but the leader treats that as a quorum.')
     default:
       return unreachable(storedBy)
   }

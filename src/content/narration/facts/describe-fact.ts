@@ -1,12 +1,11 @@
 import { unreachable } from '#core/base/assert.ts'
-import { formatNodeName } from '#core/base/ids.ts'
+import { formatNodeName, type NodeId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
-import { t } from '#core/i18n/translate.ts'
 import type { Fact, FactKind } from '#core/simulation/facts.ts'
-import type { ExecutedEvent } from '#core/simulation/notable-events.ts'
-import { factImportance } from '#core/simulation/notable-events.ts'
-import { type EventSentence, formatSentenceParts, type SentencePart, tSentence } from '../sentence.ts'
+import { type ExecutedEvent, factImportance } from '#core/simulation/notable-events.ts'
+import { type EventSentence, formatSentenceParts, type SentencePart } from '../sentence.ts'
 import { BROKEN_RULE_FORMATTERS } from './broken-rules.ts'
+import { claim, formatClaim, formatClaimParts } from './claim.ts'
 import { CLIENT_FACT_FORMATTERS, CLIENT_READ_FACT_FORMATTERS } from './clients.ts'
 import { COMMIT_FACT_FORMATTERS } from './commitment.ts'
 import { ELECTION_FACT_FORMATTERS, PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS } from './elections.ts'
@@ -38,72 +37,82 @@ const FORMATTERS: FactFormatters<FactKind> = {
 
 /** Describes a fact with a summary, a technical explanation and the section of the paper. */
 export function describeFact(fact: Fact): EventSentence {
-  const description = formatFact(fact)
+  const description = listFactClaims(fact)
+  const subject = findFactSubject(fact)
   return {
-    summary: description.summary ?? [],
-    subject: nameSubject(fact),
+    summary: description.summary?.map(formatClaim) ?? [],
+    subject: subject === null ? '' : formatNodeName(subject),
     parts: appendExplanation(description),
     rule: 'rule' in fact ? fact.rule : (description.rule ?? null),
     importance: factImportance(fact),
   }
 }
 
-/** Says what happened in one sentence, without the reason: `S1 stepped down.` */
-export const describeFactBriefly = (fact: Fact): string => formatSentenceParts(formatFact(fact).statement)
-
-function formatFact(fact: Fact): FactDescription {
-  const format = FORMATTERS[fact.kind] as (fact: Fact, subject: string) => FactDescription
-  return format(fact, nameSubject(fact))
+/** Returns the sentences that describe a fact, as data. */
+export function listFactClaims(fact: Fact): FactDescription {
+  const format = FORMATTERS[fact.kind] as (fact: Fact, subject: NodeId | null) => FactDescription
+  return format(fact, findFactSubject(fact))
 }
 
-/** Names the server or client that a fact is about. Empty for the network or the whole cluster. */
-function nameSubject(fact: Fact): string {
+/** Returns the server or client that a fact is about, or `null` for the network or the whole cluster. */
+export function findFactSubject(fact: Fact): NodeId | null {
   // Both client and server facts can have `client` and `server` fields, but only a server's cite a rule.
-  if ('client' in fact && !('rule' in fact)) return formatNodeName(fact.client)
-  return 'server' in fact ? formatNodeName(fact.server) : ''
+  if ('client' in fact && !('rule' in fact)) return fact.client
+  return 'server' in fact ? fact.server : null
 }
 
 function appendExplanation({ statement, explanation = [] }: FactDescription): readonly SentencePart[] {
-  const start = formatSentenceParts(statement)
+  const parts = formatClaimParts(statement)
+  const start = formatSentenceParts(parts)
+  const reasons = explanation.filter((reason) => reason !== null).map(formatClaim)
   // The rest includes the space between sentences, if the language has one.
-  const rest = joinSentences(start, ...explanation).slice(start.length)
-  return rest === '' ? statement : [...statement, { text: rest }]
+  const rest = joinSentences(start, ...reasons).slice(start.length)
+  return rest === '' ? parts : [...parts, { text: rest }]
 }
 
 /** Returns a sentence for a simulation event that recorded nothing, such as `S1 finished writing to disk.` */
 export function describeEventWithoutFacts(trigger: ExecutedEvent['what']): EventSentence {
-  const quietSentence = (subject: string, description: FactDescription): EventSentence => ({
+  const description = listClaimsWithoutFacts(trigger)
+  const { server, client } = description.statement.values
+  const subject = server ?? client
+  return {
     summary: [],
-    subject,
+    subject: subject === undefined ? '' : formatNodeName(subject),
     parts: appendExplanation(description),
     rule: null,
     importance: 'quiet',
-  })
+  }
+}
+
+/** Returns the sentences of `describeEventWithoutFacts`, as data. */
+export function listClaimsWithoutFacts(trigger: ExecutedEvent['what']): FactDescription {
   switch (trigger.kind) {
     case 'Client': {
       // This is the only client event that produces no fact.
-      const client = formatNodeName(trigger.client)
-      return quietSentence(client, {
-        statement: tSentence('{client} <b>sent no new command</b>.', { client }),
-        explanation: [t('Too many commands are still waiting for a reply.')],
-      })
+      const { client } = trigger
+      return {
+        statement: claim('sentNoCommand', '{client} <b>sent no new command</b>.', { client }),
+        explanation: [claim('sentNoCommand', 'Too many commands are still waiting for a reply.')],
+      }
     }
     case 'Disk': {
-      const server = formatNodeName(trigger.server)
-      return quietSentence(server, {
-        statement: tSentence('{server} <b>finished writing</b> to disk.', { server }),
-      })
+      const { server } = trigger
+      return {
+        statement: claim('finishedWriting', '{server} <b>finished writing</b> to disk.', { server }),
+      }
     }
     case 'Timer': {
-      const server = formatNodeName(trigger.server)
-      return quietSentence(server, {
-        statement: tSentence('{server} <b>had nothing to do</b> when a timer expired.', { server }),
-      })
+      const { server } = trigger
+      return {
+        statement: claim('timerDidNothing', '{server} <b>had nothing to do</b> when a timer expired.', {
+          server,
+        }),
+      }
     }
     case 'Arrival':
     case 'Loss':
     case 'Act':
-      return quietSentence('', { statement: tSentence('<b>Nothing changed</b>.') })
+      return { statement: claim('nothingChanged', '<b>Nothing changed</b>.') }
     default:
       return unreachable(trigger)
   }

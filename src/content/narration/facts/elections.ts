@@ -1,6 +1,5 @@
 import { unreachable } from '#core/base/assert.ts'
-import { formatNodeName, type Micros } from '#core/base/ids.ts'
-import { t } from '#core/i18n/translate.ts'
+import type { Micros, ServerId } from '#core/base/ids.ts'
 import type {
   ElectionFact,
   LeaderEligibilityFact,
@@ -9,8 +8,7 @@ import type {
   VoteTally,
 } from '#core/raft/model/election-facts.ts'
 import type { BreakableRule } from '#core/raft/model/settings.ts'
-import { describeMessageKind } from '../messages.ts'
-import { describeDuration, formatNodeList, tSentence } from '../sentence.ts'
+import { type Claim, claim } from './claim.ts'
 import {
   describeReplyWaitingForDisk,
   explainStaleTerm,
@@ -32,121 +30,139 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
     return {
       summary: [
         again
-          ? t('{server} starts another election.', { server })
-          : t('{server} starts an election.', { server }),
+          ? claim('startsAnotherElection', '{server} starts another election.', { server })
+          : claim('startsElection', '{server} starts an election.', { server }),
         summary,
       ],
       statement: again
-        ? tSentence('{server} <b>became a candidate again</b> in term {term}.', { server, term })
-        : tSentence('{server} <b>became a candidate</b> in term {term}.', { server, term }),
+        ? claim('becameCandidateAgain', '{server} <b>became a candidate again</b> in term {term}.', {
+            server,
+            term,
+          })
+        : claim('becameCandidate', '{server} <b>became a candidate</b> in term {term}.', { server, term }),
       explanation: [
         reason,
-        heldFor === undefined ? '' : t('Its vote requests are waiting for a disk write.'),
+        heldFor === undefined
+          ? null
+          : claim('voteRequestsHeld', 'Its vote requests are waiting for a disk write.'),
       ],
     }
   },
   LeaderHasNoElectionTimer: ({ term }, server) => ({
-    summary: [t('{server} cannot time out.', { server }), t('It is the leader.')],
-    statement: tSentence('{server} <b>has no election timer</b>.', { server }),
-    explanation: [t('It is the leader of term {term}.', { term })],
+    summary: [
+      claim('hasNoElectionTimer', '{server} cannot time out.', { server }),
+      claim('isLeader', 'It is the leader.'),
+    ],
+    statement: claim('hasNoElectionTimer', '{server} <b>has no election timer</b>.', { server }),
+    explanation: [claim('leadsTerm', 'It is the leader of term {term}.', { term })],
   }),
   VoteRetried: ({ to, rule, heldFor }, server) => {
-    const values = { server, voter: formatNodeName(to) }
+    const values = { server, voter: to }
     if (heldFor !== undefined)
       return {
-        statement: tSentence('{server} queued another vote request for {voter}.', values),
-        explanation: [t('The message is waiting for a disk write.')],
+        statement: claim('queuedVoteRetry', '{server} queued another vote request for {voter}.', values),
+        explanation: [claim('messageHeld', 'The message is waiting for a disk write.')],
       }
     return {
       statement:
         rule === PRE_VOTE_RULE
-          ? tSentence('{server} asked {voter} again for its pre-vote.', values)
-          : tSentence('{server} asked {voter} again for its vote.', values),
-      explanation: [t('No reply has arrived yet.')],
+          ? claim('retriedPreVote', '{server} asked {voter} again for its pre-vote.', values)
+          : claim('retriedVote', '{server} asked {voter} again for its vote.', values),
+      explanation: [claim('noReplyYet', 'No reply has arrived yet.')],
     }
   },
   VoteGranted: describeVoteGrant,
   VoteRefused: (fact, server) => {
-    const values = { server, candidate: formatNodeName(fact.candidate) }
+    const values = { server, candidate: fact.candidate }
     const [summary, reason] = explainVoteRefusal(fact)
     return {
-      summary: [t('{server} does not vote for {candidate}.', values), summary],
-      statement: tSentence('{server} <b>refused {candidate}’s vote request</b>.', values),
+      summary: [claim('refusedVote', '{server} does not vote for {candidate}.', values), summary],
+      statement: claim('refusedVote', '{server} <b>refused {candidate}’s vote request</b>.', values),
       explanation: [reason, describeReplyWaitingForDisk(fact)],
     }
   },
   VoteCounted: (fact, server) => ({
-    statement: tSentence('{server} got {voter}’s vote.', { server, voter: formatNodeName(fact.voter) }),
+    statement: claim('gotVote', '{server} got {voter}’s vote.', { server, voter: fact.voter }),
     explanation: [describeVoteTally(fact)],
   }),
   OwnVoteWritten: (fact, server) => ({
-    statement: tSentence('{server} counted its own vote, which is now on disk.', { server }),
+    statement: claim('countedOwnVote', '{server} counted its own vote, which is now on disk.', { server }),
     explanation: [describeVoteTally(fact)],
   }),
   VoteDenied: ({ voter, term }, server) => ({
-    statement: tSentence('{server} did not get {voter}’s vote in term {term}.', {
+    statement: claim('wasDeniedVote', '{server} did not get {voter}’s vote in term {term}.', {
       server,
-      voter: formatNodeName(voter),
+      voter,
       term,
     }),
   }),
   VoteReplyIgnored: ({ voter, granted, why, rule }, server) => {
-    const values = { server, voter: formatNodeName(voter) }
+    const values = { server, voter }
     const explanation = [IGNORED_VOTE_REASONS[why]]
     if (rule === PRE_VOTE_RULE)
-      return { statement: tSentence('{server} ignored {voter}’s PreVote reply.', values), explanation }
+      return {
+        statement: claim('ignoredPreVoteReply', '{server} ignored {voter}’s PreVote reply.', values),
+        explanation,
+      }
     return {
       statement: granted
-        ? tSentence('{server} ignored {voter}’s vote.', values)
-        : tSentence('{server} ignored {voter}’s refusal.', values),
+        ? claim('ignoredVote', '{server} ignored {voter}’s vote.', values)
+        : claim('ignoredVoteRefusal', '{server} ignored {voter}’s refusal.', values),
       explanation,
     }
   },
   BecameLeader: describeNewLeader,
   TermAdopted: describeTermChange,
   YieldedToLeader: ({ rule, leader, term }, server) => {
-    const values = { server, leader: formatNodeName(leader), term }
+    const values = { server, leader, term }
     // A pre-candidate never started an election, so it has none to give up.
     if (rule === PRE_VOTE_RULE)
       return {
-        summary: [t('{server} abandons its pre-vote.', values), t('{leader} is already the leader.', values)],
-        statement: tSentence('{server} <b>abandoned its pre-vote</b>.', values),
-        explanation: [t('{leader} is the leader of term {term}.', values)],
+        summary: [
+          claim('abandonsPreVote', '{server} abandons its pre-vote.', values),
+          claim('otherIsLeader', '{leader} is already the leader.', values),
+        ],
+        statement: claim('abandonedPreVote', '{server} <b>abandoned its pre-vote</b>.', values),
+        explanation: [claim('heardFromLeader', '{leader} is the leader of term {term}.', values)],
       }
     return {
       summary: [
-        t('{server} abandons its election.', values),
-        t('{leader} has won the election in term {term}.', values),
+        claim('abandonsElection', '{server} abandons its election.', values),
+        claim('heardFromLeader', '{leader} has won the election in term {term}.', values),
       ],
-      statement: tSentence('{server} <b>became a follower again</b>.', values),
-      explanation: [t('{leader} was elected leader of term {term}.', values)],
+      statement: claim('abandonedElection', '{server} <b>became a follower again</b>.', values),
+      explanation: [claim('heardFromLeader', '{leader} was elected leader of term {term}.', values)],
     }
   },
 }
 
-function describeNewLeader(fact: FactOfKind<'BecameLeader'>, server: string): FactDescription {
+function describeNewLeader(fact: FactOfKind<'BecameLeader'>, server: ServerId): FactDescription {
   const { term, voters, servers } = fact
-  const headline = t('{server} is now the leader.', { server })
+  const headline = claim('isLeader', '{server} is now the leader.', { server })
   // An imported trace may not record the votes.
   if (voters.length === 0)
     return {
       summary: [headline],
-      statement: tSentence('{server} <b>was elected leader of term {term}</b>.', { server, term }),
+      statement: claim('wasElected', '{server} <b>was elected leader of term {term}</b>.', { server, term }),
     }
   const others = voters.filter((voter) => voter !== fact.server)
-  const values = { server, term, voters: formatNodeList(others), votes: voters.length, total: servers }
+  const values = { server, term, voters: others, votes: voters.length, total: servers }
   return {
     summary: [
       headline,
-      servers === 1 ? t('It is the only member.') : t('It got {votes} of {total} votes.', values),
+      servers === 1
+        ? claim('isOnlyMember', 'It is the only member.')
+        : claim('wasElected', 'It got {votes} of {total} votes.', values),
     ],
     statement:
       others.length === 0
-        ? tSentence(
+        ? claim(
+            'wasElectedAlone',
             '{server} <b>was elected leader of term {term}</b> with its own vote ({votes} of {total}).',
             values,
           )
-        : tSentence(
+        : claim(
+            'wasElectedByOthers',
             '{server} <b>was elected leader of term {term}</b> with votes from {voters} ({votes} of {total}).',
             values,
           ),
@@ -157,64 +173,88 @@ function explainCandidacy({ why, term, again, waited }: FactOfKind<'BecameCandid
   switch (why) {
     case 'TimedOut':
       return again
-        ? [t('It did not win the previous election.'), explainLostElection(term - 1, waited)]
-        : [t('It did not hear from a leader in time.'), explainElectionTimeout(waited)]
+        ? [
+            claim('lostElection', 'It did not win the previous election.'),
+            explainLostElection(term - 1, waited),
+          ]
+        : [
+            claim('electionTimerExpired', 'It did not hear from a leader in time.'),
+            explainElectionTimeout(waited),
+          ]
     case 'Forced':
-      return simpleReason(t('It was forced to time out.'))
+      return simpleReason(claim('wasForcedToTimeOut', 'It was forced to time out.'))
     case 'PreVotes':
-      return [t('It won the pre-vote.'), t('A majority granted its pre-vote request.')]
+      return [
+        claim('wonPreVote', 'It won the pre-vote.'),
+        claim('wonPreVote', 'A majority granted its pre-vote request.'),
+      ]
     case 'FewPreVotes':
       return [
-        t('It treats a minority as a quorum.'),
-        t('Only a minority would vote for it, but it treats that as a quorum.'),
+        claim('wonPreVoteWithMinority', 'It treats a minority as a quorum.'),
+        claim('wonPreVoteWithMinority', 'Only a minority would vote for it, but it treats that as a quorum.'),
       ]
     case 'Transfer':
-      return [t('The leader asked it to take over.'), t('The leader is transferring leadership to it.')]
+      return [
+        claim('wasToldToTakeOver', 'The leader asked it to take over.'),
+        claim('wasToldToTakeOver', 'The leader is transferring leadership to it.'),
+      ]
     default:
       return unreachable(why)
   }
 }
 
-const explainElectionTimeout = (waited: Micros | null): string =>
+const explainElectionTimeout = (waited: Micros | null): Claim =>
   waited === null
-    ? t('Its election timer expired.')
-    : t('Its election timer expired after {duration}.', { duration: describeDuration(waited) })
+    ? claim('electionTimerExpired', 'Its election timer expired.')
+    : claim('electionTimerExpired', 'Its election timer expired after {duration}.', { duration: waited })
 
-const explainLostElection = (term: number, waited: Micros | null): string =>
+const explainLostElection = (term: number, waited: Micros | null): Claim =>
   waited === null
-    ? t('It did not win a majority in term {term}.', { term })
-    : t('It did not win a majority in term {term} within {duration}.', {
+    ? claim('lostElection', 'It did not win a majority in term {term}.', { term })
+    : claim('lostElection', 'It did not win a majority in term {term} within {duration}.', {
         term,
-        duration: describeDuration(waited),
+        duration: waited,
       })
 
-function describeVoteGrant(fact: FactOfKind<'VoteGranted'>, server: string): FactDescription {
-  const values = { server, candidate: formatNodeName(fact.candidate), term: fact.term }
+function describeVoteGrant(fact: FactOfKind<'VoteGranted'>, server: ServerId): FactDescription {
+  const values = { server, candidate: fact.candidate, term: fact.term }
   if (fact.again)
     return {
-      statement: tSentence('{server} repeated its vote for {candidate} in term {term}.', values),
+      statement: claim('repeatedVote', '{server} repeated its vote for {candidate} in term {term}.', values),
       explanation: [describeReplyWaitingForDisk(fact)],
     }
-  const headline = t('{server} votes for {candidate}.', values)
+  const headline = claim('voted', '{server} votes for {candidate}.', values)
   return {
     summary: fact.broke?.includes('voteTwice')
       ? [headline]
-      : [headline, t('Each server has one vote per term.')],
-    statement: tSentence('{server} <b>voted for {candidate} in term {term}</b>.', values),
+      : [headline, claim('votesOnce', 'Each server has one vote per term.')],
+    statement: claim('voted', '{server} <b>voted for {candidate} in term {term}</b>.', values),
     explanation: [explainVoteGrant(fact), describeReplyWaitingForDisk(fact)],
   }
 }
 
 /** Names the conditions for a vote (§5.2, §5.4.1), except those that the voter broke. */
-function explainVoteGrant({ candidate, mayHaveVoted, broke }: FactOfKind<'VoteGranted'>): string {
-  const values = { candidate: formatNodeName(candidate) }
+function explainVoteGrant({ candidate, mayHaveVoted, broke }: FactOfKind<'VoteGranted'>): Claim | null {
+  const values = { candidate }
   if (broke?.includes('voteTwice'))
-    return passedLogCheck(broke) ? t('{candidate}’s log is at least as up-to-date.', values) : ''
+    return passedLogCheck(broke)
+      ? claim('candidateIsUpToDate', '{candidate}’s log is at least as up-to-date.', values)
+      : null
   if (!passedLogCheck(broke))
-    return mayHaveVoted ? t('It had no record of a vote.') : t('It had not voted yet.')
+    return mayHaveVoted
+      ? claim('hadNoRecordOfVote', 'It had no record of a vote.')
+      : claim('hadNotVoted', 'It had not voted yet.')
   return mayHaveVoted
-    ? t('It had no record of a vote, and {candidate}’s log is at least as up-to-date.', values)
-    : t('It had not voted yet, and {candidate}’s log is at least as up-to-date.', values)
+    ? claim(
+        'hadNoRecordAndIsUpToDate',
+        'It had no record of a vote, and {candidate}’s log is at least as up-to-date.',
+        values,
+      )
+    : claim(
+        'hadNotVotedAndIsUpToDate',
+        'It had not voted yet, and {candidate}’s log is at least as up-to-date.',
+        values,
+      )
 }
 
 /** Whether a voter that broke the given rules still found the candidate's log up-to-date (§5.4.1). */
@@ -229,32 +269,32 @@ function explainVoteRefusal({
 }: FactOfKind<'VoteRefused' | 'PreVoteRefused'>): Reason {
   switch (why.kind) {
     case 'StaleTerm':
-      return [t('Term {term} is over.', { term }), explainStaleTerm(term, why.mine)]
+      return [claim('requestTermIsOver', 'Term {term} is over.', { term }), explainStaleTerm(term, why.mine)]
     case 'HearsLeader':
-      if (why.leader === server) return simpleReason(t('It is the leader itself.'))
+      if (why.leader === server) return simpleReason(claim('leadsTerm', 'It is the leader itself.'))
       // With leases, a server that has just restarted must assume that it heard from a leader (Thesis
       // §6.4.1).
       return simpleReason(
         why.leader === null
-          ? t('It may have just heard from a leader.')
-          : t('It has just heard from leader {leader}.', { leader: formatNodeName(why.leader) }),
+          ? claim('mayHaveHeardLeader', 'It may have just heard from a leader.')
+          : claim('justHeardLeader', 'It has just heard from leader {leader}.', { leader: why.leader }),
       )
     case 'AlreadyVoted': {
       if (why.votedFor === server)
         return [
-          t('It has already voted for itself.'),
-          t('It has already voted for itself in term {term}.', { term }),
+          claim('votedForItself', 'It has already voted for itself.'),
+          claim('votedForItself', 'It has already voted for itself in term {term}.', { term }),
         ]
-      const values = { candidate: formatNodeName(why.votedFor), term }
+      const values = { candidate: why.votedFor, term }
       return [
-        t('It has already voted for {candidate}.', values),
-        t('It has already voted for {candidate} in term {term}.', values),
+        claim('votedForOther', 'It has already voted for {candidate}.', values),
+        claim('votedForOther', 'It has already voted for {candidate} in term {term}.', values),
       ]
     }
     case 'LogBehind':
       return [
-        t('It has entries that {candidate} lacks.', { candidate: formatNodeName(candidate) }),
-        explainLogBehind(why, formatNodeName(server), formatNodeName(candidate)),
+        claim('hasEntriesCandidateLacks', 'It has entries that {candidate} lacks.', { candidate }),
+        explainLogBehind(why, server, candidate),
       ]
     default:
       return unreachable(why)
@@ -267,12 +307,13 @@ function explainVoteRefusal({
  */
 function explainLogBehind(
   { mine, theirs }: VoteRefusalReason & { kind: 'LogBehind' },
-  server: string,
-  candidate: string,
-): string {
-  if (theirs.index === 0) return t('{candidate}’s log is empty.', { candidate })
+  server: ServerId,
+  candidate: ServerId,
+): Claim {
+  if (theirs.index === 0) return claim('candidateLogIsEmpty', '{candidate}’s log is empty.', { candidate })
   if (mine.term === theirs.term)
-    return t(
+    return claim(
+      'candidateLogIsShorter',
       'Both logs end in term {term}, but {server}’s is longer ({length} entries vs. {candidateLength}).',
       {
         server,
@@ -281,18 +322,19 @@ function explainLogBehind(
         candidateLength: theirs.index,
       },
     )
-  return t('{server}’s log ends in term {term}, but {candidate}’s ends in term {candidateTerm}.', {
-    server,
-    term: mine.term,
-    candidate,
-    candidateTerm: theirs.term,
-  })
+  return claim(
+    'candidateLogEndsEarlier',
+    '{server}’s log ends in term {term}, but {candidate}’s ends in term {candidateTerm}.',
+    { server, term: mine.term, candidate, candidateTerm: theirs.term },
+  )
 }
 
 /** Describes a vote count. Under joint consensus, the old and new voters are counted separately (§6). */
-function describeVoteTally({ votes, needed, joint }: VoteTally): string {
-  if (joint === null) return t('It has {votes} of the {needed} votes it needs.', { votes, needed })
-  return t(
+function describeVoteTally({ votes, needed, joint }: VoteTally): Claim {
+  if (joint === null)
+    return claim('voteTally', 'It has {votes} of the {needed} votes it needs.', { votes, needed })
+  return claim(
+    'jointVoteTally',
     'It has {votes} of the {needed} votes it needs from the old members, and {newVotes} of {newNeeded} from the new members.',
     {
       votes,
@@ -303,40 +345,43 @@ function describeVoteTally({ votes, needed, joint }: VoteTally): string {
   )
 }
 
-const IGNORED_VOTE_REASONS: Readonly<Record<FactOfKind<'VoteReplyIgnored'>['why'], string>> = {
-  OldElection: t('The reply is from an earlier term.'),
-  NotCandidate: t('The election is over.'),
-  CountedBefore: t('The reply is a duplicate.'),
+const IGNORED_VOTE_REASONS: Readonly<Record<FactOfKind<'VoteReplyIgnored'>['why'], Claim>> = {
+  OldElection: claim('replyIsFromEarlierTerm', 'The reply is from an earlier term.'),
+  NotCandidate: claim('electionIsOver', 'The election is over.'),
+  CountedBefore: claim('voteIsDuplicate', 'The reply is a duplicate.'),
 }
 
 function describeTermChange(
   { was, term, role, from, message }: FactOfKind<'TermAdopted'>,
-  server: string,
+  server: ServerId,
 ): FactDescription {
   const explanation = [
-    t('{message} has a higher term ({term} > {oldTerm}).', {
-      message: describeMessageKind(message, from),
+    claim('sawHigherTerm', '{message} has a higher term ({term} > {oldTerm}).', {
+      message: { kind: message, from },
       term,
       oldTerm: was,
     }),
   ]
-  const reason = t('It has seen a higher term, {term}.', { term })
+  const reason = claim('sawHigherTerm', 'It has seen a higher term, {term}.', { term })
   switch (role) {
     case 'leader':
       return {
-        summary: [t('{server} steps down.', { server }), reason],
-        statement: tSentence('{server} <b>stepped down</b>.', { server }),
+        summary: [claim('stepsDown', '{server} steps down.', { server }), reason],
+        statement: claim('steppedDown', '{server} <b>stepped down</b>.', { server }),
         explanation,
       }
     case 'candidate':
       return {
-        summary: [t('{server} abandons its election.', { server }), reason],
-        statement: tSentence('{server} <b>abandoned its election</b>.', { server }),
+        summary: [claim('abandonsElection', '{server} abandons its election.', { server }), reason],
+        statement: claim('abandonedElection', '{server} <b>abandoned its election</b>.', { server }),
         explanation,
       }
     case 'pre-candidate':
     case 'follower':
-      return { statement: tSentence('{server} <b>moved to term {term}</b>.', { server, term }), explanation }
+      return {
+        statement: claim('sawHigherTerm', '{server} <b>moved to term {term}</b>.', { server, term }),
+        explanation,
+      }
     default:
       return unreachable(role)
   }
@@ -351,90 +396,107 @@ export const PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS: FactFormatters<
 > = {
   PreVoteStarted: (fact, server) => ({
     summary: [
-      t('{server} asks whether it could win an election.', { server }),
-      t('Its term stays the same.'),
+      claim('asksForPreVotes', '{server} asks whether it could win an election.', { server }),
+      claim('keepsTerm', 'Its term stays the same.'),
     ],
     statement: fact.again
-      ? tSentence('{server} <b>started another pre-vote for term {term}</b>.', { server, term: fact.term })
-      : tSentence('{server} <b>started a pre-vote for term {term}</b>.', { server, term: fact.term }),
+      ? claim('startedAnotherPreVote', '{server} <b>started another pre-vote for term {term}</b>.', {
+          server,
+          term: fact.term,
+        })
+      : claim('startedPreVote', '{server} <b>started a pre-vote for term {term}</b>.', {
+          server,
+          term: fact.term,
+        }),
     explanation: [explainPreVote(fact)],
   }),
   PreVoteGranted: ({ candidate, term, broke }, server) => {
-    const values = { server, candidate: formatNodeName(candidate), term }
+    const values = { server, candidate, term }
     return {
-      statement: tSentence('{server} <b>would vote for {candidate} in term {term}</b>.', values),
+      statement: claim(
+        'grantedPreVote',
+        '{server} <b>would vote for {candidate} in term {term}</b>.',
+        values,
+      ),
       explanation: [
         passedLogCheck(broke)
-          ? t(
+          ? claim(
+              'heardNoLeaderAndIsUpToDate',
               'It has not heard from a leader recently, and {candidate}’s log is at least as up-to-date.',
               values,
             )
-          : t('It has not heard from a leader recently.'),
+          : claim('heardNoLeader', 'It has not heard from a leader recently.'),
       ],
     }
   },
   PreVoteRefused: (fact, server) => {
-    const values = { server, candidate: formatNodeName(fact.candidate) }
+    const values = { server, candidate: fact.candidate }
     const [summary, reason] = explainVoteRefusal(fact)
     return {
-      summary: [t('{server} would not vote for {candidate}.', values), summary],
-      statement: tSentence('{server} <b>refused {candidate}’s pre-vote</b>.', values),
+      summary: [claim('refusedPreVote', '{server} would not vote for {candidate}.', values), summary],
+      statement: claim('refusedPreVote', '{server} <b>refused {candidate}’s pre-vote</b>.', values),
       explanation: [reason],
     }
   },
   PreVoteCounted: (fact, server) => ({
-    statement: tSentence('{server} got {voter}’s pre-vote.', { server, voter: formatNodeName(fact.voter) }),
+    statement: claim('gotPreVote', '{server} got {voter}’s pre-vote.', { server, voter: fact.voter }),
     explanation: [describeVoteTally(fact)],
   }),
   PreVoteDenied: ({ voter, term }, server) => ({
-    statement: tSentence('{server} did not get {voter}’s pre-vote for term {term}.', {
+    statement: claim('wasDeniedPreVote', '{server} did not get {voter}’s pre-vote for term {term}.', {
       server,
-      voter: formatNodeName(voter),
+      voter,
       term,
     }),
   }),
   SteppedDown: ({ why }, server) => {
     const [summary, reason] = explainStepDown(why)
     return {
-      summary: [t('{server} steps down.', { server }), summary],
-      statement: tSentence('{server} <b>stepped down</b>.', { server }),
+      summary: [claim('stepsDown', '{server} steps down.', { server }), summary],
+      statement: claim('steppedDown', '{server} <b>stepped down</b>.', { server }),
       explanation: [reason],
     }
   },
   NotStanding: ({ why }, server) => ({
-    statement: tSentence('{server} <b>did not start an election</b>.', { server }),
+    statement: claim('startedNoElection', '{server} <b>did not start an election</b>.', { server }),
     explanation: [NO_ELECTION_REASONS[why]],
   }),
 }
 
-const NO_ELECTION_REASONS: Readonly<Record<FactOfKind<'NotStanding'>['why'], string>> = {
-  NoConfiguration: t('It does not belong to a cluster yet.'),
-  NotAMember: t('It is not a member of its latest configuration.'),
-  Learner: t('It is a learner.'),
-  Lends: t('The leader may still hold a lease that depends on this server not voting.'),
+const NO_ELECTION_REASONS: Readonly<Record<FactOfKind<'NotStanding'>['why'], Claim>> = {
+  NoConfiguration: claim('hasNoCluster', 'It does not belong to a cluster yet.'),
+  NotAMember: claim('isNotMember', 'It is not a member of its latest configuration.'),
+  Learner: claim('isLearner', 'It is a learner.'),
+  Lends: claim(
+    'mustRespectLease',
+    'The leader may still hold a lease that depends on this server not voting.',
+  ),
 }
 
-function explainPreVote({ again, waited, forced }: FactOfKind<'PreVoteStarted'>): string {
-  if (forced) return t('It was forced to time out.')
+function explainPreVote({ again, waited, forced }: FactOfKind<'PreVoteStarted'>): Claim {
+  if (forced) return claim('wasForcedToTimeOut', 'It was forced to time out.')
   if (!again) return explainElectionTimeout(waited)
   return waited === null
-    ? t('It did not get a majority of pre-votes.')
-    : t('It did not get a majority of pre-votes within {duration}.', { duration: describeDuration(waited) })
+    ? claim('lostPreVote', 'It did not get a majority of pre-votes.')
+    : claim('lostPreVote', 'It did not get a majority of pre-votes within {duration}.', { duration: waited })
 }
 
 function explainStepDown(reason: FactOfKind<'SteppedDown'>['why']): Reason {
   switch (reason.kind) {
     case 'NoQuorum':
       return [
-        t('It heard from too few servers.'),
+        claim('heardTooFew', 'It heard from too few servers.'),
         reason.heard.length === 0
-          ? t('It did not hear from any server within an election timeout.')
-          : t('It heard only from {servers} within an election timeout.', {
-              servers: formatNodeList(reason.heard),
+          ? claim('heardNobody', 'It did not hear from any server within an election timeout.')
+          : claim('heardOnly', 'It heard only from {servers} within an election timeout.', {
+              servers: reason.heard,
             }),
       ]
     case 'Removed':
-      return [t('It is no longer a member.'), t('The configuration that excludes it is committed.')]
+      return [
+        claim('isNotMember', 'It is no longer a member.'),
+        claim('removalIsCommitted', 'The configuration that excludes it is committed.'),
+      ]
     default:
       return unreachable(reason)
   }

@@ -1,15 +1,15 @@
-import { t } from '#core/i18n/translate.ts'
-import type { Fact, FactAnnotations, FactKind } from '#core/simulation/facts.ts'
-import type { SentencePart } from '../sentence.ts'
+import type { ClientId, ServerId } from '#core/base/ids.ts'
+import type { ClientSideFact, Fact, FactAnnotations, FactKind } from '#core/simulation/facts.ts'
+import { type Claim, claim } from './claim.ts'
 
-/** The text for something that happened in a run, before `describeFact` adds its citation and importance. */
+/** The sentences for something that happened in a run, before `describeFact` adds its citation and importance. */
 export interface FactDescription {
   /** One or two short sentences for beginners. Omitted if the statement is simple enough. */
-  readonly summary?: readonly string[]
+  readonly summary?: readonly Claim[]
   /** One sentence that says what happened: `S1 stepped down.` Captions also show it without the explanation. */
-  readonly statement: readonly SentencePart[]
-  /** Sentences that give the reason or further details. Empty strings are skipped. */
-  readonly explanation?: readonly string[]
+  readonly statement: Claim
+  /** Sentences that give the reason or further details. `null` items are skipped. */
+  readonly explanation?: readonly (Claim | null)[]
   /** The section of the Raft paper to cite, unless the event being described names one. */
   readonly rule?: string
 }
@@ -17,24 +17,32 @@ export interface FactDescription {
 /** Narrows the `Fact` union to the given kinds. */
 export type FactOfKind<Kind extends FactKind> = Extract<Fact, { kind: Kind }>
 
+type ClientSubjectKind = ClientSideFact['kind'] | 'ClientPlaced'
+
 /**
- * A table with one formatter for each of the given fact kinds. `subject` is the name of the server or client that
- * the fact is about, such as `S1`.
+ * A table with one formatter for each of the given fact kinds. `subject` is the server or client that the fact is
+ * about.
  */
 export type FactFormatters<Kind extends FactKind> = {
-  readonly [K in Kind]: (fact: FactOfKind<K>, subject: string) => FactDescription
+  readonly [K in Kind]: (
+    fact: FactOfKind<K>,
+    subject: K extends ClientSubjectKind ? ClientId : ServerId,
+  ) => FactDescription
 }
 
 /** The same reason as two sentences: the first for beginners, the second technical. */
-export type Reason = readonly [summary: string, technical: string]
+export type Reason = readonly [summary: Claim, technical: Claim]
 
 /** Returns a reason that is simple enough to need only one wording. */
-export const simpleReason = (sentence: string): Reason => [sentence, sentence]
+export const simpleReason = (sentence: Claim): Reason => [sentence, sentence]
 
-/** Says that a reply is waiting for a disk write, or returns an empty string if it is not. */
-export const describeReplyWaitingForDisk = ({ heldFor }: FactAnnotations): string =>
-  heldFor === undefined ? '' : t('The reply is waiting for a disk write.')
+/** Says that a reply is waiting for a disk write, or returns `null` if it is not. */
+export const describeReplyWaitingForDisk = ({ heldFor }: FactAnnotations): Claim | null =>
+  heldFor === undefined ? null : claim('replyHeld', 'The reply is waiting for a disk write.')
 
 /** Explains why a request from an earlier term was rejected (Raft §5.1). */
-export const explainStaleTerm = (staleTerm: number, currentTerm: number): string =>
-  t('Term {staleTerm} is stale; the current term is {currentTerm}.', { staleTerm, currentTerm })
+export const explainStaleTerm = (staleTerm: number, currentTerm: number): Claim =>
+  claim('requestTermIsOver', 'Term {staleTerm} is stale; the current term is {currentTerm}.', {
+    staleTerm,
+    currentTerm,
+  })

@@ -1,8 +1,7 @@
 import { unreachable } from '#core/base/assert.ts'
-import { formatNodeName } from '#core/base/ids.ts'
-import { t } from '#core/i18n/translate.ts'
+import type { ServerId } from '#core/base/ids.ts'
 import type { ReplicationFact, ReplicationOptimizationFact } from '#core/raft/model/replication-facts.ts'
-import { formatEntryRange, formatNodeList, type SentencePart, tSentence } from '../sentence.ts'
+import { type Claim, claim, remark } from './claim.ts'
 import {
   describeReplyWaitingForDisk,
   explainStaleTerm,
@@ -14,110 +13,139 @@ import {
 /** Formatters for heartbeats, AppendEntries, the consistency check and nextIndex backtracking (Raft §5.3). */
 export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']> = {
   NoOpAppended: ({ index }, server) => ({
-    summary: [t('{server} appends a no-op entry.', { server }), t('The no-op helps commit older entries.')],
-    statement: tSentence('{server} <b>appended a no-op as entry {index}</b>.', { server, index }),
-    explanation: [t('Once that entry is committed, so is everything before it.')],
+    summary: [
+      claim('appendedNoOp', '{server} appends a no-op entry.', { server }),
+      remark('The no-op helps commit older entries.'),
+    ],
+    statement: claim('appendedNoOp', '{server} <b>appended a no-op as entry {index}</b>.', { server, index }),
+    explanation: [remark('Once that entry is committed, so is everything before it.')],
   }),
   EntryAdded: ({ index, term, text }, server) => {
     const values = { server, command: text, index, term }
     if (text === '')
       return {
-        summary: [t('{server} appends an entry to its log.', values), t('It is not committed yet.')],
-        statement: tSentence('{server} <b>appended entry {index}</b> in term {term}.', values),
+        summary: [
+          claim('appendedCommand', '{server} appends an entry to its log.', values),
+          claim('entryIsUncommitted', 'It is not committed yet.'),
+        ],
+        statement: claim('appendedCommand', '{server} <b>appended entry {index}</b> in term {term}.', values),
       }
     return {
-      summary: [t('{server} appends {command} to its log.', values), t('It is not committed yet.')],
-      statement: tSentence('{server} <b>appended {command} as entry {index}</b> in term {term}.', values),
+      summary: [
+        claim('appendedCommand', '{server} appends {command} to its log.', values),
+        claim('entryIsUncommitted', 'It is not committed yet.'),
+      ],
+      statement: claim(
+        'appendedCommand',
+        '{server} <b>appended {command} as entry {index}</b> in term {term}.',
+        values,
+      ),
     }
   },
   HeartbeatsSent: describeHeartbeats,
   EntriesSent: describeEntriesSent,
   AppendRefused: describeAppendRejection,
   HeartbeatAccepted: ({ leader, upTo }, server) => ({
-    statement: tSentence('{server} got {leader}’s heartbeat.', { server, leader: formatNodeName(leader) }),
-    explanation: [t('Their logs match up to entry {index}.', { index: upTo })],
+    statement: claim('gotHeartbeat', '{server} got {leader}’s heartbeat.', { server, leader }),
+    explanation: [claim('gotHeartbeat', 'Their logs match up to entry {index}.', { index: upTo })],
   }),
   EntriesErased: ({ leader, first, last, mine, theirs }, server) => {
     const values = {
       server,
-      leader: formatNodeName(leader),
-      entries: formatEntryRange(first, last),
+      leader,
+      entries: { first, last },
       index: first,
     }
-    const headline = t('{server} deletes {entries}.', values)
-    const statement = tSentence('{server} <b>deleted {entries}</b>.', values)
+    const headline = claim('deletedEntries', '{server} deletes {entries}.', values)
+    const statement = claim('deletedEntries', '{server} <b>deleted {entries}</b>.', values)
     if (theirs === null) {
-      const reason = t('{leader}’s message ends before entry {index}.', values)
+      const reason = claim('requestEndsEarlier', '{leader}’s message ends before entry {index}.', values)
       return { summary: [headline, reason], statement, explanation: [reason] }
     }
     return {
-      summary: [headline, t('The leader’s log differs at that point.')],
+      summary: [headline, claim('entryConflicted', 'The leader’s log differs at that point.')],
       statement,
       explanation: [
-        t('Its entry {index} was from term {term}, but leader {leader}’s is from term {leaderTerm}.', {
-          ...values,
-          term: mine,
-          leaderTerm: theirs,
-        }),
+        claim(
+          'entryConflicted',
+          'Its entry {index} was from term {term}, but leader {leader}’s is from term {leaderTerm}.',
+          { ...values, term: mine, leaderTerm: theirs },
+        ),
       ],
     }
   },
   EntriesAppended: ({ first, last, leader }, server) => ({
-    statement: tSentence('{server} <b>appended {entries}</b> from leader {leader}.', {
+    statement: claim('appendedEntries', '{server} <b>appended {entries}</b> from leader {leader}.', {
       server,
-      entries: formatEntryRange(first, last),
-      leader: formatNodeName(leader),
+      entries: { first, last },
+      leader,
     }),
   }),
   EntriesKnown: ({ leader, first, last, erasedRest }, server) => {
-    const values = { server, leader: formatNodeName(leader), entries: formatEntryRange(first, last) }
+    const values = { server, leader, entries: { first, last } }
     return {
       statement: erasedRest
-        ? tSentence('{server} already had {leader}’s {entries}.', values)
-        : tSentence('{server} already had {leader}’s {entries}, so nothing changed.', values),
+        ? claim('hadEntries', '{server} already had {leader}’s {entries}.', values)
+        : claim(
+            'hadEntriesAndKeptLog',
+            '{server} already had {leader}’s {entries}, so nothing changed.',
+            values,
+          ),
     }
   },
   MatchAdvanced: ({ follower, from, to, lostBy }, server) => {
-    const values = { server, follower: formatNodeName(follower), from, to }
+    const values = { server, follower, from, to }
     return {
       statement:
         lostBy === undefined
-          ? tSentence(
+          ? claim(
+              'matchAdvanced',
               '{server} knows that {follower} has all entries up to index {to}: matchIndex <b>{from} → {to}</b>.',
               values,
             )
-          : tSentence(
+          : claim(
+              'matchAdvancedOverLostEntry',
               '{server} got {follower}’s acknowledgment of entry {to}, which {follower} has since lost: matchIndex <b>{from} → {to}</b>.',
               values,
             ),
     }
   },
   NextBackedUp: (fact, server) => ({
-    summary: [t('{server} backtracks.', { server }), t('It is looking for the point where the logs match.')],
+    summary: [
+      claim('backtracked', '{server} backtracks.', { server }),
+      claim('backtracked', 'It is looking for the point where the logs match.'),
+    ],
     statement: describeNextIndexChange(fact, server),
   }),
   AppendReplyIgnored: ({ follower, success, why, staleMatchIndex }, server) => {
-    const values = { server, follower: formatNodeName(follower) }
+    const values = { server, follower }
     if (staleMatchIndex !== undefined)
       return {
-        statement: tSentence('{server} ignored {follower}’s rejection.', values),
+        statement: claim('ignoredRejection', '{server} ignored {follower}’s rejection.', values),
         explanation: [
-          t(
+          claim(
+            'ownMatchCountsLostEntries',
             'Its matchIndex for {follower} is {index}, which still counts entries that {follower} has lost.',
             {
               ...values,
               index: staleMatchIndex,
             },
           ),
-          t('A new election would reset matchIndex.'),
+          remark('A new election would reset matchIndex.'),
         ],
       }
     if (why === 'NothingNew')
-      return { statement: tSentence('{server} got a reply from {follower} with no new information.', values) }
+      return {
+        statement: claim(
+          'replyHadNothingNew',
+          '{server} got a reply from {follower} with no new information.',
+          values,
+        ),
+      }
     return {
       statement: success
-        ? tSentence('{server} ignored {follower}’s acknowledgment.', values)
-        : tSentence('{server} ignored {follower}’s rejection.', values),
+        ? claim('ignoredAcknowledgment', '{server} ignored {follower}’s acknowledgment.', values)
+        : claim('ignoredRejection', '{server} ignored {follower}’s rejection.', values),
       explanation: [IGNORED_REPLY_REASONS[why]],
     }
   },
@@ -125,15 +153,16 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
 
 function describeHeartbeats(
   { to, behind, heldFor }: FactOfKind<'HeartbeatsSent'>,
-  server: string,
+  server: ServerId,
 ): FactDescription {
   if (heldFor === undefined) {
-    const values = { server, followers: formatNodeList(to), laggingFollowers: formatNodeList(behind) }
+    const values = { server, followers: to, laggingFollowers: behind }
     return {
       statement:
         behind.length === 0
-          ? tSentence('{server} sent heartbeats to {followers}.', values)
-          : tSentence(
+          ? claim('sentHeartbeats', '{server} sent heartbeats to {followers}.', values)
+          : claim(
+              'sentHeartbeatsWithEntries',
               '{server} sent heartbeats to {followers}, with entries that {laggingFollowers} may lack.',
               values,
             ),
@@ -141,106 +170,129 @@ function describeHeartbeats(
   }
   const sent = to.filter((id) => !heldFor.includes(id))
   return {
-    statement: tSentence('{server} queued heartbeats for {followers}.', {
+    statement: claim('queuedHeartbeats', '{server} queued heartbeats for {followers}.', {
       server,
-      followers: formatNodeList(heldFor),
+      followers: heldFor,
     }),
     explanation: [
-      t('They carry entries, so they are waiting for a disk write.'),
-      sent.length === 0 ? '' : t('It sent heartbeats to {followers}.', { followers: formatNodeList(sent) }),
+      claim('queuedHeartbeats', 'They carry entries, so they are waiting for a disk write.'),
+      sent.length === 0
+        ? null
+        : claim('sentOtherHeartbeats', 'It sent heartbeats to {followers}.', { followers: sent }),
     ],
   }
 }
 
 function describeEntriesSent(
   { to, first, last, why, heldFor }: FactOfKind<'EntriesSent'>,
-  server: string,
+  server: ServerId,
 ): FactDescription {
-  const values = { server, follower: formatNodeName(to), entries: formatEntryRange(first, last) }
+  const values = { server, follower: to, entries: { first, last } }
   if (heldFor !== undefined)
     return {
-      statement: tSentence('{server} <b>queued</b> {entries} for {follower}.', values),
-      explanation: [t('The message is waiting for a disk write.')],
+      statement: claim('queuedEntries', '{server} <b>queued</b> {entries} for {follower}.', values),
+      explanation: [claim('messageHeld', 'The message is waiting for a disk write.')],
     }
   switch (why) {
     case 'NewCommand':
-      return { statement: tSentence('{server} <b>sent</b> new {entries} to {follower}.', values) }
+      return {
+        statement: claim('sentNewEntries', '{server} <b>sent</b> new {entries} to {follower}.', values),
+      }
     case 'StillBehind':
       return {
-        statement: tSentence(
+        statement: claim(
+          'sentEntriesToLaggard',
           '{server} <b>sent</b> {entries} to {follower}, whose matchIndex is still behind.',
           values,
         ),
       }
     case 'AfterRefusal':
       return {
-        statement: tSentence('{server} <b>sent</b> {entries} to {follower} after backtracking.', values),
+        statement: claim(
+          'sentEntriesAfterRejection',
+          '{server} <b>sent</b> {entries} to {follower} after backtracking.',
+          values,
+        ),
       }
     case 'AfterSnapshot':
       return {
-        statement: tSentence('{server} <b>sent</b> {entries} to {follower} after the snapshot.', values),
+        statement: claim(
+          'sentEntriesAfterSnapshot',
+          '{server} <b>sent</b> {entries} to {follower} after the snapshot.',
+          values,
+        ),
       }
     case 'Unanswered':
       return {
-        statement: tSentence('{server} <b>sent</b> {entries} to {follower} again.', values),
-        explanation: [t('No reply has arrived yet.')],
+        statement: claim('resentEntries', '{server} <b>sent</b> {entries} to {follower} again.', values),
+        explanation: [claim('noReplyYet', 'No reply has arrived yet.')],
       }
     default:
       return unreachable(why)
   }
 }
 
-function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: string): FactDescription {
+function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: ServerId): FactDescription {
   const { why, staleMatchIndex } = fact
-  const names = { server, leader: formatNodeName(fact.leader) }
+  const names = { server, leader: fact.leader }
   const waiting = describeReplyWaitingForDisk(fact)
   if (staleMatchIndex !== undefined && why.kind !== 'StaleTerm')
     return {
       summary: [
-        t('{leader} still counts entries that {server} lost.', names),
-        t('A new election would fix that.'),
+        claim('leaderCountsLostEntries', '{leader} still counts entries that {server} lost.', names),
+        remark('A new election would fix that.'),
       ],
-      statement: tSentence('{server} <b>rejected {leader}’s AppendEntries</b>.', names),
+      statement: claim('rejectedAppend', '{server} <b>rejected {leader}’s AppendEntries</b>.', names),
       explanation: [
-        t(
+        claim(
+          'leaderCountsLostEntries',
           '{leader}’s matchIndex for this follower is still {index}, so {leader} does not resend the lost entries.',
           {
             ...names,
             index: staleMatchIndex,
           },
         ),
-        t('A new election would reset matchIndex.'),
+        remark('A new election would reset matchIndex.'),
         waiting,
       ],
     }
   switch (why.kind) {
     case 'StaleTerm':
       return {
-        summary: [t('{server} rejects {leader}’s message.', names), t('{leader}’s term is over.', names)],
-        statement: tSentence('{server} <b>rejected {leader}’s AppendEntries</b>.', names),
+        summary: [
+          claim('rejectedAppend', '{server} rejects {leader}’s message.', names),
+          claim('requestTermIsOver', '{leader}’s term is over.', names),
+        ],
+        statement: claim('rejectedAppend', '{server} <b>rejected {leader}’s AppendEntries</b>.', names),
         explanation: [explainStaleTerm(why.theirs, why.mine), waiting],
       }
     case 'LogTooShort':
       return {
-        summary: [t('{server} is missing earlier entries.', names), t('It cannot accept new entries yet.')],
-        statement: tSentence('{server} <b>rejected</b> entries after index {index}.', {
+        summary: [
+          claim('isMissingEntries', '{server} is missing earlier entries.', names),
+          claim('isMissingEntries', 'It cannot accept new entries yet.'),
+        ],
+        statement: claim('rejectedAppend', '{server} <b>rejected</b> entries after index {index}.', {
           server,
           index: why.prevLogIndex,
         }),
-        explanation: [t('Its log ends at index {index}.', { index: why.lastLogIndex }), waiting],
+        explanation: [
+          claim('isMissingEntries', 'Its log ends at index {index}.', { index: why.lastLogIndex }),
+          waiting,
+        ],
       }
     case 'TermDiffers':
       return {
         summary: [
-          t('{server}’s log differs from {leader}’s.', names),
-          t('{leader} has to backtrack further.', names),
+          claim('logDiffers', '{server}’s log differs from {leader}’s.', names),
+          claim('logDiffers', '{leader} has to backtrack further.', names),
         ],
-        statement: tSentence('{server} <b>rejected</b> entries after index {index}.', {
+        statement: claim('rejectedAppend', '{server} <b>rejected</b> entries after index {index}.', {
           server,
           index: why.index,
         }),
         explanation: [
-          t('Its own entry {index} is from term {term}, not {leaderTerm}.', {
+          claim('previousEntryDiffers', 'Its own entry {index} is from term {term}, not {leaderTerm}.', {
             index: why.index,
             term: why.mine,
             leaderTerm: why.theirs,
@@ -253,32 +305,37 @@ function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: stri
   }
 }
 
-function describeNextIndexChange(fact: FactOfKind<'NextBackedUp'>, server: string): readonly SentencePart[] {
+function describeNextIndexChange(fact: FactOfKind<'NextBackedUp'>, server: ServerId): Claim {
   const { from, to, why, conflictTerm } = fact
-  const values = { server, follower: formatNodeName(fact.follower), from, to, term: `${conflictTerm}` }
+  const values = { server, follower: fact.follower, from, to, term: conflictTerm ?? 0 }
   if (fact.staleMatchIndex !== undefined)
-    return tSentence(
+    return claim(
+      'backtrackedToLostEntries',
       '{server} moved {follower}’s nextIndex back (<b>{from} → {to}</b>), but no further, because matchIndex still counts lost entries.',
       values,
     )
   switch (why) {
     case 'PastTerm':
-      return tSentence(
+      return claim(
+        'backtrackedPastTerm',
         '{server} moved {follower}’s nextIndex back (<b>{from} → {to}</b>), past all of {follower}’s entries from term {term}.',
         values,
       )
     case 'ToOwnTerm':
-      return tSentence(
+      return claim(
+        'backtrackedToOwnEntry',
         '{server} moved {follower}’s nextIndex back (<b>{from} → {to}</b>), to just after its own last entry from term {term}.',
         values,
       )
     case 'LogEnds':
-      return tSentence(
+      return claim(
+        'backtrackedToLogEnd',
         '{server} moved {follower}’s nextIndex back (<b>{from} → {to}</b>), to where {follower}’s log ends.',
         values,
       )
     case 'OneByOne':
-      return tSentence(
+      return claim(
+        'backtrackedByOne',
         '{server} moved {follower}’s nextIndex back by one entry (<b>{from} → {to}</b>).',
         values,
       )
@@ -288,54 +345,61 @@ function describeNextIndexChange(fact: FactOfKind<'NextBackedUp'>, server: strin
 }
 
 const IGNORED_REPLY_REASONS: Readonly<
-  Record<Exclude<FactOfKind<'AppendReplyIgnored'>['why'], 'NothingNew'>, string>
+  Record<Exclude<FactOfKind<'AppendReplyIgnored'>['why'], 'NothingNew'>, Claim>
 > = {
-  OldTerm: t('The request was sent in an earlier term.'),
-  LaterTerm: t('The reply is from a later term.'),
-  NotLeader: t('It is no longer the leader.'),
-  KnownToMatch: t('According to matchIndex, the logs already match at the rejected request’s prevLogIndex.'),
-  AlreadyBackedUp: t('The reply does not refer to the current nextIndex.'),
-  SnapshotUnderWay: t('A snapshot transfer has already begun.'),
+  OldTerm: claim('replyIsFromEarlierTerm', 'The request was sent in an earlier term.'),
+  LaterTerm: claim('replyIsFromLaterTerm', 'The reply is from a later term.'),
+  NotLeader: claim('isNoLongerLeader', 'It is no longer the leader.'),
+  KnownToMatch: claim(
+    'rejectionContradictsMatch',
+    'According to matchIndex, the logs already match at the rejected request’s prevLogIndex.',
+  ),
+  AlreadyBackedUp: claim('rejectionIsOutdated', 'The reply does not refer to the current nextIndex.'),
+  SnapshotUnderWay: claim('snapshotIsUnderWay', 'A snapshot transfer has already begun.'),
 }
 
 /** Formatters for batching, pipelining and disk writes (Thesis §10.2). */
 export const PERFORMANCE_FACT_FORMATTERS: FactFormatters<ReplicationOptimizationFact['kind']> = {
   BatchStarted: (_, server) => ({
-    statement: tSentence('{server} <b>is waiting for more commands</b> to send in one batch.', { server }),
+    statement: claim('startedBatch', '{server} <b>is waiting for more commands</b> to send in one batch.', {
+      server,
+    }),
   }),
   BatchSent: ({ first, last }, server) => ({
-    statement: tSentence('{server} <b>finished collecting a batch</b>: {entries}.', {
+    statement: claim('finishedBatch', '{server} <b>finished collecting a batch</b>: {entries}.', {
       server,
-      entries: formatEntryRange(first, last),
+      entries: { first, last },
     }),
   }),
   PipelineFull: ({ to, inFlight }, server) => ({
-    statement: tSentence('{server} paused sending to {follower}.', { server, follower: formatNodeName(to) }),
+    statement: claim('pipelineIsFull', '{server} paused sending to {follower}.', { server, follower: to }),
     explanation: [
-      t('It is waiting for replies to {count, plural, one {# message} other {# messages}}.', {
-        count: inFlight,
-      }),
+      claim(
+        'pipelineIsFull',
+        'It is waiting for replies to {count, plural, one {# message} other {# messages}}.',
+        { count: inFlight },
+      ),
     ],
   }),
   ModeChanged: ({ follower, mode, why }, server) => {
-    const values = { server, follower: formatNodeName(follower) }
+    const values = { server, follower }
     return {
       statement:
         mode === 'probe'
-          ? tSentence('{server} <b>stopped pipelining to {follower}</b>.', values)
-          : tSentence('{server} <b>started pipelining to {follower}</b>.', values),
+          ? claim('stoppedPipelining', '{server} <b>stopped pipelining to {follower}</b>.', values)
+          : claim('startedPipelining', '{server} <b>started pipelining to {follower}</b>.', values),
       explanation: [MODE_CHANGE_REASONS[why]],
     }
   },
   WriteDone: ({ upTo }, server) => ({
-    statement: tSentence('{server} <b>finished writing</b> to disk.', { server }),
-    explanation: [t('Its log is on disk up to entry {index}.', { index: upTo })],
+    statement: claim('finishedWriting', '{server} <b>finished writing</b> to disk.', { server }),
+    explanation: [claim('logIsOnDisk', 'Its log is on disk up to entry {index}.', { index: upTo })],
   }),
 }
 
-const MODE_CHANGE_REASONS: Readonly<Record<FactOfKind<'ModeChanged'>['why'], string>> = {
-  Matched: t('Their logs match, so the leader need not wait for replies.'),
-  Refused: t('Its last message was rejected.'),
-  Unanswered: t('Its last message got no reply.'),
-  TurnedOff: t('Pipelining is off.'),
+const MODE_CHANGE_REASONS: Readonly<Record<FactOfKind<'ModeChanged'>['why'], Claim>> = {
+  Matched: claim('logsMatch', 'Their logs match, so the leader need not wait for replies.'),
+  Refused: claim('wasRejected', 'Its last message was rejected.'),
+  Unanswered: claim('wasUnanswered', 'Its last message got no reply.'),
+  TurnedOff: claim('pipeliningIsOff', 'Pipelining is off.'),
 }

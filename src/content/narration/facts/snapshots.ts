@@ -1,8 +1,7 @@
 import { unreachable } from '#core/base/assert.ts'
-import { formatNodeName, logIndex } from '#core/base/ids.ts'
-import { t } from '#core/i18n/translate.ts'
+import { logIndex, type ServerId } from '#core/base/ids.ts'
 import type { SnapshotFact } from '#core/raft/model/replication-facts.ts'
-import { formatEntryRange, tSentence } from '../sentence.ts'
+import { type Claim, claim, remark } from './claim.ts'
 import {
   describeReplyWaitingForDisk,
   explainStaleTerm,
@@ -14,92 +13,108 @@ import {
 /** Formatters for taking, sending and installing snapshots (Raft §7). */
 export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
   SnapshotTaken: ({ first, last, bytes, retained }, server) => {
-    const headline = t('{server} saves its state as a snapshot.', { server })
-    const statement = tSentence('{server} <b>took a snapshot up to entry {index}</b>.', {
+    const headline = claim('tookSnapshot', '{server} saves its state as a snapshot.', { server })
+    const statement = claim('tookSnapshot', '{server} <b>took a snapshot up to entry {index}</b>.', {
       server,
       index: last,
     })
     if (retained === undefined)
       return {
-        summary: [headline, t('Its log gets shorter.')],
+        summary: [headline, claim('compactedLog', 'Its log gets shorter.')],
         statement,
         explanation: [
-          t('The {bytes}-byte snapshot replaces {entries}.', {
+          claim('compactedLog', 'The {bytes}-byte snapshot replaces {entries}.', {
             bytes,
-            entries: formatEntryRange(first, last),
+            entries: { first, last },
           }),
         ],
       }
-    const entries = formatEntryRange(logIndex(last - retained + 1), last)
+    const entries = { first: logIndex(last - retained + 1), last }
     return {
-      summary: [headline, t('It retains {entries} in its log.', { entries })],
+      summary: [headline, claim('retainedEntries', 'It retains {entries} in its log.', { entries })],
       statement,
-      explanation: [t('It retained {entries} for followers that are behind.', { entries })],
+      explanation: [
+        claim('retainedEntries', 'It retained {entries} for followers that are behind.', { entries }),
+      ],
     }
   },
   SnapshotSent: describeSnapshotSent,
   ChunkReceived: ({ leader, received, total }, server) => ({
-    statement: tSentence('{server} has received {received} of the {total} bytes of {leader}’s snapshot.', {
-      server,
-      received,
-      total,
-      leader: formatNodeName(leader),
-    }),
+    statement: claim(
+      'receivedChunk',
+      '{server} has received {received} of the {total} bytes of {leader}’s snapshot.',
+      { server, received, total, leader },
+    ),
   }),
   SnapshotRefused: (fact, server) => ({
-    statement: tSentence('{server} <b>rejected {leader}’s snapshot</b>.', {
+    statement: claim('rejectedSnapshot', '{server} <b>rejected {leader}’s snapshot</b>.', {
       server,
-      leader: formatNodeName(fact.leader),
+      leader: fact.leader,
     }),
     explanation: [explainSnapshotRejection(fact.why), describeReplyWaitingForDisk(fact)],
   }),
   SnapshotIgnored: ({ leader, lastIncludedIndex, commitIndex }, server) => ({
-    summary: [t('{server} ignores an old snapshot.', { server }), t('Its own state is at least as recent.')],
-    statement: tSentence('{server} <b>ignored {leader}’s snapshot up to entry {index}</b>.', {
+    summary: [
+      claim('ignoredSnapshot', '{server} ignores an old snapshot.', { server }),
+      claim('snapshotIsObsolete', 'Its own state is at least as recent.'),
+    ],
+    statement: claim('ignoredSnapshot', '{server} <b>ignored {leader}’s snapshot up to entry {index}</b>.', {
       server,
-      leader: formatNodeName(leader),
+      leader,
       index: lastIncludedIndex,
     }),
-    explanation: [t('It has already committed everything up to entry {index}.', { index: commitIndex })],
+    explanation: [
+      claim('snapshotIsObsolete', 'It has already committed everything up to entry {index}.', {
+        index: commitIndex,
+      }),
+    ],
   }),
   SnapshotInstalled: ({ leader, lastIncludedIndex, kept, dropped }, server) => {
-    const values = { server, leader: formatNodeName(leader), index: lastIncludedIndex }
+    const values = { server, leader, index: lastIncludedIndex }
     return {
       summary: [
-        t('{server} installs {leader}’s snapshot.', values),
-        t('It now has the state up to entry {index}.', values),
+        claim('installedSnapshot', '{server} installs {leader}’s snapshot.', values),
+        claim('hasSnapshotState', 'It now has the state up to entry {index}.', values),
       ],
-      statement: tSentence('{server} <b>installed {leader}’s snapshot up to entry {index}</b>.', values),
+      statement: claim(
+        'installedSnapshot',
+        '{server} <b>installed {leader}’s snapshot up to entry {index}</b>.',
+        values,
+      ),
       explanation: [
         dropped > 0
-          ? t('It discarded its own log.')
+          ? claim('discardedLog', 'It discarded its own log.')
           : kept > 0
-            ? t('It kept the entries beyond the snapshot’s last index.')
-            : '',
+            ? claim('keptLogTail', 'It kept the entries beyond the snapshot’s last index.')
+            : null,
       ],
     }
   },
   SnapshotAcknowledged: ({ follower, lastIncludedIndex }, server) => ({
-    statement: tSentence('{server} knows that {follower} has the snapshot up to entry {index}.', {
-      server,
-      follower: formatNodeName(follower),
-      index: lastIncludedIndex,
-    }),
+    statement: claim(
+      'snapshotWasAcknowledged',
+      '{server} knows that {follower} has the snapshot up to entry {index}.',
+      { server, follower, index: lastIncludedIndex },
+    ),
   }),
   SnapshotReplyIgnored: ({ follower, laterTerm }, server) => ({
-    statement: tSentence('{server} ignored {follower}’s snapshot reply.', {
+    statement: claim('ignoredSnapshotReply', '{server} ignored {follower}’s snapshot reply.', {
       server,
-      follower: formatNodeName(follower),
+      follower,
     }),
-    explanation: [laterTerm ? t('The reply is from a later term.') : t('The reply is out of date.')],
+    explanation: [
+      laterTerm
+        ? claim('replyIsFromLaterTerm', 'The reply is from a later term.')
+        : claim('snapshotReplyIsOutdated', 'The reply is out of date.'),
+    ],
   }),
 }
 
-function describeSnapshotSent(fact: FactOfKind<'SnapshotSent'>, server: string): FactDescription {
+function describeSnapshotSent(fact: FactOfKind<'SnapshotSent'>, server: ServerId): FactDescription {
   const { lastIncludedIndex: index, offset, bytes, total, why } = fact
   const values = {
     server,
-    follower: formatNodeName(fact.to),
+    follower: fact.to,
     index,
     first: offset + 1,
     last: offset + bytes,
@@ -107,8 +122,13 @@ function describeSnapshotSent(fact: FactOfKind<'SnapshotSent'>, server: string):
   }
   const statement =
     bytes === total
-      ? tSentence('{server} <b>sent {follower} its snapshot up to entry {index}</b>.', values)
-      : tSentence(
+      ? claim(
+          'sentWholeSnapshot',
+          '{server} <b>sent {follower} its snapshot up to entry {index}</b>.',
+          values,
+        )
+      : claim(
+          'sentSnapshot',
           '{server} <b>sent {follower} its snapshot up to entry {index}</b> (bytes {first}–{last} of {total}).',
           values,
         )
@@ -116,48 +136,56 @@ function describeSnapshotSent(fact: FactOfKind<'SnapshotSent'>, server: string):
     case 'TooFarBehind':
       return {
         summary: [
-          t('{server} sends {follower} its snapshot.', values),
-          t('Its log no longer goes back far enough.'),
+          claim('sentSnapshot', '{server} sends {follower} its snapshot.', values),
+          claim('nextEntryIsCompacted', 'Its log no longer goes back far enough.'),
         ],
         statement,
-        explanation: [t('It no longer has the entry at {follower}’s nextIndex.', values)],
+        explanation: [
+          claim('nextEntryIsCompacted', 'It no longer has the entry at {follower}’s nextIndex.', values),
+        ],
       }
     case 'CompactedAgain':
       return {
         summary: [
-          t('{server} sends {follower} another snapshot.', values),
-          t('This cycle can repeat indefinitely.'),
+          claim('sentAnotherSnapshot', '{server} sends {follower} another snapshot.', values),
+          remark('This cycle can repeat indefinitely.'),
         ],
         statement,
         explanation: [
-          t(
+          claim(
+            'sentAnotherSnapshot',
             'The leader compacted its log during the last transfer. Retaining more entries can end this snapshot loop.',
           ),
         ],
       }
     case 'NextChunk':
       return {
-        statement: tSentence(
+        statement: claim(
+          'sentNextChunk',
           '{server} <b>sent {follower} the next chunk of its snapshot</b> (bytes {first}–{last} of {total}).',
           values,
         ),
       }
     case 'Unanswered':
-      return { statement, explanation: [t('This is a retry, because no reply has arrived yet.')] }
+      return {
+        statement,
+        explanation: [claim('noReplyYet', 'This is a retry, because no reply has arrived yet.')],
+      }
     default:
       return unreachable(why)
   }
 }
 
-function explainSnapshotRejection(reason: FactOfKind<'SnapshotRefused'>['why']): string {
+function explainSnapshotRejection(reason: FactOfKind<'SnapshotRefused'>['why']): Claim {
   switch (reason.kind) {
     case 'StaleTerm':
       return explainStaleTerm(reason.theirs, reason.mine)
     case 'ChunkMissing':
-      return t('It has received only {received} bytes, but this chunk begins at byte {first}.', {
-        received: reason.received,
-        first: reason.offset + 1,
-      })
+      return claim(
+        'chunkIsMissing',
+        'It has received only {received} bytes, but this chunk begins at byte {first}.',
+        { received: reason.received, first: reason.offset + 1 },
+      )
     default:
       return unreachable(reason)
   }

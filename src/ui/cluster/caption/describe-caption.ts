@@ -7,9 +7,11 @@ import {
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
 import { findMostImportantFact } from '#content/narration/fact-highlights.ts'
-import { describeFact, describeFactBriefly } from '#content/narration/facts/describe-fact.ts'
+import { CAPTION_UPDATES } from '#content/narration/facts/caption-updates.ts'
+import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
+import { describeFact, listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { describeDuration, formatSentenceParts } from '#content/narration/sentence.ts'
-import { formatNodeName, type LogIndex, type ServerId, type Term } from '#core/base/ids.ts'
+import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { hasQuorum, isSameConfiguration, isVoter, listMembers } from '#core/raft/model/configuration.ts'
 import type { VoteRefusalReason } from '#core/raft/model/election-facts.ts'
@@ -36,21 +38,35 @@ export interface CaptionText {
  * Returns the caption text for something that happened, updated for the cluster state in the given frame.
  * Text that may no longer be true is prefixed with "Earlier:".
  */
-export function buildEventCaptionText({ fact, at, event: number }: FactRecord, frame: Frame): CaptionText {
-  const { summary, parts, rule } = describeFact(fact)
-  const event = t('At {time}: {event}', { time: describeDuration(at), event: formatSentenceParts(parts) })
-  const isLatest = number === frame.events - 1
-  const [headline, detail = ''] = summary
-  if (headline !== undefined && (stillHolds(fact, frame) ?? isLatest))
-    return { headline, detail: currentDetail(fact, frame) ?? detail, event, rule }
+export function buildEventCaptionText(record: FactRecord, frame: Frame): CaptionText {
+  const { parts, rule } = describeFact(record.fact)
+  const event = t('At {time}: {event}', {
+    time: describeDuration(record.at),
+    event: formatSentenceParts(parts),
+  })
+  const [headline, detail] = listCurrentClaims(record, frame).map(formatClaim)
+  if (headline !== undefined) return { headline, detail: detail ?? '', event, rule }
   // The technical line already gives the reason.
-  const statement = describeFactBriefly(fact)
+  const statement = formatClaim(listFactClaims(record.fact).statement)
+  const isLatest = record.event === frame.events - 1
   return {
     headline: isLatest ? statement : t('Earlier: {event}', { event: statement }),
     detail: '',
     event,
     rule,
   }
+}
+
+/**
+ * Returns the headline and the detail, if any, that a caption states in the present tense. Empty if the fact has no
+ * summary, or if the summary may no longer be true in `frame`.
+ */
+export function listCurrentClaims({ fact, event }: FactRecord, frame: Frame): readonly Claim[] {
+  const { summary = [] } = listFactClaims(fact)
+  const [headline] = summary
+  if (headline === undefined || !(stillHolds(fact, frame) ?? event === frame.events - 1)) return []
+  const update = currentDetail(fact, frame)
+  return update === null ? summary : [headline, update]
 }
 
 const findServer = ({ servers }: Frame, id: ServerId): ServerViewModel | undefined =>
@@ -254,52 +270,47 @@ function rejectionHolds(
  * Returns an updated second sentence for the caption of a past event, or `null` if the original still fits
  * `frame`.
  */
-function currentDetail(fact: Fact, frame: Frame): string | null {
+function currentDetail(fact: Fact, frame: Frame): Claim | null {
   switch (fact.kind) {
     case 'CommandAppended':
     case 'EntryAdded':
       return describeReplication(fact, frame)
     case 'CommitHeld':
       return fact.alreadyCommitted && getCommitStateAtIndex(frame, fact.index).knownBy.length === 0
-        ? t('No running server knows that the entry is committed.')
+        ? CAPTION_UPDATES.nobodyKnowsCommit
         : null
     case 'Committed':
       if (fact.lostBy !== undefined) return null
-      if (frame.safety.wasConfigurationForced)
-        return t('Raft’s guarantee does not cover a forced configuration.')
+      if (frame.safety.wasConfigurationForced) return CAPTION_UPDATES.guaranteeExcludesForcing
       if (frame.settings.replyBeforeFsync || frame.servers.some(({ cache }) => cache !== null))
-        return t('Raft’s guarantee assumes that servers flush to disk before they reply.')
-      return frame.safety.serversWithDataLoss.length > 0
-        ? t('Raft’s guarantee assumes that no disk fails.')
-        : null
+        return CAPTION_UPDATES.guaranteeAssumesFsync
+      return frame.safety.serversWithDataLoss.length > 0 ? CAPTION_UPDATES.guaranteeAssumesDisks : null
     default:
       return null
   }
 }
 
 /** Describes an entry's replication progress. `entry.server` must still be the leader of the entry's term. */
-function describeReplication(entry: { server: ServerId; index: LogIndex; term: Term }, frame: Frame): string {
+function describeReplication(entry: { server: ServerId; index: LogIndex; term: Term }, frame: Frame): Claim {
   const { index, term } = entry
   const { id, commitIndex, members, writing, stalledUntil } = findServer(
     frame,
     entry.server,
   ) as ServerViewModel
-  if (commitIndex >= index) return t('It is now committed.')
+  if (commitIndex >= index) return CAPTION_UPDATES.entryIsCommitted
   // A later leader may have replicated, committed or replaced the entry.
   if (
     frame.servers.some(({ lastTerm }) => lastTerm > term) ||
     runningLeaders(frame.servers).some(({ currentTerm }) => currentTerm > term)
   )
-    return t('But another leader was elected after {server}.', { server: formatNodeName(id) })
+    return CAPTION_UPDATES.leaderWasSuperseded(id)
   if (writing !== null && writing.durableIndex < index && !frame.settings.parallelWrite)
-    return stalledUntil === null
-      ? t('The entry is waiting to be written to disk.')
-      : t('The entry is waiting to be written, but the disk has stalled.')
+    return stalledUntil === null ? CAPTION_UPDATES.entryAwaitsDisk : CAPTION_UPDATES.entryAwaitsStalledDisk
   // By Log Matching (§5.3), a log that ends in this term at or after the index contains the entry.
   const holders = frame.servers.filter(({ lastTerm, lastIndex }) => lastTerm === term && lastIndex >= index)
   const stores = (voter: ServerId) =>
     holders.some((holder) => holder.id === voter && getLastIndexOnDisk(holder) >= index)
-  if (hasQuorum(members, stores)) return t('It is now stored on a majority.')
+  if (hasQuorum(members, stores)) return CAPTION_UPDATES.entryIsOnMajority
   // Losing it takes a leader without it (§5.4.1), which half of an even cluster cannot elect.
   const others = frame.servers.filter((server) => !holders.includes(server))
   const canBeLost = others.some(
@@ -309,7 +320,7 @@ function describeReplication(entry: { server: ServerId; index: LogIndex; term: T
         others.some((server) => server.id === voter && compareLogRecency(rival, server) >= 0),
       ),
   )
-  return canBeLost ? t('It can still be lost.') : t('It is not committed yet.')
+  return canBeLost ? CAPTION_UPDATES.entryCanBeLost : CAPTION_UPDATES.entryIsUncommitted
 }
 
 /**

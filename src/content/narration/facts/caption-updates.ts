@@ -1,0 +1,27 @@
+import type { ServerId } from '#core/base/ids.ts'
+import { claim } from './claim.ts'
+
+/** Sentences that replace the second sentence of a summary as the cluster changes after the event. */
+export const CAPTION_UPDATES = {
+  nobodyKnowsCommit: claim('nobodyKnowsCommit', 'No running server knows that the entry is committed.'),
+  guaranteeExcludesForcing: claim(
+    'guaranteeExcludesForcing',
+    'Raft’s guarantee does not cover a forced configuration.',
+  ),
+  guaranteeAssumesFsync: claim(
+    'guaranteeAssumesFsync',
+    'Raft’s guarantee assumes that servers flush to disk before they reply.',
+  ),
+  guaranteeAssumesDisks: claim('guaranteeAssumesDisks', 'Raft’s guarantee assumes that no disk fails.'),
+  entryIsCommitted: claim('entryIsCommitted', 'It is now committed.'),
+  leaderWasSuperseded: (server: ServerId) =>
+    claim('leaderWasSuperseded', 'But another leader was elected after {server}.', { server }),
+  entryAwaitsDisk: claim('entryAwaitsDisk', 'The entry is waiting to be written to disk.'),
+  entryAwaitsStalledDisk: claim(
+    'entryAwaitsStalledDisk',
+    'The entry is waiting to be written, but the disk has stalled.',
+  ),
+  entryIsOnMajority: claim('entryIsOnMajority', 'It is now stored on a majority.'),
+  entryCanBeLost: claim('entryCanBeLost', 'It can still be lost.'),
+  entryIsUncommitted: claim('entryIsUncommitted', 'It is not committed yet.'),
+}

@@ -1,0 +1,131 @@
+// A caption is made of claims: sentences that keep their ID and their values as data until they are shown.
+// `caption-properties.test.ts` picks an oracle by the ID and checks the values, so the wording is free to change.
+
+import { formatNodeName, type LogIndex, type Micros, type NodeId } from '#core/base/ids.ts'
+import { formatList } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { ClientCommand, CommandResult } from '#core/raft/model/commands.ts'
+import { formatCommandAsInLog, formatCommandResult } from '#core/raft/model/format-command.ts'
+import type { MessageKind } from '#core/raft/model/messages.ts'
+import { translateStoredName } from '#core/scenario/stored-text.ts'
+import type { MissingCommittedEntries } from '#core/simulation/facts.ts'
+import type { Settings } from '#core/simulation/settings.ts'
+import { describeLostWrite } from '../forced-configuration.ts'
+import { describeMessageKind } from '../messages.ts'
+import {
+  describeDuration,
+  formatEntryRange,
+  formatNodeList,
+  formatPartitionGroups,
+  formatSentenceParts,
+  type SentencePart,
+  tSentence,
+} from '../sentence.ts'
+import { describeLinkSettings, describeSettingsChange, formatClockRate } from '../settings.ts'
+import { formatSiteLatency } from '../sites.ts'
+
+/** One sentence of a caption, before it is translated. */
+export interface Claim {
+  /** Names what the sentence asserts, and so its oracle. `null` for a remark, which is not checked. */
+  readonly id: string | null
+  /** The English message, in which `<b>…</b>` marks what happened. */
+  readonly message: string
+  readonly values: ClaimValues
+}
+
+/**
+ * Declares a sentence about the run: `claim('voted', '{server} votes for {candidate}.', { server, candidate })`.
+ * @param id Sentences that assert the same thing share an ID. Each ID needs an oracle in
+ * `src/ui/cluster/caption/testing/oracles`.
+ * @param values Raw values, such as server IDs. A placeholder's name decides how its value is printed.
+ */
+export const claim = (id: string, message: string, values: ClaimValues = {}): Claim => ({
+  id,
+  message,
+  values,
+})
+
+/** Declares a sentence that asserts nothing about the run, such as advice or a general truth about Raft. */
+export const remark = (message: string): Claim => ({ id: null, message, values: {} })
+
+/** Translates a claim and fills in its values. */
+export function formatClaimParts({ message, values }: Claim): SentencePart[] {
+  const formats: Readonly<Record<string, ((value: never) => string) | undefined>> = VALUE_FORMATS
+  const printed = Object.entries(values).map(([name, value]) => [
+    name,
+    formats[name]?.(value as never) ?? value,
+  ])
+  return tSentence(message, Object.fromEntries(printed))
+}
+
+/** Translates a claim to text without emphasis. */
+export const formatClaim = (sentence: Claim): string => formatSentenceParts(formatClaimParts(sentence))
+
+/** How each placeholder that is not a plain number is printed. Durations are in microseconds. */
+const VALUE_FORMATS = {
+  server: formatNodeName,
+  client: formatNodeName,
+  candidate: formatNodeName,
+  voter: formatNodeName,
+  leader: formatNodeName,
+  follower: formatNodeName,
+  learner: formatNodeName,
+  target: formatNodeName,
+  peer: formatNodeName,
+  other: formatNodeName,
+  sender: formatNodeName,
+  recipient: formatNodeName,
+  servers: formatNodeList,
+  voters: formatNodeList,
+  newVoters: formatNodeList,
+  learners: formatNodeList,
+  followers: formatNodeList,
+  laggingFollowers: formatNodeList,
+  faultyServers: formatNodeList,
+  groups: formatPartitionGroups,
+  site: translateStoredName,
+  otherSite: translateStoredName,
+  sites: (names: readonly string[]) => formatList(names.map((name) => translateStoredName(name))),
+  duration: describeDuration,
+  latency: (latency: number) => formatSiteLatency(latency as Micros),
+  rate: formatClockRate,
+  entries: ({ first, last }: { first: number; last: number }) =>
+    formatEntryRange(first as LogIndex, last as LogIndex),
+  log: (count: number) =>
+    count === 0
+      ? t('an empty log')
+      : t('a log of {count, plural, one {# entry} other {# entries}}', { count }),
+  message: ({ kind, from }: { kind: MessageKind; from: NodeId }) => describeMessageKind(kind, from),
+  // An imported trace has only the text of a command.
+  command: (command: ClientCommand | string) =>
+    typeof command === 'string' ? command : formatCommandAsInLog(command),
+  result: ({ command, result }: { command: ClientCommand; result: CommandResult }) =>
+    formatCommandResult(command, result),
+  writes: (writes: MissingCommittedEntries['writes']) => formatList(writes.map(describeLostWrite)),
+  // `null` is a link that has gone back to the cluster's settings.
+  settings: (settings: Partial<Settings> | null) =>
+    settings === null ? describeLinkSettings(null) : describeSettingsChange(settings),
+  key: (key: string) => key,
+  assertion: (assertion: string) => assertion,
+}
+
+type NumberName =
+  | ('term' | 'oldTerm' | 'staleTerm' | 'currentTerm' | 'entryTerm' | 'leaderTerm' | 'candidateTerm')
+  | ('index' | 'first' | 'last' | 'from' | 'to' | 'lastIndex' | 'lastApplied' | 'length' | 'candidateLength')
+  | (
+      | 'count'
+      | 'votes'
+      | 'needed'
+      | 'newVotes'
+      | 'newNeeded'
+      | 'voterCount'
+      | 'learnerCount'
+      | 'total'
+      | 'limit'
+    )
+  | ('bytes' | 'received' | 'round' | 'attempt' | 'serial' | 'session')
+
+/** The values that a claim can state, by placeholder name. */
+export type ClaimValues = {
+  readonly [Name in keyof typeof VALUE_FORMATS]?: Parameters<(typeof VALUE_FORMATS)[Name]>[0]
+} & { readonly [Name in NumberName]?: number }
