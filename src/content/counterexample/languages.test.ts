@@ -1,18 +1,16 @@
-import { afterAll, expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { findInjectableBugByName, settingsWithBugs } from '#analysis/search/bugs.ts'
 import { CounterexampleSearch } from '#analysis/search/search.ts'
 import { shrinkCounterexample } from '#analysis/search/shrink.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
-import { messages } from '../locales/zh-CN.po'
+import { importInChinese } from '../locales/testing/chinese.ts'
 import { buildCounterexampleScenario } from './counterexample-scenario.ts'
 
-vi.resetModules()
-const { activateCatalog } = await import('#core/i18n/translate.ts')
-activateCatalog({ locale: 'zh-CN', messages })
-const chinese = await import('./counterexample-scenario.ts')
-const { formatCitation, formatPaperSectionTitle } = await import('../narration/paper-sections.ts')
-afterAll(() => void vi.resetModules())
+const chinese = await importInChinese(() => import('./counterexample-scenario.ts'))
+const { formatCitation, formatPaperSectionTitle } = await importInChinese(
+  () => import('../narration/paper-sections.ts'),
+)
 
 test.for(['vote-twice', 'truncate-always', 'read-locally'])(
   'a counterexample to %s that is found in Chinese is the same run, and its link opens in English',

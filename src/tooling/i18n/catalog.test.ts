@@ -1,13 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { LANGUAGES } from '#content/locales/languages.ts'
-import {
-  CATALOG_FOLDER,
-  checkTranslation,
-  compileCatalog,
-  listPlaceholders,
-  updateCatalog,
-} from './catalog.ts'
+import { CATALOG_FOLDER, compileCatalog, listPlaceholders } from './catalog.ts'
 import { extractAllMessages, extractMessages } from './extract.ts'
 
 describe('the project’s messages', () => {
@@ -34,35 +28,16 @@ describe('the project’s messages', () => {
     expect(files.sort()).toEqual(locales.map((locale) => `${locale}.po`).sort())
   })
 
-  describe.each(locales)('in %s', (locale) => {
-    const translations = Object.entries(compileCatalog(read(locale)))
-
-    test('are the catalog’s messages (if not, run `npm run messages`)', () => {
-      const ids = (text: string) => text.split('\n').filter((line) => line.startsWith('msgid '))
+  // A new message may stay untranslated, but a reworded one would lose its translation.
+  test.each(locales)(
+    'no translation in %s has lost its message (if one has, run `npm run messages`)',
+    (locale) => {
+      const translated = Object.keys(compileCatalog(read(locale)))
       const current = new Set(uses.map(({ key }) => key))
-      expect(translations.map(([key]) => key).filter((key) => !current.has(key))).toEqual([])
-      expect(ids(read(locale))).toHaveLength(current.size + 1) // The header is an entry too.
-    })
-
-    test('keep their placeholders, bold markup and citations', () => {
-      const citations = (text: string) => `${[...new Set(text.match(/§\d+(\.\d+)*/g))].sort()}`
-      const hasBold = (text: string) => text.includes('**')
-      const broken = translations.filter(
-        ([message, translation]) =>
-          checkTranslation(message, translation) !== null ||
-          citations(message) !== citations(translation) ||
-          hasBold(message) !== hasBold(translation) ||
-          translation.split('**').length % 2 !== message.split('**').length % 2,
-      )
-      expect(broken).toEqual([])
-    })
-  })
-
-  test('are nearly all translated into Chinese', () => {
-    // Not all, so that English can be corrected by someone who does not write Chinese.
-    const messages = compileCatalog(read('zh-CN'))
-    expect(uses.filter(({ key }) => !(key in messages)).length / uses.length).toBeLessThan(0.01)
-  })
+      expect(translated.length).toBeGreaterThan(0)
+      expect(translated.filter((key) => !current.has(key))).toEqual([])
+    },
+  )
 })
 
 describe('extraction', () => {
@@ -83,9 +58,9 @@ describe('extraction', () => {
 describe('a catalog', () => {
   const entry = (message: string, translation: string) => `msgid "${message}"\nmsgstr "${translation}"\n\n`
 
-  test('leaves out empty and fuzzy translations', () => {
+  test('leaves out empty translations, and keeps those that need review', () => {
     const text = `${entry('One', 'Un')}${entry('Two', '')}#, fuzzy\n${entry('Three', 'Trois')}`
-    expect(compileCatalog(text)).toEqual({ One: 'Un' })
+    expect(compileCatalog(text)).toEqual({ One: 'Un', Three: 'Trois' })
   })
 
   test.each(['{serveur} vote', 'vote', '{server} <b>vote</b>', '{server vote'])(
@@ -95,11 +70,10 @@ describe('a catalog', () => {
     },
   )
 
-  test('keeps translations and translator comments when it is updated', () => {
-    const previous = `# A note.\n${entry('Kept', 'Gardé')}${entry('Removed', 'Supprimé')}`
-    const text = updateCatalog('fr', previous, extractMessages('a.ts', "t('New'); t('Kept')"))
-    expect(compileCatalog(text)).toEqual({ Kept: 'Gardé' })
-    expect(text).toContain('# A note.')
-    expect(text).toContain('#: a.ts\nmsgid "New"\nmsgstr ""')
-  })
+  test.each(['**Vote** (§5.3)', '**Vote**', 'Vote (§5.2)', '**Vote (§5.2)'])(
+    'rejects “%s”',
+    (translation) => {
+      expect(() => compileCatalog(entry('**Votes** (§5.2)', translation))).toThrow('“**Votes** (§5.2)”')
+    },
+  )
 })

@@ -4,38 +4,82 @@ import {
   type MessageFormatElement,
   parse,
 } from '@formatjs/icu-messageformat-parser'
-import { type GetTextTranslations, po } from 'gettext-parser'
+import { type GetTextTranslation, type GetTextTranslations, po } from 'gettext-parser'
 import { messageKey } from '#core/i18n/translate.ts'
-import type { MessageUse } from './extract.ts'
 
 /** The folder of the catalogs, relative to the project's root. */
 export const CATALOG_FOLDER = 'src/content/locales'
 
 /**
- * Reads the text of a PO file and returns its translations by message key. Leaves out empty and fuzzy ones, which
- * the page then shows in English.
- * @throws If the file is malformed, or a translation's syntax or placeholders differ from its message's.
+ * Reads the text of a PO file and returns its translations by message key. Leaves out empty ones, which the page
+ * then shows in English. One that needs review is included if it still fits its message.
+ * @throws If the file is malformed, or a reviewed translation's syntax, placeholders or markup do not fit its message.
  */
 export function compileCatalog(text: string): Record<string, string> {
   const messages: Record<string, string> = {}
-  for (const entries of Object.values(po.parse(text).translations))
-    for (const { msgctxt, msgid, msgstr, comments } of Object.values(entries)) {
-      const [translation = ''] = msgstr
-      if (msgid === '' || translation === '' || comments?.flag?.includes('fuzzy')) continue
-      const problem = checkTranslation(msgid, translation)
-      if (problem !== null) throw new Error(`The translation of “${msgid}” ${problem}.`)
-      messages[messageKey(msgid, msgctxt)] = translation
-    }
+  for (const entry of listEntries(po.parse(text).translations)) {
+    const { msgctxt, msgid, msgstr } = entry
+    const [translation = ''] = msgstr
+    if (translation === '') continue
+    const problem = checkTranslation(msgid, translation)
+    if (problem === null) messages[messageKey(msgid, msgctxt)] = translation
+    else if (!needsReview(entry)) throw new Error(`The translation of “${msgid}” ${problem}.`)
+  }
   return messages
 }
 
-/** Returns what is wrong with a translation's placeholders, or `null` if they match those of `message`. */
-export function checkTranslation(message: string, translation: string): string | null {
+/** Reads the text of a PO file and returns the keys of the messages that `compileCatalog` leaves out. */
+export function listUntranslatedKeys(text: string): string[] {
+  const messages = compileCatalog(text)
+  return listEntries(po.parse(text).translations)
+    .map(({ msgid, msgctxt }) => messageKey(msgid, msgctxt))
+    .filter((key) => !Object.hasOwn(messages, key))
+}
+
+/** A message that a translator still has to translate (`missing`), or to compare with its new wording (`review`). */
+export interface UnfinishedMessage {
+  readonly state: 'missing' | 'review'
+  /** A source file that uses the message, relative to `src`. */
+  readonly file: string
+  readonly message: string
+}
+
+/** Reads the text of a PO file and returns its unfinished messages, in order. */
+export const listUnfinished = (text: string): UnfinishedMessage[] =>
+  listEntries(po.parse(text).translations)
+    .filter((entry) => !entry.msgstr[0] || needsReview(entry))
+    .map(({ msgid, msgstr, comments }) => ({
+      state: msgstr[0] ? 'review' : 'missing',
+      file: comments?.reference ?? '',
+      message: msgid,
+    }))
+
+/** Returns the entries of a parsed PO file, without its header. */
+export const listEntries = (byContext: GetTextTranslations['translations']): GetTextTranslation[] =>
+  Object.values(byContext)
+    .flatMap((entries) => Object.values(entries))
+    .filter(({ msgid }) => msgid !== '')
+
+/** Whether an entry has gettext's `fuzzy` flag, which means that it was translated from an earlier wording. */
+const needsReview = ({ comments }: GetTextTranslation): boolean => comments?.flag?.includes('fuzzy') ?? false
+
+/** Returns how a translation fails to keep the placeholders, citations or bold markup of `message`, or `null`. */
+function checkTranslation(message: string, translation: string): string | null {
+  if (`${listCitations(message)}` !== `${listCitations(translation)}`) return 'cites other sections'
+  if (boldMarkupOf(message) !== boldMarkupOf(translation)) return 'does not keep the **bold** markup'
   const [expected, actual] = [listPlaceholders(message), listPlaceholders(translation)]
   // The message is plain text that only looks like ICU syntax, such as a line of JSON.
   if (expected === null) return null
   if (actual === null) return 'is not valid ICU MessageFormat'
   return `${actual}` === `${expected}` ? null : `has the placeholders [${actual}] instead of [${expected}]`
+}
+
+const listCitations = (text: string): string[] => [...new Set(text.match(/§\d+(\.\d+)*/g))].sort()
+
+function boldMarkupOf(text: string): 'none' | 'paired' | 'unpaired' {
+  const markers = text.split('**').length - 1
+  if (markers === 0) return 'none'
+  return markers % 2 === 0 ? 'paired' : 'unpaired'
 }
 
 /** Returns the sorted names of a message's placeholders and tags, or `null` if it is not valid ICU MessageFormat. */
@@ -52,29 +96,4 @@ export function listPlaceholders(message: string): string[] | null {
   } catch {
     return null
   }
-}
-
-/**
- * Returns the text of a PO file that lists exactly the messages in `uses`, with the translations and translator
- * comments of the `previous` text. Pass an empty string to start a new catalog.
- */
-export function updateCatalog(locale: string, previous: string, uses: readonly MessageUse[]): string {
-  const old = po.parse(previous)
-  const translations: GetTextTranslations['translations'] = { '': {} }
-  const header = old.translations['']?.['']
-  if (header !== undefined) translations[''] = { '': header }
-  for (const { message, context, file } of uses) {
-    translations[context] ??= {}
-    const entries = translations[context]
-    const { msgstr = [''], comments } = old.translations[context]?.[message] ?? {}
-    // Only the first file is named, so that reusing a message does not change the catalogs.
-    entries[message] ??= {
-      msgctxt: context,
-      msgid: message,
-      msgstr,
-      comments: { ...comments, reference: file },
-    }
-  }
-  const headers = { ...old.headers, 'Content-Type': 'text/plain; charset=utf-8', Language: locale }
-  return `${po.compile({ charset: 'utf-8', headers, translations }, { foldLength: 0 })}`
 }

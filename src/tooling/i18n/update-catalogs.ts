@@ -1,9 +1,11 @@
-// `npm run messages [-- LOCALE]`: brings the catalogs up to date with the source code, and starts one for LOCALE.
+// `npm run messages [-- LOCALE]`: brings the catalogs up to date with the source code, starts one for LOCALE, and
+// lists the messages whose translation is missing or needs review.
 
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename } from 'node:path'
-import { CATALOG_FOLDER, compileCatalog, updateCatalog } from './catalog.ts'
+import { CATALOG_FOLDER, listUnfinished } from './catalog.ts'
 import { extractAllMessages } from './extract.ts'
+import { mergeCatalog } from './merge.ts'
 
 const uses = extractAllMessages()
 const total = new Set(uses.map(({ key }) => key)).size
@@ -13,7 +15,11 @@ const existing = readdirSync(CATALOG_FOLDER).flatMap((name) =>
 
 for (const locale of new Set([...existing, ...Intl.getCanonicalLocales(process.argv.slice(2))])) {
   const path = `${CATALOG_FOLDER}/${locale}.po`
-  const text = updateCatalog(locale, existsSync(path) ? readFileSync(path, 'utf8') : '', uses)
+  const text = mergeCatalog(locale, existsSync(path) ? readFileSync(path, 'utf8') : '', uses)
   writeFileSync(path, text)
-  console.log(`${path}: ${Object.keys(compileCatalog(text)).length} of ${total} messages are translated`)
+  const unfinished = listUnfinished(text)
+  if (existing.includes(locale))
+    for (const { state, file, message } of unfinished) console.log(`${state.padEnd(7)}  ${file}: ${message}`)
+  const missing = unfinished.filter(({ state }) => state === 'missing').length
+  console.log(`${path}: ${total} messages, ${missing} missing, ${unfinished.length - missing} to review`)
 }

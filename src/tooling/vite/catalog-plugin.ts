@@ -1,5 +1,5 @@
 import type { Plugin } from 'vite'
-import { compileCatalog } from '../i18n/catalog.ts'
+import { compileCatalog, listUntranslatedKeys } from '../i18n/catalog.ts'
 
 /**
  * Compiles imported gettext catalogs: `import { messages } from './zh-CN.po'`. A translation with the wrong
@@ -7,8 +7,10 @@ import { compileCatalog } from '../i18n/catalog.ts'
  */
 export const catalogPlugin = (): Plugin => ({
   name: 'whitewater-catalog',
-  transform: (text, id) =>
-    id.endsWith('.po')
-      ? { code: `export const messages = ${JSON.stringify(compileCatalog(text))}`, map: null }
-      : null,
+  transform(text, id) {
+    if (!id.endsWith('.po')) return null
+    const code = `export const messages = ${JSON.stringify(compileCatalog(text))}
+export const untranslatedKeys = ${JSON.stringify(listUntranslatedKeys(text))}`
+    return { code, map: null }
+  },
 })

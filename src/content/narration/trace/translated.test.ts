@@ -1,8 +1,8 @@
-import { afterEach, expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { PROGRESS_EXAMPLES } from '#analysis/trace/testing/progress-examples.ts'
 import { LOG_RULE_EXAMPLES, SERVER_RULE_EXAMPLES } from '#analysis/trace/testing/rule-examples.ts'
 import { reportOnTrace } from '#analysis/trace/testing/trace-builders.ts'
-import { messages } from '../../locales/zh-CN.po'
+import { importInChinese } from '../../locales/testing/chinese.ts'
 
 const TRACES = [
   ...Object.values({ ...SERVER_RULE_EXAMPLES, ...LOG_RULE_EXAMPLES })
@@ -14,13 +14,8 @@ const TRACES = [
 ]
 const PROSE_KEYS = ['sentence', 'detail', 'hint']
 
-afterEach(() => void vi.resetModules())
-
 test('in Chinese, a report’s prose is translated and everything else is the same', async () => {
-  vi.resetModules()
-  const { activateCatalog } = await import('#core/i18n/translate.ts')
-  activateCatalog({ locale: 'zh-CN', messages })
-  const chinese = await import('#analysis/trace/testing/trace-builders.ts')
+  const chinese = await importInChinese(() => import('#analysis/trace/testing/trace-builders.ts'))
   const withoutProse = (report: object) =>
     JSON.stringify(report, (key, value) => (PROSE_KEYS.includes(key) ? '' : value))
   for (const lines of TRACES) {
