@@ -17,6 +17,8 @@ const MESSAGE_FUNCTIONS = new Set([
   'remark',
 ])
 const NOT_SHIPPED = /\.(test|d)\.|\/testing\/|^tooling\//
+/** The comment that gives a message an ID. It stands just before the message, inside the call. */
+const ID_COMMENT = /\/\* id: ([\w-]+) \*\//
 
 /** One call that passes a message to a translation function. */
 export interface MessageUse {
@@ -27,6 +29,8 @@ export interface MessageUse {
   readonly context: string
   /** The source file, relative to `src`. */
   readonly file: string
+  /** The name by which tests refer to the message: that in its ID comment, or else that of its claim, or `null`. */
+  readonly id: string | null
   /** The function that was called. */
   readonly callee: string
   /** The names of the values that the call passes, or `null` if they cannot be read from the source. */
@@ -35,14 +39,24 @@ export interface MessageUse {
 
 /** Returns every use of a message in `src` of the working directory, by file and then in source order. */
 export const extractAllMessages = (): MessageUse[] =>
+  readSourceFiles().flatMap(({ file, source }) => [
+    ...extractMessages(file, source),
+    ...extractImportedMarkdown(file, source),
+  ])
+
+/** Returns the uses that have an ID. This is much faster than `extractAllMessages`. */
+export const extractMessagesWithIds = (): MessageUse[] =>
+  readSourceFiles()
+    .filter(({ source }) => ID_COMMENT.test(source) || source.includes('claim('))
+    .flatMap(({ file, source }) => extractMessages(file, source))
+    .filter(({ id }) => id !== null)
+
+const readSourceFiles = (): { file: string; source: string }[] =>
   readdirSync('src', { recursive: true, encoding: 'utf8' })
     .map((path) => path.replaceAll('\\', '/'))
     .filter((path) => /\.tsx?$/.test(path) && !NOT_SHIPPED.test(path))
     .sort()
-    .flatMap((file) => {
-      const source = readFileSync(`src/${file}`, 'utf8')
-      return [...extractMessages(file, source), ...extractImportedMarkdown(file, source)]
-    })
+    .map((file) => ({ file, source: readFileSync(`src/${file}`, 'utf8') }))
 
 /** Returns the messages in the Markdown documents that a source file imports. */
 const extractImportedMarkdown = (importer: string, source: string): MessageUse[] =>
@@ -53,6 +67,7 @@ const extractImportedMarkdown = (importer: string, source: string): MessageUse[]
       message,
       context: MARKDOWN_MESSAGE_CONTEXT,
       file,
+      id: null,
       callee: 'tInContext',
       valueNames: [],
     }))
@@ -89,10 +104,12 @@ export function extractMessages(file: string, source: string): MessageUse[] {
             ? []
             : [null]
       const valueNames = names.every((name) => name !== null) ? names : null
+      const claimId = callee.name === 'claim' && args[0]?.type === 'Literal' ? `${args[0].value}` : null
       uses.push({
         ...text,
         key: messageKey(text.message, text.context),
         file,
+        id: ID_COMMENT.exec(source.slice(callee.end, message.start))?.[1] ?? claimId,
         callee: callee.name,
         valueNames,
       })
