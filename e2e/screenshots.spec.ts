@@ -4,10 +4,12 @@ import type { Page } from '@playwright/test'
 import { millis, serverId } from '#core/base/ids.ts'
 import { partitionNetwork } from '#core/scenario/script-builders.ts'
 import { compileCatalog } from '#tooling/i18n/catalog.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { ScreenWalker, WALKS } from './languages/screens.ts'
 import {
   dialogByTitle,
   expectPaused,
+  failurePanel,
   HEADER_DIALOGS,
   libraryScenarioWithoutTour,
   openApp,
@@ -92,7 +94,7 @@ for (const theme of ['light', 'dark'] as const) {
       await injectSafetyViolation(page, 360)
       await go(page, STATES[1][1], 360)
       await openPanelTab(page, /^Safety/)
-      await expect(page.getByText('The run stops here.')).toBeVisible()
+      await expect(page.getByText(sourceText('runStops'))).toBeVisible()
       await shot(page, `${theme} end of a run`)
     })
 
@@ -101,7 +103,7 @@ for (const theme of ['light', 'dark'] as const) {
       test('the failure panel', async ({ page }) => {
         await injectWorkerError(page)
         await openApp(page)
-        await expect(page.getByText('The simulation stopped working')).toBeVisible()
+        await expect(failurePanel(page)).toBeVisible()
         await shot(page, `${theme} failure`)
         await expect(serverButton(page, 1)).toBeAttached()
       })

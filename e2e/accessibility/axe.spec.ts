@@ -1,7 +1,9 @@
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickLastTourStep,
   dialogByTitle,
   expectPaused,
+  failurePanel,
   HEADER_DIALOGS,
   libraryScenarioWithoutTour,
   openApp,
@@ -73,7 +75,7 @@ test.describe('no axe violations in either theme', () => {
     await expectNoAxeViolations(page, 'before a search', '[role=dialog]')
     await finder.getByRole('combobox').selectOption('Leader Append-Only')
     await finder.getByRole('button', { name: 'Start' }).click()
-    await expect(finder.getByRole('status')).toContainText('Searching')
+    await expect(finder.getByRole('status')).toContainText(sourcePattern('searching'))
     await expectNoAxeViolations(page, 'a search', '[role=dialog]')
     await finder.getByRole('button', { name: 'Stop' }).click()
     await expectNoAxeViolations(page, 'a search that was stopped', '[role=dialog]')
@@ -81,7 +83,7 @@ test.describe('no axe violations in either theme', () => {
     await finder.getByRole('button', { name: 'Start' }).click()
     await expect(tourBar(page)).toBeVisible({ timeout: 60_000 })
     await clickLastTourStep(page)
-    await expect(page.getByText('The run stops here.')).toBeVisible()
+    await expect(page.getByText(sourceText('runStops'))).toBeVisible()
     await expectNoAxeViolations(page, 'the steps')
     await page.keyboard.press('p')
     await expectNoAxeViolations(page, 'the steps in present mode')
@@ -90,7 +92,7 @@ test.describe('no axe violations in either theme', () => {
   test('at a safety violation', async ({ page }) => {
     await injectSafetyViolation(page)
     await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 900))
-    await expect(page.getByText('The run stops here.')).toBeVisible()
+    await expect(page.getByText(sourceText('runStops'))).toBeVisible()
     await openPanelTab(page, /^Safety/)
     await expectNoAxeViolations(page, 'the end of a run')
   })
@@ -100,7 +102,7 @@ test.describe('no axe violations in either theme', () => {
     test('on the failure panel', async ({ page }) => {
       await injectWorkerError(page)
       await openApp(page)
-      await expect(page.getByText('The simulation stopped working')).toBeVisible()
+      await expect(failurePanel(page)).toBeVisible()
       await expectNoAxeViolations(page, 'the failure panel')
     })
   })

@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clusterStage,
   currentEventRows,
@@ -64,10 +65,10 @@ test('the main workflow needs only a keyboard', async ({ page }) => {
     await press(page, 'Home')
     await expect.poll(() => readTimeMs(page)).toBe(0)
     await press(page, 'Shift+ArrowRight')
-    await expect(currentEventRows(page).first()).toContainText('became a candidate in term 1')
+    await expect(currentEventRows(page).first()).toContainText(sourcePattern('becameCandidate', { term: 1 }))
     const notableState = await readDisplayedState(page)
     await press(page, 'PageDown')
-    await expect(currentEventRows(page).filter({ hasText: 'voted for' })).toBeVisible()
+    await expect(currentEventRows(page).filter({ hasText: sourcePattern('votedStatement') })).toBeVisible()
     await press(page, 'PageUp')
     await expect.poll(() => readDisplayedState(page)).toEqual(notableState)
     await press(page, 'PageDown')
@@ -82,7 +83,7 @@ test('the main workflow needs only a keyboard', async ({ page }) => {
     await expect(clusterStage(page).getByRole('textbox', { name: 'Command' })).toBeFocused()
     await page.keyboard.type('put x')
     await press(page, 'Enter')
-    await expect(clusterStage(page).getByRole('alert')).toHaveText('put needs a key and a value: put x 3.')
+    await expect(clusterStage(page).getByRole('alert')).toHaveText(sourceText('putNeedsValue'))
     await page.keyboard.type(' 3')
     await press(page, 'Enter')
     await expect(currentEventRows(page).first()).toContainText('x←3')
@@ -132,9 +133,10 @@ test('the main workflow needs only a keyboard', async ({ page }) => {
     await expect.poll(() => readTimeMs(page)).toBe(0)
     await press(page, 'PageDown')
     const caption = page.getByRole('region', { name: 'What happened' })
-    await expect(caption).toContainText('became a candidate')
+    await expect(caption).toContainText(sourcePattern('becameCandidate'))
     // The caption describes the election, not the no-op entry that follows it.
-    for (const sentence of ['S5 voted', 'S4 voted', 'S2 voted', 'S1 voted', 'S3 was elected leader']) {
+    const votes = ['S5', 'S4', 'S2', 'S1'].map((server) => sourcePattern('votedStatement', { server }))
+    for (const sentence of [...votes, sourcePattern('wasElectedByOthers', { server: 'S3' })]) {
       await press(page, 'PageDown')
       await expect(caption).toContainText(sentence)
     }
@@ -250,7 +252,7 @@ test('tabs, logs and the playhead handle arrow keys themselves', async ({ page }
   const pausedAt = await readTimeMs(page)
   await logGrid(page).focus()
   await press(page, 'ArrowRight', 'ArrowDown', 'Enter')
-  await expect(currentEventRows(page).first()).toContainText('appended entry 1')
+  await expect(currentEventRows(page).first()).toContainText(sourcePattern('appendedEntry', { index: 1 }))
   // The slider follows one animation frame after the event list.
   await expect.poll(() => readTimeMs(page)).toBeLessThan(pausedAt)
   await playheadSlider(page).focus()

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { millis, serverId } from '#core/base/ids.ts'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clusterStage,
   dialogByTitle,
@@ -174,10 +175,10 @@ for (const [count, cluster] of clusters) {
         await expect.poll(() => findOverlaps(page)).toEqual([])
         expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
         await page.keyboard.press('x')
-        await expect(page.getByText('Click a server to crash')).toBeVisible()
+        await expect(page.getByText(sourceText('crashToolHelp'))).toBeVisible()
         await expect.poll(() => findOverlaps(page)).toEqual([])
         await page.keyboard.press('Escape')
-        await expect(page.getByText('Click a server to crash')).toBeHidden()
+        await expect(page.getByText(sourceText('crashToolHelp'))).toBeHidden()
       })
     }
   })
@@ -241,7 +242,7 @@ test('the “No leader possible” caption is not truncated', async ({ page }) =
   ] as const) {
     await page.setViewportSize({ width, height })
     await openApp(page, halted)
-    const sentence = page.getByText('No leader possible')
+    const sentence = page.getByText(sourcePattern('noLeaderPossible'))
     await expect(sentence).toBeVisible()
     expect(await sentence.evaluate((words) => words.scrollWidth - words.clientWidth)).toBeLessThanOrEqual(0)
   }
@@ -255,7 +256,7 @@ test('a toast does not shift the servers', async ({ page }) => {
   await expectPaused(page)
   const before = await serverButton(page, 1).boundingBox()
   await page.keyboard.press('i')
-  await expect(page.getByRole('status').getByText('Select a server first.')).toBeVisible()
+  await expect(page.getByRole('status').getByText(sourceText('selectServerFirst'))).toBeVisible()
   await expectStable(page, 600, async () => expect(await serverButton(page, 1).boundingBox()).toEqual(before))
 })
 

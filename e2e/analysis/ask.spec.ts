@@ -1,3 +1,4 @@
+import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   dialogByTitle,
   expectPaused,
@@ -18,30 +19,34 @@ test('an entry on a majority can still be lost, and the page shows how', async (
   const panel = page.getByRole('tabpanel', { name: 'Ask' })
 
   await panel.getByRole('button', { name: 'Who can win an election now?' }).click()
-  await expect(panel).toContainText('S1, S2 and S3 can win.')
+  await expect(panel).toContainText(sourceText('canWin', { winners: 'S1, S2 and S3' }))
   await panel.getByRole('button', { name: 'What must happen before it is committed?' }).click()
-  await expect(panel).toContainText('One way: send a new command.')
+  await expect(panel).toContainText(sourceText('oneWayToCommit', { steps: sourceText('sendNewCommand') }))
   await panel.getByRole('button', { name: 'Can this entry still be lost?' }).click()
-  await expect(panel).toContainText(
-    'Yes. S5 does not store the entry and could become leader if conditions change.',
+  const overwrittenByS5 = inOrder(
+    sourceText('canBeLost'),
+    sourceText('couldLeadWithoutEntry', { server: 'S5' }),
   )
+  await expect(panel).toContainText(overwrittenByS5)
   await expect(panel).toContainText('2 futures simulated')
   await expectNoAxeViolations(page, 'the answers', '.panels')
 
   await panel.getByRole('button', { name: 'Show example' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('How entry 2 from term 2 can be lost')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
+    sourceText('howEntryIsLost', { index: 2, term: 2 }),
+  )
   const future = page.getByRole('region', { name: 'What if', exact: true })
   await expect(future.getByRole('button', { name: /^S5, leader, term 5/ })).toBeVisible({ timeout: 40_000 })
 
   await page.keyboard.press('Escape')
-  await expect(panel).toContainText(
-    'Yes. S5 does not store the entry and could become leader if conditions change.',
-  )
+  await expect(panel).toContainText(overwrittenByS5)
   // Clicking another entry makes it the subject of the question.
   await logGrid(page)
     .getByRole('gridcell', { name: /^S1, entry 1:/ })
     .click()
-  await expect(panel).toContainText('No. All 5 servers store it')
+  await expect(panel).toContainText(
+    inOrder(sourceText('cannotBeLost'), sourceText('storedEverywhere', { servers: 5 })),
+  )
 })
 
 test('in presentation mode, the questions open beside the stage', async ({ page }) => {
@@ -52,7 +57,10 @@ test('in presentation mode, the questions open beside the stage', async ({ page 
   const questions = dialogByTitle(page, 'Ask about this moment')
   await questions.getByRole('button', { name: 'What must happen before it is committed?' }).click()
   await expect(questions).toContainText(
-    /One way: heal the network\..* 2 of 5 servers have it on disk; a quorum requires 3\./,
+    inOrder(
+      sourceText('oneWayToCommit', { steps: sourceText('healNetwork') }),
+      sourcePattern('shortOfQuorumOnDisk', { members: '2 of 5 servers', needed: 3 }),
+    ),
   )
   await questions.getByRole('button', { name: 'Show example' }).click()
   await expect(page.getByRole('region', { name: 'What if', exact: true })).toBeVisible()

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickLastTourStep,
   clusterStage,
@@ -9,6 +10,7 @@ import {
   openPanelTab,
   readShareLink,
   readTimeMs,
+  runEndAlert,
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
@@ -19,13 +21,14 @@ import { expect, test } from '../support/test.ts'
 import { holdWorkerMessages } from '../support/worker-faults.ts'
 
 const searchDialog = (page: Page) => dialogByTitle(page, 'Find a violation')
-const runEndAlert = (page: Page) => page.getByRole('alert').filter({ hasText: 'stops here' })
 const outcome = (page: Page) => searchDialog(page).getByRole('status')
 const start = (page: Page) => searchDialog(page).getByRole('button', { name: 'Start' }).click()
 
 /** A search can be slow on a busy machine. */
 const SEARCH_TIMEOUT = { timeout: 90_000 }
 /** The alert also contains a style sheet, which is not text. */
+const SESSIONS_WARNING = sourceText('searchIgnoresDuplicates')
+const ANY_SESSIONS_WARNING = anyOf(SESSIONS_WARNING, sourceText('searchMayCountDuplicates'))
 const INNER_TEXT = { useInnerText: true }
 test.describe.configure({ timeout: 150_000 })
 
@@ -53,20 +56,20 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
   await dialogByTitle(page, 'Break a rule').getByRole('button', { name: 'Find a violation' }).click()
   await expect(searchDialog(page)).toContainText('Commit old entries by counting')
   await start(page)
-  await expect(outcome(page)).toContainText('Searching with')
+  await expect(outcome(page)).toContainText(sourcePattern('searching'))
   await expect(searchDialog(page)).toContainText(
-    'Looking for a violation of Leader Completeness or State Machine Safety.',
+    sourceText('searchTarget', { properties: 'Leader Completeness or State Machine Safety' }),
   )
   await finishSearch()
   await expect(tourBar(page)).toBeVisible(SEARCH_TIMEOUT)
   await expect(searchDialog(page)).toBeHidden()
   await expect(page.getByRole('tab', { name: 'Algorithm' })).toBeVisible()
   await expect(page).toHaveTitle(/^Commit old entries by counting: /)
-  const savedToast = page.getByText('Your work “Fresh cluster” is saved under Scenarios.')
+  const savedToast = page.getByText(sourceText('workSaved', { name: 'Fresh cluster' }))
   await expect(savedToast).toBeVisible()
   expect(new URL(page.url()).hash).toMatch(/^#w/)
 
-  await expect(tourBar(page)).toContainText(/Found after trying [\d,]+ scenarios?/)
+  await expect(tourBar(page)).toContainText(sourcePattern('foundAfter', { scenarios: /[\d,]+/ }))
   await expectPaused(page)
   // The transition to the next step cannot end while the page's clock is paused.
   await page.clock.pauseAt(3_600_000)
@@ -88,7 +91,10 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
   await expect(runEndAlert(page)).toBeVisible()
   const alertText = await runEndAlert(page).innerText()
   expect(alertText).toMatch(
-    /At [\d.]+ ms: S\d breaks a rule: it commits an entry from an earlier term by counting/,
+    sourcePattern('violationCause', {
+      time: /[\d.]+/,
+      event: sourcePattern('commitOldTerms', { server: /S\d/ }),
+    }),
   )
 
   const other = await newIsolatedPage()
@@ -116,10 +122,10 @@ test('a search of a correct cluster reports its progress and can be stopped and 
   await openApp(page, await scenarioLinkAt(scenarioWithServers(3, { sessions: true }), 0))
   await openPanelTab(page, 'Safety')
   await page.getByRole('button', { name: 'Find a violation' }).click()
-  await expect(searchDialog(page)).toContainText('None, so this cluster should be safe.')
-  await expect(searchDialog(page)).not.toContainText('Client sessions are off')
+  await expect(searchDialog(page)).toContainText(sourceText('noBrokenRules'))
+  await expect(searchDialog(page)).not.toContainText(ANY_SESSIONS_WARNING)
   await start(page)
-  await expect(outcome(page)).toContainText('cannot prove that none exists')
+  await expect(outcome(page)).toContainText(sourceText('noViolationYet'))
   const tried = searchDialog(page).locator('dl > div').filter({ hasText: 'scenarios' })
   const count = async () =>
     Number(/[\d,]+/.exec((await tried.textContent())?.replace('scenarios', '') ?? '')?.[0].replace(/,/g, ''))
@@ -129,12 +135,12 @@ test('a search of a correct cluster reports its progress and can be stopped and 
   await expect.poll(() => readTimeMs(page)).toBeGreaterThan(before)
   await searchDialog(page).getByRole('button', { name: 'Stop' }).click()
   await expect(outcome(page)).toHaveText(
-    /^No violation in [\d,]+ scenarios \([\d,]+ events, [\d.]+ s\)\. This is not a proof: /,
+    sourcePattern('searchStopped', { tried: /[\d,]+ scenarios \([\d,]+ events, [\d.]+ s\)/ }),
   )
   const stopped = await count()
   await expectStable(page, 400, async () => expect(await count()).toBe(stopped))
   await searchDialog(page).getByRole('button', { name: 'Keep searching' }).click()
-  await expect(outcome(page)).toContainText('Searching with')
+  await expect(outcome(page)).toContainText(sourcePattern('searching'))
   await expect.poll(count).toBeGreaterThan(stopped)
   await page.keyboard.press('Escape')
   await expect(searchDialog(page)).toBeHidden()
@@ -148,9 +154,9 @@ test('without sessions, the dialog warns about duplicate commands and can search
 }) => {
   await openApp(page)
   await page.keyboard.press('f')
-  await expect(searchDialog(page)).toContainText('Client sessions are off')
+  await expect(searchDialog(page)).toContainText(SESSIONS_WARNING)
   await searchDialog(page).getByRole('combobox', { name: 'Look for' }).selectOption('Exactly-Once Semantics')
-  await expect(searchDialog(page)).not.toContainText('Client sessions are off')
+  await expect(searchDialog(page)).not.toContainText(ANY_SESSIONS_WARNING)
   await start(page)
   await expect(tourBar(page)).toBeVisible(SEARCH_TIMEOUT)
   await expect(page).toHaveTitle(/^A command applied twice/)
@@ -185,7 +191,7 @@ test('reloading during a search preserves the scenario', async ({ page }) => {
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()
   await page.keyboard.press('f')
   await start(page)
-  await expect(outcome(page)).toContainText('Searching with')
+  await expect(outcome(page)).toContainText(sourcePattern('searching'))
   await page.reload()
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()
   await expect(searchDialog(page)).toBeHidden()
@@ -196,16 +202,16 @@ test('in presentation mode, the tour uses large text and follows a clicker', asy
   await findCounterexample(page)
   await page.keyboard.press('p')
   await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
-  await expect(tourBar(page)).toContainText('Found after')
+  await expect(tourBar(page)).toContainText(sourcePattern('foundAfter'))
   // The second press must come during the transition, which cannot end while the page's clock is paused.
   await page.clock.pauseAt(3_600_000)
   await page.keyboard.press('PageDown')
   await expect(page.getByRole('button', { name: 'Skip ahead' })).toBeVisible()
   await page.keyboard.press('PageDown')
   await page.clock.resume()
-  await expect(tourBar(page)).not.toContainText('Found after')
+  await expect(tourBar(page)).not.toContainText(sourcePattern('foundAfter'))
   await page.keyboard.press('PageUp')
-  await expect(tourBar(page)).toContainText('Found after')
+  await expect(tourBar(page)).toContainText(sourcePattern('foundAfter'))
   const stepText = tourBar(page).locator('.step-text')
   const size = await stepText.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize))
   expect(size).toBeGreaterThanOrEqual(19)
@@ -223,8 +229,10 @@ test.describe('when the search worker fails to load', () => {
     await openApp(page)
     await page.keyboard.press('f')
     await start(page)
-    await expect(outcome(page)).toContainText('all workers failed')
-    await expect(searchDialog(page)).toContainText('A background worker could not be started')
+    await expect(outcome(page)).toContainText(sourcePattern('searchWorkersFailed'))
+    await expect(searchDialog(page)).toContainText(
+      anyOf(sourcePattern('workerNotStarted'), sourceText('workerNotLoaded')),
+    )
     await page.keyboard.press('Escape')
     await expect(serverButton(page, 1)).toBeVisible()
   })

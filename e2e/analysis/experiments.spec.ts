@@ -5,6 +5,7 @@ import { measureSeries, summarizeSeries } from '#analysis/experiments/experiment
 import { encodeExperimentLink, parseExperimentFile } from '#analysis/experiments/experiment-file.ts'
 import { DEFAULT_EXPERIMENT, figure16Variation } from '#content/experiments/built-in.ts'
 import { millis } from '#core/base/ids.ts'
+import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickLastTourStep,
   findTextSmallerThan,
@@ -47,7 +48,7 @@ function computeMedians(definition: ExperimentDefinition): number[] {
 
 /** Checks that the simulator's own clock shows `value` ms between a moment without a leader and the next leader. */
 async function expectRunWithoutLeaderFor(page: Page, value: number): Promise<void> {
-  await expect(tourBar(page)).toContainText('The measurement starts here')
+  await expect(tourBar(page)).toContainText(sourcePattern('measurementStarts'))
   await expect(
     page.getByRole('region', { name: 'Cluster' }).getByRole('button', { name: /^S\d,.*crashed/ }),
   ).toHaveCount(1)
@@ -56,7 +57,7 @@ async function expectRunWithoutLeaderFor(page: Page, value: number): Promise<voi
   await waitForAnimationFrame(page)
   const start = await readTimeMs(page)
   await clickLastTourStep(page)
-  await expect(tourBar(page)).toContainText('The measurement ends here')
+  await expect(tourBar(page)).toContainText(sourcePattern('measurementEnds'))
   await expect(leaderButton(page)).toHaveCount(1)
   // The clock and the value are each rounded.
   await expect.poll(async () => Math.abs((await readTimeMs(page)) - start - value)).toBeLessThanOrEqual(0.2)
@@ -105,7 +106,7 @@ test('results follow edits, which survive a reload, a link and a file', async ({
   await page.getByRole('slider', { name: 'One-way latency' }).press('ArrowLeft')
   await page.getByRole('textbox', { name: 'Another value' }).fill('50-40')
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('alert')).toContainText('Enter a range')
+  await expect(page.getByRole('alert')).toContainText(sourceText('enterTimeoutRange'))
   await page.getByRole('textbox', { name: 'Another value' }).fill('50-100')
   await page.keyboard.press('Enter')
   await page.getByRole('button', { name: 'Remove 150–175 ms' }).click()
@@ -126,7 +127,7 @@ test('results follow edits, which survive a reload, a link and a file', async ({
   const file = await download(page, /to a file/)
   const link = await encodeExperimentLink(parseExperimentFile(file.toString()))
   await page.getByRole('button', { name: 'Share' }).click()
-  await expect(page.getByText(/Link copied|copy the address of this page/)).toBeVisible()
+  await expect(page.getByText(anyOf('Link copied', sourceText('copyExperimentAddress')))).toBeVisible()
   await expect.poll(() => page.url().split('/').at(-1)?.length).toBeCloseTo(link?.length ?? 0, -2)
   await page.reload()
   await expect.poll(() => readMedians(page)).toEqual(expected)
@@ -177,11 +178,11 @@ test('the Ask tab and the Scenarios dialog both lead to an experiment', async ({
 test('measuring failover where nothing fails offers a scenario with a crash', async ({ page }) => {
   await page.goto('/#/experiments/cluster-size')
   await page.getByRole('combobox', { name: 'Measure' }).selectOption('time-without-leader')
-  await expect(page.getByText('Every run so far has a value of zero')).toBeVisible()
+  await expect(page.getByText(sourceText('allRunsZero'))).toBeVisible()
   await expectNoAxeViolations(page, 'a plot of zeros')
   await page.getByRole('button', { name: 'Use “The leader crashes”' }).click()
   await expect.poll(async () => Math.min(...(await readMedians(page)))).toBeGreaterThan(50)
-  await expect(page.getByText('Every run so far has a value of zero')).toHaveCount(0)
+  await expect(page.getByText(sourceText('allRunsZero'))).toHaveCount(0)
 })
 
 test('unfinished runs are shown, a long experiment can be canceled, and errors are explained', async ({
@@ -203,10 +204,10 @@ test('unfinished runs are shown, a long experiment can be canceled, and errors a
 
   await page.getByRole('textbox', { name: 'Time limit' }).fill('600000')
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('alert')).toContainText('Lower the number of runs or the time limit')
+  await expect(page.getByRole('alert')).toContainText(sourcePattern('experimentTooLong'))
   await expect(plot(page)).toHaveCount(0)
   await page.goto('/#/experiments/no-such-thing')
-  await expect(page.getByText('There is no experiment at this address')).toBeVisible()
+  await expect(page.getByText(sourceText('noSuchExperiment'))).toBeVisible()
 })
 
 test('the plot is exported as SVG and PNG, and presented in large text', async ({ page }) => {
@@ -223,9 +224,9 @@ test('the plot is exported as SVG and PNG, and presented in large text', async (
   await expect(page.getByRole('slider', { name: 'One-way latency' })).toBeInViewport()
   await expect.poll(() => findTextSmallerThan(page, 20)).toEqual([])
   await page.getByRole('button', { name: 'Typical run of 150–175 ms' }).click()
-  await expect(page.getByText('The measurement starts here')).toBeVisible()
+  await expect(page.getByText(sourcePattern('measurementStarts'))).toBeVisible()
   await page.keyboard.press('PageDown')
-  await expect(page.getByText('The measurement ends here')).toBeVisible()
+  await expect(page.getByText(sourcePattern('measurementEnds'))).toBeVisible()
   await page.keyboard.press('PageDown')
   await page.getByRole('button', { name: 'Back to the experiment' }).click()
   await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()

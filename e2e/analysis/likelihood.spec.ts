@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   expectPaused,
   expectStable,
@@ -20,7 +21,7 @@ async function start(page: Page): Promise<void> {
   await expect(curve(page)).toBeVisible()
 }
 const waitForEstimate = (page: Page) =>
-  expect(section(page).getByText('The estimate is complete.')).toBeAttached({ timeout: 60_000 })
+  expect(section(page).getByText(sourceText('estimateComplete'))).toBeAttached({ timeout: 60_000 })
 
 test('the estimate finds when a stale read became almost certain and links to that time', async ({
   page,
@@ -29,11 +30,19 @@ test('the estimate finds when a stale read became almost certain and links to th
   await expectPaused(page)
   await openPanelTab(page, 'Safety')
   await start(page)
-  await expect(section(page)).toContainText(/\d futures in [\d.]+ s, each simulated up to 2.000.0 ms/)
-  await waitForEstimate(page)
-  await expect(section(page)).toContainText('All 300 futures from here end in a violation (at least 98%')
   await expect(section(page)).toContainText(
-    /The outcome became almost certain at 363.2 ms: its estimated probability rose from 85% to/,
+    sourcePattern('futuresSimulated', { count: /\d/, seconds: /[\d.]+/, time: /2.000.0/ }),
+  )
+  await waitForEstimate(page)
+  await expect(section(page)).toContainText(
+    sourcePattern('futuresWithViolation', {
+      futures: 'All 300 futures',
+      isHere: true,
+      interval: /at least 98%.*/,
+    }),
+  )
+  await expect(section(page)).toContainText(
+    sourcePattern('almostCertain', { isExact: true, end: '363.2', before: '85%' }),
   )
   await button(page, 'at 363.2 ms').click()
   await expect.poll(() => readTimeMs(page)).toBeCloseTo(363.2, 0)
@@ -41,14 +50,16 @@ test('the estimate finds when a stale read became almost certain and links to th
   await expect(curve(page)).toContainText('Futures that end in a violation')
   await expect(curve(page)).toContainText(/85% → /)
   const point = curve(page).getByRole('button', {
-    name: /^363.2 ms: .* lead to a violation\. Jump to this moment$/,
+    name: sourcePattern('jumpToMoment', {
+      description: sourcePattern('futuresLeadTo', { time: '363.2', outcome: 'a violation' }),
+    }),
   })
   await point.focus()
   await page.keyboard.press('End')
   await expect(curve(page).getByRole('button', { name: /^716.2 ms: the outcome occurred/ })).toBeFocused()
   await page.keyboard.press('Enter')
   await expect.poll(() => readTimeMs(page)).toBeCloseTo(716.2, 0)
-  await expect(section(page)).toContainText('The outcome occurred in this run at 716.2 ms.')
+  await expect(section(page)).toContainText(sourceText('outcomeOccurred', { time: '716.2' }))
 
   await section(page)
     .getByText(/moments as a table$/)
@@ -69,12 +80,18 @@ test('a correct cluster has no violations, and choosing another outcome restarts
   await openPanelTab(page, 'Safety')
   await start(page)
   await waitForEstimate(page)
-  await expect(section(page)).toContainText('None of 300 futures from here end in a violation (at most 2')
-  await expect(section(page)).toContainText('The probability does not rise sharply at any point.')
+  await expect(section(page)).toContainText(
+    sourcePattern('futuresWithViolation', {
+      futures: 'None of 300 futures',
+      isHere: true,
+      interval: /at most 2.*/,
+    }),
+  )
+  await expect(section(page)).toContainText(sourceText('noSharpRise'))
   await section(page).getByRole('combobox').selectOption({ label: 'two leaders at once' })
   await expect(curve(page)).toContainText('Futures that have two leaders at once')
   await waitForEstimate(page)
-  await expect(section(page)).toContainText('The outcome became almost certain at 192.0 ms')
+  await expect(section(page)).toContainText(sourcePattern('almostCertain', { isExact: true, end: '192.0' }))
 })
 
 test('the estimate can be stopped, and an edit discards its results', async ({ page }) => {
@@ -85,7 +102,7 @@ test('the estimate can be stopped, and an edit discards its results', async ({ p
   await start(page)
   await expect(curve(page).getByRole('button')).not.toHaveCount(0)
   const stats = section(page).locator('.likelihood-stats')
-  await expect(stats).toContainText('futures in')
+  await expect(stats).toContainText(sourcePattern('futuresSimulated'))
   await button(page, 'Stop').click()
   const stopped = await stats.textContent()
   await releaseResults()
@@ -93,9 +110,7 @@ test('the estimate can be stopped, and an edit discards its results', async ({ p
   await page.keyboard.press('2')
   await page.keyboard.press('x')
   await openPanelTab(page, 'Safety')
-  await expect(section(page)).toContainText(
-    'The scenario has changed, so the earlier results no longer apply.',
-  )
+  await expect(section(page)).toContainText(sourceText('estimateOutdated'))
   await expect(curve(page)).toBeHidden()
   await button(page, 'Start').click()
   await expect(curve(page)).toBeVisible()

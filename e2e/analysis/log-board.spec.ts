@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
+import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { clickLastTourStep, serverButton, tourBar } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
@@ -7,28 +8,34 @@ import { expect, test } from '../support/test.ts'
 const answers = (page: Page) => page.getByRole('complementary', { name: 'Answers' })
 /** The first result waits for the worker to load, which is slow on a busy machine. */
 const WORKER_STARTUP = { timeout: 20_000 }
+const REACHABLE = sourceText('boardReachable')
+const UNREACHABLE = sourceText('boardUnreachable')
+const wins = (server: string, voters: string, count = 1) =>
+  `${sourceText('boardWins', { server })} ${sourceText('boardVoters', { voters, count })}`
+const loses = (server: string, servers: string, count: number) =>
+  `${sourceText('boardLoses', { server })} ${sourceText('boardNewerLogs', { servers, count })}`
 const cell = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
 
 async function openBoard(page: Page, logs = ''): Promise<void> {
   await page.goto(`/#/board${logs}`)
-  await expect(answers(page)).toContainText('A correct cluster', WORKER_STARTUP)
+  await expect(answers(page)).toContainText(anyOf(REACHABLE, UNREACHABLE), WORKER_STARTUP)
 }
 
 test('logs can be analyzed, replayed and edited', async ({ page }) => {
   await page.goto('/#/learn')
   await page.getByRole('link', { name: 'Log board' }).click()
-  await expect(answers(page)).toContainText('A correct cluster can reach this state', WORKER_STARTUP)
-  await expect(answers(page)).toContainText('S4 loses. S1, S2 and S3 have more up-to-date logs.')
+  await expect(answers(page)).toContainText(REACHABLE, WORKER_STARTUP)
+  await expect(answers(page)).toContainText(loses('S4', 'S1, S2 and S3', 3))
   await expect(answers(page)).toContainText(
-    'If S5 restarts, it can win with votes from S2, S3 and S4 and overwrite the entry.',
+    sourceText('boardRestartOverwrites', { server: 'S5', voters: 'S2, S3 and S4', count: 3 }),
   )
   await expect(cell(page, 'S1, entry 3: term 2, not committed')).toHaveAttribute('aria-pressed', 'true')
 
   await test.step('the generated run ends with these logs', async () => {
     await answers(page).getByRole('button', { name: 'Watch how' }).click()
-    await expect(tourBar(page)).toContainText('empty logs')
+    await expect(tourBar(page)).toContainText(sourceText('boardTourStart'))
     await clickLastTourStep(page)
-    await expect(tourBar(page)).toContainText('These are your logs')
+    await expect(tourBar(page)).toContainText(sourceText('boardTourEnd'))
     await expect(serverButton(page, 5, 'crashed')).toBeVisible()
     await tourBar(page).getByRole('button', { name: 'Back to the logs' }).first().click()
   })
@@ -40,14 +47,14 @@ test('logs can be analyzed, replayed and edited', async ({ page }) => {
   })
 
   await test.step('a keyboard edit makes the logs unreachable, and Undo restores them', async () => {
-    await expect(answers(page)).toContainText('A correct cluster can reach this state', WORKER_STARTUP)
+    await expect(answers(page)).toContainText(REACHABLE, WORKER_STARTUP)
     await cell(page, /^S4, entry 2/).click()
     await page.keyboard.press('2')
-    await expect(answers(page)).toContainText('A correct cluster cannot reach this state')
+    await expect(answers(page)).toContainText(UNREACHABLE)
     await expect(page).toHaveURL(/#\/board\/1124\.112\.112\.12\.113d$/)
     await expect(page.locator('[data-invalid]')).toHaveCount(2)
     await page.getByRole('button', { name: 'Undo' }).click()
-    await expect(answers(page)).toContainText('A correct cluster can reach this state')
+    await expect(answers(page)).toContainText(REACHABLE)
   })
 
   await test.step('in presentation mode, logs and answers fill the screen', async () => {
@@ -66,17 +73,17 @@ test('logs can be entered as text and shared by URL', async ({ page, newIsolated
   await openBoard(page)
   const field = page.getByRole('textbox', { name: 'Edit as text' })
   await field.fill('1 1 2\n1 1\nx')
-  await expect(page.getByText('“x” is not a term')).toBeVisible()
+  await expect(page.getByText(sourceText('notATerm', { token: 'x' }))).toBeVisible()
   await field.fill('1 1 2\n1 1\n- down')
   await expect(page.getByRole('combobox', { name: 'Servers' })).toHaveValue('3')
-  await expect(answers(page)).toContainText('S1 wins. S2 votes for it.')
+  await expect(answers(page)).toContainText(wins('S1', 'S2'))
   const otherPage = await newIsolatedPage({
     viewport: { width: 390, height: 844 },
     isMobile: true,
     hasTouch: true,
   })
   await otherPage.goto(page.url())
-  await expect(answers(otherPage)).toContainText('S1 wins. S2 votes for it.', WORKER_STARTUP)
+  await expect(answers(otherPage)).toContainText(wins('S1', 'S2'), WORKER_STARTUP)
   await cell(otherPage, 'Add an entry to S2').tap()
   await otherPage.getByRole('button', { name: 'Term 2', exact: true }).tap()
   await expect(cell(otherPage, /^S2, entry 3: term 2/)).toBeVisible()
@@ -98,10 +105,10 @@ test('Figure 7 keeps its labels, leader and commit index in a link and in the si
     '(f) 1 1 1 2 2 2 3 3 3 3 3',
   ]
   await page.getByRole('textbox', { name: 'Edit as text' }).fill(rows.join('\n'))
-  await expect(answers(page)).toContainText('(a) wins. (b), (e) and (f) vote for it.')
+  await expect(answers(page)).toContainText(wins('(a)', '(b), (e) and (f)', 3))
   const commitIndex = page.getByRole('combobox', { name: 'Commit index' })
   await commitIndex.selectOption('10')
-  await expect(answers(page)).toContainText('is on only 3 of 7 servers')
+  await expect(answers(page)).toContainText(sourcePattern('commitIndexOnMinority', { count: 3, total: 7 }))
   await commitIndex.selectOption('3')
 
   await page.reload()
@@ -110,11 +117,13 @@ test('Figure 7 keeps its labels, leader and commit index in a link and in the si
   await expectNoAxeViolations(page, 'a board with a leader')
   await page.getByRole('textbox', { name: 'Label for server 2' }).fill('Node 0')
   await page.keyboard.press('Enter')
-  await expect(answers(page)).toContainText('Node 0 wins.')
+  await expect(answers(page)).toContainText(sourceText('boardWins', { server: 'Node 0' }))
 
   await answers(page).getByRole('button', { name: 'Play from here' }).click()
   await expect(serverButton(page, 1, 'leader, term 8')).toBeVisible()
-  await expect(page.getByText('The simulator uses S1 for leader, S2 for Node 0')).toBeVisible()
+  await expect(
+    page.getByText(sourcePattern('simulatorNames', { names: /S1 for leader, S2 for Node 0.*/ })),
+  ).toBeVisible()
 })
 
 test('choosing a leader fills in a term that suits the logs', async ({ page }) => {
@@ -122,9 +131,11 @@ test('choosing a leader fills in a term that suits the logs', async ({ page }) =
   const leader = page.getByRole('combobox', { name: 'Leader' })
   await leader.selectOption('S5')
   await expect(page).toHaveURL(/13t5L$/)
-  await expect(answers(page)).toContainText('S5 was the leader of terms 3 and 5.')
+  await expect(answers(page)).toContainText(
+    sourceText('boardLedTerms', { server: 'S5', terms: '3 and 5', count: 2 }),
+  )
   await leader.selectOption('S4')
-  await expect(answers(page)).toContainText('S4 cannot have won the election in term 5.')
+  await expect(answers(page)).toContainText(sourceText('cannotHaveWon', { server: 'S4', term: 5 }))
 })
 
 test('a puzzle explains wrong answers and is marked as solved', async ({ page }) => {
@@ -137,14 +148,14 @@ test('a puzzle explains wrong answers and is marked as solved', async ({ page })
   for (const name of ['Yes, it can', 'S1', 'S3', 'Not committed']) await pick(name)
   await userAnswers.getByRole('button', { name: 'Check answers' }).click(WORKER_STARTUP)
   await expect(userAnswers.getByRole('list', { name: 'Reasons' }).getByRole('listitem')).toHaveText([
-    'S2 wins. S3 votes for it.',
-    'S3 loses. S1 and S2 have more up-to-date logs.',
-    'Entry 2 is definitely committed. Every run that produces these logs commits it.',
+    wins('S2', 'S3'),
+    loses('S3', 'S1 and S2', 2),
+    sourceText('puzzleDefinitelyCommitted', { index: 2 }),
   ])
   await pick('Try again')
   for (const name of ['S2', 'S3', 'Definitely committed']) await pick(name)
   await pick('Check answers')
-  await expect(userAnswers).toContainText('All of your answers are correct.')
+  await expect(userAnswers).toContainText(sourceText('puzzleSolved'))
   await page.getByRole('link', { name: 'Next puzzle' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Puzzle 2 of 20')
   await page.getByRole('link', { name: 'All puzzles and examples' }).click()
@@ -167,7 +178,7 @@ test('logs export as self-contained images', async ({ page, newIsolatedPage }) =
   const svg = await save('SVG')
   const otherPage = await newIsolatedPage()
   await otherPage.goto(`data:image/svg+xml;base64,${svg.toString('base64')}`)
-  await expect(otherPage.getByText('A correct cluster cannot reach this state.')).toBeVisible()
+  await expect(otherPage.getByText(sourceText('logsUnreachable'))).toBeVisible()
   const seen = await otherPage.evaluate(async () => {
     await document.fonts.ready
     const width = Number(document.documentElement.getAttribute('width'))
@@ -196,6 +207,6 @@ test('a puzzle has no axe violations before or after it is answered', async ({ p
   await page.getByRole('button', { name: 'No, it cannot' }).click()
   await expectNoAxeViolations(page, 'the board')
   await page.getByRole('button', { name: 'Check answers' }).click()
-  await expect(page.getByText('These logs can occur.')).toBeVisible(WORKER_STARTUP)
+  await expect(page.getByText(sourceText('puzzleReachable'))).toBeVisible(WORKER_STARTUP)
   await expectNoAxeViolations(page, 'the board')
 })

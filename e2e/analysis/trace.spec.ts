@@ -2,12 +2,16 @@ import { readFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { gzipSync } from 'node:zlib'
 import type { Page } from '@playwright/test'
+import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { openApp } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 import { holdWorkerMessages } from '../support/worker-faults.ts'
 
 const now = (page: Page) => page.getByRole('region', { name: 'Now' })
+const votedTwice = (server = 'S2') => sourcePattern('traceVotedTwice', { server, candidate: 'S3', term: 1 })
+const VOTED_FOR_STALE_LOG = sourceText('traceVotedForStaleLog', { server: 'S1', candidate: 'S3' })
+const lineHeading = (line: number) => sourcePattern('traceLine', { line })
 const lines = (page: Page) => page.getByRole('list', { name: 'Lines of the trace' })
 
 /** A single server elects itself. The trace has no violations and one unparsable line. */
@@ -54,11 +58,11 @@ test('the example trace shows its first violation, the offending line and the se
 }) => {
   await page.goto('/#/learn')
   await page.getByRole('link', { name: 'Check your Raft' }).click()
-  await expect(page.getByText('Nothing is uploaded.')).toBeVisible()
+  await expect(page.getByText(sourceText('traceStaysLocal'))).toBeVisible()
   await expectNoAxeViolations(page, 'the start page')
   await page.getByRole('button', { name: 'Try an example' }).click()
   await expect(now(page)).toContainText(
-    'Your implementation violates a safety rule. At 344.2 ms: S1 voted for S3, though S1’s log is more up-to-date. §5.4.1',
+    sourceText('traceViolation', { time: '344.2', finding: `${VOTED_FOR_STALE_LOG} §5.4.1` }),
   )
   await expect(lines(page).locator('mark')).toHaveText('"VoteGranted":true')
   await expect(page.getByRole('button', { name: 'S3, candidate, term 2, log ends at 1' })).toBeVisible()
@@ -71,22 +75,22 @@ test('a trace can be opened, pasted, or dropped onto the sandbox', async ({ page
   await openApp(page)
   await drop(page, 'mine.ndjson', TWO_VOTES)
   await expect(page).toHaveURL(/#\/trace$/)
-  await expect(now(page)).toContainText('S2 voted for S3 in term 1')
-  await expect(page.getByText('Line 2 of your trace')).toBeVisible()
+  await expect(now(page)).toContainText(votedTwice())
+  await expect(page.getByText(lineHeading(2))).toBeVisible()
   await page.locator('input[type=file][aria-label=Trace]').setInputFiles({
     name: 'allowed.log',
     mimeType: 'text/plain',
     buffer: Buffer.from(ALLOWED),
   })
   await now(page).getByRole('button', { name: 'See what was not checked' }).click()
-  await expect(page.getByRole('heading', { name: 'not everything could be checked' })).toBeInViewport()
+  await expect(page.getByRole('heading', { name: sourceText('tracePartlyChecked') })).toBeInViewport()
   await expect(page.getByText('Line 3:', { exact: true })).toBeVisible()
   await page.evaluate((text) => {
     const clipboardData = new DataTransfer()
     clipboardData.setData('text', text)
     document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
   }, TWO_VOTES)
-  await expect(now(page)).toContainText('S2 voted for S3 in term 1')
+  await expect(now(page)).toContainText(votedTwice())
 })
 
 test('the standalone report escapes HTML from the trace', async ({ page }, info) => {
@@ -103,7 +107,7 @@ test('the standalone report escapes HTML from the trace', async ({ page }, info)
   const file = info.outputPath('report.html')
   await (await download).saveAs(file)
   await page.goto(pathToFileURL(file).href)
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('Line 3: S2 voted for S3 in term 1')
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(inOrder('Line 3: ', votedTwice()))
   await expect(page.getByText(hostile).first()).toBeVisible()
   await expect(page.locator('img, script')).toHaveCount(0)
   await expect(page).toHaveTitle('Raft trace report')
@@ -114,22 +118,22 @@ test('the user can step through a violation’s causes, including in presentatio
   await page.getByRole('button', { name: 'Try an example' }).click()
   await page.getByRole('button', { name: 'How it happened' }).click()
   await page.getByRole('button', { name: 'Earlier' }).click()
-  await expect(now(page)).toContainText('S3 starts an election.')
-  await expect(page.getByText('Line 53 of your trace')).toBeVisible()
+  await expect(now(page)).toContainText(sourceText('startsElection', { server: 'S3' }))
+  await expect(page.getByText(lineHeading(53))).toBeVisible()
   await now(page).getByRole('button', { name: 'Go to problem' }).click()
-  await expect(page.getByText('Line 58 of your trace')).toBeVisible()
+  await expect(page.getByText(lineHeading(58))).toBeVisible()
   await lines(page).getByRole('button', { name: /^60/ }).click()
-  await expect(page.getByText('Line 60 of your trace')).toBeVisible()
+  await expect(page.getByText(lineHeading(60))).toBeVisible()
   // In presentation mode, the clicker reaches the same violation.
   await page.keyboard.press('p')
   const words = page.getByRole('region', { name: 'What happened' })
   await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
   await page.keyboard.press('PageUp')
-  await expect(words).toContainText('S2 votes for S3.')
+  await expect(words).toContainText(sourceText('votesFor', { server: 'S2', candidate: 'S3' }))
   await page.keyboard.press('PageUp')
-  await expect(words).toContainText('Your implementation violates a safety rule.')
+  await expect(words).toContainText(sourcePattern('traceViolation'))
   await page.keyboard.press('PageUp')
-  await expect(words).toContainText('S3 starts an election.')
+  await expect(words).toContainText(sourceText('startsElection', { server: 'S3' }))
   await expectNoAxeViolations(page, 'the page')
   await page.keyboard.press('p')
   await expect(lines(page)).toBeVisible()
@@ -140,12 +144,14 @@ test('a correct run with the same faults is shown beside the trace and opens as 
 }) => {
   await page.goto('/#/trace')
   await page.getByRole('button', { name: 'Try an example' }).click()
-  await expect(now(page)).toContainText('S1 voted for S3')
+  await expect(now(page)).toContainText(VOTED_FOR_STALE_LOG)
   await page.getByRole('button', { name: 'Open as scenario' }).click()
   const correct = page.getByRole('region', { name: 'Correct Raft', exact: true })
   await expect(correct.getByRole('button', { name: /^S3, candidate, term 2/ })).toBeVisible()
   // In the correct run, S3 gets no votes because it lacks an entry.
-  await page.getByRole('button', { name: /S3 became leader of term 2/ }).click()
+  await page
+    .getByRole('button', { name: sourcePattern('traceLeaderLacksEntry', { server: 'S3', term: 2 }) })
+    .click()
   await expect(
     page.getByRole('region', { name: 'Your Raft' }).getByRole('button', { name: /^S3, leader/ }),
   ).toBeVisible()
@@ -198,7 +204,9 @@ test('several files, plain or gzipped, are checked as one trace', async ({ page 
   await openFiles(page, { 'a.log': first, 'b.gz': gzipSync(second) })
   await expect(page.getByText('Line 1 of b.gz')).toBeVisible()
   await expect(lines(page)).toContainText(second)
-  await expect(page.getByRole('region', { name: 'Problems' })).toContainText('b.gz:1: S2 voted for')
+  await expect(page.getByRole('region', { name: 'Problems' })).toContainText(
+    inOrder('b.gz:1: ', votedTwice()),
+  )
 })
 
 test('a problem’s causes use the trace’s server names, and its line is visible in a short window', async ({
@@ -208,18 +216,20 @@ test('a problem’s causes use the trace’s server names, and its line is visib
   await page.goto('/#/trace')
   await openFiles(page, { 'from-zero.log': TWO_VOTES.replaceAll('"node":2', '"node":0') })
   await expect(lines(page).locator('mark')).toBeInViewport()
-  await expect(page.getByRole('list', { name: 'How it happened' })).toContainText('S0 voted for S3')
+  await expect(page.getByRole('list', { name: 'How it happened' })).toContainText(votedTwice('S0'))
 })
 
 test('a trace with too many servers says why it is neither replayed nor read in full', async ({ page }) => {
   const starts = Array.from({ length: 200 }, (_, node) => JSON.stringify({ t: 1, node, event: 'start' }))
   await page.goto('/#/trace')
   await openFiles(page, { 'many.log': starts.join('\n') })
-  await expect(page.getByText('because it has more than 9 servers')).toBeVisible()
-  await expect(page.getByText('at most 100 servers').first()).toBeVisible()
+  await expect(page.getByText(sourceText('traceNotReplayed', { limit: 9 }))).toBeVisible()
+  await expect(page.getByText(sourceText('traceServerLimit', { limit: 100 })).first()).toBeVisible()
   const download = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Save report' }).click()
-  expect(readFileSync(await (await download).path(), 'utf8')).toContain('100 lines could not be read.')
+  expect(readFileSync(await (await download).path(), 'utf8')).toContain(
+    sourceText('unreadableLines', { count: 100 }),
+  )
 })
 
 test('unknown state is shown as unknown, and a corrected convention is applied and saved', async ({

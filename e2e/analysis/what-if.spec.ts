@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   expectPaused,
   findTextSmallerThan,
@@ -11,6 +12,7 @@ import {
   scenarioWithServers,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
+import { getWhatIfQuestion } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 // The what-if view, which plays two runs side by side on one clock.
@@ -22,6 +24,8 @@ const servers = (page: Page, name: 'Original' | 'What if') =>
     .getByRole('button', { name: /^S\d,/ })
 const labels = (page: Page, name: 'Original' | 'What if') =>
   servers(page, name).evaluateAll((all) => all.map((one) => one.getAttribute('aria-label')))
+const crashAt = (time: string | RegExp, id: number) =>
+  sourcePattern('whatIfChange', { time, event: sourceText('crashIntervention', { server: `S${id}` }) })
 const readClockMs = async (page: Page) =>
   Number((await playbackControls(page).locator('.transport-digits').textContent())?.replace(/[^\d.]/g, ''))
 
@@ -46,23 +50,30 @@ test('a what-if crash can be added, moved, applied and undone without affecting 
     .nth(id - 1)
     .click()
   await page.keyboard.press('x')
-  await expect(side(page, 'What if')).toContainText(`At 500.0 ms: S${id} crashes`)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(`What if S${id} crashes?`)
+  await expect(side(page, 'What if')).toContainText(crashAt('500.0 ms', id))
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
+    sourceText('whatIfCrash', { server: `S${id}` }),
+  )
   expect(await labels(page, 'Original')).toEqual(before)
 
   await page.getByRole('button', { name: /^Next difference/ }).click()
   await page.keyboard.press('Space')
   await expect(side(page, 'What if')).toContainText(
-    /becomes leader in term 2\. The cluster had no leader for \d+ ms/,
+    inOrder(
+      sourcePattern('becomesLeader', { term: 2 }),
+      sourcePattern('hadNoLeader', { duration: /\d+ ms/ }),
+    ),
     { timeout: 20_000 },
   )
-  await expect(side(page, 'Original')).toContainText(`S${id} remains leader`)
+  await expect(side(page, 'Original')).toContainText(sourceText('remainsLeader', { leader: `S${id}` }))
   await page.keyboard.press('Space')
 
   await page.getByRole('button', { name: 'Timeline' }).click()
-  const handle = page.getByRole('slider', { name: `Intervention time: S${id} crashes` })
+  const handle = page.getByRole('slider', {
+    name: `Intervention time: ${sourceText('crashIntervention', { server: `S${id}` })}`,
+  })
   await handle.press('Shift+ArrowLeft')
-  await expect(side(page, 'What if')).toContainText(`At 490.0 ms: S${id} crashes`)
+  await expect(side(page, 'What if')).toContainText(crashAt('490.0 ms', id))
 
   // The handle can also be dragged in presentation mode.
   await page.keyboard.press('p')
@@ -71,9 +82,9 @@ test('a what-if crash can be added, moved, applied and undone without affecting 
   await page.mouse.down()
   await page.mouse.move(0, 0)
   await page.mouse.up()
-  await expect(side(page, 'What if')).toContainText(`At 0.0 ms: S${id} crashes`)
+  await expect(side(page, 'What if')).toContainText(crashAt('0.0 ms', id))
   await page.keyboard.press('Control+z')
-  await expect(side(page, 'What if')).toContainText(`At 490.0 ms: S${id} crashes`)
+  await expect(side(page, 'What if')).toContainText(crashAt('490.0 ms', id))
   await page.keyboard.press('p')
 
   await page.getByRole('button', { name: 'Keep “What if”' }).click()
@@ -162,7 +173,9 @@ test('two library scenarios play side by side, and a link opens both', async ({
   await openApp(page)
   await page.getByRole('button', { name: 'Scenarios' }).click()
   await page.getByRole('button', { name: /side by side: “A rejoining server disrupts the cluster”/ }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('What if PreVote is on?')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
+    sourceText('whatIfEnabled', { extension: 'PreVote' }),
+  )
   await page.getByRole('button', { name: 'Pause' }).click()
   await page.keyboard.press('Home')
   await page.getByRole('button', { name: /^First difference/ }).click()
@@ -174,7 +187,9 @@ test('two library scenarios play side by side, and a link opens both', async ({
   const visitor = await newIsolatedPage({ viewport: { width: 390, height: 844 } })
   await visitor.goto(link.slice(link.indexOf('/#')))
   await expect(servers(visitor, 'What if')).toHaveCount(5, { timeout: 20_000 })
-  await expect(visitor.getByRole('heading', { level: 1 })).toHaveText('What if PreVote is on?')
+  await expect(visitor.getByRole('heading', { level: 1 })).toHaveText(
+    sourceText('whatIfEnabled', { extension: 'PreVote' }),
+  )
   await expect(side(visitor, 'What if')).toContainText('From the start: PreVote on')
   for (const name of ['Original', 'What if'] as const)
     await expect.poll(() => labels(visitor, name)).toEqual(await labels(page, name))
@@ -188,15 +203,15 @@ test('a reload preserves the comparison and its undo history', async ({ page }) 
     .nth(id - 1)
     .click()
   await page.keyboard.press('x')
-  await expect(side(page, 'What if')).toContainText(`At 500.0 ms: S${id} crashes`)
+  await expect(side(page, 'What if')).toContainText(crashAt('500.0 ms', id))
   await expect(servers(page, 'What if').nth(id - 1)).toHaveAccessibleName(/crashed/)
   const before = await labels(page, 'What if')
 
   await page.reload()
-  await expect(side(page, 'What if')).toContainText(`At 500.0 ms: S${id} crashes`)
+  await expect(side(page, 'What if')).toContainText(crashAt('500.0 ms', id))
   await expect.poll(() => labels(page, 'What if')).toEqual(before)
   await page.keyboard.press('Control+z')
-  await expect(side(page, 'What if')).not.toContainText('crashes')
+  await expect(side(page, 'What if')).not.toContainText(sourcePattern('crashIntervention'))
   await page.getByRole('button', { name: 'Leave comparison' }).click()
   await expect(page.getByRole('slider', { name: 'Simulated time' })).toHaveAttribute('aria-valuenow', '500.0')
   // A closed comparison is not restored.
@@ -212,7 +227,7 @@ test('a lesson resumes at the same step after a comparison or a question', async
   await page.getByRole('button', { name: 'What if…' }).click()
   await servers(page, 'What if').first().click()
   await page.keyboard.press('x')
-  await expect(side(page, 'What if')).toContainText('ms: S1 crashes')
+  await expect(side(page, 'What if')).toContainText(crashAt(/[\d.]+ ms/, 1))
   await page.getByRole('button', { name: 'Leave comparison' }).click()
   await expect(stepPanel.locator('.step-text')).toHaveText(text ?? '')
 
@@ -220,21 +235,22 @@ test('a lesson resumes at the same step after a comparison or a question', async
   const questions = page.getByRole('dialog', { name: 'Ask about this moment' })
   await questions.getByRole('button', { name: 'Can the cluster still make progress?' }).click()
   await questions.getByRole('button', { name: 'Show example' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('How a new command is committed')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(sourceText('howCommandCommits'))
   await page.getByRole('button', { name: 'Leave comparison' }).click()
   await expect(stepPanel.locator('.step-text')).toHaveText(text ?? '')
 })
 
 test('a lesson step shows a comparison and then explains the outcome', async ({ page }) => {
+  const question = getWhatIfQuestion('is-my-request-lost', 3)
   await page.goto('/#/learn/is-my-request-lost/3')
   const stepPanel = page.getByRole('region', { name: 'Current step' })
   await stepPanel.getByRole('button', { name: 'Compare runs' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('What if S2 crashes now, just as S1 did?')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(question.text)
   await expect(side(page, 'What if').getByRole('button', { name: /^S4, leader, term/ })).toBeVisible({
     timeout: 30_000,
   })
   await expect(side(page, 'Original').getByRole('button', { name: /^S2, leader, term/ })).toBeVisible()
   await page.getByRole('button', { name: 'Leave comparison' }).click()
-  await expect(stepPanel).toContainText('Another server becomes')
+  await expect(stepPanel).toContainText(question.reply)
   await expect(stepPanel.getByRole('button', { name: 'Next' })).toBeVisible()
 })

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -6,7 +6,15 @@ import { By, Key, type WebDriver } from 'selenium-webdriver'
 import { afterEach, beforeAll, expect, inject, test, vi } from 'vitest'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { generateExampleTrace } from '#features/trace/worker/example-trace.ts'
+import { compileCatalog } from '#tooling/i18n/catalog.ts'
 import { runNpm } from '#tooling/testing/npm.ts'
+import {
+  anyOf,
+  messageToPattern,
+  sourceMessage,
+  sourcePattern,
+  sourceText,
+} from '#tooling/testing/source-text.ts'
 import { startStaticServer } from '../support/serve.mjs'
 import { launchWebDriver } from './driver.ts'
 import { copyInstrumentedBuild, PAGE_ERRORS_STORAGE_KEY } from './site.ts'
@@ -128,7 +136,9 @@ test('opens a link after an edit and a visit to another site', async () => {
   // Startup survives a locked database, so check separately that the cached page has not left it locked.
   await find('.scenario-name').click()
   await expectShown('.saved-open')
-  await expect.poll(pageText).not.toContain('not responding')
+  await expect
+    .poll(pageText)
+    .not.toMatch(anyOf(sourceText('workNotLoaded'), sourceText('storageNotResponding')))
 })
 
 test.for(COURSE_LESSONS)('simulates every step of the lesson $id', async ({ id, scenes }) => {
@@ -178,20 +188,22 @@ test('shows the page, and text from a worker, in Chinese', async () => {
   await open(`${site}?lang=zh-CN`)
   await expectShown('.server[aria-label*="领导者"]')
   await open(`${site}?lang=zh-CN#/trace`)
-  await click('试用示例')
-  await expect.poll(pageText).toContain('S3 的日志不如 S1 的新')
+  const chinese = compileCatalog(readFileSync('src/content/locales/zh-CN.po', 'utf8'))
+  await click(chinese['Try an example'] ?? 'Try an example')
+  const finding = chinese[sourceMessage('traceVotedForStaleLog')] ?? sourceMessage('traceVotedForStaleLog')
+  await expect.poll(pageText).toMatch(messageToPattern(finding, { server: 'S1', candidate: 'S3' }))
 })
 
 test('answers on the log board', async () => {
   await open(`${site}#/board`)
-  await expect.poll(pageText).toContain('A correct cluster can reach this state')
+  await expect.poll(pageText).toContain(sourceText('boardReachable'))
 })
 
 test('runs an experiment and opens one of its runs', async () => {
   await open(`${site}#/experiments/back-off`)
   await expect.poll(pageText).toContain('400 of 400 runs')
   await find('.experiment-link').click()
-  await expect.poll(pageText).toContain('The measurement starts here')
+  await expect.poll(pageText).toMatch(sourcePattern('measurementStarts'))
   await driver.navigate().back()
   await expectShown('.plot-area')
 })

@@ -2,6 +2,7 @@ import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { preview } from 'vite'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { serverButton, waitForCluster } from '../support/app.ts'
 import { startStaticServer } from '../support/serve.mjs'
 import { test as base, expect as baseExpect, DIST_DIR } from '../support/test.ts'
@@ -166,7 +167,7 @@ test('a lecture keeps running and loading its chunks while another tab updates t
 }) => {
   await install(page, site.url)
   // The board's chunk brings its keyboard shortcuts.
-  await expect(page.getByText('A correct cluster can reach this state')).toBeVisible()
+  await expect(page.getByText(sourceText('boardReachable'))).toBeVisible()
   await page.keyboard.press('p')
   const other = await context.newPage()
   await install(other, site.url)

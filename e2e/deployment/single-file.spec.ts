@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { runNpm } from '#tooling/testing/npm.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { leaderButton, serverButton, setSlowdown } from '../support/app.ts'
 import { getStepText } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
@@ -25,7 +26,7 @@ test('the single-file build runs the sandbox, lessons, log board and experiments
   await expect(page.getByAltText('Export preview')).toBeVisible()
   await page.keyboard.press('Escape')
   await page.goto(`${url}#/board`)
-  await expect(page.getByText('A correct cluster can reach this state')).toBeVisible()
+  await expect(page.getByText(sourceText('boardReachable'))).toBeVisible()
   await page.goto(`${url}#/experiments/back-off`)
   await expect(page.getByText(/^([\d,]+) of \1 runs$/)).toBeVisible()
   rmSync(folder, { recursive: true })

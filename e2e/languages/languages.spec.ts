@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { compileCatalog } from '#tooling/i18n/catalog.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   libraryScenarioWithoutTour,
   openApp,
@@ -54,7 +55,7 @@ test.describe('in a Chinese browser', () => {
     test('the page works in English and says why', async ({ page }) => {
       await page.route(CATALOG_URL, (route) => route.fulfill({ status: 404 }))
       await openApp(page)
-      await expect(page.getByText('The translation could not be loaded')).toBeVisible()
+      await expect(page.getByText(sourceText('translationNotLoaded'))).toBeVisible()
     })
   })
 })

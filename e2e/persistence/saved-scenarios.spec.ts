@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { formatInterventionLabel } from '#content/narration/interventions.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickPause,
   dialogByTitle,
@@ -73,7 +74,7 @@ test.describe('edits', () => {
     await expect.poll(() => readTimeMs(page)).toBe(0)
     await crash(page, 4)
     await expect(
-      page.getByRole('status').getByText('Your change replaced 3 later interventions.'),
+      page.getByRole('status').getByText(sourceText('interventionsReplaced', { count: 3 })),
     ).toBeVisible()
     await page.reload()
     await waitForCluster(page)
@@ -233,7 +234,7 @@ test('older saved scenarios are not evicted', async ({ page }) => {
     await page.evaluate((hash) => {
       location.hash = hash
     }, next)
-    await expect(page.getByRole('status').getByText(`“${name}” is saved`)).toBeVisible()
+    await expect(page.getByRole('status').getByText(sourceText('workSaved', { name }))).toBeVisible()
   }
   await page.reload()
   await waitForCluster(page)
@@ -318,9 +319,7 @@ test.describe('an edited scenario', () => {
     await other.bringToFront()
     await other.keyboard.press('3')
     await other.keyboard.press('x')
-    await expect(
-      other.getByRole('status').getByText(/Another tab has also changed this scenario/),
-    ).toBeVisible()
+    await expect(other.getByRole('status').getByText(sourceText('scenarioForked'))).toBeVisible()
     await other.getByRole('button', { name: /^Scenarios/ }).click()
     const savedList = dialogByTitle(other, 'Scenarios').getByRole('region', { name: 'Your earlier work' })
     await savedList.getByRole('button', { name: /^Fresh cluster/ }).click()
@@ -355,7 +354,7 @@ test.describe('an edited scenario', () => {
     test(`stored as ${what} is reported, preserved and downloadable`, async ({ page }) => {
       await seedLocalStorage(page, { 'whitewater.current': value })
       await openApp(page)
-      await expect(page.getByRole('alert').getByText(/^The page cannot read/)).toBeVisible()
+      await expect(page.getByRole('alert').getByText(sourceText('earlierWorkUnreadable'))).toBeVisible()
       await setSlowdown(page, 1)
       await expect(leaderButton(page)).toBeVisible()
       await page.reload()
@@ -375,9 +374,7 @@ test.describe('an edited scenario', () => {
     await corruptJournals(page, '"Crash"', '"Explode"')
     await page.goto('about:blank')
     await openApp(page)
-    await expect(
-      page.getByRole('alert').getByText(/Your work was saved in this browser, but the page cannot read it/),
-    ).toBeVisible()
+    await expect(page.getByRole('alert').getByText(sourceText('savedWorkUnreadable'))).toBeVisible()
     await expect(scenarioName(page, 'Fresh cluster')).toBeVisible()
     await expect(page.getByText('edited')).toBeHidden()
     expect(await readSavedNames(page)).toEqual(['Fresh cluster'])
@@ -395,7 +392,7 @@ test.describe('an edited scenario', () => {
     })
     await openApp(page)
     await crashFirstServer(page)
-    await expect(page.getByRole('alert').getByText(/cannot store your work/)).toBeVisible()
+    await expect(page.getByRole('alert').getByText(sourceText('storageUnavailable'))).toBeVisible()
     await runCommand(page, 'Switch between the light and dark themes')
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
     await openFromLibrary(page, 'A split vote')
@@ -410,7 +407,7 @@ test.describe('an edited scenario', () => {
     await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 })
     await openApp(page)
     await crash(page, 1, 2)
-    const toast = page.getByRole('status').filter({ hasText: 'This browser’s storage is full.' })
+    const toast = page.getByRole('status').filter({ hasText: sourceText('storageFull') })
     await expect(toast).toBeVisible()
     await crash(page, 3)
     const download = page.waitForEvent('download')
@@ -491,20 +488,20 @@ test.describe('a file', () => {
   const unmatched = { whitewater: 1, seed: 1, servers: 2, initial: [disk('1'), disk('2')] }
 
   const INVALID_FILES = [
-    ['binary data', Buffer.from([0x89, 0x50, 0x4e, 0x47, 0]), /not a scenario: it is not valid JSON/],
-    ['unrelated JSON', '{"name":"package"}', /its first field should be "whitewater": 1/],
-    ['a newer version', '{"whitewater":2}', /from a newer version of Whitewater/],
+    ['binary data', Buffer.from([0x89, 0x50, 0x4e, 0x47, 0]), sourceText('fileNotJson')],
+    ['unrelated JSON', '{"name":"package"}', sourceText('fileLacksVersion')],
+    ['a newer version', '{"whitewater":2}', sourceText('fileNewerVersion')],
     [
       'an invalid value',
       '{"whitewater":1,"seed":1,"servers":12}',
-      /servers must be a whole number from 1 to 9/,
+      sourcePattern('fieldOutOfRange', { field: 'servers', min: 1, max: 9 }),
     ],
     [
       'logs that violate Log Matching',
       JSON.stringify(unmatched),
-      /S1 and S2 both have an entry from term 1 at index 1/,
+      sourceText('initialLogsMismatch', { first: 'S1', second: 'S2', term: 1, index: 1 }),
     ],
-    ['5 MB of data', `"${'x'.repeat(5_000_000)}"`, /too large to be a scenario: it is 5.0 MB/],
+    ['5 MB of data', `"${'x'.repeat(5_000_000)}"`, sourcePattern('fileTooLarge', { size: '5.0' })],
   ] as const
 
   test('without a valid scenario is rejected with a readable error', async ({ page }) => {

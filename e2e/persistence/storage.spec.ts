@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { anyOf, sourceText } from '#tooling/testing/source-text.ts'
 import {
   dialogByTitle,
   leaderButton,
@@ -60,7 +61,11 @@ test('saved work that arrives late does not replace new edits', async ({ page, c
   const other = await context.newPage()
   await openApp(other)
   await crash(other, 2)
-  await expect(other.getByRole('alert').getByText(/not responding/)).toBeVisible()
+  await expect(
+    other
+      .getByRole('alert')
+      .getByText(anyOf(sourceText('workNotLoaded'), sourceText('storageNotResponding'))),
+  ).toBeVisible()
   await page.close()
   await committed(other)
   await expect(serverButton(other, 2, 'crashed')).toBeVisible()
@@ -116,7 +121,7 @@ test('a tab that missed a change to a lecture continues in a copy', async ({ pag
   await nameField(other).fill('Theirs')
   await committed(other)
   await nameField(page).fill('Mine')
-  await expect(page.getByText(/Another tab has changed this lecture too/)).toBeVisible()
+  await expect(page.getByText(sourceText('lectureForked'))).toBeVisible()
   await page.reload()
   await expect(nameField(page)).toHaveValue('Mine')
   await expect(nameField(other)).toHaveValue('Theirs')
@@ -161,7 +166,11 @@ test('a lecture that does not fit in storage can be saved to a file', async ({ p
   })
   await newLecture(page, 'Week 5')
   const download = page.waitForEvent('download')
-  await page.getByRole('status').filter({ hasText: 'storage is full' }).getByText('Save to file').click()
+  await page
+    .getByRole('status')
+    .filter({ hasText: sourceText('storageFull') })
+    .getByText('Save to file')
+    .click()
   expect((await download).suggestedFilename()).toBe('week-5.whitewater.json')
 })
 

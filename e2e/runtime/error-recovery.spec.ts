@@ -1,9 +1,11 @@
 import type { Page } from '@playwright/test'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickPause,
   clickPlay,
   clusterStage,
   expectPaused,
+  failurePanel,
   leaderButton,
   openApp,
   playbackControls,
@@ -39,7 +41,7 @@ test.describe('a simulation worker failure', () => {
   test('is reported, with options to save the scenario and restart at the same time', async ({ page }) => {
     await injectWorkerError(page)
     await openApp(page)
-    const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
+    const panel = failurePanel(page)
     await expect(panel).toBeVisible()
     await expect(panel).toContainText('injected fault')
     const at = await readPausedTimeMs(page)
@@ -59,8 +61,8 @@ test.describe('a simulation worker failure', () => {
   test('is detected when the worker hangs, and the run restarts at the same time', async ({ page }) => {
     await injectWorkerHang(page)
     await openApp(page)
-    const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
-    await expect(panel).toContainText('no response for 10 seconds', { timeout: 20_000 })
+    const panel = failurePanel(page)
+    await expect(panel).toContainText(sourceText('workerUnresponsive', { seconds: 10 }), { timeout: 20_000 })
     const at = await readPausedTimeMs(page)
     await clearWorkerFaults(page)
     await panel.getByRole('button', { name: 'Restart from here' }).click()
@@ -74,7 +76,7 @@ test.describe('a simulation worker failure', () => {
   test('offers to open a fresh cluster', async ({ page }) => {
     await injectWorkerError(page)
     await openApp(page, await scenarioLinkAt({ ...scenarioWithServers(3), name: 'Three' }, 0))
-    const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
+    const panel = failurePanel(page)
     await expect(panel).toBeVisible()
     await clearWorkerFaults(page)
     await panel.getByRole('button', { name: 'Open a fresh cluster' }).click()
@@ -86,7 +88,7 @@ test.describe('a simulation worker failure', () => {
   test('is reported in a lesson, which can be restarted', async ({ page }) => {
     await blockWorkerScript(page)
     await page.goto('/#/learn/is-a-majority-enough')
-    const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
+    const panel = failurePanel(page)
     await expect(panel).toBeVisible()
     await clearWorkerFaults(page)
     await panel.getByRole('button', { name: 'Restart from here' }).click()
@@ -97,7 +99,7 @@ test.describe('a simulation worker failure', () => {
   test('is reported when the script fails to load', async ({ page }) => {
     await blockWorkerScript(page)
     await page.goto('/')
-    const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
+    const panel = failurePanel(page)
     await expect(panel).toBeVisible()
     await clearWorkerFaults(page)
     await panel.getByRole('button', { name: 'Restart from here' }).click()
@@ -120,7 +122,7 @@ test.describe('a malformed frame', () => {
       // Start paused, because the failure can remove the stage and the playback controls.
       await openApp(page, await scenarioLinkAt(scenarioWithServers(5), 50, { slowdown: 5 }))
       await clickPlay(page)
-      const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
+      const panel = failurePanel(page)
       await expect(panel).toBeVisible()
       const download = page.waitForEvent('download')
       await panel.getByRole('button', { name: 'Save the scenario' }).click()
@@ -139,7 +141,7 @@ test.describe('a malformed frame', () => {
     await injectMalformedFrames(page, 100, 'frame.safety.notes = undefined')
     await openApp(page)
     await setSlowdown(page, 1)
-    await expect(page.getByText('The timeline stopped working.')).toBeVisible()
+    await expect(page.getByText(sourceText('partStoppedWorking', { name: 'The timeline' }))).toBeVisible()
     await expect(leaderButton(page)).toBeVisible()
     await clearWorkerFaults(page)
     await page.getByRole('alert').getByRole('button', { name: 'Restart from here' }).first().click()
@@ -163,7 +165,7 @@ test.describe('a top-level error', () => {
       }
     })
     await page.keyboard.press('p')
-    const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
+    const panel = failurePanel(page)
     await expect(panel).toContainText('injected fault')
     await panel.getByRole('button', { name: 'Restart from here' }).click()
     await expect(serverButton(page, 1, 'crashed')).toBeVisible()
@@ -186,7 +188,9 @@ test.describe('an error on every animation frame', () => {
         },
       })
     })
-    const toast = page.getByRole('alert').filter({ hasText: 'Part of this page failed: “injected fault”' })
+    const toast = page
+      .getByRole('alert')
+      .filter({ hasText: sourceText('partFailed', { error: 'injected fault' }) })
     await expect(toast).toBeVisible()
     await setSlowdown(page, 1)
     await expect(leaderButton(page)).toBeVisible()
@@ -219,7 +223,7 @@ test.describe('a chunk that fails to load', () => {
     await page.route('**/assets/ExportDialog-*.js', (route) => route.fulfill({ status: 404 }))
     await openApp(page)
     await page.getByRole('button', { name: 'Export' }).click()
-    await expect(page.getByText(/could not be loaded/)).toBeVisible()
+    await expect(page.getByText(sourceText('partNotLoaded'))).toBeVisible()
     await setSlowdown(page, 1)
     await expect(leaderButton(page)).toBeVisible()
   })
@@ -228,7 +232,7 @@ test.describe('a chunk that fails to load', () => {
     test(`is reported if it is the ${file} chunk`, async ({ page }) => {
       await page.route(`**/assets/${file}-*.js`, (route) => route.fulfill({ status: 404 }))
       await page.goto('/')
-      await expect(page.getByRole('alert')).toContainText('This page could not be loaded')
+      await expect(page.getByRole('alert')).toContainText(sourceText('pageNotLoaded'))
     })
 })
 
@@ -263,15 +267,15 @@ test('a violation stops the run, names the property, and clears on rewind', asyn
   await injectSafetyViolation(page)
   await openApp(page)
   await setSlowdown(page, 1)
-  const banner = clusterStage(page).page().getByRole('alert').filter({ hasText: 'The run stops here.' })
-  await expect(banner).toContainText('S3 and S4 were both leaders in term 1.')
+  const banner = page.getByRole('alert').filter({ hasText: sourceText('runStops') })
+  await expect(banner).toContainText(sourceText('twoLeadersInTerm', { server: 'S3', other: 'S4', term: 1 }))
   await expectPaused(page)
   await expect(playbackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeDisabled()
   await expect(playbackControls(page).getByRole('button', { name: 'Next event' })).toBeDisabled()
   await banner.getByRole('button', { name: 'Details' }).click()
   const safety = page.getByRole('tabpanel', { name: /Safety/ })
   await expect(safety).toContainText('4 of 5 safety properties hold')
-  await expect(safety).toContainText('Election Safety is violated')
+  await expect(safety).toContainText(sourceText('propertyViolated', { property: 'Election Safety' }))
   await expect(page.getByRole('button', { name: /^1 violated/ })).toBeVisible()
   await page.keyboard.press('Home')
   await expect(banner).toBeHidden()

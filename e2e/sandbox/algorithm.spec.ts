@@ -1,4 +1,6 @@
 import type { Page } from '@playwright/test'
+import { RULE_TEXT } from '#content/algorithm/rule-text.ts'
+import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickPlay,
   expectPaused,
@@ -23,14 +25,15 @@ const rule = (page: Page, text: string) => panel(page).getByRole('listitem').fil
 const breakpoint = (page: Page, text: string) => rule(page, text).getByRole('button', { name: /^Breakpoint/ })
 
 const FIGURE_7 = libraryScenarioWithoutTour('figure-7')
-const TRUNCATE = '3. Truncate the log'
+const TRUNCATE = RULE_TEXT['appendEntries.truncate'].text
+const OWN_TERM = RULE_TEXT['leader.ownTerm'].text
 
 test.use({ viewport: { width: 1366, height: 650 } })
 
 test('the panel shows the deciding rule with its values, and highlights what it used', async ({ page }) => {
   await openApp(page, await scenarioLinkAt(FIGURE_7, 54.4))
   await expect(heading(page)).toHaveText('S7 handles AppendEntries from S1')
-  await expect(rule(page, '1. Reject a request')).toContainText('term 8 = currentTerm 8')
+  await expect(rule(page, RULE_TEXT['appendEntries.term'].text)).toContainText('term 8 = currentTerm 8')
   await expect(decidingRule(page)).toContainText('log[10].term 3 ≠ prevLogTerm 6 reply success = false')
   await expect(decidingRule(page)).toBeInViewport({ ratio: 1 })
   await expect(logGrid(page).locator('.highlighted')).toHaveCount(2)
@@ -38,11 +41,13 @@ test('the panel shows the deciding rule with its values, and highlights what it 
   await expectNoAxeViolations(page, 'the Algorithm panel')
 
   await panel(page).getByRole('button', { name: 'Leaders', exact: true }).click()
-  await rule(page, 'But wait if')
-    .getByRole('button', { name: /^But wait if/ })
+  await rule(page, OWN_TERM)
+    .getByRole('button', { name: new RegExp(`^${anyOf(OWN_TERM).source}`) })
     .click()
-  await rule(page, 'But wait if').getByRole('button', { name: 'Next time' }).click()
-  await expect(decidingRule(page)).toContainText('log[10].term 6 ≠ currentTerm 8 do not commit entry 10 yet')
+  await rule(page, OWN_TERM).getByRole('button', { name: 'Next time' }).click()
+  await expect(decidingRule(page)).toContainText(
+    `log[10].term 6 ≠ currentTerm 8 ${sourceText('doNotCommitYet', { index: 10 })}`,
+  )
   await expect(decidingRule(page)).toBeInViewport({ ratio: 1 })
   const variables = page.getByRole('table', { name: 'Variables' })
   await expect(variables.getByRole('row', { name: /^S1/ }).locator('[data-highlighted]')).toHaveText([
@@ -69,7 +74,7 @@ test('a breakpoint pauses at each truncation, and Previous time goes back', asyn
   await decidingRule(page).getByRole('button', { name: 'Previous time' }).click()
   await expect.poll(() => readTimeMs(page)).toBe(first)
   await decidingRule(page).getByRole('button', { name: 'Previous time' }).click()
-  await expect(page.getByText('This rule did not take effect earlier in this run.')).toBeVisible()
+  await expect(page.getByText(sourceText('ruleNotEarlier'))).toBeVisible()
   await panel(page).getByRole('button', { name: 'Clear all' }).click()
   await expect(breakpoint(page, TRUNCATE)).toHaveAttribute('aria-pressed', 'false')
 })
@@ -97,7 +102,7 @@ test('a broken rule is marked, with what the server did instead', async ({ page 
   await openApp(page, await scenarioLinkAt({ ...FIGURE_7, settings }, 21.81))
   await expect(decidingRule(page)).toContainText('Broken by your settings')
   await expect(decidingRule(page)).toContainText('lastLogTerm 6 < own last term 7 skip the check')
-  await expect(rule(page, 'grant the vote')).toContainText('votedFor ← S1')
+  await expect(rule(page, RULE_TEXT['requestVote.grant'].text)).toContainText('votedFor ← S1')
   await expectNoAxeViolations(page, 'a broken rule', '.algorithm')
 })
 
@@ -109,7 +114,7 @@ test('extensions are listed when enabled, and a crash evaluates no rule', async 
   await page.keyboard.press('x')
   await serverButton(page, 2).click()
   await expect(heading(page)).toHaveText('No rule was evaluated')
-  await expect(panel(page)).toContainText('S2 crashed')
+  await expect(panel(page)).toContainText(sourceText('crashed', { server: 'S2' }))
 })
 
 test('one click on a rule opens its counterexample, and Back returns to the scenario', async ({ page }) => {
@@ -117,8 +122,8 @@ test('one click on a rule opens its counterexample, and Back returns to the scen
   await openApp(page, await scenarioLinkAt(FIGURE_7, 54.4))
   await decidingRule(page).getByRole('button', { name: 'What breaks without this rule?' }).click()
   await expect(tourBar(page)).toBeVisible({ timeout: 90_000 })
-  await expect(tourBar(page)).toContainText('Differences from your cluster')
-  await expect(rule(page, '2. Reject if the previous')).toContainText('Broken by your settings')
+  await expect(tourBar(page)).toContainText(sourcePattern('clusterDifferences'))
+  await expect(rule(page, RULE_TEXT['appendEntries.prevLog'].text)).toContainText('Broken by your settings')
   await page.goBack()
   await expect(heading(page)).toHaveText('S7 handles AppendEntries from S1')
   await expect(panel(page)).not.toContainText('Broken by your settings')
@@ -127,14 +132,14 @@ test('one click on a rule opens its counterexample, and Back returns to the scen
 test('for a trace, the panel marks only the violated rule', async ({ page }) => {
   await page.goto('/#/trace')
   await page.getByRole('button', { name: 'Try an example' }).click()
-  await expect(page.getByRole('region', { name: 'Now' })).toContainText('violates a safety rule')
+  await expect(page.getByRole('region', { name: 'Now' })).toContainText(sourcePattern('traceViolation'))
   await openPanelTab(page, 'Algorithm')
-  await expect(decidingRule(page)).toContainText('2b. Refuse if the candidate’s log is less up-to-date.')
+  await expect(decidingRule(page)).toContainText(RULE_TEXT['requestVote.upToDate'].text)
   await expect(panel(page).locator('[data-evaluated]')).toHaveCount(1)
   await expect(panel(page).getByRole('button', { name: /^Breakpoint/ })).toHaveCount(0)
   await expectNoAxeViolations(page, 'the rule that a trace violates', '.algorithm')
   await page.getByRole('button', { name: 'Previous event' }).click()
-  await expect(panel(page)).toContainText('A trace does not record which rules your program evaluated')
+  await expect(panel(page)).toContainText(sourceText('traceLacksRules'))
   await panel(page).getByRole('button', { name: 'Go to the first problem' }).click()
   await expect(decidingRule(page)).toBeVisible()
 })

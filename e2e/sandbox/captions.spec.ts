@@ -5,6 +5,7 @@ import {
   scriptItemAtMs,
   setDiskLatency,
 } from '#core/scenario/script-builders.ts'
+import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickPlay,
   dialogByTitle,
@@ -22,13 +23,13 @@ test('a caption describes the displayed state, not the state at the time of its 
   await expect(serverButton(page, 1, 'leader')).toBeVisible()
   await page.getByRole('button', { name: 'Open in simulator' }).click()
   const now = page.getByRole('region', { name: 'Now' })
-  await expect(now).toContainText('C1 learns that x←5 succeeded.')
+  await expect(now).toContainText(sourceText('commandSucceeded', { client: 'C1', command: 'x←5' }))
   await now.getByRole('button', { name: 'Why?', exact: true }).click()
   const causes = dialogByTitle(page, 'Why this happened').getByRole('listitem')
   await causes.nth(1).click()
-  await expect(now).toContainText('Entry 1 is committed.')
+  await expect(now).toContainText(sourceText('isCommitted', { index: 1 }))
   await causes.nth(2).click()
-  await expect(now).toContainText('It is now stored on a majority.')
+  await expect(now).toContainText(sourceText('entryIsOnMajority'))
 })
 
 test('Why? traces an election to a slow disk, and moves the playhead only to visit a cause', async ({
@@ -43,20 +44,21 @@ test('Why? traces an election to a slow disk, and moves the playhead only to vis
     page,
     await scenarioLinkAt({ ...scenarioWithServers(3, { clientRate: 0 }), seed: 1, script }, 426),
   )
+  const slowDisk = sourceText('diskLatency', { server: 'S1', duration: '1000.0 ms' })
   const why = page.getByRole('button', { name: 'Why?', exact: true })
   const list = dialogByTitle(page, 'Why this happened')
   await why.click()
   await expect(list.getByRole('listitem')).toHaveText([
-    /S2 became a candidate in term 2/,
-    /Heartbeats from S1 to S2 were held back until S1 could finish writing to its disk/,
-    /S1 now takes 1000.0 ms to write to disk.*Intervention/,
+    sourcePattern('becameCandidate', { server: 'S2', term: 2 }),
+    sourcePattern('heldForDisk', { messages: 'Heartbeats from S1 to S2', count: 2, from: 'S1' }),
+    inOrder(slowDisk, 'Intervention'),
   ])
   expect(await readTimeMs(page)).toBe(426)
   await expectNoAxeViolations(page, 'the list of causes')
 
-  await list.getByRole('button', { name: /now takes 1000.0 ms/ }).click()
+  await list.getByRole('button', { name: slowDisk }).click()
   await expect.poll(() => readTimeMs(page)).toBe(200)
-  await expect(list.locator('[aria-current=step]')).toContainText('now takes 1000.0 ms')
+  await expect(list.locator('[aria-current=step]')).toContainText(slowDisk)
   await expect(list.getByRole('listitem')).toHaveCount(3)
   await list.getByRole('button', { name: 'Back to 426.0 ms' }).click()
   await expect.poll(() => readTimeMs(page)).toBe(426)

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
+import { inOrder, sourcePattern } from '#tooling/testing/source-text.ts'
 import {
   clickPause,
   clickPlay,
@@ -154,7 +155,7 @@ test('a minority leader’s log is repaired after a partition heals', async ({ p
     await serverButton(page, follower).click()
     await apply.click()
     await expect(clusterStage(page).getByText('6 links cut')).toBeVisible()
-    await expect(currentEventRows(page)).toContainText('Partition: ')
+    await expect(currentEventRows(page)).toContainText(sourcePattern('partition'))
   })
   await test.step('a command to the leader in the minority is not committed', async () => {
     await sendCommand(page, old, 'put x 3')
@@ -180,7 +181,12 @@ test('a minority leader’s log is repaired after a partition heals', async ({ p
     await clusterStage(page).getByRole('button', { name: 'Heal all' }).click()
     await clickPlay(page)
     const deletion = eventList(page)
-      .getByText(/^deleted entr(y|ies) 2.*Its entry 2 was from term 1/)
+      .getByText(
+        inOrder(
+          sourcePattern('deletedEntriesStatement', { entries: /entr(y|ies) 2.*/ }),
+          sourcePattern('conflictingEntry', { index: 2, term: 1 }),
+        ),
+      )
       .first()
     await expect(deletion).toBeVisible()
     await expect(serverButton(page, old, 'follower.*committed to [1-9]')).toBeVisible()
@@ -201,7 +207,9 @@ test('an empty command box sends the command that it suggests', async ({ page })
   const leader = await openWithLeader(page)
   await sendCommand(page, leader, '')
   await page.getByRole('tab', { name: 'Events' }).click()
-  await expect(currentEventRows(page).first()).toContainText(`sent x←3 to S${leader}`)
+  await expect(currentEventRows(page).first()).toContainText(
+    sourcePattern('clientSent', { command: 'x←3', server: `S${leader}` }),
+  )
 })
 
 test('a copied link reproduces the same state in another browser profile', async ({
@@ -235,7 +243,7 @@ test('a copied link reproduces the same state in another browser profile', async
   await expect(other.getByRole('button', { name: 'Fresh cluster' })).toBeVisible()
   expect(await readShareLink(other)).toBe(link)
   // Creating the link waited for the state hash, so the replay check has finished too.
-  expect(await other.getByText('replays differently').count()).toBe(0)
+  expect(await other.getByText(sourcePattern('replayMismatch')).count()).toBe(0)
   expect(await hashOf(link)).not.toBeNull()
 
   // Both runs also continue identically.

@@ -7,6 +7,7 @@ import {
   scriptItemAtMs,
 } from '#core/scenario/script-builders.ts'
 import type { Settings } from '#core/simulation/settings.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickPlay,
   logGrid,
@@ -43,8 +44,8 @@ test('a power cut loses unsynced entries, and the page blames the setting', asyn
   await page.getByRole('button', { name: 'Restart all' }).click()
   await setSlowdown(page, 1)
   await clickPlay(page)
-  await expect(page.getByRole('alert').filter({ hasText: 'Playback stops here' })).toContainText(
-    'The cause is the “Reply before fsync”',
+  await expect(page.getByRole('alert').filter({ hasText: sourceText('playbackStops') })).toContainText(
+    sourceText('causedByReplyBeforeFsync'),
   )
 })
 

@@ -1,5 +1,8 @@
 // Common tasks must stay a few clicks away from the first screen, without keyboard shortcuts or the palette.
+
 import type { Locator, Page } from '@playwright/test'
+import { RULE_TEXT } from '#content/algorithm/rule-text.ts'
+import { inOrder, sourcePattern } from '#tooling/testing/source-text.ts'
 import {
   clusterStage,
   dialogByTitle,
@@ -40,7 +43,7 @@ const TASKS: Record<string, (page: Page) => { clicks: Locator[]; result: Locator
   }),
   'check a trace': (page) => ({
     clicks: [page.getByRole('link', { name: 'Check your Raft' }), button(page, 'Try an example')],
-    result: page.getByText('Your implementation violates a safety rule.'),
+    result: page.getByText(sourcePattern('traceViolation')),
   }),
 }
 
@@ -60,7 +63,9 @@ test('make a log diverge and pause at its truncation within twelve clicks', asyn
   const algorithm = page.getByRole('tabpanel', { name: 'Algorithm' })
   await button(page, 'Pause').click()
   await algorithm.getByRole('button', { name: 'AppendEntries', exact: true }).click()
-  await algorithm.getByRole('button', { name: /^Breakpoint.*Truncate the log/ }).click()
+  await algorithm
+    .getByRole('button', { name: inOrder(/^Breakpoint/, RULE_TEXT['appendEntries.truncate'].text) })
+    .click()
   await serverButton(page, old).click()
   await stage.getByRole('button', { name: /^Isolate/ }).click()
   await stage.getByRole('button', { name: /^Send a command/ }).click()

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickPause,
   clickPlay,
@@ -50,7 +51,9 @@ test('a server is added, becomes a member, and is removed again', async ({ page,
     await clickPlay(page)
     await expect(members(page).getByRole('checkbox', { name: 'S6' })).toBeChecked()
     await expect(
-      eventList(page).getByText('now counts S1, S2, S3, S4, S5 and S6 as members').first(),
+      eventList(page)
+        .getByText(sourcePattern('members', { voters: 'S1, S2, S3, S4, S5 and S6' }))
+        .first(),
     ).toBeVisible()
     await clickPause(page)
   })
@@ -88,7 +91,7 @@ test('changing several members at once requires joint consensus', async ({ page 
   await box.getByRole('checkbox', { name: `S${first}` }).uncheck()
   await box.getByRole('checkbox', { name: `S${second}` }).uncheck()
   await expect(box.getByRole('button', { name: 'Change' })).toBeDisabled()
-  await expect(box.getByRole('status')).toContainText('one server at a time')
+  await expect(box.getByRole('status')).toContainText(sourceText('oneMemberAtATime'))
   await box.getByRole('button', { name: 'Settings' }).click()
   const rules = page.getByRole('dialog', { name: 'Settings' })
   await rules.getByRole('radio', { name: 'joint consensus' }).check()
@@ -97,10 +100,14 @@ test('changing several members at once requires joint consensus', async ({ page 
   await box.getByRole('button', { name: 'Change' }).click()
   await setSlowdown(page, 10)
   await clickPlay(page)
-  await expect(eventList(page).getByText(`as the only member`).first()).toBeVisible()
+  await expect(
+    eventList(page)
+      .getByText(anyOf(sourcePattern('onlyMemberIsItself'), sourcePattern('onlyMember')))
+      .first(),
+  ).toBeVisible()
   await clickPause(page)
   await box.getByRole('checkbox', { name: `S${id}` }).uncheck()
-  await expect(box.getByRole('status')).toContainText('A cluster needs at least one member')
+  await expect(box.getByRole('status')).toContainText(sourceText('needsAMember'))
 })
 
 test('only the leader’s menu can transfer leadership, and it opens by keyboard', async ({ page }) => {
@@ -111,7 +118,7 @@ test('only the leader’s menu can transfer leadership, and it opens by keyboard
     .getByRole('button', { name: `More for S${successor}` })
     .click()
   await expect(page.getByRole('menuitem', { name: 'Transfer leadership to' })).toContainText(
-    'is not the leader',
+    sourceText('actionNeedsLeader', { server: `S${successor}` }),
   )
   await page.keyboard.press('Escape')
   await expect(page.getByRole('menu')).toBeHidden()
@@ -127,7 +134,9 @@ test('only the leader’s menu can transfer leadership, and it opens by keyboard
   await expect(serverButton(page, successor, 'leader')).toBeVisible()
   await clickPause(page)
   await page.getByRole('tab', { name: 'Events' }).click()
-  await expect(eventList(page).getByText(`told S${successor} to start an election`)).toBeVisible()
+  await expect(
+    eventList(page).getByText(sourcePattern('sentTimeoutNowStatement', { target: `S${successor}` })),
+  ).toBeVisible()
 })
 
 test('a server’s disk can be wiped and slowed down', async ({ page }) => {
@@ -136,7 +145,7 @@ test('a server’s disk can be wiped and slowed down', async ({ page }) => {
   await page.keyboard.press(`${other}`)
   await clickMenuItem(page, other, 'Restart with an empty disk')
   await page.getByRole('tab', { name: 'Events' }).click()
-  await expect(eventList(page).getByText('lost everything on its disk')).toBeVisible()
+  await expect(eventList(page).getByText(sourcePattern('diskWiped'))).toBeVisible()
   await clusterStage(page)
     .getByRole('button', { name: `More for S${other}` })
     .click()
@@ -144,7 +153,9 @@ test('a server’s disk can be wiped and slowed down', async ({ page }) => {
   await page.getByRole('menuitemradio', { name: '20 ms' }).click()
   // Shortcuts are suspended until the menu has closed.
   await expect(page.getByRole('menu')).toHaveCount(0)
-  await expect(eventList(page).getByText('now takes 20.0 ms to write to disk')).toBeVisible()
+  await expect(eventList(page).getByText(sourcePattern('diskLatency', { duration: '20.0 ms' }))).toBeVisible()
   await page.keyboard.press('Control+z')
-  await expect(eventList(page).getByText('now takes 20.0 ms')).toHaveCount(0)
+  await expect(eventList(page).getByText(sourcePattern('diskLatency', { duration: '20.0 ms' }))).toHaveCount(
+    0,
+  )
 })

@@ -9,6 +9,7 @@ import {
   isolateServer,
 } from '#core/scenario/script-builders.ts'
 import type { Settings } from '#core/simulation/settings.ts'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickPause,
   clickPlay,
@@ -37,9 +38,11 @@ test('a stale read at an isolated follower is flagged and blamed on the option',
   await openAt(page, 390, S3_MISSES_A_WRITE, { followerReads: 'stale' })
   await runCommand(page, 'S3: Read x from this server')
   await clickPlay(page)
-  const banner = page.getByRole('alert').filter({ hasText: 'Playback stops here' })
-  await expect(banner).toContainText('S3 replied to C1’s get x with “x is 1”')
-  await expect(banner).toContainText('Stale follower reads are on')
+  const banner = page.getByRole('alert').filter({ hasText: sourceText('playbackStops') })
+  await expect(banner).toContainText(
+    sourceText('repliedWith', { server: 'S3', operation: 'C1’s get x', result: 'x is 1' }),
+  )
+  await expect(banner).toContainText(sourceText('staleFollowerRead'))
 })
 
 test('a learner is added, shown in the legend and promoted', async ({ page }) => {
@@ -73,7 +76,7 @@ test('forcing a configuration shows the loss first, and is blamed for it afterwa
   await page.getByRole('button', { name: 'Force recovery…' }).click()
   const dialog = dialogByTitle(page, 'Force a new configuration')
   await expect(dialog.getByRole('checkbox', { name: 'S1' })).toBeDisabled()
-  await expect(dialog.getByRole('status')).toContainText('Committed entry 3 will be lost.')
+  await expect(dialog.getByRole('status')).toContainText(sourcePattern('forcedLoss', { entries: 'entry 3' }))
   await expect(dialog.getByRole('listitem')).toHaveText(['x←2 (entry 3)'])
   await expectNoAxeViolations(page, 'the dialog')
   const confirm = dialog.getByRole('button', { name: 'Force configuration' })
@@ -81,7 +84,7 @@ test('forcing a configuration shows the loss first, and is blamed for it afterwa
   await expect(confirm).toBeDisabled()
   await dialog.getByRole('checkbox', { name: 'S3' }).check()
   await confirm.click()
-  const banner = page.getByRole('alert').filter({ hasText: 'The run stops here' })
-  await expect(banner).toContainText('S3 was forced into a configuration of only S3')
-  await expect(banner).toContainText('already acknowledged x←2 (entry 3)')
+  const banner = page.getByRole('alert').filter({ hasText: sourceText('runStops') })
+  await expect(banner).toContainText(sourceText('configurationForced', { server: 'S3', voters: 'S3' }))
+  await expect(banner).toContainText(sourceText('forcingLostWrites', { writes: 'x←2 (entry 3)' }))
 })

@@ -1,3 +1,4 @@
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickPause,
   clickPlay,
@@ -42,10 +43,14 @@ test('enabling PreVote takes effect and survives a reload and a link', async ({ 
   await page.keyboard.press('1')
   await page.keyboard.press('t')
   await page.getByRole('tab', { name: 'Events' }).click()
-  await expect(currentEventRows(page)).toContainText('started a pre-vote for term 2')
+  await expect(currentEventRows(page)).toContainText(sourcePattern('startedPreVote', { term: 2 }))
   await setSlowdown(page, 1)
   await clickPlay(page)
-  await expect(eventList(page).getByText('refused S1’s pre-vote').first()).toBeVisible()
+  await expect(
+    eventList(page)
+      .getByText(sourcePattern('refusedPreVoteStatement', { candidate: 'S1' }))
+      .first(),
+  ).toBeVisible()
   await clickPause(page)
   await expect(serverButton(page, 1, 'term 1')).toBeVisible()
 })
@@ -61,7 +66,7 @@ test('an unsafe setting is flagged in the dialog and in the toolbar', async ({ p
   const rules = dialogByTitle(page, 'Settings')
   await expect(rules.getByText('No warnings')).toBeVisible()
   await rules.getByRole('radio', { name: 'local (unsafe)' }).check()
-  await expect(rules.getByText('can return stale values')).toBeVisible()
+  await expect(rules.getByText(sourceText('localReadsWarning'))).toBeVisible()
   await expect(rules.getByRole('button', { name: '1 warning' })).toBeVisible()
   const notice = page.getByRole('button', { name: /rules? broken/ })
   await expect(notice).toHaveAccessibleName('1 rule broken: Answer reads locally')
@@ -83,7 +88,7 @@ test('a link preserves unsafe rules, and the warning stays until they are reset'
     .getByRole('radio', { name: 'Broken' })
     .check()
   await expect(page.getByRole('region', { name: 'Now' })).toContainText(
-    '“Count replicas only for entries from the current term” is broken',
+    sourceText('ruleBroken', { rule: 'Count replicas only for entries from the current term' }),
   )
   await rule('Keep old and new majorities overlapping').getByRole('radio', { name: 'Broken' }).check()
   await dialogByTitle(page, 'Break a rule').getByRole('button', { name: 'Close' }).click()

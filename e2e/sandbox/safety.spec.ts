@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickPlay,
   expectPaused,
@@ -8,6 +9,7 @@ import {
   openPanelTab,
   openTimeline,
   readTimeMs,
+  runEndAlert,
   scenarioLinkAt,
   setSlowdown,
 } from '../support/app.ts'
@@ -16,7 +18,7 @@ import { expect, test } from '../support/test.ts'
 const panel = (page: Page) => page.getByRole('tabpanel', { name: /Safety/ })
 const row = (page: Page, name: string) => panel(page).getByRole('listitem').filter({ hasText: name })
 const chip = (page: Page) => page.getByRole('button', { name: /safety properties hold/ })
-const runEndAlert = (page: Page) => page.getByRole('alert').filter({ hasText: 'stops here' })
+const STALE_VALUE = sourceText('onlyPossibleValues', { key: 'x', values: '2' })
 
 test('a stale read pauses playback and shows evidence, causes and an option to continue', async ({
   page,
@@ -27,11 +29,11 @@ test('a stale read pauses playback and shows evidence, causes and an option to c
   await expect(row(page, 'Linearizability')).toContainText('holds')
   await setSlowdown(page, 5)
   await clickPlay(page)
-  await expect(runEndAlert(page)).toContainText('Playback stops here.')
+  await expect(runEndAlert(page)).toContainText(sourceText('playbackStops'))
   await expectPaused(page)
   const at = 716.2
   await expect.poll(() => readTimeMs(page)).toBe(at)
-  await expect(runEndAlert(page)).toContainText('x can only have been 2')
+  await expect(runEndAlert(page)).toContainText(STALE_VALUE)
   await expect(chip(page)).toHaveAccessibleName('1 violated: 5 of 5 safety properties hold, 1 more violated')
   await expect(row(page, 'Linearizability')).toContainText('violated')
   await expect(row(page, 'Exactly-Once Semantics')).toContainText('holds')
@@ -43,7 +45,9 @@ test('a stale read pauses playback and shows evidence, causes and an option to c
   await expect.poll(() => readTimeMs(page)).toBeLessThan(at)
   await expect(runEndAlert(page)).toBeHidden()
   await expect(row(page, 'Linearizability')).toContainText('holds')
-  await expect(panel(page)).toContainText('Linearizability is violated at 716.2 ms')
+  await expect(panel(page)).toContainText(
+    `${sourceText('propertyViolated', { property: 'Linearizability' })} at 716.2 ms`,
+  )
   await expect(chain.locator('[aria-current=step]')).toHaveText(
     (await chain.getByRole('listitem').first().textContent()) ?? '',
   )
@@ -78,9 +82,9 @@ test('losing a committed entry ends the run and highlights the entry', async ({ 
   await openPanelTab(page, 'Safety')
   await setSlowdown(page, 5)
   await clickPlay(page)
-  await expect(runEndAlert(page)).toContainText('The run stops here.')
+  await expect(runEndAlert(page)).toContainText(sourceText('runStops'))
   await expect(chip(page)).toHaveAccessibleName('1 violated: 4 of 5 safety properties hold')
-  await expect(panel(page)).toContainText('Leader Completeness is violated')
+  await expect(panel(page)).toContainText(sourceText('propertyViolated', { property: 'Leader Completeness' }))
   await expect(row(page, 'Leader Completeness').last()).toContainText('violated')
   const cell = logGrid(page).getByRole('gridcell', { name: /^S5, entry 2:/ })
   await expect(cell).toHaveCSS('outline-style', 'solid')
@@ -94,7 +98,7 @@ test('losing a committed entry ends the run and highlights the entry', async ({ 
   await panel(page)
     .getByRole('button', { name: /^Show all \d+ steps$/ })
     .click()
-  await expect(chain).toContainText('S1 committed')
+  await expect(chain).toContainText(sourcePattern('committedEntries', { server: 'S1' }))
   await panel(page).getByRole('button', { name: 'Rewind one event' }).click()
   await expect(runEndAlert(page)).toBeHidden()
   await expect(cell).toHaveCSS('outline-style', 'none')
@@ -108,13 +112,11 @@ test('without sessions, a command applied twice is reported but does not pause p
   await openPanelTab(page, 'Safety')
   await setSlowdown(page, 5)
   await clickPlay(page)
-  await expect(row(page, 'Exactly-Once Semantics')).toContainText('Client sessions are off')
-  await expect(runEndAlert(page)).toContainText('x can only have been 2')
+  await expect(row(page, 'Exactly-Once Semantics')).toContainText(sourceText('sessionsOff'))
+  await expect(runEndAlert(page)).toContainText(STALE_VALUE)
   await expect(chip(page)).toHaveAccessibleName('1 violated: 5 of 5 safety properties hold, 1 more violated')
   await row(page, 'Exactly-Once Semantics').getByRole('button').click()
-  await expect(panel(page)).toContainText(
-    'Playback does not stop here, because this property is not guaranteed',
-  )
+  await expect(panel(page)).toContainText(sourceText('playbackContinues'))
   await expect(chip(page)).toHaveText('5 of 5 hold')
   await expect(runEndAlert(page)).toBeHidden()
 })

@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   clusterStage,
   dialogByTitle,
@@ -17,6 +18,7 @@ import {
   tourBar,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
+import { getTourText } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
@@ -45,7 +47,7 @@ test('every library scenario opens from the dialog, paused and with its tour', a
         return
       }
       await expect(tourBar(page)).toContainText(scenario.name)
-      await expect(tourBar(page)).toContainText(/Watch|Count/)
+      await expect(tourBar(page)).toContainText(getTourText(id, 1))
       await expectPaused(page)
       await expect.poll(() => readTimeMs(page)).toBe(at)
     })
@@ -56,11 +58,11 @@ test('the last step offers the next scenario', async ({ page }) => {
   await openApp(page)
   await openFromLibrary(page, 'The first election')
   for (const [text, button] of [
-    ['Watch S4’s election timer run out.', 'Next'],
-    ['S4 times out first', 'Next'],
-    ['one vote per term', 'Next'],
-    ['S4 has three of the five votes', 'Next: A split vote'],
-    ['each has the color', 'Next'],
+    [getTourText('first-election', 1), 'Next'],
+    [getTourText('first-election', 2), 'Next'],
+    [getTourText('first-election', 3), 'Next'],
+    [getTourText('first-election', 4), 'Next: A split vote'],
+    [getTourText('split-vote', 1), 'Next'],
   ] as const) {
     await expect(tourBar(page)).toContainText(text)
     await tourBar(page).getByRole('button', { name: button, exact: true }).click()
@@ -75,7 +77,7 @@ test('a tour fits on a phone and has no axe violations', async ({ newIsolatedPag
   })
   const story = SCENARIO_LIBRARY.find(({ id }) => id === 'remove-leader')?.scenario ?? DEFAULT_SCENARIO
   await openApp(page, await scenarioLinkAt(story, story.view.at / 1000))
-  await expect(tourBar(page)).toContainText('Watch which servers count toward the majority')
+  await expect(tourBar(page)).toContainText(getTourText('remove-leader', 1))
   await expect(tourBar(page)).not.toBeFocused()
   await expect(tourBar(page).getByRole('button', { name: 'Next', exact: true })).toBeInViewport({ ratio: 1 })
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
@@ -85,15 +87,15 @@ test('a tour fits on a phone and has no axe violations', async ({ newIsolatedPag
 test('an intervention truncates the tour, and undo restores it', async ({ page }) => {
   await openApp(page)
   await openFromLibrary(page, 'A split vote')
-  await expect(tourBar(page)).toContainText('Watch the votes')
+  await expect(tourBar(page)).toContainText(getTourText('split-vote', 1))
   await page.keyboard.press('ArrowRight')
-  await expect(tourBar(page)).toContainText('S5 starts an election.')
+  await expect(tourBar(page)).toContainText(sourceText('startsElection', { server: 'S5' }))
   await tourBar(page).getByRole('button', { name: 'Back' }).click()
-  await expect(tourBar(page)).toContainText('Watch the votes')
+  await expect(tourBar(page)).toContainText(getTourText('split-vote', 1))
   await page.keyboard.press('1')
   await page.keyboard.press('x')
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-  await expect(tourBar(page)).toContainText('S1 has crashed.')
+  await expect(tourBar(page)).toContainText(sourceText('isDown', { server: 'S1' }))
   await expect(tourBar(page).getByRole('listitem')).toHaveCount(1)
   await page.getByRole('status').getByRole('button', { name: 'Undo' }).click()
   await expect(tourBar(page).getByRole('listitem')).toHaveCount(5)
@@ -103,7 +105,9 @@ test('an intervention truncates the tour, and undo restores it', async ({ page }
 
 test('a scenario without a tour shows the live caption', async ({ page }) => {
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('split-vote'), 174))
-  await expect(page.getByRole('region', { name: 'Now' })).toContainText('S1 does not vote for S2.')
+  await expect(page.getByRole('region', { name: 'Now' })).toContainText(
+    sourceText('doesNotVote', { server: 'S1', candidate: 'S2' }),
+  )
   await expect(tourBar(page)).toBeHidden()
 })
 
@@ -114,7 +118,7 @@ test('the new-cluster form sets the server count and validates the seed', async 
   await form.getByRole('radio', { name: '9' }).check()
   const seed = form.getByRole('textbox', { name: /Seed/ })
   await seed.fill('minus one')
-  await expect(form.getByText('Enter a whole number from 0 to 4,294,967,295.')).toBeVisible()
+  await expect(form.getByText(sourceText('invalidSeed'))).toBeVisible()
   await expect(form.getByRole('button', { name: 'Start' })).toBeDisabled()
   await seed.fill('31')
   await form.getByRole('button', { name: 'Start' }).click()

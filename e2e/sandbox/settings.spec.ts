@@ -1,3 +1,4 @@
+import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickPause,
   clickPlay,
@@ -22,7 +23,7 @@ test('a heartbeat slower than the election timeout shows a warning, takes effect
   const heartbeat = settings.getByRole('textbox', { name: 'Heartbeat interval' })
   const defaultValue = await heartbeat.inputValue()
   await heartbeat.fill('400')
-  const sentence = 'Heartbeats are sent every 400 ms, but the shortest election timeout is 150 ms'
+  const sentence = sourceText('slowHeartbeatWarning', { interval: '400 ms', timeout: '150 ms' })
   await expect(settings.getByText(sentence)).toBeVisible()
   await heartbeat.press('Enter')
   await expect(settings.getByRole('button', { name: /warning/ })).toBeVisible()
@@ -52,12 +53,14 @@ test('a slider commits its value on release, and out-of-range input is rejected'
   const loss = settings.getByRole('slider', { name: 'Loss' })
   await loss.focus()
   await page.keyboard.press('End')
-  await expect(settings.getByText('Every message is lost')).toBeVisible()
+  await expect(settings.getByText(sourceText('totalLossWarning'))).toBeVisible()
   await page.keyboard.press('Enter')
   await expect(settings.getByRole('textbox', { name: 'Loss' })).toHaveValue('100')
   await expect(currentEventRows(page)).toContainText('loss 100%')
   const timeout = settings.getByRole('textbox', { name: 'RPC timeout' })
   await timeout.fill('0')
-  await expect(settings.getByRole('alert')).toHaveText('Enter a value from 1 ms to 60,000 ms.')
+  await expect(settings.getByRole('alert')).toHaveText(
+    sourceText('settingOutOfRange', { min: '1 ms', max: '60,000 ms' }),
+  )
   await expect(timeout).toHaveAttribute('aria-invalid', 'true')
 })

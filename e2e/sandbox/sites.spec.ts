@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickPause,
   clickPlay,
@@ -35,10 +36,17 @@ test('two data centers take three clicks, and can then be edited and shared', as
   await settings.getByRole('combobox', { name: 'Location of C2' }).selectOption('in West')
   const latency = settings.getByRole('textbox', { name: 'Between East and West' })
   await latency.fill('0')
-  await expect(settings.getByRole('alert')).toContainText('Enter a latency from')
+  await expect(settings.getByRole('alert')).toContainText(sourcePattern('invalidSiteLatency'))
   await latency.fill('90')
   await latency.press('Enter')
-  await expect(settings.getByText(/East and West is 90 ms.*An election can time out before/)).toBeVisible()
+  await expect(
+    settings.getByText(
+      inOrder(
+        sourceText('siteLatencyWarning', { site: 'East', other: 'West', latency: '90 ms' }),
+        sourcePattern('slowVoteWarning'),
+      ),
+    ),
+  ).toBeVisible()
   await expectNoAxeViolations(page, 'the Sites page')
 
   await page.keyboard.press('Escape')
@@ -88,6 +96,6 @@ test('a client next to an isolated server loses its requests to the others', asy
   await setSlowdown(page, 10)
   await clickPlay(page)
   await expect(eventList(page)).toContainText(
-    /C1’s .* to S4, because the network is cut between sender and recipient/,
+    sourcePattern('lostToCut', { message: /C1’s .*/, recipient: 'S4' }),
   )
 })

@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   clusterStage,
   dialogByTitle,
@@ -167,7 +168,7 @@ test.describe('the command palette', () => {
     ).toBeFocused()
     await runCommand(page, 'Log repair (Figure 7)')
     await expect(serverButton(page, 7)).toBeVisible()
-    await runCommand(page, 'Why are election timeouts random?')
+    await runCommand(page, sourceText('faqRandomTimeouts'))
     await expect(page).toHaveURL(/#\/learn\/two-ask-at-once\/6/)
   })
 
@@ -176,10 +177,10 @@ test.describe('the command palette', () => {
     await page.keyboard.press('Control+k')
     await expect(palette(page).getByRole('combobox')).toBeFocused()
     await page.keyboard.type('matchindex')
-    await expect(palette(page).getByRole('option').first()).toContainText('known to match the leader’s')
+    await expect(palette(page).getByRole('option').first()).toContainText(sourceText('matchIndexDefinition'))
     await expectNoAxeViolations(page, 'results', '[role=dialog]')
     await page.keyboard.type(' xyzzy')
-    await expect(palette(page)).toContainText('Nothing matches “matchindex xyzzy”.')
+    await expect(palette(page)).toContainText(sourceText('noMatches', { query: 'matchindex xyzzy' }))
     await page.keyboard.press('Enter')
     await page.keyboard.press('Escape')
     await expect(palette(page)).toBeHidden()
@@ -198,10 +199,10 @@ test.describe('the command palette', () => {
     const crashed = page.getByRole('button', { name: /^S2, crashed/ })
     await expect(crashed.first()).toBeVisible()
     await runCommand(page, 'Log repair (Figure 7)')
-    await expect(page.getByText('or close the comparison')).toBeVisible()
+    await expect(page.getByText(sourceText('comparisonStillOpen'))).toBeVisible()
     await page.getByRole('button', { name: 'Close', exact: true }).click()
     await page.getByRole('link', { name: 'Learn' }).click()
-    await expect(page.getByText('or close the comparison')).toBeVisible()
+    await expect(page.getByText(sourceText('comparisonStillOpen'))).toBeVisible()
     await expect(crashed.first()).toBeVisible()
   })
 

@@ -3,6 +3,7 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { FrameLocator, Page } from '@playwright/test'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickPause,
   dialogByTitle,
@@ -11,7 +12,7 @@ import {
   openApp,
   scenarioLinkAt,
 } from '../support/app.ts'
-import { getStepText } from '../support/lessons.ts'
+import { getStepText, getTourText } from '../support/lessons.ts'
 import { startStaticServer } from '../support/serve.mjs'
 import { test as base, expect } from '../support/test.ts'
 import { holdWorkerMessages } from '../support/worker-faults.ts'
@@ -81,7 +82,9 @@ test('a host page with a strict CSP can show and control an embed', async ({ pag
   await callEmbed(page, 'step()')
   await expect.poll(() => readEmbedEvents(page)).toContainEqual(expect.stringMatching(/^event S\d/))
   await callEmbed(page, 'seek(-5)')
-  await expect.poll(() => readEmbedEvents(page)).toContain('error “seek” needs “ms”: a time from 0 on.')
+  await expect
+    .poll(() => readEmbedEvents(page))
+    .toContainEqual(expect.stringMatching(/^error .*“seek”.*“ms”/))
   await callEmbed(page, "load('#/learn/two-leaders/2')")
   await expect(frame.getByText(getStepText('two-leaders', 2))).toBeVisible()
   expect(page.url()).toBe(hostUrl)
@@ -95,12 +98,12 @@ test.describe('a host that does not match the embed’s host parameter', () => {
     const frame = page.frameLocator('iframe')
     await expect(next(frame)).toBeVisible()
     const caption = frame.getByRole('region', { name: 'Now' })
-    await expect(caption).toContainText('Three of the five servers')
+    await expect(caption).toContainText(getTourText('figure-8', 1))
     await page.evaluate(() =>
       document.querySelector('iframe')?.contentWindow?.postMessage({ whitewater: 'seek', ms: 0 }, '*'),
     )
     await expectStable(page, 500, async () =>
-      expect(await caption.textContent()).toContain('Three of the five servers'),
+      expect(await caption.textContent()).toContain(getTourText('figure-8', 1)),
     )
   })
 })
@@ -180,7 +183,7 @@ test('in a reveal.js deck the cluster plays while its slide is shown', async ({
 
 test('an invalid fragment shows an error', async ({ page }) => {
   await page.goto('/embed.html#nonsense')
-  await expect(page.getByText('This link does not contain a valid scenario.')).toBeVisible()
+  await expect(page.getByText(sourceText('linkInvalid'))).toBeVisible()
 })
 
 test('the Share dialog provides working embed code and a preview', async ({ page, visitHost }) => {

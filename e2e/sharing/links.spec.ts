@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { millis, serverId } from '#core/base/ids.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickPause,
   clickPlay,
@@ -20,9 +21,9 @@ import {
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
-const TRUNCATED_ERROR = 'This link is incomplete. Ask the sender to resend it, or to send a file.'
-const VERSION_ERROR = 'This link is from a newer version of Whitewater. Reload the page to update.'
-const INVALID_ERROR = 'This link does not contain a valid scenario.'
+const TRUNCATED_ERROR = sourceText('linkIncomplete')
+const VERSION_ERROR = sourceText('linkNewerVersion')
+const INVALID_ERROR = sourceText('linkInvalid')
 
 const minority = libraryScenarioWithoutTour('minority-leader')
 const validLink = await scenarioLinkAt(minority, 900)
@@ -35,7 +36,7 @@ for (const [what, fragment, sentence] of [
   ['from a newer version', '#w9.AAAA', VERSION_ERROR],
   ['with an unrelated fragment', '#hello', INVALID_ERROR],
   ['with invalid characters', '#w1.%20%3Cscript%3E!!', INVALID_ERROR],
-  ['of 100 kB', `#w1.${'QUJD'.repeat(25_000)}`, `${INVALID_ERROR} The link is too long.`],
+  ['of 100 kB', `#w1.${'QUJD'.repeat(25_000)}`, `${INVALID_ERROR} ${sourceText('linkTooLong')}`],
 ] as const) {
   test(`a link ${what} shows an error and falls back to a fresh cluster`, async ({ page }) => {
     await openApp(page, fragment)
@@ -133,7 +134,7 @@ test('an invalid link leaves the current scenario unchanged', async ({ page }) =
 
 test('a link with a different state hash reports a replay mismatch and its time', async ({ page }) => {
   await openApp(page, await scenarioLinkAt(minority, 900, {}, 12345))
-  const warning = page.getByRole('status').getByText(/replays differently here: by 900 ms/)
+  const warning = page.getByRole('status').getByText(sourceText('replayMismatch', { time: 900 }))
   await expect(warning).toBeVisible()
   await page.getByRole('button', { name: 'Got it' }).click()
   await expect(warning).toBeHidden()
@@ -152,7 +153,7 @@ test('an overlong link shows a warning and offers a file instead', async ({ page
   }))
   await openApp(page, await scenarioLinkAt({ ...scenarioWithServers(3), script }, 100))
   await page.getByRole('button', { name: 'Share', exact: true }).click()
-  await expect(dialogByTitle(page, 'Share').getByText('This link is too long to send.')).toBeVisible()
+  await expect(dialogByTitle(page, 'Share').getByText(sourcePattern('linkTooLongToSend'))).toBeVisible()
   const download = page.waitForEvent('download')
   await dialogByTitle(page, 'Share').getByRole('button', { name: 'Save to file' }).click()
   expect((await download).suggestedFilename()).toBe('fresh-cluster.whitewater.json')
@@ -163,11 +164,11 @@ test('the event history exports as text and as a Mermaid diagram', async ({ page
   await page.getByRole('button', { name: 'Share', exact: true }).click()
   await dialogByTitle(page, 'Share').getByText('Export the event history').click()
   for (const [name, text] of [
-    ['Text', 'S1 was elected leader of term 2'],
-    ['Mermaid diagram', 'S1->>S2: RequestVote'],
+    ['Text', sourcePattern('wasElectedByOthers', { server: 'S1', term: 2 })],
+    ['Mermaid diagram', /S1->>S2: RequestVote/],
   ] as const) {
     const saved = page.waitForEvent('download')
     await page.getByRole('button', { name }).click()
-    expect(await readFile(await (await saved).path(), 'utf8')).toContain(text)
+    expect(await readFile(await (await saved).path(), 'utf8')).toMatch(text)
   }
 })

@@ -5,6 +5,7 @@ import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { Settings } from '#core/simulation/settings.ts'
+import { anyOf, sourceText } from '#tooling/testing/source-text.ts'
 import { expect } from './test.ts'
 
 /** Locates the stage, which shows the servers and in-flight messages. */
@@ -22,6 +23,12 @@ export const eventList = (page: Page): Locator => page.getByRole('list', { name:
 export const logGrid = (page: Page): Locator => page.getByRole('grid', { name: 'Logs' })
 /** Locates the bar below the stage that shows the steps of a scenario's tour. */
 export const tourBar = (page: Page): Locator => page.getByRole('region', { name: 'Tour', exact: true })
+/** Locates the panel that replaces the page when the simulation has failed. */
+export const failurePanel = (page: Page): Locator =>
+  page.getByRole('alert').filter({ hasText: sourceText('simulationFailed') })
+/** Locates the banner that says why playback has stopped, or why the run has ended. */
+export const runEndAlert = (page: Page): Locator =>
+  page.getByRole('alert').filter({ hasText: anyOf(sourceText('runStops'), sourceText('playbackStops')) })
 /** Locates the stage's tools, such as Crash and Partition. */
 export const stageToolbar = (page: Page): Locator => page.getByRole('toolbar', { name: 'Tools' })
 /** Locates the rows of the event list that describe the current event. */

@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { NO_SERVER_ANSWER, type TourStep } from '#core/scenario/tour-step.ts'
 import type { GradedQuestion } from '#services/lessons/grading.ts'
 
@@ -23,6 +24,20 @@ export const toShownText = (text: string): string => text.replaceAll('**', '').s
 /** Returns the shown text of a lesson's 1-based step. Throws if there is no such step. */
 export function getStepText(id: string, number: number): string {
   const step = listLessonSteps(id)[number - 1]
+  if (step === undefined) throw new Error(`${id} has no step ${number}`)
+  return toShownText(step.text)
+}
+
+/** Returns the what-if question of a lesson's step (1-based), with the start of its answer as it is shown. */
+export function getWhatIfQuestion(id: string, number: number): { text: string; reply: string } {
+  const question = listLessonSteps(id)[number - 1]?.question
+  if (question?.kind !== 'what if') throw new Error(`step ${number} of ${id} has no what-if question`)
+  return { text: question.text, reply: toShownText(question.reply) }
+}
+
+/** Like `getStepText`, but for the tour of a library scenario. */
+export function getTourText(id: string, number: number): string {
+  const step = SCENARIO_LIBRARY.find((entry) => entry.id === id)?.scenario.stops[number - 1]
   if (step === undefined) throw new Error(`${id} has no step ${number}`)
   return toShownText(step.text)
 }

@@ -1,4 +1,6 @@
 import type { Page } from '@playwright/test'
+import { RULE_TEXT } from '#content/algorithm/rule-text.ts'
+import { inOrder, sourceText } from '#tooling/testing/source-text.ts'
 import {
   expectPaused,
   findTextSmallerThan,
@@ -16,6 +18,7 @@ import { expect, test } from '../support/test.ts'
 
 test.use({ viewport: { width: 1280, height: 720 } })
 
+const APPEND_RULE = RULE_TEXT['appendEntries.append'].text
 const name = 'Algorithm and variables'
 const pane = (page: Page) => page.getByRole('region', { name })
 const paneButton = (page: Page) => page.getByRole('button', { name })
@@ -28,11 +31,11 @@ test('a breakpoint that is set in present mode pauses the presentation', async (
   const section = pane(page).getByRole('button', { name: 'AppendEntries', exact: true })
   if ((await section.getAttribute('aria-expanded')) === 'false') await section.click()
   await pane(page)
-    .getByRole('button', { name: /^Breakpoint on.*Append the entries/ })
+    .getByRole('button', { name: inOrder(/^Breakpoint on/, APPEND_RULE) })
     .click()
   await page.getByRole('button', { name: 'Play', exact: true }).click()
   const deciding = pane(page).locator('[aria-current=step]')
-  await expect(deciding).toContainText(/Append the entries.*Paused at this breakpoint/)
+  await expect(deciding).toContainText(inOrder(APPEND_RULE, 'Paused at this breakpoint'))
   await expect(deciding).toBeInViewport({ ratio: 0.99 })
   await expect.poll(() => findTextSmallerThan(page, 19.9)).toEqual([])
   await expectNoAxeViolations(page, 'the algorithm in present mode')
@@ -50,12 +53,12 @@ test('in a lesson, the pane closes for a question and returns with the answer', 
 
   await pane(page).getByRole('button', { name: 'Previous event' }).click()
   await stop.getByRole('button', { name: 'Return to this step' }).click()
-  await expect(stop).not.toContainText('moved away from this step')
+  await expect(stop).not.toContainText(sourceText('movedFromStep'))
 
   await stop.getByRole('button', { name: 'Step 5' }).click()
   await expect(stop).toContainText(getStepText('whose-log-is-right', 5))
   await page.keyboard.press('d')
-  await expect(page.getByText('could give away the answer')).toBeVisible()
+  await expect(page.getByText(sourceText('panelHidesAnswer'))).toBeVisible()
   await expect(pane(page)).toBeHidden()
   await stop.getByRole('button', { name: 'Show answer' }).click()
   await expect(pane(page)).toBeVisible()

@@ -11,6 +11,7 @@ import {
 } from '#features/homework/model/assignment.ts'
 import { getAssignmentVariant } from '#features/homework/model/variant.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
+import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { clickPlay, serverButton, waitForCluster } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
@@ -75,7 +76,9 @@ async function solveChallenge(page: Page): Promise<void> {
   await serverButton(page, 4).click()
   await page.keyboard.press('t')
   await clickPlay(page)
-  await expect(page.getByRole('complementary', { name: 'Challenge' })).toContainText('Solved at')
+  await expect(page.getByRole('complementary', { name: 'Challenge' })).toContainText(
+    sourcePattern('challengeSolved'),
+  )
   await button(page, 'Back to the assignment').click()
 }
 
@@ -130,7 +133,7 @@ test('two students complete an assignment, and grading ignores a tampered score'
   await expectNoAxeViolations(page, 'assignment editor')
 
   await page.goto(link)
-  await expect(page.getByText('not a secure exam')).toBeVisible()
+  await expect(page.getByText(sourceText('homeworkNotice'))).toBeVisible()
   await signIn(page, ADA)
   await answerLesson(page, link, true)
   await answerPractice(page, link, ADA, [true, true])
@@ -165,7 +168,7 @@ test('two students complete an assignment, and grading ignores a tampered score'
   )
   const cellsOf = (name: string) => rows(page, 'Scores').filter({ hasText: name }).locator('th, td')
   const lessonScore = (score: number) => `${score} / ${QUESTIONS.length}`
-  const flag = `The file claims a score of ${TOTAL}, which does not match its answers, so it may have been edited.`
+  const flag = sourceText('scoreMismatch', { statedScore: TOTAL })
   await expect(rows(page, 'Scores')).toHaveCount(2)
   await page.evaluate((text) => {
     const dataTransfer = new DataTransfer()
@@ -183,8 +186,8 @@ test('two students complete an assignment, and grading ignores a tampered score'
     '0 / 1',
   ])
   await expect(rows(page, 'Files not counted')).toHaveText([
-    /cut.json.*damaged/,
-    /copy.json.*identical to ada.json/,
+    inOrder('cut.json', sourceText('resultFileDamaged')),
+    inOrder('copy.json', sourceText('resultFileDuplicate', { fileName: 'ada.json' })),
   ])
   await expect(rows(page, 'Most-missed questions').last()).toContainText('1 of 4')
   await expectNoAxeViolations(page, 'grading page')

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { millis } from '#core/base/ids.ts'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   dialogByTitle,
   expectPaused,
@@ -11,7 +12,7 @@ import {
   tourBar,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { getStepText } from '../support/lessons.ts'
+import { getLesson, getStepText, getTourText } from '../support/lessons.ts'
 import { scanQrCode } from '../support/qr-code.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -30,18 +31,19 @@ async function readQrUrl(page: Page): Promise<string> {
 
 test('a phone joins a lesson at the presented step', async ({ page, newIsolatedPage }) => {
   await page.setViewportSize(PROJECTOR)
+  const { title } = getLesson('is-a-majority-enough')
   await page.goto('/#/learn/is-a-majority-enough/5')
   await expect(page.getByText('5 / 8')).toBeVisible()
   await page.getByRole('button', { name: 'Show a QR code' }).click()
-  await expect(dialogByTitle(page, 'Is a majority enough?')).toContainText('Step 5 of 8')
+  await expect(dialogByTitle(page, title)).toContainText('Step 5 of 8')
   const url = await readQrUrl(page)
-  await expect(dialogByTitle(page, 'Is a majority enough?')).toContainText(url.replace('http://', ''))
+  await expect(dialogByTitle(page, title)).toContainText(url.replace('http://', ''))
 
   const phone = await newIsolatedPage(PHONE)
   await phone.goto(url)
-  await expect(phone.getByRole('heading', { name: 'Is a majority enough?' })).toBeVisible()
-  await expect(phone.getByText('Raft keeps the same log on several servers')).toBeVisible()
-  await expect(phone).toHaveTitle('Is a majority enough? — Whitewater')
+  await expect(phone.getByRole('heading', { name: title })).toBeVisible()
+  await expect(phone.getByText(sourceText('raftIntroduction'))).toBeVisible()
+  await expect(phone).toHaveTitle(`${title} — Whitewater`)
   await phone.getByRole('link', { name: 'Join at step 5 of 8' }).click()
   await expect(phone.getByText('5 / 8')).toBeVisible()
   await expect(phone.getByRole('region', { name: 'Current step' })).toContainText(
@@ -75,7 +77,7 @@ test('a phone joins a presented library scenario', async ({ page, newIsolatedPag
   await expect(phone.getByRole('heading', { name: 'The leader crashes' })).toBeVisible()
   await expectNoAxeViolations(phone, 'what a phone joins', '.join-page')
   await phone.getByRole('link', { name: 'Join at step 3 of 6' }).click()
-  await expect(tourBar(phone)).toContainText('S1 times out and starts an election')
+  await expect(tourBar(phone)).toContainText(getTourText('leader-crash', 3))
   await expect.poll(() => readTimeMs(phone)).toBe(await readTimeMs(page))
 })
 
@@ -112,7 +114,7 @@ test('a link too long for a readable QR code shows a warning and offers the orig
   await openApp(page, await scenarioLinkAt({ ...libraryScenarioWithoutTour('leader-crash'), script }, 100))
   await page.keyboard.press('q')
   const joinDialog = dialogByTitle(page, 'The leader crashes')
-  await expect(joinDialog).toContainText('too dense to scan from across a room')
+  await expect(joinDialog).toContainText(sourcePattern('qrCodeTooDense'))
   await joinDialog.getByRole('button', { name: 'Show the QR code for the original scenario' }).click()
   expect(await readQrUrl(page)).toMatch(/#\/join\/scenario\/leader-crash$/)
 })
@@ -130,9 +132,9 @@ test('opening a library route preserves the user’s edits', async ({ page }) =>
 
 test('an invalid join URL shows an error and links to the first lesson', async ({ page }) => {
   for (const [url, message] of [
-    ['w1.abc', 'This link is incomplete'],
-    ['learn/no-such-lesson/3', 'There is no lesson at this address.'],
-    ['', 'This address is incomplete.'],
+    ['w1.abc', sourceText('linkIncomplete')],
+    ['learn/no-such-lesson/3', sourceText('noSuchLesson')],
+    ['', sourceText('addressIncomplete')],
   ] as const) {
     await page.goto(`/#/join/${url}`)
     await expect(page.getByText(message)).toBeVisible()

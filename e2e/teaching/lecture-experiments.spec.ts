@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test'
 import { encodeExperimentLink } from '#analysis/experiments/experiment-file.ts'
 import { DEFAULT_EXPERIMENT } from '#content/experiments/built-in.ts'
 import { encodeLectureLink } from '#core/scenario/lecture.ts'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { tourBar } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
@@ -30,7 +31,7 @@ test('a lecture shows experiments and their runs with a clicker, in the speaker 
   const field = add.getByLabel('Link to your own experiment')
   await field.fill(link.slice(0, -9))
   await field.press('Enter')
-  await expect(add.getByRole('alert')).toContainText('This link is incomplete')
+  await expect(add.getByRole('alert')).toContainText(sourceText('experimentLinkIncomplete'))
   await field.fill(`https://example.org${link}`)
   await field.press('Enter')
   await expect(page.getByRole('list', { name: 'Parts' }).getByRole('listitem')).toHaveCount(4)
@@ -51,12 +52,14 @@ test('a lecture shows experiments and their runs with a clicker, in the speaker 
   await test.step('watch a run, and step off its end or its start to return', async () => {
     const typical = page.getByRole('button', { name: /^Typical run/ }).first()
     await typical.click()
-    await expect(tourBar(page)).toContainText('The measurement starts here')
+    await expect(tourBar(page)).toContainText(sourcePattern('measurementStarts'))
     await page.keyboard.press('PageDown')
-    await expect(tourBar(page)).toContainText(`Time without a leader: ${median}`)
+    await expect(tourBar(page)).toContainText(
+      sourceText('measurementEnds', { metric: 'Time without a leader', value: median }),
+    )
     await page.keyboard.press('PageDown')
     await typical.click()
-    await expect(tourBar(page)).toContainText('The measurement starts here')
+    await expect(tourBar(page)).toContainText(sourcePattern('measurementStarts'))
     await page.keyboard.press('PageUp')
     await expect(position(page)).toHaveText(/My timeouts1 \//)
   })

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   clusterStage,
   dialogByTitle,
@@ -11,6 +12,7 @@ import {
   serverButton,
   tourBar,
 } from '../support/app.ts'
+import { getLesson } from '../support/lessons.ts'
 import { scanQrCode } from '../support/qr-code.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -52,12 +54,8 @@ test('a lecture of three lessons and two saved scenarios can be created and pres
   await page.getByLabel('Description').fill('How servers agree. And what goes wrong.')
   const add = page.getByRole('region', { name: 'Add a part' })
   const choose = (name: string) => add.getByRole('button', { name }).click()
-  for (const lesson of [
-    'Who decides who leads?',
-    'What if two servers run for election at once?',
-    'When is a command safe?',
-  ])
-    await choose(lesson)
+  for (const id of ['who-decides-who-leads', 'two-ask-at-once', 'when-is-a-command-safe'])
+    await choose(getLesson(id).title)
   await choose('Your scenarios')
   await choose('A leader in the minority')
   await choose('The leader crashes')
@@ -76,7 +74,7 @@ test('a lecture of three lessons and two saved scenarios can be created and pres
     page.getByRole('button', { name: 'Open the speaker window' }).click(),
   ])
   const notes = speaker.getByRole('complementary', { name: 'Notes' })
-  await expect(notes).toContainText('Who decides who leads?')
+  await expect(notes).toContainText(getLesson('who-decides-who-leads').title)
   await page.bringToFront()
 
   /** Presses a clicker key and waits for the screen to change. */
@@ -94,8 +92,8 @@ test('a lecture of three lessons and two saved scenarios can be created and pres
     const before = await readStepText(page)
     await page.keyboard.press('x')
     await serverButton(page, 1).click()
-    await expect(tourBar(page)).toContainText('You have left the tour')
-    await expect(notes).toContainText('You have left the tour')
+    await expect(tourBar(page)).toContainText(sourceText('leftTour'))
+    await expect(notes).toContainText(sourceText('speakerLeftTour'))
     await expect(serverButton(speaker, 1, 'crashed')).toBeVisible()
     await press('PageUp')
     await waitForStepText(page)

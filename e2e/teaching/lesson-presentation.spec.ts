@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { clusterStage, dialogByTitle, serverButton, tourBar } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { getLesson, listLessonSteps } from '../support/lessons.ts'
@@ -96,12 +97,12 @@ test('dropping a message takes two clicks, and one key returns to the lesson', a
   await page.mouse.down()
   await page.mouse.up()
   await clusterStage(page).getByRole('button', { name: 'Drop' }).click()
-  await expect(tourBar(page)).toContainText('You have left the tour')
+  await expect(tourBar(page)).toContainText(sourceText('leftTour'))
   // Playback resumes to show the consequences.
   await expect(serverButton(page, 3, 'leader')).toBeVisible()
   await expect(heading(page)).toHaveText(/3 \/ \d+$/)
   await page.keyboard.press('PageDown')
-  await expect(tourBar(page)).toContainText('You have left the tour')
+  await expect(tourBar(page)).toContainText(sourceText('leftTour'))
   await page.keyboard.press('PageUp')
   await expect(serverButton(page, 3, 'candidate')).toBeVisible()
   expect(await readStepText(page)).toBe(before)
@@ -117,7 +118,7 @@ test('two clicks compare runs with and without a message, and one key returns to
   await page.mouse.up()
   await clusterStage(page).getByRole('button', { name: 'What if it is lost?' }).click()
   const whatIf = page.getByRole('region', { name: 'What if', exact: true })
-  await expect(whatIf).toContainText('is dropped')
+  await expect(whatIf).toContainText(sourcePattern('dropIntervention'))
   // Playback starts automatically.
   await expect(whatIf.getByRole('button', { name: /^S3, leader, term/ })).toBeVisible()
   await page.keyboard.press('PageUp')
@@ -162,14 +163,14 @@ test('typing a number jumps to that step, regardless of focus and earlier experi
   await presentLesson(page, 'is-a-majority-enough', 5)
   await page.keyboard.press('x')
   await serverButton(page, 3).click()
-  await expect(tourBar(page)).toContainText('You have left the tour')
+  await expect(tourBar(page)).toContainText(sourceText('leftTour'))
   await page.keyboard.press('PageUp')
   await waitForStepText(page)
   await serverButton(page, 3).focus()
   await page.keyboard.press('7')
   await page.keyboard.press('Enter')
   await expect(heading(page)).toHaveText(/7 \/ \d+$/)
-  await expect(tourBar(page)).not.toContainText('You have left the tour')
+  await expect(tourBar(page)).not.toContainText(sourceText('leftTour'))
 })
 
 test('the dialog that breaks a rule opens within the viewport', async ({ page }) => {
@@ -190,7 +191,7 @@ test('presentation mode has no axe violations', async ({ page }) => {
     } else if (state === 'something tried') {
       await page.keyboard.press('x')
       await serverButton(page, 3).click()
-      await expect(tourBar(page)).toContainText('You have left the tour')
+      await expect(tourBar(page)).toContainText(sourceText('leftTour'))
     }
     await expectNoAxeViolations(page, state)
   }

@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test'
 import { RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { getOptionOrder } from '#services/lessons/option-order.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { getLesson, listLessonSteps, stepPanel, submitAnswer, toShownText } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
@@ -38,7 +39,7 @@ test('a wrong answer is marked and explained, survives a reload, and counts towa
   for (const graded of others) {
     await button(page, `Step ${graded.stepIndex + 1}`).click()
     await submitAnswer(page, graded, graded.correct)
-    await expect(stepPanel(page)).toContainText('Correct.')
+    await expect(stepPanel(page)).toContainText(sourceText('answerCorrect'))
   }
   await finishLesson(page)
   const score = `${others.length} of ${questions.length}`

@@ -1,5 +1,8 @@
 import type { Page } from '@playwright/test'
+import type { CourseChallenge } from '#content/challenges/challenges.ts'
+import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
+import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { clickPlay, expectPaused, openApp, readShareLink, readTimeMs, serverButton } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import {
@@ -66,9 +69,11 @@ test('an election question accepts answers on the stage and in the panel, and sh
     .getByRole('listitem')
     .filter({ hasText: /wins|loses/ })
   await expect(results).toHaveCount(4)
-  await expect(results.filter({ hasText: /^S5/ })).toContainText('wins with votes from S3 and S4')
+  await expect(results.filter({ hasText: /^S5/ })).toContainText(
+    sourceText('winsWithVotes', { voters: 'S3 and S4' }),
+  )
   await expect(results.filter({ hasText: /^S4/ })).toContainText(
-    'loses: S2, S3 and S5 have more up-to-date logs',
+    sourceText('losesToNewerLogs', { voters: 'S2, S3 and S5', count: 3 }),
   )
 })
 
@@ -115,17 +120,18 @@ test('a step’s text waits until its state has been simulated', async ({ page }
 test('a search result links to the step that answers it', async ({ page }) => {
   await page.goto('/#/learn')
   await page.getByRole('searchbox').fill('timeouts random')
-  await page.getByRole('link', { name: 'Why are election timeouts random?' }).click()
-  await expect(stepPanel(page)).toContainText('Random timeouts')
+  await page.getByRole('link', { name: sourceText('faqRandomTimeouts') }).click()
+  await expect(stepPanel(page)).toContainText(getStepText('two-ask-at-once', 6))
 })
 
 test('a challenge gives hints and reports when it is solved', async ({ page }) => {
+  const { task, hints } = COURSE_CHALLENGES.find(({ id }) => id === 'elect-s4') as CourseChallenge
   await page.goto('/#/learn/challenges')
   await page.getByRole('button', { name: /^Elect S4/ }).click()
   const challenge = page.getByRole('complementary', { name: 'Challenge' })
-  await expect(challenge).toContainText('Make S4 the leader')
+  await expect(challenge).toContainText(task)
   await challenge.getByRole('button', { name: 'Hint' }).click()
-  await expect(challenge).toContainText('The first server to time out usually wins')
+  await expect(challenge).toContainText(hints.slice(0, 1))
   // A digit selects a server only once the worker has sent the first frame.
   await expect(serverButton(page, 4)).toBeVisible()
   await expectPaused(page)
@@ -133,13 +139,13 @@ test('a challenge gives hints and reports when it is solved', async ({ page }) =
   await page.keyboard.press('4')
   await page.keyboard.press('t')
   await clickPlay(page)
-  await expect(challenge).toContainText('Solved at')
+  await expect(challenge).toContainText(sourcePattern('challengeSolved'))
   const link = await readShareLink(page)
   await page.reload()
-  await expect(challenge).toContainText(/Make S4 the leader.*Solved at/)
+  await expect(challenge).toContainText(inOrder(task, sourcePattern('challengeSolved')))
   await page.goto('about:blank')
   await page.goto(link)
-  await expect(challenge).toContainText(/Make S4 the leader.*Solved at/)
+  await expect(challenge).toContainText(inOrder(task, sourcePattern('challengeSolved')))
 })
 
 test('the course and its lessons have no axe violations', async ({ page }) => {

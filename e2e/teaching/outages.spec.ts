@@ -1,7 +1,10 @@
+import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { dialogByTitle, findTextSmallerThan, openApp, runCommand } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
+import { getStepText, getWhatIfQuestion } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
+const REMEDY = getWhatIfQuestion('partial-connectivity', 7)
 const POSTMORTEM_URL = 'https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/'
 
 test('an outage cites its source, says what was simplified and compares the remedy', async ({ page }) => {
@@ -18,15 +21,21 @@ test('an outage cites its source, says what was simplified and compares the reme
   )
   await expectNoAxeViolations(page, 'an outage')
   await page.keyboard.press('2')
-  await expect(page.getByText('What we simplified')).toBeVisible()
+  await expect(page.getByText(sourceText('outageSimplifications'))).toBeVisible()
   await page.keyboard.press('7')
-  await expect(page.getByRole('heading', { name: 'What if PreVote is on?' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: REMEDY.text })).toBeVisible()
   await page.getByRole('button', { name: 'Compare runs', exact: true }).click()
   const pane = (name: string) => page.getByRole('region', { name, exact: true })
-  await expect(pane('Original')).toContainText(/S3 (sees term \d+ from S\d and )?steps down/, {
-    timeout: 20_000,
-  })
-  await expect(pane('What if')).toContainText('S3 remains leader')
+  await expect(pane('Original')).toContainText(
+    anyOf(
+      sourcePattern('stepsDownForTerm', { server: 'S3' }),
+      sourceText('stepsDownSummary', { server: 'S3' }),
+    ),
+    {
+      timeout: 20_000,
+    },
+  )
+  await expect(pane('What if')).toContainText(sourceText('remainsLeader', { leader: 'S3' }))
 })
 
 test('the library, the palette and the course search lead to an outage', async ({ page }) => {
@@ -41,7 +50,7 @@ test('the library, the palette and the course search lead to an outage', async (
   await expect(page.getByRole('list', { name: 'Sources' })).toBeVisible()
   await runCommand(page, 'without fsync')
   await expect(title).toHaveText('Writes lost without fsync')
-  await expect(page.getByText('Jepsen tested NATS')).toBeVisible()
+  await expect(page.getByText(getStepText('writes-lost-without-fsync', 1))).toBeVisible()
   await page.keyboard.press('5')
   await expect(page.getByText('C1: get x → there is no x')).toBeVisible()
   await page.goto('/#/learn')
@@ -61,5 +70,5 @@ test('present mode and the handout cite an outage’s sources', async ({ page })
     'href',
     POSTMORTEM_URL,
   )
-  await expect(page.locator('.handout-solutions')).toContainText('S3 is still the leader of term 1')
+  await expect(page.locator('.handout-solutions')).toContainText(REMEDY.reply)
 })

@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test'
 import { generatePracticeQuestion, PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
 import type { AppendQuestion } from '#analysis/practice/question.ts'
 import { explainPracticeSolution } from '#content/practice/question-text.ts'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { clickLastTourStep, expectPaused, openApp, runCommand, tourBar } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
@@ -23,11 +24,11 @@ test('a wrong answer is explained, can be watched, and is still there afterward'
   await button(page, 'Check answer').press('Enter')
   await expect(verdict(page)).toHaveText('Not quite')
   await expect(verdict(page)).toBeFocused()
-  await expect(page.getByRole('main')).toContainText('RequestVote rule 2')
+  await expect(page.getByRole('main')).toContainText(sourceText('practiceVoteRule'))
   await expectNoAxeViolations(page, 'an answered practice question')
 
   await button(page, 'Watch it').click()
-  await expect(tourBar(page)).toContainText('is about to reach')
+  await expect(tourBar(page)).toContainText(sourcePattern('voteRequestArriving'))
   await expectPaused(page)
   await expect(tourBar(page)).not.toContainText(outcome)
   await clickLastTourStep(page)

@@ -1,4 +1,5 @@
 import { millis, serverId } from '#core/base/ids.ts'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clusterStage,
   expectPaused,
@@ -33,7 +34,9 @@ test.beforeEach(async ({ page }) => {
 test('a selected message is dropped', async ({ page }) => {
   await expect(clusterStage(page).getByText('S3 → S1 RequestVote')).toBeVisible()
   await clusterStage(page).getByRole('button', { name: 'Drop' }).click()
-  await expect(page.getByRole('region', { name: 'What happened' })).toContainText('Dropped')
+  await expect(page.getByRole('region', { name: 'What happened' })).toContainText(
+    sourcePattern('messageDropped'),
+  )
 })
 
 test('a tool can be selected, used and dismissed', async ({ page }) => {
@@ -43,11 +46,11 @@ test('a tool can be selected, used and dismissed', async ({ page }) => {
     'aria-pressed',
     'true',
   )
-  await expect(clusterStage(page).getByText('Click a server to crash or restart it.')).toBeVisible()
+  await expect(clusterStage(page).getByText(sourceText('crashToolHelp'))).toBeVisible()
   await serverButton(page, 1).click()
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()
   await clusterStage(page).getByRole('button', { name: 'Close the tool' }).click()
-  await expect(clusterStage(page).getByText('Click a server')).toBeHidden()
+  await expect(clusterStage(page).getByText(sourceText('crashToolHelp'))).toBeHidden()
 })
 
 test('the network is partitioned, and single links are cut', async ({ page }) => {

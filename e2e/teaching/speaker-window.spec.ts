@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   expectPaused,
   logGrid,
@@ -28,7 +29,7 @@ test('the speaker sees who can win before the audience does', async ({ page }) =
   await page.goto('/#/learn/is-a-majority-enough/4')
   const speaker = await openSpeakerWindow(page)
   const answer = speaker.getByRole('region', { name: 'Answer' })
-  await expect(answer).toContainText(/not shown to the audience yet.*can win\./)
+  await expect(answer).toContainText(inOrder(sourceText('answerNotShown'), sourcePattern('canWin')))
   await expect(tourBar(page).getByRole('listitem')).toHaveCount(0)
   await expectNoAxeViolations(speaker, 'the speaker window')
   const predicted = await answer.getByRole('listitem').allTextContents()
@@ -37,7 +38,7 @@ test('the speaker sees who can win before the audience does', async ({ page }) =
   await expect(tourBar(page).getByRole('listitem')).toHaveCount(4)
   for (const result of await tourBar(page).getByRole('listitem').allTextContents())
     expect(predicted).toContain(result.replace(/^S\d/, '$& '))
-  await expect(answer).not.toContainText('not shown')
+  await expect(answer).not.toContainText(sourceText('answerNotShown'))
 })
 
 test('the speaker window shows the logs, and its commands act on the audience window', async ({ page }) => {

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import type { TourStep } from '#core/scenario/tour-step.ts'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clusterStage,
   dialogByTitle,
@@ -51,21 +52,21 @@ test('a tour can be written, reordered, saved, played and shared', async ({ page
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('leader-crash'), 245))
   await addStep(page, 'S3 leads.')
   await jumpAhead(page, 'Next intervention')
-  await addStep(page, 'S3 has crashed.')
+  await addStep(page, 'S3 just died.')
   await editor(page).getByLabel('Speaker notes').fill('Ask the audience first.')
   await editor(page).getByLabel('Question type').selectOption('Who can win an election now?')
   await jumpAhead(page, 'Next election')
   await addStep(page, 'S1 leads now.')
-  await expect(rows(page)).toHaveText(['S3 leads.', 'S3 has crashed.', 'S1 leads now.'])
+  await expect(rows(page)).toHaveText(['S3 leads.', 'S3 just died.', 'S1 leads now.'])
 
   await editor(page).getByRole('button', { name: 'Move up' }).click()
-  await expect(rows(page)).toHaveText(['S3 leads.', 'S1 leads now.', 'S3 has crashed.'])
+  await expect(rows(page)).toHaveText(['S3 leads.', 'S1 leads now.', 'S3 just died.'])
   await page.reload()
   await waitForCluster(page)
   await tourBar(page).getByRole('button', { name: 'Edit the tour' }).click()
-  await expect(rows(page)).toHaveText(['S3 leads.', 'S1 leads now.', 'S3 has crashed.'])
+  await expect(rows(page)).toHaveText(['S3 leads.', 'S1 leads now.', 'S3 just died.'])
   await clickControl(page, 'Undo')
-  await expect(rows(page)).toHaveText(['S3 leads.', 'S3 has crashed.', 'S1 leads now.'])
+  await expect(rows(page)).toHaveText(['S3 leads.', 'S3 just died.', 'S1 leads now.'])
 
   await rows(page).first().click()
   await expect(stepText(page)).toHaveText('S3 leads.')
@@ -73,9 +74,9 @@ test('a tour can be written, reordered, saved, played and shared', async ({ page
   await expect(editor(page)).toBeHidden()
   const next = (name: string) => tourBar(page).getByRole('button', { name, exact: true }).click()
   await next('Next')
-  await expect(stepText(page)).toHaveText('S3 has crashed.')
+  await expect(stepText(page)).toHaveText('S3 just died.')
   await next('Show answer')
-  await expect(tourBar(page)).toContainText('can win')
+  await expect(tourBar(page)).toContainText(sourcePattern('canWin'))
   await next('Next')
   await expect(stepText(page)).toHaveText('S1 leads now.')
 
@@ -83,7 +84,7 @@ test('a tour can be written, reordered, saved, played and shared', async ({ page
   const steps = await decodeSteps(link)
   expect(steps.map(({ text, notes }) => [text, notes])).toEqual([
     ['S3 leads.', ''],
-    ['S3 has crashed.', ''],
+    ['S3 just died.', ''],
     ['S1 leads now.', ''],
   ])
   expect(steps[1]?.question).toMatchObject({ kind: 'winners' })
@@ -134,11 +135,19 @@ test('typed text survives a reload, and a step can ask a what-if question', asyn
 
   await tourBar(page).getByRole('button', { name: 'Edit the tour' }).click()
   await editor(page).getByLabel('Question type').selectOption('What if…?')
-  await expect(editor(page).getByLabel('Question text')).toHaveValue('What if S3 crashes?')
+  await expect(editor(page).getByLabel('Question text')).toHaveValue(
+    sourceText('whatIfCrash', { server: 'S3' }),
+  )
   await editor(page).getByLabel('What happens in the second cluster').selectOption({ label: 'is isolated' })
-  await expect(editor(page).getByLabel('Question text')).toHaveValue('What if S1 is isolated?')
+  await expect(editor(page).getByLabel('Question text')).toHaveValue(
+    sourceText('whatIfIsolated', { server: 'S1' }),
+  )
   await page.keyboard.press('Escape')
   await tourBar(page).getByRole('button', { name: 'Compare runs' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('What if S1 is isolated?')
-  await expect(page.getByRole('region', { name: 'What if', exact: true })).toContainText('ms: S1 is isolated')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
+    sourceText('whatIfIsolated', { server: 'S1' }),
+  )
+  await expect(page.getByRole('region', { name: 'What if', exact: true })).toContainText(
+    sourcePattern('whatIfChange', { event: sourceText('isolateIntervention', { server: 'S1' }) }),
+  )
 })

@@ -38,7 +38,9 @@ export function mountApp(initialWorker: FrameSourcePort): void {
   const sessionStarted = openInitialScenarioWithAutosave(run).catch(reportErrorOnce)
   createRoot(root).render(<App run={run} />)
   if (getPreferredLanguage().locale !== activeCatalog().locale)
-    showToast(t('The translation could not be loaded. Reload the page to try again.'))
+    showToast(
+      t(/* id: translationNotLoaded */ 'The translation could not be loaded. Reload the page to try again.'),
+    )
   enableOfflineSupport()
   const workers = [initialWorker]
   void sessionStarted.then(() => run.start(() => workers.pop() ?? startSimulationWorker()))

@@ -29,10 +29,13 @@ export async function openUserFile(run: Run, file: File, ...others: File[]): Pro
   if (file.size > MAX_SCENARIO_FILE_LENGTH) {
     const [size, maxSize] = [(file.size / 1e6).toFixed(1), MAX_SCENARIO_FILE_LENGTH / 1e6]
     showToast(
-      t('This file is too large to be a scenario: it is {size} MB, and the limit is {maxSize} MB.', {
-        size,
-        maxSize,
-      }),
+      t(
+        /* id: fileTooLarge */ 'This file is too large to be a scenario: it is {size} MB, and the limit is {maxSize} MB.',
+        {
+          size,
+          maxSize,
+        },
+      ),
       'bad',
     )
     return false

@@ -177,7 +177,7 @@ async function openLinkOrResume(run: Run, link: ScenarioLink | null, signal: Abo
 }
 
 const NOT_LOADED_MESSAGE = t(
-  'Your saved work has not loaded yet because this browser’s storage is not responding.',
+  /* id: workNotLoaded */ 'Your saved work has not loaded yet because this browser’s storage is not responding.',
 )
 
 function offerSaved(run: Run, { id, name }: SavedScenario): void {

@@ -56,7 +56,7 @@ export function resolveExperiment(definition: ExperimentDefinition): Experiment 
   if (seconds > MAX_TOTAL_SECONDS)
     throw new InvalidExperimentError(
       t(
-        'This experiment could simulate up to {seconds, number} seconds, but the maximum is {limit, number}. Lower the number of runs or the time limit.',
+        /* id: experimentTooLong */ 'This experiment could simulate up to {seconds, number} seconds, but the maximum is {limit, number}. Lower the number of runs or the time limit.',
         { seconds, limit: MAX_TOTAL_SECONDS },
       ),
     )

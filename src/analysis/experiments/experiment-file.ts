@@ -164,7 +164,11 @@ export async function encodeExperimentLink(definition: ExperimentDefinition): Pr
 export async function decodeExperimentLink(encoded: string): Promise<ExperimentDefinition> {
   const payload = await decodeUrlFragment(LINK_PREFIX, encoded)
   if (payload === 'cut short')
-    fail(t('This link is incomplete. Ask the sender to resend it, or to send a file.'))
+    fail(
+      t(
+        /* id: experimentLinkIncomplete */ 'This link is incomplete. Ask the sender to resend it, or to send a file.',
+      ),
+    )
   if (payload === 'newer version')
     fail(t('This link is from a newer version of Whitewater. Reload the page to update.'))
   try {
@@ -172,5 +176,9 @@ export async function decodeExperimentLink(encoded: string): Promise<ExperimentD
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error
   }
-  return fail(t('There is no experiment at this address. It may have been typed or copied incorrectly.'))
+  return fail(
+    t(
+      /* id: noSuchExperiment */ 'There is no experiment at this address. It may have been typed or copied incorrectly.',
+    ),
+  )
 }

@@ -10,7 +10,7 @@ export function showAppLoadError(translate = (message: string) => message): void
   if (rejectOldBrowser()) return
   const notice = Object.assign(document.createElement('div'), { className: 'failure', role: 'alert' })
   const heading = Object.assign(document.createElement('h2'), {
-    textContent: translate(msg('This page could not be loaded')),
+    textContent: translate(msg(/* id: pageNotLoaded */ 'This page could not be loaded')),
   })
   const message = translate(msg('Check your connection, then reload the page. Your work is safe.'))
   notice.append(heading, Object.assign(document.createElement('p'), { textContent: message }))

@@ -286,7 +286,7 @@ const DESCRIPTIONS: { readonly [Id in RuleId]: (values: RuleValues[Id]) => Descr
   'leader.ownTerm': ({ index, entryTerm, currentTerm }) => [
     compareEntryTerm(index, entryTerm, currentTerm),
     {
-      effect: t('do not commit entry {index} yet', { index }),
+      effect: t(/* id: doNotCommitYet */ 'do not commit entry {index} yet', { index }),
       broken: t('commit entry {index} anyway', { index }),
     },
   ],

@@ -20,7 +20,10 @@ export function buildRunTour(
   const { name, definition } = METRIC_TEXT[experiment.metric]
   const formattedValue = formatMetricValue(experiment.metric, value)
   const result = isFinished
-    ? t('The measurement ends here. {metric}: **{value}**.', { metric: name, value: formattedValue })
+    ? t(/* id: measurementEnds */ 'The measurement ends here. {metric}: **{value}**.', {
+        metric: name,
+        value: formattedValue,
+      })
     : t('The run was stopped here, before it had a final result. {metric} so far: **{value}**.', {
         metric: name,
         value: formattedValue,
@@ -45,7 +48,10 @@ export function buildRunTour(
     stops: [
       step(
         from,
-        joinSentences(t('The measurement starts here. **{metric}.**', { metric: name }), definition),
+        joinSentences(
+          t(/* id: measurementStarts */ 'The measurement starts here. **{metric}.**', { metric: name }),
+          definition,
+        ),
       ),
       step(until, result),
     ],

@@ -29,7 +29,7 @@ export const RAFT_FAQ: readonly FaqEntry[] = [
   faq(t('Is a quorum a majority of the running servers or of all servers?'), 'more-than-half-down', 3),
   faq(t('What happens if more than half of the servers crash?'), 'more-than-half-down', 4),
   faq(t('Are writes on the minority side of a partition lost?'), 'two-leaders', 7),
-  faq(t('Why are election timeouts random?'), 'two-ask-at-once', 6),
+  faq(t(/* id: faqRandomTimeouts */ 'Why are election timeouts random?'), 'two-ask-at-once', 6),
   faq(t('What if the election timeout is too short?'), 'timeout-too-short', 2),
   faq(t('Can a leader lose its role without crashing?'), 'returning-server', 4),
   faq(t('Which servers in Figure 7 can be elected?'), 'which-can-win', 4),

@@ -166,7 +166,9 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   defineTerm('nextIndex', t('The index of the next entry that the leader will send to a follower.')),
   defineTerm(
     'matchIndex',
-    t('The highest index up to which a follower’s log is known to match the leader’s.'),
+    t(
+      /* id: matchIndexDefinition */ 'The highest index up to which a follower’s log is known to match the leader’s.',
+    ),
   ),
   defineTerm(
     'prevLogIndex',

@@ -28,7 +28,7 @@ export const describeIntervention = (intervention: Intervention): string => text
 export function formatInterventionQuestion(intervention: Intervention): string {
   switch (intervention.kind) {
     case 'Crash':
-      return t('What if {server} crashes?', named(intervention.server))
+      return t(/* id: whatIfCrash */ 'What if {server} crashes?', named(intervention.server))
     case 'Restart':
       return t('What if {server} restarts?', named(intervention.server))
     case 'Pause':
@@ -36,7 +36,7 @@ export function formatInterventionQuestion(intervention: Intervention): string {
     case 'TimeOut':
       return t('What if {server} times out?', named(intervention.server))
     case 'Isolate':
-      return t('What if {server} is isolated?', named(intervention.server))
+      return t(/* id: whatIfIsolated */ 'What if {server} is isolated?', named(intervention.server))
     case 'Drop':
       return t('What if a message on the link {link} is dropped?', onLink(intervention.message))
     case 'Heal':
@@ -59,7 +59,10 @@ const FORMATTERS: {
     intervention: Extract<Intervention, { kind: Kind }>,
   ) => InterventionTexts
 } = {
-  Crash: ({ server }) => [t('{server} crashed', named(server)), t('{server} crashes', named(server))],
+  Crash: ({ server }) => [
+    t('{server} crashed', named(server)),
+    t(/* id: crashIntervention */ '{server} crashes', named(server)),
+  ],
   Restart: ({ server }) => [t('{server} restarted', named(server)), t('{server} restarts', named(server))],
   RestartWithout: ({ server, loses }) =>
     loses === 'vote'
@@ -137,7 +140,10 @@ const FORMATTERS: {
       ? t('The network splits: {groups} | all others', { groups: formatPartitionGroups(groups) })
       : t('The network splits: {groups}', { groups: formatPartitionGroups(groups) }),
   ],
-  Isolate: ({ server }) => [t('{server} isolated', named(server)), t('{server} is isolated', named(server))],
+  Isolate: ({ server }) => [
+    t('{server} isolated', named(server)),
+    t(/* id: isolateIntervention */ '{server} is isolated', named(server)),
+  ],
   Cut: (link) => [t('{link} cut', onLink(link)), t('The link {link} is cut', onLink(link))],
   Mend: (link) => [t('{link} repaired', onLink(link)), t('The link {link} is repaired', onLink(link))],
   Heal: () => [t('Healed'), t('The network heals')],
@@ -151,7 +157,7 @@ const FORMATTERS: {
   ],
   Drop: ({ message }) => [
     t('{link} dropped', onLink(message)),
-    t('A message on the link {link} is dropped', onLink(message)),
+    t(/* id: dropIntervention */ 'A message on the link {link} is dropped', onLink(message)),
   ],
   Delay: ({ message }) => [
     t('{link} delayed', onLink(message)),

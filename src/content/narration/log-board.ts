@@ -70,7 +70,9 @@ export function describeServerLabels(board: LogBoardState): string | null {
   const servers = board.flatMap(({ label }, s) =>
     label === undefined ? [] : t('{server} for {label}', { server: `S${s + 1}`, label }),
   )
-  return servers.length === 0 ? null : t('The simulator uses {names}.', { names: formatList(servers) })
+  return servers.length === 0
+    ? null
+    : t(/* id: simulatorNames */ 'The simulator uses {names}.', { names: formatList(servers) })
 }
 
 const explain = (rule: PaperSection, ...sentences: string[]): ExplanationWithCitation => ({
@@ -191,7 +193,10 @@ function explainContradictedClaim(claim: ContradictedClaim): ExplanationWithCita
     case 'LeaderLacksVotes':
       return explain(
         '§5.4.1',
-        t('{server} cannot have won the election in term {term}.', { server, term: claim.term }),
+        t(/* id: cannotHaveWon */ '{server} cannot have won the election in term {term}.', {
+          server,
+          term: claim.term,
+        }),
         t(
           'The logs, terms or votes shown rule out a vote from {servers}, and the remaining servers are not a majority.',
           {
@@ -218,7 +223,7 @@ function explainContradictedClaim(claim: ContradictedClaim): ExplanationWithCita
       return explain(
         '§5.3',
         t(
-          'The commit index is {index}, but {server}’s entry at that index is on only {count} of {total} servers.',
+          /* id: commitIndexOnMinority */ 'The commit index is {index}, but {server}’s entry at that index is on only {count} of {total} servers.',
           values,
         ),
         t('A committed entry is always stored on a majority of the servers.'),
@@ -304,11 +309,14 @@ export function describeLeaderHistory(history: LeaderTermHistory): string {
   const leaders = [...new Set(history.map(({ leader }) => leader))]
   const sentences = leaders.map((leader) => {
     const terms = history.filter((leaderTerm) => leaderTerm.leader === leader).map(({ term }) => `${term}`)
-    return t('{server} was the leader of {count, plural, one {term} other {terms}} {terms}.', {
-      server: formatNodeName(leader),
-      count: terms.length,
-      terms: formatList(terms),
-    })
+    return t(
+      /* id: boardLedTerms */ '{server} was the leader of {count, plural, one {term} other {terms}} {terms}.',
+      {
+        server: formatNodeName(leader),
+        count: terms.length,
+        terms: formatList(terms),
+      },
+    )
   })
   return joinSentences(...sentences)
 }
@@ -353,8 +361,10 @@ export function describeElectionResultFromLogs(
   if (wins) {
     const values = { voters: formatNodeList(voters), count: voters.length }
     const reason =
-      voters.length === 0 ? '' : t('{voters} {count, plural, one {votes} other {vote}} for it.', values)
-    return { verdict: t('{server} wins.', { server }), reason }
+      voters.length === 0
+        ? ''
+        : t(/* id: boardVoters */ '{voters} {count, plural, one {votes} other {vote}} for it.', values)
+    return { verdict: t(/* id: boardWins */ '{server} wins.', { server }), reason }
   }
   const running = voters.length + newer.length + 1
   const reason =
@@ -363,11 +373,14 @@ export function describeElectionResultFromLogs(
           count: running,
           total,
         })
-      : t('{servers} {count, plural, one {has a more up-to-date log} other {have more up-to-date logs}}.', {
-          servers: formatNodeList(newer),
-          count: newer.length,
-        })
-  return { verdict: t('{server} loses.', { server }), reason }
+      : t(
+          /* id: boardNewerLogs */ '{servers} {count, plural, one {has a more up-to-date log} other {have more up-to-date logs}}.',
+          {
+            servers: formatNodeList(newer),
+            count: newer.length,
+          },
+        )
+  return { verdict: t(/* id: boardLoses */ '{server} loses.', { server }), reason }
 }
 
 /** Joins a verdict and its reason into plain text. */
@@ -410,7 +423,7 @@ function describeEntryLoss({
     )
   return winnerMustRestart
     ? t(
-        'If {server} restarts, it can win with {count, plural, one {a vote} other {votes}} from {voters} and overwrite the entry.',
+        /* id: boardRestartOverwrites */ 'If {server} restarts, it can win with {count, plural, one {a vote} other {votes}} from {voters} and overwrite the entry.',
         values,
       )
     : t(
@@ -440,7 +453,7 @@ export function summarizeRunThatProducesLogs({ history }: ReachableLogsAnalysis)
 /** Says in one sentence whether a correct Raft cluster can produce the user-entered logs. */
 export const REACHABILITY_VERDICTS: Readonly<Record<LogBoardAnalysis['kind'], string>> = {
   possible: t('A correct cluster can reach this state.'),
-  impossible: t('A correct cluster cannot reach this state.'),
+  impossible: t(/* id: logsUnreachable */ 'A correct cluster cannot reach this state.'),
   undecided: t('The search found no run that reaches this state, but one may exist.'),
 }
 

@@ -17,7 +17,7 @@ export function formatNoQuorumWarning(cluster: ClusterSummary): string | null {
     return t('No leader possible: every server is down.')
   const reason = describeRunningVoterShortage(shortage, cluster.servers.length)
   return isClusterStuckWithoutLeader(cluster)
-    ? t('No leader possible: {reason}', { reason })
+    ? t(/* id: noLeaderPossible */ 'No leader possible: {reason}', { reason })
     : t('No majority: {reason}', { reason })
 }
 

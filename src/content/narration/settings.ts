@@ -69,7 +69,7 @@ function describeSetting(name: Name, settings: Partial<Settings>): string {
   const variant = UNSAFE_RAFT_VARIANTS.find(({ key }) => key === name)
   const rule = REQUIREMENT_BY_UNSAFE_VARIANT[variant?.id ?? ''] ?? name
   return settings[name]
-    ? t('the rule “{rule}” is broken', { rule })
+    ? t(/* id: ruleBroken */ 'the rule “{rule}” is broken', { rule })
     : t('the rule “{rule}” is enforced', { rule })
 }
 

@@ -99,7 +99,7 @@ const MESSAGE_FATES: Readonly<Record<MessageFate['kind'], (values: MessageValues
     t('{messages} {count, plural, one {was} other {were}} still in flight when the timer expired.', values),
   Disk: (values) =>
     t(
-      '{messages} {count, plural, one {was} other {were}} held back until {from} could finish writing to its disk.',
+      /* id: heldForDisk */ '{messages} {count, plural, one {was} other {were}} held back until {from} could finish writing to its disk.',
       values,
     ),
   RecipientDown: (values) =>

@@ -78,7 +78,7 @@ export function describeComparedRunOutcome(outcome: ComparedRunOutcome): readonl
     leadership,
     last === null
       ? t('The cluster has had no leader for {duration}.', { duration })
-      : t('The cluster had no leader for {duration}.', { duration }),
+      : t(/* id: hadNoLeader */ 'The cluster had no leader for {duration}.', { duration }),
   ]
 }
 
@@ -177,11 +177,11 @@ function describeLeadership({
   if (last === null)
     return first === null ? t('There is no leader now.') : describeLeaderLoss(first.server, leaderLossCause)
   const values = { leader: formatNodeName(last.server), term: last.term }
-  const elected = t('{leader} becomes leader in term {term}.', values)
+  const elected = t(/* id: becomesLeader */ '{leader} becomes leader in term {term}.', values)
   if (first === null) return elected
   if (first.server === last.server)
     return first.term === last.term
-      ? t('{leader} remains leader.', values)
+      ? t(/* id: remainsLeader */ '{leader} remains leader.', values)
       : t('{leader} is reelected in term {term}.', values)
   const oldLeader = formatNodeName(first.server)
   if (isOldLeaderUnaware)
@@ -206,13 +206,13 @@ function describeLeaderLoss(id: ServerId, cause: Fact | null): string {
   const server = formatNodeName(id)
   switch (cause?.kind) {
     case 'TermAdopted':
-      return t('{server} sees term {term} from {sender} and steps down.', {
+      return t(/* id: stepsDownForTerm */ '{server} sees term {term} from {sender} and steps down.', {
         server,
         term: cause.term,
         sender: formatNodeName(cause.from),
       })
     case 'SteppedDown':
-      return t('{server} steps down.', { server })
+      return t(/* id: stepsDownSummary */ '{server} steps down.', { server })
     case 'ServerCrashed':
       return t('{server} crashes.', { server })
     case 'ServerPaused':
@@ -272,7 +272,7 @@ function formatSettingsQuestion(settings: Partial<Settings>): string {
     return t('What if the settings change: {settings}?', { settings: describeSettingsChange(settings) })
   const extension = preVote === undefined ? 'CheckQuorum' : 'PreVote'
   return isOn
-    ? t('What if {extension} is on?', { extension })
+    ? t(/* id: whatIfEnabled */ 'What if {extension} is on?', { extension })
     : t('What if {extension} is off?', { extension })
 }
 
@@ -302,7 +302,7 @@ export function describeWhatIfChanges({ added, left, settings }: WhatIfChangeSet
             time: describeDuration(item.at),
             settings: describeSettingsChange(item.act.settings),
           })
-        : t('At {time}: {event}', describeItem(item)),
+        : t(/* id: whatIfChange */ 'At {time}: {event}', describeItem(item)),
     ),
     ...left.map((item) => t('Removed (was at {time}): {event}', describeItem(item))),
   ]

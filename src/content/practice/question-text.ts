@@ -128,7 +128,7 @@ const explainOlderTerm = (term: number, server: string, currentTerm: number): st
   )
 
 const VOTE_RULE = t(
-  'Figure 2, RequestVote rule 2: Grant the vote if votedFor is null or candidateId, and the candidate’s log is at least as up-to-date as the receiver’s.',
+  /* id: practiceVoteRule */ 'Figure 2, RequestVote rule 2: Grant the vote if votedFor is null or candidateId, and the candidate’s log is at least as up-to-date as the receiver’s.',
 )
 
 function explainVote({ cluster, situation, solution, ...ids }: VoteQuestion): PracticeExplanation {

@@ -37,10 +37,13 @@ export function buildPracticeScenario(question: PracticeQuestion, answer: Practi
     )
   if (question.kind === 'vote') {
     const { candidate, voter } = question
-    const introduction = t('{candidate}’s RequestVote is about to reach {voter}.', {
-      candidate: formatNodeName(candidate),
-      voter: formatNodeName(voter),
-    })
+    const introduction = t(
+      /* id: voteRequestArriving */ '{candidate}’s RequestVote is about to reach {voter}.',
+      {
+        candidate: formatNodeName(candidate),
+        voter: formatNodeName(voter),
+      },
+    )
     return build(replayVoteQuestion(question), [candidate, voter], introduction)
   }
   const [leader, follower] = [formatNodeName(question.leader), formatNodeName(question.follower)]

@@ -43,7 +43,7 @@ export function parseScenarioFile(text: string): ScenarioValidationResult {
   try {
     json = JSON.parse(text)
   } catch {
-    return failure(t('This file is not a scenario: it is not valid JSON.'))
+    return failure(t(/* id: fileNotJson */ 'This file is not a scenario: it is not valid JSON.'))
   }
   return scenarioFromJson(json)
 }
@@ -51,10 +51,16 @@ export function parseScenarioFile(text: string): ScenarioValidationResult {
 /** Validates the parsed JSON of a scenario file, filling in defaults for omitted fields. */
 export function scenarioFromJson(json: unknown): ScenarioValidationResult {
   if (!isJsonObject(json) || typeof json['whitewater'] !== 'number')
-    return failure(t('This file is not a scenario: its first field should be "whitewater": 1.'))
+    return failure(
+      t(/* id: fileLacksVersion */ 'This file is not a scenario: its first field should be "whitewater": 1.'),
+    )
   const { whitewater, ...fields } = json
   if (whitewater > FILE_VERSION || isNewer(fields['engine']))
-    return failure(t('This file is from a newer version of Whitewater. Reload the page to update.'))
+    return failure(
+      t(
+        /* id: fileNewerVersion */ 'This file is from a newer version of Whitewater. Reload the page to update.',
+      ),
+    )
   if (whitewater !== FILE_VERSION)
     return failure(t('This file is not a scenario: its first field should be "whitewater": 1.'))
   return validateScenario(withDefaults(fields))

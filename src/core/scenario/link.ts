@@ -30,7 +30,8 @@ export const encodeScenarioLink = (scenario: Scenario, stateHash: number | null)
 /** Decodes and validates a fragment from `encodeScenarioLink`. Errors are returned, not thrown. */
 export async function decodeScenarioLink(fragment: string): Promise<ScenarioLinkDecodeResult> {
   const payload = await decodeUrlFragment('w', fragment)
-  if (payload === 'too long') return failure('not a scenario', t('The link is too long.'))
+  if (payload === 'too long')
+    return failure('not a scenario', t(/* id: linkTooLong */ 'The link is too long.'))
   if (payload === 'damaged') return failure('not a scenario')
   return typeof payload === 'string' ? failure(payload) : decodePayload(payload)
 }
@@ -48,9 +49,13 @@ function decodePayload(payload: Uint8Array): ScenarioLinkDecodeResult {
 }
 
 const LINK_ERRORS: Readonly<Record<LinkProblem, string>> = {
-  'cut short': t('This link is incomplete. Ask the sender to resend it, or to send a file.'),
-  'newer version': t('This link is from a newer version of Whitewater. Reload the page to update.'),
-  'not a scenario': t('This link does not contain a valid scenario.'),
+  'cut short': t(
+    /* id: linkIncomplete */ 'This link is incomplete. Ask the sender to resend it, or to send a file.',
+  ),
+  'newer version': t(
+    /* id: linkNewerVersion */ 'This link is from a newer version of Whitewater. Reload the page to update.',
+  ),
+  'not a scenario': t(/* id: linkInvalid */ 'This link does not contain a valid scenario.'),
 }
 
 const failure = (problem: LinkProblem, detail = ''): ScenarioLinkDecodeResult => ({
@@ -62,6 +67,6 @@ const failure = (problem: LinkProblem, detail = ''): ScenarioLinkDecodeResult =>
 /** Returns the warning shown when the replayed state at time `at` does not match the hash in the link. */
 export const describeSharedReplayMismatch = (at: Micros): string =>
   t(
-    'This scenario replays differently here: by {time} ms, the run has diverged from the one that was shared.',
+    /* id: replayMismatch */ 'This scenario replays differently here: by {time} ms, the run has diverged from the one that was shared.',
     { time: at / 1000 },
   )

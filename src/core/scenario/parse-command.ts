@@ -30,11 +30,16 @@ export function parseClientCommand(text: string): CommandParseResult {
       return failure(t('Type a command, for example put x 3.'))
     case 'put':
     case 'set':
-      return parseArguments(args, 2, t('put needs a key and a value: put x 3.'), ([key, value]) => ({
-        kind: 'Put',
-        key,
-        value,
-      }))
+      return parseArguments(
+        args,
+        2,
+        t(/* id: putNeedsValue */ 'put needs a key and a value: put x 3.'),
+        ([key, value]) => ({
+          kind: 'Put',
+          key,
+          value,
+        }),
+      )
     case 'get':
       return parseArguments(args, 1, t('get needs one key: get x.'), ([key]) => ({ kind: 'Get', key }))
     case 'del':

@@ -144,7 +144,7 @@ function checkLogMatching(initial: readonly InitialServerState[]): string | null
       if (other === undefined) seen.set(key, { entry, server: s + 1 })
       else if (other.entry !== entry)
         return t(
-          'The initial logs of {first} and {second} both have an entry from term {term} at index {index}, so they must match up to that index (Log Matching, §5.3).',
+          /* id: initialLogsMismatch */ 'The initial logs of {first} and {second} both have an entry from term {term} at index {index}, so they must match up to that index (Log Matching, §5.3).',
           { first: `S${other.server}`, second: `S${s + 1}`, term, index: i + 1 },
         )
       before = term

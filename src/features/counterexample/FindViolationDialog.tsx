@@ -72,10 +72,10 @@ export function FindViolationDialog() {
           <p className="find-note">
             {broken === ''
               ? t(
-                  'Client sessions are off, so a retried command can be applied twice (§8). The search does not count that, or any other anomaly that clients see, as a violation.',
+                  /* id: searchIgnoresDuplicates */ 'Client sessions are off, so a retried command can be applied twice (§8). The search does not count that, or any other anomaly that clients see, as a violation.',
                 )
               : t(
-                  'Client sessions are off, so a retried command can be applied twice (§8). Like any other anomaly that clients see, this counts as a violation only if it reveals the broken rule.',
+                  /* id: searchMayCountDuplicates */ 'Client sessions are off, so a retried command can be applied twice (§8). Like any other anomaly that clients see, this counts as a violation only if it reveals the broken rule.',
                 )}
           </p>
         )}
@@ -144,7 +144,11 @@ function BrokenRuleList({ heading, names }: { heading: string; names: string }) 
     <section className="find-unsafe-rules" aria-label={heading}>
       <h3>{heading}</h3>
       {names === '' ? (
-        <p>{t('None, so this cluster should be safe. Use “Break a rule” to introduce a bug.')}</p>
+        <p>
+          {t(
+            /* id: noBrokenRules */ 'None, so this cluster should be safe. Use “Break a rule” to introduce a bug.',
+          )}
+        </p>
       ) : (
         <ul>
           {first.map((name) => (
@@ -226,7 +230,9 @@ function TargetProperties({ kind, targets }: ViolationSearchState) {
   )
   return (
     <p className="find-description">
-      {t('Looking for a violation of {properties}.', { properties: formatList(names, 'disjunction') })}
+      {t(/* id: searchTarget */ 'Looking for a violation of {properties}.', {
+        properties: formatList(names, 'disjunction'),
+      })}
     </p>
   )
 }
@@ -237,10 +243,12 @@ function describeStatus({ kind, tried, found, workers }: ViolationSearchState, a
       return ''
     case 'searching':
       return joinSentences(
-        t('Searching with {workers, plural, one {# worker} other {# workers}}.', { workers }),
+        t(/* id: searching */ 'Searching with {workers, plural, one {# worker} other {# workers}}.', {
+          workers,
+        }),
         anyBroken
           ? t('Nothing found so far. For some rules, the search takes a while.')
-          : t('No violation so far. A search cannot prove that none exists.'),
+          : t(/* id: noViolationYet */ 'No violation so far. A search cannot prove that none exists.'),
       )
     case 'shrinking':
       return joinSentences(
@@ -259,13 +267,15 @@ function describeStatus({ kind, tried, found, workers }: ViolationSearchState, a
             { tried: formatStats(tried) },
           )
         : t(
-            'No violation in {tried}. This is not a proof: the result covers only the scenarios that were tried.',
+            /* id: searchStopped */ 'No violation in {tried}. This is not a proof: the result covers only the scenarios that were tried.',
             {
               tried: formatStats(tried),
             },
           )
     case 'failed':
-      return t('The search stopped after {tried} because all workers failed.', { tried: formatStats(tried) })
+      return t(/* id: searchWorkersFailed */ 'The search stopped after {tried} because all workers failed.', {
+        tried: formatStats(tried),
+      })
     default:
       return unreachable(kind)
   }

@@ -330,10 +330,13 @@ function openCounterexample(
 
 /** Returns a sentence on how many scenarios and how much time it took to find a counterexample. */
 export const describeSearchEffort = ({ scenarios, seconds }: ViolationSearchStats): string =>
-  t('Found after trying {scenarios, plural, one {# scenario} other {# scenarios}} in {seconds} s.', {
-    scenarios,
-    seconds: seconds.toFixed(1),
-  })
+  t(
+    /* id: foundAfter */ 'Found after trying {scenarios, plural, one {# scenario} other {# scenarios}} in {seconds} s.',
+    {
+      scenarios,
+      seconds: seconds.toFixed(1),
+    },
+  )
 
 const formatIntroduction = (
   stats: ViolationSearchStats,
@@ -343,6 +346,8 @@ const formatIntroduction = (
   joinSentences(
     describeSearchEffort(stats),
     t('Minimized from {from} to {to, plural, one {# intervention} other {# interventions}}.', { from, to }),
-    differences === '' ? '' : t('Differences from your cluster: {differences}.', { differences }),
+    differences === ''
+      ? ''
+      : t(/* id: clusterDifferences */ 'Differences from your cluster: {differences}.', { differences }),
     t('The next steps show how the violation happens.'),
   )

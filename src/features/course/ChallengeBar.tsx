@@ -37,7 +37,7 @@ export function ChallengeBar() {
         {isSolved ? (
           <p>
             <Check aria-hidden="true" />{' '}
-            <b>{t('Solved at {ms} ms.', { ms: Math.round(result.at / 1000) })}</b>
+            <b>{t(/* id: challengeSolved */ 'Solved at {ms} ms.', { ms: Math.round(result.at / 1000) })}</b>
           </p>
         ) : (
           note !== undefined && <p className="challenge-hint">{note}</p>

@@ -141,5 +141,10 @@ async function copyExperimentLink(): Promise<void> {
       label: t('Save to file'),
       run: () => void exportExperiment('file'),
     })
-  else showToast(isCopied ? t('Link copied') : t('To share this experiment, copy the address of this page.'))
+  else
+    showToast(
+      isCopied
+        ? t('Link copied')
+        : t(/* id: copyExperimentAddress */ 'To share this experiment, copy the address of this page.'),
+    )
 }

@@ -130,7 +130,7 @@ function Outcome({ frame, survivors, preview: { source, lost } }: OutcomeProps) 
         <div className="force-loss">
           <p>
             {tRich(
-              '<b>Committed {entries} will be lost.</b> The cluster will continue from {server}’s log, the most up-to-date among the survivors.',
+              /* id: forcedLoss */ '<b>Committed {entries} will be lost.</b> The cluster will continue from {server}’s log, the most up-to-date among the survivors.',
               { entries: formatEntryRange(lost.first, lost.last), server },
             )}
           </p>

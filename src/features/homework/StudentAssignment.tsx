@@ -44,7 +44,7 @@ export function StudentAssignment(props: Props) {
 const NotAnExamNotice = () => (
   <p className="learn-about">
     {t(
-      'This is homework, not a secure exam. Only your first answer to each question counts, and revealing the answer earns no points. Your answers stay in this browser until you save a result file and hand it in.',
+      /* id: homeworkNotice */ 'This is homework, not a secure exam. Only your first answer to each question counts, and revealing the answer earns no points. Your answers stay in this browser until you save a result file and hand it in.',
     )}
   </p>
 )

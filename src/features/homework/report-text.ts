@@ -5,7 +5,7 @@ import { formatCsv } from '#services/persistence/csv.ts'
 import type { ClassReport, DuplicateFile, GradedFile, RejectedFile } from './model/grading.ts'
 
 const PROBLEM_TEXT: Readonly<Record<RejectedFile['problem'], string>> = {
-  damaged: t('This result file is damaged. Ask the student to save it again.'),
+  damaged: t(/* id: resultFileDamaged */ 'This result file is damaged. Ask the student to save it again.'),
   tooLarge: t('This file is too large to be a result file.'),
   unreadable: t('This file could not be read. If it is a folder, add the files inside it.'),
   scenario: t('This is a scenario, not a result file.'),
@@ -19,7 +19,7 @@ const PROBLEM_TEXT: Readonly<Record<RejectedFile['problem'], string>> = {
 function describeDuplicate({ file, counted, isIdentical }: DuplicateFile): string {
   const fileName = revealInvisibleChars(counted.fileName)
   return isIdentical
-    ? t('This file is identical to {fileName}.', { fileName })
+    ? t(/* id: resultFileDuplicate */ 'This file is identical to {fileName}.', { fileName })
     : t(
         'This student also handed in {fileName}, which is counted instead. This file would score {score} out of {total}.',
         { fileName, score: file.grade.score, total: file.grade.total },
@@ -44,7 +44,7 @@ export function describeIrregularities(file: GradedFile, { duplicates }: ClassRe
   else if (statedScore !== grade.score)
     notes.push(
       t(
-        'The file claims a score of {statedScore}, which does not match its answers, so it may have been edited.',
+        /* id: scoreMismatch */ 'The file claims a score of {statedScore}, which does not match its answers, so it may have been edited.',
         { statedScore },
       ),
     )

@@ -153,7 +153,7 @@ function DenseCodeWarning({ length, onShowOriginal, onShowAnyway }: DenseCodeWar
     <>
       <p>
         {t(
-          'This scenario’s link has {length} characters, which makes the QR code too dense to scan from across a room.',
+          /* id: qrCodeTooDense */ 'This scenario’s link has {length} characters, which makes the QR code too dense to scan from across a room.',
           { length: formatInteger(length) },
         )}
       </p>

@@ -22,7 +22,9 @@ export interface LinkPreview {
   readonly start: string | null
 }
 
-const RAFT_INTRODUCTION = t('Raft keeps the same log on several servers, even when some of them crash.')
+const RAFT_INTRODUCTION = t(
+  /* id: raftIntroduction */ 'Raft keeps the same log on several servers, even when some of them crash.',
+)
 
 /**
  * Loads and summarizes the content at a URL fragment. Resolves to a user-facing error message if the fragment

@@ -87,7 +87,7 @@ function Plot() {
             data-probability={point.probability}
             data-turning-point={point.events === turningPoint?.after.events ? '' : undefined}
             tabIndex={i === tabStop ? 0 : -1}
-            aria-label={t('{description}. Jump to this moment', {
+            aria-label={t(/* id: jumpToMoment */ '{description}. Jump to this moment', {
               description: describePoint(point, outcome),
             })}
             title={describePoint(point, outcome)}
@@ -113,7 +113,7 @@ function describePoint(
 ): string {
   const time = formatMillisWithoutUnit(at)
   if (hasOccurred) return t('{time} ms: the outcome occurred', { time })
-  return t('{time} ms: {percentage} of {count} futures lead to {outcome}', {
+  return t(/* id: futuresLeadTo */ '{time} ms: {percentage} of {count} futures lead to {outcome}', {
     time,
     percentage: formatProbability(probability),
     count: trialCount,

@@ -86,7 +86,9 @@ export function OutcomeProbabilityPanel() {
         {PHASE_ANNOUNCEMENTS[phase]}
       </p>
       {phase === 'outdated' && (
-        <p>{t('The scenario has changed, so the earlier results no longer apply.')}</p>
+        <p>
+          {t(/* id: estimateOutdated */ 'The scenario has changed, so the earlier results no longer apply.')}
+        </p>
       )}
       {phase === 'failed' && (
         <p className="panel-error">
@@ -118,7 +120,7 @@ const PHASE_ANNOUNCEMENTS: Readonly<Record<ProbabilityEstimateState['phase'], st
   none: '',
   running: t('Simulating futures.'),
   stopped: t('Stopped.'),
-  done: t('The estimate is complete.'),
+  done: t(/* id: estimateComplete */ 'The estimate is complete.'),
   failed: t('The estimate failed.'),
   outdated: t('The scenario has changed.'),
 }
@@ -133,7 +135,7 @@ function EstimationProgress() {
   if (trialCount === 0) return null
   return (
     <span className="likelihood-stats">
-      {t('{count} futures in {seconds} s, each simulated up to {time} ms', {
+      {t(/* id: futuresSimulated */ '{count} futures in {seconds} s, each simulated up to {time} ms', {
         count: formatInteger(trialCount),
         seconds: seconds.toFixed(1),
         time: formatMillisWithoutUnit(horizon),
@@ -170,7 +172,7 @@ function CurrentEstimate() {
   if (point.hasOccurred)
     return (
       <p className="likelihood-here">
-        {tRich('<b>The outcome occurred</b> in this run at {time} ms.', {
+        {tRich(/* id: outcomeOccurred */ '<b>The outcome occurred</b> in this run at {time} ms.', {
           time: formatMillisWithoutUnit(point.at),
         })}
       </p>
@@ -205,7 +207,7 @@ function TurningPointSummary() {
       <p>
         {isCertain
           ? t('The outcome occurred in every future simulated from the start of the run.')
-          : t('The probability does not rise sharply at any point.')}
+          : t(/* id: noSharpRise */ 'The probability does not rise sharply at any point.')}
       </p>
     ) : null
   const { before, after, isAlmostCertain } = turningPoint
@@ -227,7 +229,7 @@ function TurningPointSummary() {
       <p>
         {isAlmostCertain
           ? tRich(
-              'The outcome became almost certain {isExact, select, true {<link>at {end} ms</link>} other {between {start} ms and <link>{end} ms</link>}}: its estimated probability rose from <b>{before}</b> to <b>{after}</b>.',
+              /* id: almostCertain */ 'The outcome became almost certain {isExact, select, true {<link>at {end} ms</link>} other {between {start} ms and <link>{end} ms</link>}}: its estimated probability rose from <b>{before}</b> to <b>{after}</b>.',
               values,
             )
           : tRich(

@@ -119,7 +119,8 @@ function Verdict({ board, result }: { board: LogBoardState; result: LogBoardAnal
     return (
       <>
         <h2>
-          <Check className="good" aria-hidden="true" /> {t('A correct cluster can reach this state')}
+          <Check className="good" aria-hidden="true" />{' '}
+          {t(/* id: boardReachable */ 'A correct cluster can reach this state')}
         </h2>
         <p>{withServerLabels(summarizeRunThatProducesLogs(result), board)}</p>
       </>
@@ -137,7 +138,8 @@ function Verdict({ board, result }: { board: LogBoardState; result: LogBoardAnal
   return (
     <>
       <h2>
-        <X className="bad" aria-hidden="true" /> {t('A correct cluster cannot reach this state')}
+        <X className="bad" aria-hidden="true" />{' '}
+        {t(/* id: boardUnreachable */ 'A correct cluster cannot reach this state')}
       </h2>
       <p>{withServerLabels(joinSentences(...sentences), board)}</p>
       <p className="board-rule">

@@ -110,7 +110,8 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
             </h2>
             {reasons.length === 0 && (
               <p>
-                <Check className="good" aria-hidden="true" /> {t('All of your answers are correct.')}
+                <Check className="good" aria-hidden="true" />{' '}
+                {t(/* id: puzzleSolved */ 'All of your answers are correct.')}
               </p>
             )}
             <ul className="board-reasons" aria-label={t('Reasons')}>

@@ -43,7 +43,9 @@ export function withTourExplainingLogs(scenario: Scenario, note: string | null =
     ...START,
     ...STEP_DEFAULTS,
     text: joinSentences(
-      t('Every cluster starts with empty logs. **Watch how this one ends up with the logs you entered.**'),
+      t(
+        /* id: boardTourStart */ 'Every cluster starts with empty logs. **Watch how this one ends up with the logs you entered.**',
+      ),
       note ?? '',
     ),
   }
@@ -51,7 +53,7 @@ export function withTourExplainingLogs(scenario: Scenario, note: string | null =
     at: scenario.view.at,
     skip: scenario.view.skip,
     ...STEP_DEFAULTS,
-    text: t('**These are your logs.**'),
+    text: t(/* id: boardTourEnd */ '**These are your logs.**'),
   }
   // If a step already exists at the final time, append the closing text to it.
   const leaderSteps = scenario.stops.map((step) =>

@@ -76,7 +76,12 @@ export function explainPuzzleMistakes(
       : []
   if (result.kind === 'undecided') return []
   if (isReachable === false)
-    return [joinSentences(t('These logs can occur.'), describeLeaderHistory(result.history))]
+    return [
+      joinSentences(
+        t(/* id: puzzleReachable */ 'These logs can occur.'),
+        describeLeaderHistory(result.history),
+      ),
+    ]
   const winnerMistakes = result.candidates
     .filter(({ server, wins }) => wins !== winners.includes(server))
     .map((candidate) => formatVerdict(describeElectionResultFromLogs(candidate, board.length)))
@@ -95,9 +100,12 @@ function explainCommitStatus(
 ): string {
   const { index } = cell
   if (status === 'yes')
-    return t('Entry {index} is definitely committed. Every run that produces these logs commits it.', {
-      index,
-    })
+    return t(
+      /* id: puzzleDefinitelyCommitted */ 'Entry {index} is definitely committed. Every run that produces these logs commits it.',
+      {
+        index,
+      },
+    )
   if (status === 'maybe')
     return t(
       'Entry {index} may or may not be committed. It is stored on a majority, but the logs do not show the term in which it reached that majority.',

@@ -99,7 +99,7 @@ function PaletteDialog() {
               />
             </div>
             <Autocomplete.Empty className="palette-empty">
-              {t('Nothing matches “{query}”.', { query: query.trim() })}
+              {t(/* id: noMatches */ 'Nothing matches “{query}”.', { query: query.trim() })}
             </Autocomplete.Empty>
             <Autocomplete.List className="palette-results" aria-label={t('Results')}>
               {(item: PaletteItem) => (

@@ -167,7 +167,7 @@ function DetourCaption() {
   const run = useRun()
   return (
     <>
-      <p className="presentation-exploring">{t('You have left the tour')}</p>
+      <p className="presentation-exploring">{t(/* id: leftTour */ 'You have left the tour')}</p>
       <DebuggerCaption />
       <CaptionButton onClick={() => void returnToTourStep(run)}>{t('Back to the tour')}</CaptionButton>
     </>

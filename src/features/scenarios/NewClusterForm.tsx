@@ -55,7 +55,7 @@ export function NewClusterForm({ onStart }: { onStart: (scenario: Scenario) => v
         </Button>
       </div>
       <p id={`${id}-bad`} className="user-scenario-error" aria-live="polite">
-        {seed === null && t('Enter a whole number from 0 to 4,294,967,295.')}
+        {seed === null && t(/* id: invalidSeed */ 'Enter a whole number from 0 to 4,294,967,295.')}
       </p>
       <button type="submit" className="button primary" disabled={seed === null}>
         {t('Start')}

@@ -90,7 +90,7 @@ function NumberField({ definition, descriptionId, value, disabled, onDraft, onCo
       />
       {isInvalid && (
         <p className="setting-error" role="alert">
-          {t('Enter a value from {min} to {max}.', {
+          {t(/* id: settingOutOfRange */ 'Enter a value from {min} to {max}.', {
             min: formatSettingWithUnit(definition, definition.min),
             max: formatSettingWithUnit(definition, definition.max),
           })}

@@ -141,7 +141,9 @@ function LatencyField({ label, value, onCommit }: LatencyFieldProps) {
       <span className="setting-unit">ms</span>
       {isInvalid && (
         <p className="setting-error" role="alert">
-          {t('Enter a latency from 0.001 to {max, number} ms.', { max: MAX_SITE_LATENCY / 1000 })}
+          {t(/* id: invalidSiteLatency */ 'Enter a latency from 0.001 to {max, number} ms.', {
+            max: MAX_SITE_LATENCY / 1000,
+          })}
         </p>
       )}
     </div>

@@ -123,7 +123,7 @@ function LongLinkWarning({ link }: { link: ShareLink }) {
       <TriangleAlert aria-hidden="true" />
       <span>
         {tRich(
-          '<b>This link is too long to send.</b> It has {length} characters, and some chat apps truncate links at about 2,000 characters. Save the scenario to a file instead. To open the file, drop it onto this page.',
+          /* id: linkTooLongToSend */ '<b>This link is too long to send.</b> It has {length} characters, and some chat apps truncate links at about 2,000 characters. Save the scenario to a file instead. To open the file, drop it onto this page.',
           { length: formatInteger(link.url.length) },
         )}
       </span>

@@ -38,7 +38,7 @@ export function TraceAlgorithmPanel() {
             <h2>{t('The rules of Raft')}</h2>
             <p>
               {t(
-                'A trace does not record which rules your program evaluated, so only violations are marked.',
+                /* id: traceLacksRules */ 'A trace does not record which rules your program evaluated, so only violations are marked.',
               )}
             </p>
             {first !== undefined && (

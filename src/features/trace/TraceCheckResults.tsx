@@ -30,9 +30,12 @@ export function TraceCheckResults({ trace, result }: { trace: LoadedTrace; resul
       </p>
       {events > 0 && (
         <p className="trace-note">
-          {t('This trace cannot be replayed, because it has more than {limit} servers.', {
-            limit: MAX_SERVERS,
-          })}{' '}
+          {t(
+            /* id: traceNotReplayed */ 'This trace cannot be replayed, because it has more than {limit} servers.',
+            {
+              limit: MAX_SERVERS,
+            },
+          )}{' '}
           <Button small onClick={() => saveTraceReport(trace.name, result)}>
             {t('Save report')}
           </Button>

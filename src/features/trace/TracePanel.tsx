@@ -37,7 +37,7 @@ export function TracePanel() {
     const values = { file, line: formatInteger(line), server: formatServerName(server) }
     return playback.metadata.files.length > 1
       ? tRich('Line <b>{line}</b> of {file}, written by <b>{server}</b>', values)
-      : tRich('Line <b>{line}</b> of your trace, written by <b>{server}</b>', values)
+      : tRich(/* id: traceLine */ 'Line <b>{line}</b> of your trace, written by <b>{server}</b>', values)
   }
   const lines = useLines(events)
   const currentLine = lines.find((line) => line.events === events)

@@ -34,7 +34,9 @@ export function TracePicker({ isFirst }: { isFirst: boolean }) {
           </Button>
         )}
       </div>
-      <p className="trace-private">{t('Your trace stays in this browser. Nothing is uploaded.')}</p>
+      <p className="trace-private">
+        {t(/* id: traceStaysLocal */ 'Your trace stays in this browser. Nothing is uploaded.')}
+      </p>
     </section>
   )
 }

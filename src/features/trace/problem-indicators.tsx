@@ -112,7 +112,10 @@ export function TraceProblemCaption({ problem }: { problem: SeekableTraceProblem
     <div className="live-caption-text">
       <p>
         {problem.severity === 'problem'
-          ? tRich('<b>Your implementation violates a safety rule.</b> At {time} ms: {finding}', values)
+          ? tRich(
+              /* id: traceViolation */ '<b>Your implementation violates a safety rule.</b> At {time} ms: {finding}',
+              values,
+            )
           : tRich('<b>Warning.</b> At {time} ms: {finding}', values)}{' '}
         <PaperSectionLink rule={section} />
       </p>

@@ -124,7 +124,8 @@ export function whyCannotTransferLeadership(server: ServerViewModel): string | n
   const { id, state, role, leaderState } = server
   const name = formatNodeName(id)
   if (state !== 'up') return describeUnavailableServer(name, state)
-  if (role !== 'leader' || leaderState === null) return t('{server} is not the leader.', { server: name })
+  if (role !== 'leader' || leaderState === null)
+    return t(/* id: actionNeedsLeader */ '{server} is not the leader.', { server: name })
   if (leaderState.transfer !== null)
     return t('{server} is already transferring leadership to {target}.', {
       server: name,
@@ -176,7 +177,7 @@ export function whyCannotChangeMembers(
   const changes = add.length + remove.length
   if (frame.end !== null) return t('The run has ended.')
   if (changes === 0) return t('The cluster already has these members.')
-  if (wanted.length === 0) return t('A cluster needs at least one member.')
+  if (wanted.length === 0) return t(/* id: needsAMember */ 'A cluster needs at least one member.')
   const joining = listJoiningServers(frame)
   if (remove.length === 0 && add.every((id) => joining.includes(id)))
     return t('{count, plural, one {{servers} is} other {{servers} are}} already being added.', {
@@ -185,7 +186,7 @@ export function whyCannotChangeMembers(
     })
   if (changes > 1 && frame.settings.membership === 'single')
     return t(
-      'Single-server changes add or remove one server at a time. Use joint consensus to change several at once.',
+      /* id: oneMemberAtATime */ 'Single-server changes add or remove one server at a time. Use joint consensus to change several at once.',
     )
   return null
 }

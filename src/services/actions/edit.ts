@@ -85,9 +85,12 @@ function truncateTourSteps(
 function notifyReplaced(run: Run, count: number): void {
   showUndoToast(
     run,
-    t('Your change replaced {count, plural, one {# later intervention} other {# later interventions}}.', {
-      count,
-    }),
+    t(
+      /* id: interventionsReplaced */ 'Your change replaced {count, plural, one {# later intervention} other {# later interventions}}.',
+      {
+        count,
+      },
+    ),
   )
 }
 

@@ -139,7 +139,8 @@ export function seekToRuleEffect(run: Run, rule: RuleId, direction: 1 | -1): Pro
     if (events !== null) {
       void run.player.seek({ kind: 'events', events })
       run.state.setState({ ruleStop: { rule, event: events - 1, isBreakpoint: false } })
-    } else if (direction === -1) showToast(t('This rule did not take effect earlier in this run.'))
+    } else if (direction === -1)
+      showToast(t(/* id: ruleNotEarlier */ 'This rule did not take effect earlier in this run.'))
     else
       showToast(
         t('The search stopped at {time} ms without finding an event that triggers this rule.', {

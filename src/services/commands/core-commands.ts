@@ -264,6 +264,6 @@ function selectByDigit(run: Run, digit?: string): void {
 
 function isolateSelected(run: Run): void {
   const server = getSelectedServerId(run)
-  if (server === null) showToast(t('Select a server first.'))
+  if (server === null) showToast(t(/* id: selectServerFirst */ 'Select a server first.'))
   else toggleServerIsolation(run, server)
 }

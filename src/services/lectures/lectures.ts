@@ -239,7 +239,11 @@ function switchToCopy(entry: SavedLecture, copyId: string): void {
   lectureStore.setState(({ all }) => ({ all: [{ ...entry, id: copyId }, ...without(all, copyId)] }))
   if (currentUrlFragment() === lectureEditorUrlFragment(entry.id))
     navigate(lectureEditorUrlFragment(copyId), { replace: true })
-  showToast(t('Another tab has changed this lecture too. Both versions are saved under Your lectures.'))
+  showToast(
+    t(
+      /* id: lectureForked */ 'Another tab has changed this lecture too. Both versions are saved under Your lectures.',
+    ),
+  )
   void loadSavedLectures()
 }
 

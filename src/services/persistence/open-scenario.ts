@@ -93,7 +93,10 @@ export function openSavedScenario(run: Run, saved: SavedScenario | SessionStorag
   const read = parseEditJournal(saved.journal, saved.view)
   if (!read.ok) {
     showToast(
-      joinSentences(t('Your work was saved in this browser, but the page cannot read it.'), read.sentence),
+      joinSentences(
+        t(/* id: savedWorkUnreadable */ 'Your work was saved in this browser, but the page cannot read it.'),
+        read.sentence,
+      ),
       'bad',
     )
     return false
@@ -151,17 +154,27 @@ function onSaved(run: Run, record: SavedScenario, { id, problem }: DocumentSaveR
     saveState.id = id
     saveState.conflictCopyId = createRandomId()
     replaceScenarioHistoryEntry(id, null)
-    showToast(t('Another tab has also changed this scenario. Both versions are saved under Scenarios.'))
+    showToast(
+      t(
+        /* id: scenarioForked */ 'Another tab has also changed this scenario. Both versions are saved under Scenarios.',
+      ),
+    )
   }
   if (problem === null && record.left) notifySaved(run, { ...record, id })
 }
 
 function notifySaved(run: Run, { id, name }: SavedScenario): void {
   const goBack = () => void openSavedScenarioById(run, id)
-  showToast(t('Your work “{name}” is saved under Scenarios.', { name: formatScenarioTitle(name) }), 'plain', {
-    label: t('Reopen'),
-    run: goBack,
-  })
+  showToast(
+    t(/* id: workSaved */ 'Your work “{name}” is saved under Scenarios.', {
+      name: formatScenarioTitle(name),
+    }),
+    'plain',
+    {
+      label: t('Reopen'),
+      run: goBack,
+    },
+  )
 }
 
 const watchSave = createSaveFailureNotifier(scenarioRepository, downloadSavedScenario)

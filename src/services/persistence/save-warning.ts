@@ -4,9 +4,13 @@ import { STORAGE_TIMEOUT_MS, withTimeout } from './database.ts'
 import type { DocumentSaveResult } from './repository.ts'
 
 const WARNINGS = {
-  full: t('This browser’s storage is full. Save your work to a file before you leave.'),
-  forbidden: t('This browser cannot store your work. Save it to a file before you leave.'),
-  slow: t('This browser’s storage is not responding. Save your work to a file before you leave.'),
+  full: t(/* id: storageFull */ 'This browser’s storage is full. Save your work to a file before you leave.'),
+  forbidden: t(
+    /* id: storageUnavailable */ 'This browser cannot store your work. Save it to a file before you leave.',
+  ),
+  slow: t(
+    /* id: storageNotResponding */ 'This browser’s storage is not responding. Save your work to a file before you leave.',
+  ),
 }
 
 /**

@@ -54,7 +54,9 @@ export async function migrateLegacyScenarios(
     if (results.every(Boolean)) store.remove(key)
     if (!entries.every(({ record }) => isSavedScenario(record)))
       showToast(
-        t('The page cannot read some of your earlier work. You can still download it under Scenarios.'),
+        t(
+          /* id: earlierWorkUnreadable */ 'The page cannot read some of your earlier work. You can still download it under Scenarios.',
+        ),
         'bad',
       )
   }

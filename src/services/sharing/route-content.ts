@@ -40,7 +40,7 @@ export async function loadRouteContent(route: Route): Promise<RouteContent | str
   if (route.kind === 'lesson') {
     const { findLesson, lessonToTourPart, countTourSteps } = await importLectureParts()
     const lesson = findLesson(route.id)
-    if (lesson === undefined) return t('There is no lesson at this address.')
+    if (lesson === undefined) return t(/* id: noSuchLesson */ 'There is no lesson at this address.')
     const part = lessonToTourPart(lesson)
     const start = lessonUrlFragment(route.id)
     return {
@@ -68,7 +68,7 @@ export async function loadRouteContent(route: Route): Promise<RouteContent | str
     }
   }
   const link = getScenarioLink(route)
-  if (link === null) return t('This address is incomplete.')
+  if (link === null) return t(/* id: addressIncomplete */ 'This address is incomplete.')
   const decoded = await loadLinkedScenario(link.source)
   return decoded.ok ? { kind: 'scenario', scenario: decoded.scenario, link } : decoded.sentence
 }

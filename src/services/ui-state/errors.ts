@@ -19,7 +19,9 @@ export function notifyUnexpectedError(run: Run, error: unknown): void {
   if (isChunkLoadError(error)) return notifyChunkLoadError()
   const restart = () => run.restart()
   showToast(
-    t('Part of this page failed: “{error}”. Your scenario is safe.', { error: getErrorMessage(error) }),
+    t(/* id: partFailed */ 'Part of this page failed: “{error}”. Your scenario is safe.', {
+      error: getErrorMessage(error),
+    }),
     'bad',
     {
       label: t('Restart from here'),

@@ -155,7 +155,7 @@ export function openDialog(dialog: DialogId, focusedSetting: SettingKey | null =
 
 /** Explains that an action is unavailable during a comparison. */
 export const notifyComparisonOpen = (): void =>
-  showToast(t('First choose which run to keep, or close the comparison.'))
+  showToast(t(/* id: comparisonStillOpen */ 'First choose which run to keep, or close the comparison.'))
 
 /** Whether a dialog is allowed in the current mode. */
 export const canOpenDialog = (dialog: DialogId): boolean => allowsDialog(store.getState().mode, dialog)
@@ -209,8 +209,14 @@ export function showToast(
  * new deployment.
  */
 export function notifyChunkLoadError(): void {
-  showToast(t('Part of this page could not be loaded. Check your connection, then reload the page.'), 'bad', {
-    label: t('Reload'),
-    run: reloadPage,
-  })
+  showToast(
+    t(
+      /* id: partNotLoaded */ 'Part of this page could not be loaded. Check your connection, then reload the page.',
+    ),
+    'bad',
+    {
+      label: t('Reload'),
+      run: reloadPage,
+    },
+  )
 }

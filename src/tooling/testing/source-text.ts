@@ -39,11 +39,14 @@ export function sourceMessage(id: string): string {
 /** Like `sourcePattern`, but for a message in ICU syntax. */
 export function messageToPattern(message: string, values: PatternValues = {}): RegExp {
   // A view may set a leading name apart, so the space after an unknown one is optional.
-  return new RegExp(toPatternSource(parseMessage(message, values), values).replace(/^(\.\* ?)+|(\.\*)+$/g, ''))
+  return new RegExp(
+    toPatternSource(parseMessage(message, values), values).replace(/^(\.\* ?)+|(\.\*)+$/g, ''),
+  )
 }
 
 /** Returns a pattern that finds any one of the texts. */
-export const anyOf = (...texts: readonly (string | RegExp)[]): RegExp => new RegExp(texts.map(toGroup).join('|'))
+export const anyOf = (...texts: readonly (string | RegExp)[]): RegExp =>
+  new RegExp(texts.map(toGroup).join('|'))
 
 /** Returns a pattern that finds all of the texts in this order, with anything between them. */
 export const inOrder = (...texts: readonly (string | RegExp)[]): RegExp =>

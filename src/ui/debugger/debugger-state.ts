@@ -30,7 +30,9 @@ export function whyCannotShowDebugger(run: Run): string | null {
   const isAsking =
     hasUnrevealedAnswer(tour) && (tour.isAnimating || tour.isSeeking || isAtTourStep(run, tour))
   return isAsking
-    ? t('This panel could give away the answer, so it stays closed until the answer is shown.')
+    ? t(
+        /* id: panelHidesAnswer */ 'This panel could give away the answer, so it stays closed until the answer is shown.',
+      )
     : null
 }
 

@@ -31,7 +31,7 @@ export function FatalErrorScreen({ message }: { message: string }) {
     )
   return (
     <div className="failure" role="alert">
-      <h2>{t('The simulation stopped working')}</h2>
+      <h2>{t(/* id: simulationFailed */ 'The simulation stopped working')}</h2>
       <p>{t('Your scenario is safe. This is a bug in the page. The error was: “{message}”', { message })}</p>
       <div className="failure-actions">
         <button type="button" className="button primary" onClick={() => run.restart()}>

@@ -41,7 +41,7 @@ function PanelError({ name }: { name: string }) {
   const run = useRun()
   return (
     <div className="panel-failure" role="alert">
-      <p>{t('{name} stopped working. Your scenario is safe.', { name })}</p>
+      <p>{t(/* id: partStoppedWorking */ '{name} stopped working. Your scenario is safe.', { name })}</p>
       <button type="button" className="button small" onClick={() => run.restart()}>
         {t('Restart from here')}
       </button>

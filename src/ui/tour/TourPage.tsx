@@ -314,7 +314,7 @@ function StepPanel({ endAction, summary, requiresAnswer, lastOpenStep, onOpenInS
           <>
             {!isAtStep && (
               <p className="step-away">
-                {t('The simulation has moved away from this step.')}
+                {t(/* id: movedFromStep */ 'The simulation has moved away from this step.')}
                 <Button small onClick={() => void returnToTourStep(run)}>
                   {t('Return to this step')}
                 </Button>

@@ -132,7 +132,7 @@ function Feedback({ question }: { question: TourQuestion }) {
         : ''
   if (correct === null) return explain(chosen) === '' ? null : <Reply text={explain(chosen)} />
   if (isCorrectAnswer(chosen, correct))
-    return <Reply verdict="correct" lead={t('Correct.')} text={explain(correct)} />
+    return <Reply verdict="correct" lead={t(/* id: answerCorrect */ 'Correct.')} text={explain(correct)} />
   const mistake =
     question.kind !== 'choice'
       ? t('Your answer: {answer}', { answer: formatAnswer(question, chosen) })

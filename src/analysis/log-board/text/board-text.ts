@@ -274,7 +274,8 @@ function parseServer(line: BoardLine, s: number, names: readonly string[]): LogB
 }
 
 function parseTerm(token: string, min: number): Term | string {
-  if (!/^\d+$/.test(token)) return t('“{token}” is not a term. Terms are numbers, such as 1 1 2.', { token })
+  if (!/^\d+$/.test(token))
+    return t(/* id: notATerm */ '“{token}” is not a term. Terms are numbers, such as 1 1 2.', { token })
   if (Number(token) < min) return t('An entry’s term must be at least 1.')
   if (Number(token) <= MAX_LOG_BOARD_TERM) return term(Number(token))
   const example = [...token].slice(0, 6).join(' ')

@@ -100,7 +100,12 @@ export class TraceParser {
     if (!hasValidNumbers(parsed))
       return this.skip(t('A term or index on this line is not an integer or is too large.'), [node])
     if (!this.nodes.has(node) && this.nodes.size === MAX_TRACE_SERVERS)
-      return this.skip(t('A trace can include at most {limit} servers.', { limit: MAX_TRACE_SERVERS }), [])
+      return this.skip(
+        t(/* id: traceServerLimit */ 'A trace can include at most {limit} servers.', {
+          limit: MAX_TRACE_SERVERS,
+        }),
+        [],
+      )
     const followsGap = this.damaged.delete(node) || parsed.followsGap === true
     this.nodes.add(node)
     this.lines.push(Object.assign(parsed, { line: this.line, followsGap }))

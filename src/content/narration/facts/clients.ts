@@ -437,7 +437,10 @@ function explainRead(method: FactOfKind<'ReadAnswered'>['way']): Reason {
     case 'stale':
       return [
         claim('readWithoutLeader', 'It did not ask the leader.'),
-        claim('readWithoutLeader', 'Stale follower reads are on, so it did not ask the leader.'),
+        claim(
+          'readWithoutLeader',
+          /* id: staleFollowerRead */ 'Stale follower reads are on, so it did not ask the leader.',
+        ),
       ]
     case 'local':
       return simpleReason(claim('readWithoutConfirming', 'It did not confirm its leadership.'))

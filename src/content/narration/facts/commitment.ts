@@ -77,7 +77,10 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
 function describeCommit(fact: FactOfKind<'Committed'>, server: ServerId): FactDescription {
   const { first, last, storedOn, earlier, lostBy } = fact
   const entries = { first, last }
-  const statement = claim('committed', '{server} <b>committed {entries}</b>.', { server, entries })
+  const statement = claim('committed', /* id: committedEntries */ '{server} <b>committed {entries}</b>.', {
+    server,
+    entries,
+  })
   const replicas = { servers: storedOn, count: storedOn.length, index: last }
   if (lostBy !== undefined)
     return {

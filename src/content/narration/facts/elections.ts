@@ -76,7 +76,10 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
     const values = { server, candidate: fact.candidate }
     const [summary, reason] = explainVoteRefusal(fact)
     return {
-      summary: [claim('refusedVote', '{server} does not vote for {candidate}.', values), summary],
+      summary: [
+        claim('refusedVote', /* id: doesNotVote */ '{server} does not vote for {candidate}.', values),
+        summary,
+      ],
       statement: claim('refusedVote', '{server} <b>refused {candidate}’s vote request</b>.', values),
       explanation: [reason, describeReplyWaitingForDisk(fact)],
     }
@@ -223,12 +226,16 @@ function describeVoteGrant(fact: FactOfKind<'VoteGranted'>, server: ServerId): F
       statement: claim('repeatedVote', '{server} repeated its vote for {candidate} in term {term}.', values),
       explanation: [describeReplyWaitingForDisk(fact)],
     }
-  const headline = claim('voted', '{server} votes for {candidate}.', values)
+  const headline = claim('voted', /* id: votesFor */ '{server} votes for {candidate}.', values)
   return {
     summary: fact.broke?.includes('voteTwice')
       ? [headline]
       : [headline, claim('votesOnce', 'Each server has one vote per term.')],
-    statement: claim('voted', '{server} <b>voted for {candidate} in term {term}</b>.', values),
+    statement: claim(
+      'voted',
+      /* id: votedStatement */ '{server} <b>voted for {candidate} in term {term}</b>.',
+      values,
+    ),
     explanation: [explainVoteGrant(fact), describeReplyWaitingForDisk(fact)],
   }
 }
@@ -434,7 +441,11 @@ export const PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS: FactFormatters<
     const [summary, reason] = explainVoteRefusal(fact)
     return {
       summary: [claim('refusedPreVote', '{server} would not vote for {candidate}.', values), summary],
-      statement: claim('refusedPreVote', '{server} <b>refused {candidate}’s pre-vote</b>.', values),
+      statement: claim(
+        'refusedPreVote',
+        /* id: refusedPreVoteStatement */ '{server} <b>refused {candidate}’s pre-vote</b>.',
+        values,
+      ),
       explanation: [reason],
     }
   },

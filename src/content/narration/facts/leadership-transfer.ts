@@ -43,7 +43,11 @@ export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<LeadershipTransferFa
     const reason = claim('targetIsCaughtUp', '{target} has acknowledged the whole log.', values)
     return {
       summary: [claim('sentTimeoutNow', '{server} tells {target} to start an election.', values), reason],
-      statement: claim('sentTimeoutNow', '{server} <b>told {target} to start an election</b>.', values),
+      statement: claim(
+        'sentTimeoutNow',
+        /* id: sentTimeoutNowStatement */ '{server} <b>told {target} to start an election</b>.',
+        values,
+      ),
       explanation: [reason],
     }
   },

@@ -28,7 +28,11 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
           claim('appendedCommand', '{server} appends an entry to its log.', values),
           claim('entryIsUncommitted', 'It is not committed yet.'),
         ],
-        statement: claim('appendedCommand', '{server} <b>appended entry {index}</b> in term {term}.', values),
+        statement: claim(
+          'appendedCommand',
+          /* id: appendedEntry */ '{server} <b>appended entry {index}</b> in term {term}.',
+          values,
+        ),
       }
     return {
       summary: [
@@ -57,7 +61,11 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
       index: first,
     }
     const headline = claim('deletedEntries', '{server} deletes {entries}.', values)
-    const statement = claim('deletedEntries', '{server} <b>deleted {entries}</b>.', values)
+    const statement = claim(
+      'deletedEntries',
+      /* id: deletedEntriesStatement */ '{server} <b>deleted {entries}</b>.',
+      values,
+    )
     if (theirs === null) {
       const reason = claim('requestEndsEarlier', '{leader}’s message ends before entry {index}.', values)
       return { summary: [headline, reason], statement, explanation: [reason] }
@@ -68,7 +76,7 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
       explanation: [
         claim(
           'entryConflicted',
-          'Its entry {index} was from term {term}, but leader {leader}’s is from term {leaderTerm}.',
+          /* id: conflictingEntry */ 'Its entry {index} was from term {term}, but leader {leader}’s is from term {leaderTerm}.',
           { ...values, term: mine, leaderTerm: theirs },
         ),
       ],

@@ -129,7 +129,9 @@ const SETTINGS_FORMATTERS: FactFormatters<EnvironmentChangeFact['kind']> = {
       }
     return {
       summary: [claim('lostDisk', '{server}’s disk lost everything.', { server }), assumption],
-      statement: claim('lostDisk', '{server} <b>lost everything on its disk</b>.', { server }),
+      statement: claim('lostDisk', /* id: diskWiped */ '{server} <b>lost everything on its disk</b>.', {
+        server,
+      }),
       explanation: [assumption],
     }
   },
@@ -231,7 +233,13 @@ function describeCrash(
     return {
       summary: [headline, loss],
       statement,
-      explanation: [loss, claim('lostUnsyncedChanges', 'The cause is the “Reply before fsync” setting.')],
+      explanation: [
+        loss,
+        claim(
+          'lostUnsyncedChanges',
+          /* id: causedByReplyBeforeFsync */ 'The cause is the “Reply before fsync” setting.',
+        ),
+      ],
       rule: 'Fig. 2',
     }
   }
@@ -259,7 +267,7 @@ function describeForcedConfiguration(
   const headline = claim('configurationWasForced', 'A new configuration was forced.')
   const statement = claim(
     'configurationWasForced',
-    '{server} <b>was forced into a configuration of only {voters}</b>, bypassing the old quorum.',
+    /* id: configurationForced */ '{server} <b>was forced into a configuration of only {voters}</b>, bypassing the old quorum.',
     { server, voters },
   )
   if (lost === null)
@@ -423,7 +431,7 @@ function describeMessageLoss(fact: FactOfKind<'MessageLost'>): FactDescription {
         ],
         statement: claim(
           'lostAtCut',
-          '<b>Lost</b>: {message} to {recipient}, because the network is cut between sender and recipient.',
+          /* id: lostToCut */ '<b>Lost</b>: {message} to {recipient}, because the network is cut between sender and recipient.',
           values,
         ),
       }
@@ -446,7 +454,11 @@ function describeMessageLoss(fact: FactOfKind<'MessageLost'>): FactDescription {
     case 'Dropped':
       return {
         summary: [claim('messageWasDropped', '{message} to {recipient} was dropped.', values)],
-        statement: claim('messageWasDropped', '<b>Dropped</b>: {message} to {recipient}.', values),
+        statement: claim(
+          'messageWasDropped',
+          /* id: messageDropped */ '<b>Dropped</b>: {message} to {recipient}.',
+          values,
+        ),
       }
     default:
       return unreachable(fact.why)

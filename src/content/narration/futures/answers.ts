@@ -48,7 +48,7 @@ export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQu
           },
         )
       : t(
-          '{server} does not store the entry and could become leader if conditions change. The entry would then be overwritten on the other servers.',
+          /* id: couldLeadWithoutEntry */ '{server} does not store the entry and could become leader if conditions change. The entry would then be overwritten on the other servers.',
           { server: leader },
         )
     return outcome === 'committed'
@@ -57,15 +57,15 @@ export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQu
           [t('A Raft rule was broken in this run.'), reason],
           null,
         )
-      : explained(t('Yes.'), [reason], holders.length * 2 > servers ? '§5.4.2' : '§5.3')
+      : explained(t(/* id: canBeLost */ 'Yes.'), [reason], holders.length * 2 > servers ? '§5.4.2' : '§5.3')
   }
   if (isStoredOnAllServers)
     return rulesIntact
       ? explained(
-          t('No.'),
+          t(/* id: cannotBeLost */ 'No.'),
           [
             t(
-              '{servers, plural, one {The only server stores} other {All # servers store}} it, so every new leader has it.',
+              /* id: storedEverywhere */ '{servers, plural, one {The only server stores} other {All # servers store}} it, so every new leader has it.',
               { servers },
             ),
           ],
@@ -116,7 +116,7 @@ export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQu
     stored.count * 2 > stored.size
       ? t('{members} {count, plural, one {has} other {have}} it on disk, which is a majority.', copies)
       : t(
-          '{members} {count, plural, one {has} other {have}} it on disk; a quorum requires {needed}.',
+          /* id: shortOfQuorumOnDisk */ '{members} {count, plural, one {has} other {have}} it on disk; a quorum requires {needed}.',
           copies,
         ),
     ...(isOld
@@ -150,7 +150,7 @@ export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQu
       rule,
     )
   return explained(
-    t('One way: {steps}.', { steps: describeRemedy(recoveryPlan.steps) }),
+    t(/* id: oneWayToCommit */ 'One way: {steps}.', { steps: describeRemedy(recoveryPlan.steps) }),
     [
       t('It is then committed after {duration}.', { duration }),
       ...describeAlternatives(recoveryPlan),
@@ -279,7 +279,7 @@ function describeRemedy(remedy: readonly CommitRecoveryStep[]): string {
 function describeStep(step: CommitRecoveryStep): string {
   switch (step.kind) {
     case 'Heal':
-      return t('heal the network')
+      return t(/* id: healNetwork */ 'heal the network')
     case 'Restart':
       return t('restart {server}', { server: formatNodeName(step.server) })
     case 'Resume':
@@ -291,7 +291,7 @@ function describeStep(step: CommitRecoveryStep): string {
     case 'Elect':
       return t('have {server} win an election', { server: formatNodeName(step.server) })
     case 'Command':
-      return t('send a new command')
+      return t(/* id: sendNewCommand */ 'send a new command')
     default:
       return unreachable(step)
   }
@@ -324,7 +324,8 @@ export const formatSimulatedRunCount = (tried: number): string =>
 /** Returns the sentence that answers "Who can win an election now?", such as `S2, S3 and S5 can win.` */
 export function describeElectionWinners(electionForecasts: readonly ElectionForecast[]): string {
   const winners = electionForecasts.filter(({ wins }) => wins).map(({ server }) => server)
-  if (winners.length > 0) return t('{winners} can win.', { winners: formatNodeList(winners) })
+  if (winners.length > 0)
+    return t(/* id: canWin */ '{winners} can win.', { winners: formatNodeList(winners) })
   return electionForecasts.every(({ isRuledOut }) => isRuledOut)
     ? t('No server can win now.')
     : t('No server won in the simulated futures.')
@@ -336,7 +337,7 @@ export function formatExampleRunTitle(
 ): string {
   switch (answer.kind) {
     case 'loss':
-      return t('How entry {index} from term {term} can be lost', {
+      return t(/* id: howEntryIsLost */ 'How entry {index} from term {term} can be lost', {
         index: answer.entry.index,
         term: answer.entry.term,
       })
@@ -346,7 +347,7 @@ export function formatExampleRunTitle(
         term: answer.entry.term,
       })
     case 'progress':
-      return t('How a new command is committed')
+      return t(/* id: howCommandCommits */ 'How a new command is committed')
     default:
       return unreachable(answer)
   }
@@ -363,7 +364,7 @@ export function describeElectionForecast(candidacy: ElectionForecast): string {
   if (wins)
     return voters.length === 0
       ? t('wins')
-      : t('wins with votes from {voters}', { voters: formatSortedServers(voters) })
+      : t(/* id: winsWithVotes */ 'wins with votes from {voters}', { voters: formatSortedServers(voters) })
   const refused = (kind: VoteRefusalReason['kind']) => {
     const ids = refusals.filter(({ why }) => why.kind === kind).map(({ voter }) => voter)
     return ids.length === 0 ? null : describeRefusal(kind, ids)
@@ -402,7 +403,7 @@ function describeRefusal(reason: VoteRefusalReason['kind'], ids: readonly Server
   switch (reason) {
     case 'LogBehind':
       return t(
-        'loses: {voters} {count, plural, one {has a more up-to-date log} other {have more up-to-date logs}}',
+        /* id: losesToNewerLogs */ 'loses: {voters} {count, plural, one {has a more up-to-date log} other {have more up-to-date logs}}',
         values,
       )
     case 'AlreadyVoted':

@@ -23,7 +23,7 @@ export const MONTE_CARLO_OUTCOME_TEXT: Readonly<Record<MonteCarloOutcomeKind, Ou
     legend: t('Futures that end in a violation'),
     describeResult: (values) =>
       tSentence(
-        '<b>{futures}</b> from {isHere, select, true {here} other {{time}}} end in a violation ({interval}, with 95% confidence).',
+        /* id: futuresWithViolation */ '<b>{futures}</b> from {isHere, select, true {here} other {{time}}} end in a violation ({interval}, with 95% confidence).',
         values,
       ),
   },

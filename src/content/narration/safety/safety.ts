@@ -102,7 +102,11 @@ export function describeSafetyViolation(violation: SafetyViolation): readonly [s
   switch (violation.kind) {
     case 'ElectionSafety':
       return [
-        t('{server} and {other} were both leaders in term {term}.', { server, other, term: violation.term }),
+        t(/* id: twoLeadersInTerm */ '{server} and {other} were both leaders in term {term}.', {
+          server,
+          other,
+          term: violation.term,
+        }),
         t('Two leaders in the same term can commit different entries at the same index.'),
       ]
     case 'LeaderAppendOnly':
@@ -309,7 +313,7 @@ function describeLinearizabilityViolation(
   const reply =
     answered === null
       ? t('{server} replied to {operation}.', values)
-      : t('{server} replied to {operation} with “{result}”.', {
+      : t(/* id: repliedWith */ '{server} replied to {operation} with “{result}”.', {
           ...values,
           result: formatCommandResult(command, answered.result),
         })
@@ -327,7 +331,7 @@ function describePossibleValues(key: string, possible: readonly StoredKeyValue[]
   if (possible.length === 0) return t('But no sequence of client commands could produce this value.')
   const listed = possible.slice(0, 3).map((value) => value ?? tInContext('value of a key', 'unset'))
   if (possible.length > listed.length) listed.push(t('another value'))
-  return t('But {key} can only have been {values} at that time.', {
+  return t(/* id: onlyPossibleValues */ 'But {key} can only have been {values} at that time.', {
     key,
     values: formatList(listed, 'disjunction'),
   })

@@ -56,7 +56,9 @@ export function getSafetyPropertyStatus(
   return { kind: 'unknown', note: caveat }
 }
 
-const NO_SESSIONS_NOTE = t('Client sessions are off, so a command that is sent again can be applied again.')
+const NO_SESSIONS_NOTE = t(
+  /* id: sessionsOff */ 'Client sessions are off, so a command that is sent again can be applied again.',
+)
 
 /** Returns a note on how lost disk data affects a safety property, or `null` if no note applies. */
 function describeDiskFaultCaveat(id: SafetyPropertyId, faulty: readonly ServerId[]): string | null {

@@ -9,7 +9,7 @@ export const TRACE_OUTCOME_TEXT = {
   empty: t('No events were found, so nothing was checked'),
   problems: t('This trace violates a Raft safety rule'),
   warnings: t('No safety problems were found, but there are warnings'),
-  partial: t('No problems were found, but not everything could be checked'),
+  partial: t(/* id: tracePartlyChecked */ 'No problems were found, but not everything could be checked'),
   clean: t('No problems were found in this trace'),
 } as const
 

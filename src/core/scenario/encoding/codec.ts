@@ -24,7 +24,11 @@ export const integerCodec = <T extends number>(min: number, max: number): Codec<
     return isValid
       ? null
       : createValidationIssue((field) =>
-          t('{field} must be a whole number from {min} to {max}.', { field, min, max }),
+          t(/* id: fieldOutOfRange */ '{field} must be a whole number from {min} to {max}.', {
+            field,
+            min,
+            max,
+          }),
         )
   },
   write: (writer, value) => void writer.varint(value),

@@ -48,7 +48,11 @@ function describeSiteLatency(first: string, second: string, time: number): strin
   const [site, other, latency] = [t(first), t(second), ms(time)]
   return first === second
     ? t('The latency within {site} is {latency}.', { site, latency })
-    : t('The latency between {site} and {other} is {latency}.', { site, other, latency })
+    : t(/* id: siteLatencyWarning */ 'The latency between {site} and {other} is {latency}.', {
+        site,
+        other,
+        latency,
+      })
 }
 
 /** Returns the sites of the two servers with the longest latency between them, or `null` if there are none. */
@@ -128,7 +132,7 @@ function electionWarnings(settings: Settings): SettingsWarning[] {
     found.push({
       keys: ['heartbeatInterval', 'electionTimeoutMin'],
       sentence: t(
-        'Heartbeats are sent every {interval}, but the shortest election timeout is {timeout}. Followers are likely to depose a healthy leader.',
+        /* id: slowHeartbeatWarning */ 'Heartbeats are sent every {interval}, but the shortest election timeout is {timeout}. Followers are likely to depose a healthy leader.',
         { interval: ms(heartbeat), timeout: ms(shortest) },
       ),
     })
@@ -169,7 +173,7 @@ function electionWarnings(settings: Settings): SettingsWarning[] {
     found.push({
       keys: ['latencyMax', 'electionTimeoutMin'],
       sentence: t(
-        'A vote can take {roundTrip} to arrive, but the shortest election timeout is {timeout}. An election can time out before any candidate wins.',
+        /* id: slowVoteWarning */ 'A vote can take {roundTrip} to arrive, but the shortest election timeout is {timeout}. An election can time out before any candidate wins.',
         { roundTrip: ms(round), timeout: ms(shortest) },
       ),
     })
@@ -227,7 +231,14 @@ function lossWarnings({ loss }: Settings): SettingsWarning[] {
   if (loss < 300_000) return []
   const keys = ['loss'] as const
   if (loss >= 1_000_000) {
-    return [{ keys, sentence: t('Every message is lost, so no server can get votes from others.') }]
+    return [
+      {
+        keys,
+        sentence: t(
+          /* id: totalLossWarning */ 'Every message is lost, so no server can get votes from others.',
+        ),
+      },
+    ]
   }
   return [
     {
@@ -309,7 +320,7 @@ const UNSAFE_SETTING_TEXT: Partial<Record<keyof Settings, string>> = {
     'A new leader changes the configuration too early. The majority for this change might not overlap the majority for an earlier one, so committed entries can be lost.',
   ),
   reads: t(
-    'A leader serves reads without checking with the other servers. If it has been deposed or was just elected, it can return stale values.',
+    /* id: localReadsWarning */ 'A leader serves reads without checking with the other servers. If it has been deposed or was just elected, it can return stale values.',
   ),
   followerReads: t(
     'Followers serve reads without checking with the leader. A follower that is behind or cut off can return stale values.',

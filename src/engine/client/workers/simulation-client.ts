@@ -64,7 +64,11 @@ export class SimulationWorkerClient {
     const before = this.silentMs
     this.silentMs += ms
     if (before < RESPONSE_TIMEOUT_MS && this.silentMs >= RESPONSE_TIMEOUT_MS)
-      this.onFailure(t('no response for {seconds} seconds', { seconds: RESPONSE_TIMEOUT_MS / 1000 }))
+      this.onFailure(
+        t(/* id: workerUnresponsive */ 'no response for {seconds} seconds', {
+          seconds: RESPONSE_TIMEOUT_MS / 1000,
+        }),
+      )
   }
 
   private resetWatchdog(): void {

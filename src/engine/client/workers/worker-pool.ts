@@ -57,6 +57,8 @@ function describeFailure(reason: string, hasReported: boolean): string {
       ? t('A background worker stopped unexpectedly: {reason}.', { reason })
       : t('A background worker stopped unexpectedly.')
   return reason
-    ? t('A background worker could not be started: {reason}.', { reason })
-    : t('A background worker could not be started because part of this page did not load.')
+    ? t(/* id: workerNotStarted */ 'A background worker could not be started: {reason}.', { reason })
+    : t(
+        /* id: workerNotLoaded */ 'A background worker could not be started because part of this page did not load.',
+      )
 }

@@ -97,7 +97,7 @@ function NoFailureHint({ results: { definition, measurements } }: { results: Exp
   return (
     <p className="experiment-hint">
       {t(
-        'Every run so far has a value of zero. To compare recovery times, use a scenario in which the leader fails.',
+        /* id: allRunsZero */ 'Every run so far has a value of zero. To compare recovery times, use a scenario in which the leader fails.',
       )}
       <Button onClick={() => setExperiment(withScenario(definition, crash.scenario))}>
         {t('Use “{title}”', { title: crash.title })}

@@ -119,7 +119,7 @@ const ELECTION_TIMEOUT = rangeParameter(
   t('Election timeout'),
   ['electionTimeoutMin', 'electionTimeoutMax'],
   t(
-    'Enter a range in milliseconds, such as 150-250. The heartbeat interval scales with the lower end of the range.',
+    /* id: enterTimeoutRange */ 'Enter a range in milliseconds, such as 150-250. The heartbeat interval scales with the lower end of the range.',
   ),
   (min, max) => [
     [min, Math.round(min * 1.1)],

@@ -28,7 +28,7 @@ export function SpeakerNotes({ status }: { status: PresentationStatus }) {
         <h2>{tInContext('heading', 'Now')}</h2>
         <p>
           {isSuspended ? (
-            t('You have left the tour. Choose “Back to the lecture” to continue.')
+            t(/* id: speakerLeftTour */ 'You have left the tour. Choose “Back to the lecture” to continue.')
           ) : (
             <TourMarkupText text={text} />
           )}
@@ -37,7 +37,11 @@ export function SpeakerNotes({ status }: { status: PresentationStatus }) {
       </section>
       {isAsking && (
         <section className="prompter-answer" aria-label={t('Answer')}>
-          <h2>{status.isAnswerRevealed ? t('Answer') : t('Answer (not shown to the audience yet)')}</h2>
+          <h2>
+            {status.isAnswerRevealed
+              ? t('Answer')
+              : t(/* id: answerNotShown */ 'Answer (not shown to the audience yet)')}
+          </h2>
           {question.kind === 'winners' && (
             <ElectionWinners key={status.stepNumber} position={JSON.stringify(stepPosition)} />
           )}

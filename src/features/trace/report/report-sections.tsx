@@ -60,7 +60,7 @@ export function UncheckedTraceParts({ result, Heading }: Props) {
       {unreadable.length > 0 && (
         <>
           <p>
-            {t('{count, plural, one {# line} other {# lines}} could not be read.', {
+            {t(/* id: unreadableLines */ '{count, plural, one {# line} other {# lines}} could not be read.', {
               count: unreadableLines,
             })}
           </p>

@@ -164,7 +164,9 @@ function ViolationDetails({ frame, events }: ViolationDetailsProps) {
   const name =
     violation === null
       ? formatSimulationHaltTitle(end?.fact ?? null)
-      : t('{property} is violated', { property: SAFETY_PROPERTY_TEXT[violation.kind].name })
+      : t(/* id: propertyViolated */ '{property} is violated', {
+          property: SAFETY_PROPERTY_TEXT[violation.kind].name,
+        })
   return (
     <section className="safety-violation" data-guaranteed={isGuaranteed} aria-label={name}>
       <div className="safety-description" role="status">
@@ -213,7 +215,9 @@ function describeConsequence({ end, at, safety }: Frame, isGuaranteed: boolean):
       describeHaltReason(end.fact, safety.wasConfigurationForced),
     )
   if (!isGuaranteed)
-    return t('Playback does not stop here, because this property is not guaranteed with these settings.')
+    return t(
+      /* id: playbackContinues */ 'Playback does not stop here, because this property is not guaranteed with these settings.',
+    )
   return t('Playback stopped at {time} ms. You can continue to see what happens next.', {
     time: formatMillisWithoutUnit(at),
   })

@@ -60,7 +60,13 @@ export function ViolationBanner() {
     >
       <ViolationOutlines violation={frame.violation} servers={frame.servers} />
       <p>
-        {stopsPlayback && <b>{frame.end === null ? t('Playback stops here.') : t('The run stops here.')}</b>}{' '}
+        {stopsPlayback && (
+          <b>
+            {frame.end === null
+              ? t(/* id: playbackStops */ 'Playback stops here.')
+              : t(/* id: runStops */ 'The run stops here.')}
+          </b>
+        )}{' '}
         {joinSentences(...bannerSentences(run, frame))}
       </p>
       <div className="failure-actions">
@@ -96,7 +102,7 @@ function bannerSentences(run: Run, frame: Frame): readonly string[] {
   const breach = findLastRaftRuleBreach(run, frame)
   const cause =
     breach &&
-    t('At {time} ms: {event}', {
+    t(/* id: violationCause */ 'At {time} ms: {event}', {
       time: formatMillisWithoutUnit(breach.at),
       event: formatEventSentenceAsText(describeFact(breach.fact)),
     })

@@ -74,9 +74,13 @@ export function defineOutage(definition: OutageDefinition): Outage {
       createLessonScene(
         cluster,
         createLessonStep(beforeMs, report),
-        createLessonStep(beforeMs + 1, joinSentences(t('**What we simplified.**'), simplifications), {
-          claims,
-        }),
+        createLessonStep(
+          beforeMs + 1,
+          joinSentences(t(/* id: outageSimplifications */ '**What we simplified.**'), simplifications),
+          {
+            claims,
+          },
+        ),
         ...steps,
       ),
       createLessonScene(

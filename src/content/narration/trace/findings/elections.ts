@@ -18,7 +18,10 @@ export const ELECTION_FINDINGS = {
           ? t('{server} voted for itself in term {term}, though it had voted for {first}.', values)
           : first === server
             ? t('{server} voted for {candidate} in term {term}, though it had voted for itself.', values)
-            : t('{server} voted for {candidate} in term {term}, though it had voted for {first}.', values),
+            : t(
+                /* id: traceVotedTwice */ '{server} voted for {candidate} in term {term}, though it had voted for {first}.',
+                values,
+              ),
         t('If a server votes twice in a term, two candidates can each get a majority.'),
       ]
     },
@@ -30,10 +33,13 @@ export const ELECTION_FINDINGS = {
       'In the RequestVote handler, compare lastLogTerm first, and lastLogIndex only if the terms are equal.',
     ),
     describe: (server, { peer, own, theirs, isLogKnown }, f) => [
-      t('{server} voted for {candidate}, though {server}’s log is more up-to-date.', {
-        server,
-        candidate: f.server(peer),
-      }),
+      t(
+        /* id: traceVotedForStaleLog */ '{server} voted for {candidate}, though {server}’s log is more up-to-date.',
+        {
+          server,
+          candidate: f.server(peer),
+        },
+      ),
       joinSentences(
         isLogKnown
           ? f.describeLogEnd(server, own)

@@ -56,12 +56,15 @@ export const SAFETY_FINDINGS = {
       'Check how voters compare logs, when the leader advances commitIndex, and whether logs are saved.',
     ),
     describe: (server, { term, index, other }, f) => [
-      t('{server} became leader of term {term} without entry {index}, which {other} had committed.', {
-        server,
-        term: f.term(term),
-        index: f.index(index),
-        other: f.server(other),
-      }),
+      t(
+        /* id: traceLeaderLacksEntry */ '{server} became leader of term {term} without entry {index}, which {other} had committed.',
+        {
+          server,
+          term: f.term(term),
+          index: f.index(index),
+          other: f.server(other),
+        },
+      ),
       t('The new leader can overwrite that entry on the other servers.'),
     ],
   },

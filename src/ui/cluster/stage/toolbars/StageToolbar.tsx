@@ -145,7 +145,7 @@ function CrashControls() {
   const isAllDown = useRunState(({ frame }) => frame?.servers.every(({ state }) => state === 'down') === true)
   return (
     <>
-      <p>{t('Click a server to crash or restart it.')}</p>
+      <p>{t(/* id: crashToolHelp */ 'Click a server to crash or restart it.')}</p>
       <CommandButton small command={isAllDown ? 'cluster.restartAll' : 'cluster.powerCut'}>
         {isAllDown ? t('Restart all') : t('Power cut')}
       </CommandButton>
