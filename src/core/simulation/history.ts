@@ -33,6 +33,8 @@ export interface SimulationHistoryMemoryLimits {
 
 /** The longest forward seek, in simulated time, that still records the messages and facts along the way. */
 const MAX_RECORDED_SEEK_MICROS = 60_000_000
+/** How many events a forward search simulates past its start, or past the last intervention if that is later. */
+export const SEARCH_AHEAD_EVENTS = 20_000
 const never = () => false
 
 /** The minimum shape of a safety checker's non-fatal finding, such as a double vote. */
@@ -158,17 +160,25 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   }
 
   /**
-   * Searches forward from an event count for an event of the given kind. Changes the seek position.
-   * Returns the event's index, or -1 if the run ends or `shouldYield` interrupts the search first.
+   * Searches forward from an event count for an event of the given kind. The search covers the history simulated
+   * so far, the whole script and `SEARCH_AHEAD_EVENTS`, however slow the computer is. Changes the seek position.
+   * Returns the event's index, -1 if it found none, or `'later'` if `shouldYield` interrupted it; call again to
+   * continue.
    */
-  findNextEvent(kind: SeekableEventKind | RuleId, events: number, shouldYield: () => boolean): number {
+  findNextEvent(kind: SeekableEventKind | RuleId, events: number, shouldYield = never): number | 'later' {
     const lastIn = ({ last }: LastEventsByKind) => last[kind] ?? -1
-    // Skip to the last keyframe that precedes any such landmark.
+    const isFound = () => lastIn(this.latestEvents) >= events
+    // Skip to the last keyframe that precedes any such landmark, or resume an interrupted search.
     const { state } = this.keyframes.lastFirstPass(({ latestEvents }) => lastIn(latestEvents) < events)
-    this.seek(Math.max(events, state.events))
-    this.run(() => lastIn(this.latestEvents) >= events, shouldYield)
-    const found = lastIn(this.latestEvents)
-    return found < events ? -1 : found
+    this.seek(Math.max(events, state.events, isFound() ? 0 : this.world.events))
+    const isExhausted = () => {
+      const { world, count, interventionEvents } = this
+      if (world.scriptDone < world.setup.script.length) return false
+      const start = Math.max(events, interventionEvents.at(-1) ?? 0)
+      return kind === 'act' || world.events >= Math.max(count, start + SEARCH_AHEAD_EVENTS)
+    }
+    if (!this.run(() => isFound() || isExhausted(), shouldYield)) return 'later'
+    return isFound() ? lastIn(this.latestEvents) : -1
   }
 
   /**

@@ -118,7 +118,7 @@ describe('a long history', () => {
       const found: number[] = []
       for (let from = 0; from <= EVENTS; ) {
         const event = whole.findNextEvent(what, from, isOver)
-        if (event < 0) break
+        if (event === 'later' || event < 0) break
         found.push(event)
         from = event + 1
       }

@@ -45,9 +45,10 @@ export interface FrameSource {
   /**
    * Finds the next or previous event of a given kind, or in which a given rule takes effect.
    * @returns `events`, the position just after the match (`null` if none), and how far the search looked.
+   * `events` is `'later'` if the worker ran out of time; repeat the request to continue.
    */
   find(request: { what: SeekableEventKind | RuleId; from: number; direction: 1 | -1 }): {
-    events: number | null
+    events: number | null | 'later'
     searchedTo: Micros
   }
   /**

@@ -210,7 +210,7 @@ const ACTIONS: readonly ((ui: FakeUi, random: SeededTestRandom) => void)[] = [
     const what = direction === 1 ? 'notable' : random.pick(['notable', 'election', 'commit', 'act'] as const)
     const { events } = ui.session.find({ what, from: ui.frame.events, direction })
     // Sometimes ignore the result. Either branch syncs the records.
-    if (events !== null && random.below(2) === 0) ui.show({ kind: 'events', events })
+    if (typeof events === 'number' && random.below(2) === 0) ui.show({ kind: 'events', events })
     else ui.show(ui.here())
   },
   (ui, random) => {

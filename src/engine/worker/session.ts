@@ -22,12 +22,10 @@ import { RunRecordsBatcher } from './record-sync.ts'
 
 /** The real time spent on a request before a partial result is returned. */
 const TIME_SLICE_MS = 15
-/** How long the worker simulates between progress updates during a long seek. */
+/** How long the worker simulates between progress updates during a long seek or search. */
 const SEEK_TIME_SLICE_MS = 60
 /** The distance, in events, from which a change of position counts as a jump rather than as playback. */
 const MAX_NEARBY_EVENTS = 100
-/** The real time that a `find` request may spend simulating ahead for a matching event. */
-const SEARCH_TIME_SLICE_MS = 50
 
 /**
  * Handles the simulation worker's requests. It owns the history of the loaded scenario, and time-slices long
@@ -173,8 +171,10 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     const event =
       direction === -1
         ? history.findPreviousEvent(what, from)
-        : history.findNextEvent(what, from, this.timer(SEARCH_TIME_SLICE_MS))
-    return { events: event === -1 ? null : event + 1, searchedTo: history.knownTo }
+        : history.findNextEvent(what, from, this.timer(SEEK_TIME_SLICE_MS))
+    const searchedTo = history.knownTo
+    if (event === 'later') return { events: event, searchedTo }
+    return { events: event === -1 ? null : event + 1, searchedTo }
   }
 }
 

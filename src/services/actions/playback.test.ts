@@ -3,13 +3,15 @@ import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { SEARCH_AHEAD_EVENTS } from '#core/simulation/history.ts'
+import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,
   stubAnimationFrames,
 } from '#engine/client/run/testing/animation-frames.ts'
 import { getScenarioForExport, waitForScenarioToExport } from '#engine/client/run/view-state.ts'
-import type { Frame } from '#engine/protocol/protocol.ts'
+import type { Frame, Landmark } from '#engine/protocol/protocol.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { renameScenario } from './edit.ts'
 import {
@@ -80,6 +82,50 @@ beforeEach(async () => {
   void run.open(DEFAULT_SCENARIO)
   run.state.setState({ slowdown: 1 })
   await respondToAll()
+})
+
+describe('a jump ahead', () => {
+  async function jumpFrom(scenario: Scenario, ms: number, landmark: Landmark): Promise<void> {
+    void run.open({ ...scenario, view: { ...scenario.view, at: millis(ms) } })
+    pausePlayback(run)
+    await respondToAll()
+    const jump = seekToAdjacentEventOfKind(run, landmark, 1)
+    await respondToAll()
+    await jump
+    await respondToAll()
+  }
+
+  test.each([
+    ['commit', 'Committed'],
+    ['election', 'BecameLeader'],
+  ] as const)(
+    'finds the next %s beyond the simulated history, on a slow computer too',
+    async (landmark, kind) => {
+      port.clockStepMs = 20
+      await jumpFrom(DEFAULT_SCENARIO, 160, landmark)
+      expect(frame().lastEvent?.facts.map((fact) => fact.kind)).toContain(kind)
+      if (landmark === 'commit') expect(frame().at / 1000).toBeCloseTo(210.8, 1)
+    },
+  )
+
+  test.each(['act', 'election'] as const)(
+    'finds an %s that follows minutes of heartbeats',
+    async (landmark) => {
+      const script = [
+        scriptItemAt(200_000, { kind: 'TimeOut', server: 1 }),
+        scriptItemAt(200_000, { kind: 'TimeOut', server: 2 }, 1),
+      ]
+      await jumpFrom({ ...DEFAULT_SCENARIO, script }, 1000, landmark)
+      expect(frame().events).toBeGreaterThan(SEARCH_AHEAD_EVENTS)
+      expect(Math.floor(frame().at / 1_000_000)).toBe(200)
+    },
+  )
+
+  test('stays in place if there is nothing to find', async () => {
+    await jumpFrom(DEFAULT_SCENARIO, 1000, 'commit')
+    expect(run.player.now).toBe(millis(1000))
+    expect(port.lastResponse).toMatchObject({ events: null })
+  })
 })
 
 test('pausing stays at the displayed frame, even with the next one requested', async () => {

@@ -3,7 +3,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import { PLAYBACK_SLOWDOWNS, type PlaybackSlowdown } from '#core/scenario/scenario.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
-import type { Landmark } from '#engine/protocol/protocol.ts'
+import type { Landmark, WorkerRequestParams } from '#engine/protocol/protocol.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 
 /** Starts playback, unless the run has ended or has no frame yet. */
@@ -97,7 +97,7 @@ const NO_LATER_LANDMARK: Readonly<Record<Landmark, (time: string) => string>> = 
   notable: (time) => t('There are no more key events up to {time} ms.', { time }),
   election: (time) => t('There are no more elections up to {time} ms.', { time }),
   commit: (time) => t('There are no more commits up to {time} ms.', { time }),
-  act: (time) => t('There are no more interventions up to {time} ms.', { time }),
+  act: () => t('There is no later intervention.'),
 }
 
 /**
@@ -113,8 +113,8 @@ export function seekToAdjacentEventOfKind(
 ): Promise<void> {
   pausePlayback(run)
   return enqueueStep(run, async (from, isCancelled) => {
-    const response = await run.request({ kind: 'find', what: landmark, from, direction })
-    if (response === null || isCancelled()) return
+    const response = await findEvent(run, { what: landmark, from, direction }, isCancelled)
+    if (response === null) return
     const { searchedTo } = response
     const ahead = others.filter((other) => (other - from) * direction > 0)
     const found = response.events === null ? ahead : [response.events, ...ahead]
@@ -128,13 +128,13 @@ export function seekToAdjacentEventOfKind(
 
 /**
  * Pauses and seeks to the next (1) or previous (−1) event in which a rule takes effect or is broken. Shows a toast
- * if there is none. The search ahead is limited in real time, so the toast says how far it got.
+ * if there is none. The search ahead is bounded, so the toast says how far it got.
  */
 export function seekToRuleEffect(run: Run, rule: RuleId, direction: 1 | -1): Promise<void> {
   pausePlayback(run)
   return enqueueStep(run, async (from, isCancelled) => {
-    const response = await run.request({ kind: 'find', what: rule, from, direction })
-    if (response === null || isCancelled()) return
+    const response = await findEvent(run, { what: rule, from, direction }, isCancelled)
+    if (response === null) return
     const { events, searchedTo } = response
     if (events !== null) {
       void run.player.seek({ kind: 'events', events })
@@ -148,6 +148,16 @@ export function seekToRuleEffect(run: Run, rule: RuleId, direction: 1 | -1): Pro
         }),
       )
   })
+}
+
+/** Runs a search in the worker to its end. Returns `null` if it is cancelled or the worker fails. */
+async function findEvent(run: Run, query: WorkerRequestParams['find'], isCancelled: IsCancelled) {
+  for (;;) {
+    const response = await run.request({ kind: 'find', ...query })
+    if (response === null || isCancelled()) return null
+    const { events, searchedTo } = response
+    if (events !== 'later') return { events, searchedTo }
+  }
 }
 
 /**

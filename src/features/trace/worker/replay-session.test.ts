@@ -49,13 +49,13 @@ const frameAfter = (events: number) =>
 test('finds elections and commits in both directions', () => {
   const find = (what: 'election' | 'commit', from: number, direction: 1 | -1) =>
     session.find({ what, from, direction }).events
-  const first = find('election', 0, 1) ?? 0
+  const first = Number(find('election', 0, 1))
   expect(frameAfter(first).servers.map(({ role }) => role)).toEqual(['leader', 'follower', 'follower'])
-  const second = find('election', first, 1) ?? 0
+  const second = Number(find('election', first, 1))
   expect(frameAfter(second).servers.map(({ role }) => role)).toEqual(['follower', 'follower', 'leader'])
   expect(find('election', second, -1)).toBe(first)
   expect(find('election', second, 1)).toBeNull()
-  expect(frameAfter(find('commit', 0, 1) ?? 0).committed).toBe(1)
+  expect(frameAfter(Number(find('commit', 0, 1))).committed).toBe(1)
 })
 
 test('a frame has the recorded state and no timer or disk state', () => {
@@ -126,7 +126,7 @@ test('a frame lists the known variables that differ from the previous frame', ()
 })
 
 test('Why? follows a trace from an election win back to the timeout, newest first', () => {
-  const elected = session.find({ what: 'election', from: 0, direction: 1 }).events ?? 0
+  const elected = Number(session.find({ what: 'election', from: 0, direction: 1 }).events)
   const { links } = session.causes({ event: elected - 1, of: 'event' })
   const kinds = links.map(({ event }) => deriveReplayFacts(replay, event).at(-1)?.kind)
   expect(kinds).toEqual(['BecameLeader', 'VoteGranted', 'BecameCandidate'])
