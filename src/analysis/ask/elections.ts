@@ -1,3 +1,4 @@
+import { unreachable } from '#core/base/assert.ts'
 import { type Micros, NEVER, type ServerId, type Term } from '#core/base/ids.ts'
 import { isLearner } from '#core/raft/model/configuration.ts'
 import type { VoteRefusalReason } from '#core/raft/model/election-facts.ts'
@@ -11,12 +12,13 @@ import { World } from '#core/simulation/world.ts'
 import type { WorldState } from '#core/simulation/world-state.ts'
 import {
   canServerReachQuorum,
+  carriesEntries,
   countVotersTowardQuorum,
   isCandidateUnableToWin,
   isQuorum,
   type ServerSummary,
 } from '../queries/cluster.ts'
-import { lacksCommittedEntry, summarizeCluster } from '../queries/world.ts'
+import { isLogBehind, lacksCommittedEntry, summarizeCluster } from '../queries/world.ts'
 import { maxRoundTripMicros } from './forked-simulation.ts'
 
 /** The simulated result of one server starting an election while no other server times out. */
@@ -29,6 +31,15 @@ export interface ElectionForecast extends ElectionTrial {
    * not prove that.
    */
   readonly isRuledOut: boolean
+  /**
+   * The reasons for refusal that arise only during the simulated election, at one voter or more. The other
+   * reasons in `refusals` can be seen in the present state.
+   */
+  readonly futureReasons: readonly VoteRefusalReason['kind'][]
+  /** Whether each voter that refuses because of its log is ahead already, or has entries on their way to it. */
+  readonly areEntriesInFlight: boolean
+  /** Whether the server wins the vote of a server whose log is, at present, more up-to-date than its own. */
+  readonly catchesUpFirst: boolean
 }
 
 /** The result of simulating one server's election. */
@@ -59,12 +70,50 @@ const MAX_EVENTS = 5_000
 /** Predicts for each server whether it would win an election if it were the only one to time out (§5.2). */
 export function forecastElections(setup: SimulationConfig, from: WorldState): readonly ElectionForecast[] {
   const cluster = summarizeCluster(from)
-  return cluster.servers.map((server) => ({
-    ...tryCandidate(setup, from, server),
-    reachesQuorum: canServerReachQuorum(cluster, server),
-    lacksCommitted: lacksCommittedEntry(from, (from.hosts[server.id - 1] as Host).server.log),
-    isRuledOut: isCandidateUnableToWin(cluster, server),
-  }))
+  return cluster.servers.map((server) => {
+    const trial = tryCandidate(setup, from, server)
+    return {
+      ...trial,
+      ...compareWithPresent(trial, from),
+      reachesQuorum: canServerReachQuorum(cluster, server),
+      lacksCommitted: lacksCommittedEntry(from, (from.hosts[server.id - 1] as Host).server.log),
+      isRuledOut: isCandidateUnableToWin(cluster, server),
+    }
+  })
+}
+
+/** Works out which of a simulated election's votes and refusals the present state does not explain. */
+function compareWithPresent(
+  { server: candidate, wins, voters, refusals, term }: ElectionTrial,
+  { hosts, network, settings }: WorldState,
+): Pick<ElectionForecast, 'futureReasons' | 'areEntriesInFlight' | 'catchesUpFirst'> {
+  const stateOf = (id: ServerId) => (hosts[id - 1] as Host).server
+  const isAhead = (voter: ServerId) => isLogBehind(stateOf(candidate).log, stateOf(voter).log)
+  const future = refusals.filter(({ voter, why }) => {
+    const { currentTerm, votedFor, leaderId } = stateOf(voter)
+    switch (why.kind) {
+      case 'LogBehind':
+        return !isAhead(voter)
+      case 'AlreadyVoted':
+        return currentTerm !== term || votedFor !== why.votedFor
+      case 'HearsLeader':
+        return leaderId !== why.leader
+      case 'StaleTerm':
+        return term === null || currentTerm <= term
+      default:
+        return unreachable(why)
+    }
+  })
+  const awaitsEntries = (voter: ServerId) =>
+    network.inFlight
+      .all()
+      .some(({ message, lost }) => lost === null && message.to === voter && carriesEntries(message))
+  const comparesLogs = !settings.voteWithoutComparing && !settings.ignoreSnapshotBoundary
+  return {
+    futureReasons: [...new Set(future.map(({ why }) => why.kind))],
+    areEntriesInFlight: future.every(({ voter, why }) => why.kind !== 'LogBehind' || awaitsEntries(voter)),
+    catchesUpFirst: wins && comparesLogs && voters.some(isAhead),
+  }
 }
 
 function tryCandidate(

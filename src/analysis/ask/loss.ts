@@ -39,6 +39,8 @@ export interface EntryLossAnalysis {
     readonly future: ForkedSimulationScript
     readonly leader: ServerId
     readonly term: Term
+    /** Whether `leader` already leads in `term`, so that it needs no election. */
+    readonly isCurrentLeader: boolean
     /** Whether the future begins with a power cut, which erases the copies that were never synced. */
     readonly needsPowerCut: boolean
   } | null
@@ -102,7 +104,9 @@ function findLoss(fork: SimulationForkPoint, entry: LogEntryRef): EntryLossAnaly
       for (const { id } of hosts) future.intervene({ kind: 'Restart', server: id })
     }
     const term = tryToOverwrite(future, candidate.id, entry)
-    if (term !== null) return { future: future.toScript(), leader: candidate.id, term, needsPowerCut }
+    if (term === null) continue
+    const isCurrentLeader = candidate === findLeaderHost(hosts) && candidate.server.currentTerm === term
+    return { future: future.toScript(), leader: candidate.id, term, isCurrentLeader, needsPowerCut }
   }
   return null
 }

@@ -2,11 +2,13 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import {
   type ClusterQuestionAnswerText,
-  describeElectionForecast,
-  describeElectionWinners,
   explainHowEntryCanCommit,
   explainWhetherClusterCanProgress,
 } from '#content/narration/futures/answers.ts'
+import {
+  describeElectionForecast,
+  describeElectionWinners,
+} from '#content/narration/futures/election-forecasts.ts'
 import { formatNoQuorumWarning } from '#content/narration/quorum.ts'
 import { logIndex, millis, serverId, term } from '#core/base/ids.ts'
 import { parseScenarioFile } from '#core/scenario/file.ts'

@@ -242,7 +242,8 @@ export function isCandidateUnableToWin(cluster: ClusterSummary, candidate: Serve
 const hasHeldMessages = ({ state, writing }: ServerSummary): boolean =>
   state === 'up' && writing !== null && writing.held > 0
 
-const carriesEntries = (message: Message): boolean =>
+/** Whether a message between servers can add to its recipient's log. */
+export const carriesEntries = (message: Message): boolean =>
   message.kind === 'InstallSnapshot' || (message.kind === 'AppendEntries' && message.entries.length > 0)
 
 const carriesConfiguration = (message: Message): boolean =>

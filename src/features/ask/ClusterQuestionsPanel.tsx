@@ -5,14 +5,16 @@ import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import type { LogEntryRef } from '#analysis/queries/world.ts'
 import {
   type ClusterQuestionAnswerText,
-  describeElectionForecast,
-  describeElectionWinners,
   explainHowEntryCanCommit,
   explainWhetherClusterCanProgress,
   explainWhetherEntryCanBeLost,
   formatExampleRunTitle,
   formatSimulatedRunCount,
 } from '#content/narration/futures/answers.ts'
+import {
+  describeElectionForecast,
+  describeElectionWinners,
+} from '#content/narration/futures/election-forecasts.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatEntryPayload } from '#core/raft/model/format-command.ts'

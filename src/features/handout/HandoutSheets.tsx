@@ -1,6 +1,9 @@
 import { Suspense } from 'react'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
-import { describeElectionForecast, formatElectionWinnersHeading } from '#content/narration/futures/answers.ts'
+import {
+  describeElectionForecast,
+  formatElectionWinnersHeading,
+} from '#content/narration/futures/election-forecasts.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { translateStepText } from '#core/scenario/stored-text.ts'

@@ -1,6 +1,9 @@
 import { Check, X } from 'lucide-react'
 import { Fragment, use } from 'react'
-import { describeElectionForecast, formatElectionWinnersHeading } from '#content/narration/futures/answers.ts'
+import {
+  describeElectionForecast,
+  formatElectionWinnersHeading,
+} from '#content/narration/futures/election-forecasts.ts'
 import type { GlossaryEntry } from '#content/narration/glossary.ts'
 import { parseTourMarkup } from '#content/narration/tour-markup.ts'
 import { formatList } from '#core/i18n/join.ts'

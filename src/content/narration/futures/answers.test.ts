@@ -1,14 +1,20 @@
 import { expect, test } from 'vitest'
 import type { ClusterProgressAnalysis, EntryCommitAnalysis } from '#analysis/ask/ask.ts'
 import type { CommitRecoveryStep } from '#analysis/ask/commit-recovery.ts'
-import type { EntryLossAnalysis } from '#analysis/ask/loss.ts'
+import { SimulationForkPoint } from '#analysis/ask/forked-simulation.ts'
+import { analyzeEntryLoss, type EntryLossAnalysis } from '#analysis/ask/loss.ts'
 import { logIndex, type Micros, serverId, term } from '#core/base/ids.ts'
+import { MANUAL_CLIENT_ID } from '#core/simulation/clients.ts'
+import {
+  ELECT_S1_SCRIPT,
+  RecordingTestSimulation,
+  scriptItemAt,
+} from '#core/simulation/testing/observed-run.ts'
 import {
   type ClusterQuestionAnswerText,
   explainHowEntryCanCommit,
   explainWhetherClusterCanProgress,
   explainWhetherEntryCanBeLost,
-  formatElectionWinnersHeading,
 } from './answers.ts'
 
 const ids = (...servers: number[]) => servers.map(serverId)
@@ -40,7 +46,13 @@ test('calls a committed entry safe, but not one for which the search merely foun
   expect(text(explainWhetherEntryCanBeLost({ ...loss, outcome: 'committed', rulesIntact: false }))).toMatch(
     /^No future was found in which it is lost/,
   )
-  const lossExample = { future, leader: serverId(5), term: term(5), needsPowerCut: false }
+  const lossExample = {
+    future,
+    leader: serverId(5),
+    term: term(5),
+    isCurrentLeader: false,
+    needsPowerCut: false,
+  }
   expect(text(explainWhetherEntryCanBeLost({ ...loss, lossExample }))).toBe(
     'Yes. S5 does not store the entry and could become leader if conditions change. The entry would then be overwritten on the other servers. §5.4.2',
   )
@@ -108,11 +120,30 @@ test('counts the running and required servers when there is no majority', () => 
   )
 })
 
-test('the heading says that none can win only if every server is ruled out', () => {
-  const ruledOut = { wins: false, isRuledOut: true }
-  expect(formatElectionWinnersHeading([ruledOut, ruledOut])).toBe('None of them can win')
-  expect(formatElectionWinnersHeading([ruledOut, { wins: false, isRuledOut: false }])).toBe(
-    'None of them won in the simulation',
+test('does not say that the leader could become leader', () => {
+  const { world } = new RecordingTestSimulation({ logs: ['13', '13', '12'], script: ELECT_S1_SCRIPT }).until(
+    100,
   )
-  expect(formatElectionWinnersHeading([ruledOut, { wins: true, isRuledOut: false }])).toBe('1 server can win')
+  const answer = analyzeEntryLoss(new SimulationForkPoint(world.setup, world.snapshot()), entry)
+  expect(explainWhetherEntryCanBeLost(answer).reasons).toEqual([
+    'The leader, S1, does not store the entry and could overwrite it on the other servers.',
+  ])
+})
+
+test('names the server that the client cannot reach, which may not be the leader yet', () => {
+  const script = [
+    scriptItemAt(1, { kind: 'PlaceClient', client: MANUAL_CLIENT_ID, place: { kind: 'server', server: 2 } }),
+  ]
+  const recoveryPlan = { steps: [], alternatives: [], future: { ...future, script }, timeToCommit: after }
+  const progress = {
+    kind: 'progress',
+    isRuledOut: false,
+    obstacles: [],
+    leader: null,
+    recoveryPlan,
+    tried: 1,
+  } as const
+  expect(explainWhetherClusterCanProgress(progress).reasons).toContain(
+    'C1 cannot reach S2 over the network, so this result assumes that C1 is next to it.',
+  )
 })

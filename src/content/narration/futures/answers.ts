@@ -1,13 +1,11 @@
 import type { ClusterProgressAnalysis, EntryCommitAnalysis } from '#analysis/ask/ask.ts'
 import type { CommitRecoveryPlan, CommitRecoveryStep } from '#analysis/ask/commit-recovery.ts'
-import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import type { EntryLossAnalysis } from '#analysis/ask/loss.ts'
 import type { CommitObstacle } from '#analysis/queries/cluster.ts'
 import { unreachable } from '#core/base/assert.ts'
-import { formatNodeName, type ServerId } from '#core/base/ids.ts'
+import { formatNodeName } from '#core/base/ids.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { VoteRefusalReason } from '#core/raft/model/election-facts.ts'
 import { describeQuorumCount, describeRunningVoterShortage } from '../quorum.ts'
 import { describeDuration, formatNodeList } from '../sentence.ts'
 
@@ -39,18 +37,7 @@ export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQu
       '§5.4.1',
     )
   if (lossExample !== null) {
-    const leader = formatNodeName(lossExample.leader)
-    const reason = lossExample.needsPowerCut
-      ? t(
-          '{server} has not flushed the entry to disk and could become leader without it after a power failure.',
-          {
-            server: leader,
-          },
-        )
-      : t(
-          /* id: couldLeadWithoutEntry */ '{server} does not store the entry and could become leader if conditions change. The entry would then be overwritten on the other servers.',
-          { server: leader },
-        )
+    const reason = explainLoss(lossExample)
     return outcome === 'committed'
       ? explained(
           t('Yes, even though it is committed.'),
@@ -86,6 +73,27 @@ export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQu
     ],
     null,
   )
+}
+
+function explainLoss({
+  leader,
+  isCurrentLeader,
+  needsPowerCut,
+}: NonNullable<EntryLossAnalysis['lossExample']>): string {
+  const server = formatNodeName(leader)
+  if (needsPowerCut)
+    return t(
+      '{server} has not flushed the entry to disk and could become leader without it after a power failure.',
+      { server },
+    )
+  return isCurrentLeader
+    ? t('The leader, {server}, does not store the entry and could overwrite it on the other servers.', {
+        server,
+      })
+    : t(
+        /* id: couldLeadWithoutEntry */ '{server} does not store the entry and could become leader if conditions change. The entry would then be overwritten on the other servers.',
+        { server },
+      )
 }
 
 /** Returns the text that answers "What must happen before this entry is committed?" */
@@ -321,16 +329,6 @@ const explained = (
 export const formatSimulatedRunCount = (tried: number): string =>
   t('{tried, plural, one {# future} other {# futures}} simulated', { tried })
 
-/** Returns the sentence that answers "Who can win an election now?", such as `S2, S3 and S5 can win.` */
-export function describeElectionWinners(electionForecasts: readonly ElectionForecast[]): string {
-  const winners = electionForecasts.filter(({ wins }) => wins).map(({ server }) => server)
-  if (winners.length > 0)
-    return t(/* id: canWin */ '{winners} can win.', { winners: formatNodeList(winners) })
-  return electionForecasts.every(({ isRuledOut }) => isRuledOut)
-    ? t('No server can win now.')
-    : t('No server won in the simulated futures.')
-}
-
 /** Returns the title of the example run that demonstrates an answer: `How entry 2 from term 3 can be lost`. */
 export function formatExampleRunTitle(
   answer: EntryLossAnalysis | EntryCommitAnalysis | ClusterProgressAnalysis,
@@ -353,90 +351,16 @@ export function formatExampleRunTitle(
   }
 }
 
-/**
- * Describes the result of one server's simulated election, for a list row that is labeled with its name:
- * `loses: S2 and S3 have more up-to-date logs`.
- */
-export function describeElectionForecast(candidacy: ElectionForecast): string {
-  const { noElectionReason, wins, voters, refusals, reachesQuorum, waitedForDisk } = candidacy
-  if (noElectionReason === 'unconfirmed') return describeUnconfirmedLeader(candidacy)
-  if (noElectionReason !== null) return NO_ELECTION_TEXT[noElectionReason]
-  if (wins)
-    return voters.length === 0
-      ? t('wins')
-      : t(/* id: winsWithVotes */ 'wins with votes from {voters}', { voters: formatSortedServers(voters) })
-  const refused = (kind: VoteRefusalReason['kind']) => {
-    const ids = refusals.filter(({ why }) => why.kind === kind).map(({ voter }) => voter)
-    return ids.length === 0 ? null : describeRefusal(kind, ids)
-  }
-  if (!reachesQuorum) return t('loses: it cannot exchange messages with a majority')
-  if (waitedForDisk) return t('loses: the election times out while its vote requests wait for a disk write')
-  return (
-    refused('LogBehind') ??
-    refused('HearsLeader') ??
-    refused('AlreadyVoted') ??
-    refused('StaleTerm') ??
-    t('loses: too few votes arrive in time')
+/** Says so if the test command could only be sent by moving the client to a server, which may not lead yet. */
+function describeClientMove({ future }: CommitRecoveryPlan): string[] {
+  const [server] = future.script.flatMap(({ act }) =>
+    act.kind === 'PlaceClient' && act.place?.kind === 'server' ? [formatNodeName(act.place.server)] : [],
   )
-}
-
-function describeUnconfirmedLeader({ reachesQuorum, lacksCommitted }: ElectionForecast): string {
-  if (reachesQuorum)
-    return lacksCommitted
-      ? t('still acts as leader, but it lacks a committed entry')
-      : t('still acts as leader, but no majority confirmed it in the simulated future')
-  return lacksCommitted
-    ? t('still acts as leader, but cannot win: it cannot reach a majority and lacks a committed entry')
-    : t('still acts as leader, but it cannot reach a majority')
-}
-
-const NO_ELECTION_TEXT = {
-  down: t('is down, so it cannot ask for votes'),
-  paused: t('is paused, so it cannot ask for votes'),
-  leads: t('is already the leader'),
-  learner: t('is a learner, so it does not start elections'),
-  waits: t('does not start an election now'),
-} as const
-
-function describeRefusal(reason: VoteRefusalReason['kind'], ids: readonly ServerId[]): string {
-  const values = { voters: formatSortedServers(ids), count: ids.length }
-  switch (reason) {
-    case 'LogBehind':
-      return t(
-        /* id: losesToNewerLogs */ 'loses: {voters} {count, plural, one {has a more up-to-date log} other {have more up-to-date logs}}',
-        values,
-      )
-    case 'AlreadyVoted':
-      return t('loses: {voters} {count, plural, one {has} other {have}} already voted in that term', values)
-    case 'HearsLeader':
-      return t('loses: {voters} still {count, plural, one {recognizes} other {recognize}} a leader', values)
-    case 'StaleTerm':
-      return t('loses: {voters} {count, plural, one {is} other {are}} in a later term', values)
-    default:
-      return unreachable(reason)
-  }
-}
-
-const formatSortedServers = (ids: readonly ServerId[]): string =>
-  formatNodeList([...ids].sort((a, b) => a - b))
-
-/** Returns a heading such as `2 servers can win` that counts the servers able to win an election. */
-export function formatElectionWinnersHeading(
-  electionForecasts: readonly Pick<ElectionForecast, 'wins' | 'isRuledOut'>[],
-): string {
-  const winners = electionForecasts.filter(({ wins }) => wins).length
-  if (winners > 0) return t('{winners, plural, one {# server} other {# servers}} can win', { winners })
-  return electionForecasts.every(({ isRuledOut }) => isRuledOut)
-    ? t('None of them can win')
-    : t('None of them won in the simulation')
-}
-
-/** Says so if the test command could only be sent by moving the client. */
-const describeClientMove = ({ future }: CommitRecoveryPlan): string[] =>
-  future.script.some(({ act }) => act.kind === 'PlaceClient')
-    ? [
-        t(
-          'C1 cannot reach the leader over the network, so this result assumes that C1 is next to the leader.',
-        ),
+  return server === undefined
+    ? []
+    : [
+        t('C1 cannot reach {server} over the network, so this result assumes that C1 is next to it.', {
+          server,
+        }),
       ]
-    : []
+}

@@ -8,15 +8,17 @@ import type { CommitRecoveryPlan } from '#analysis/ask/commit-recovery.ts'
 import { forecastElections } from '#analysis/ask/elections.ts'
 import { type ForkedSimulationScript, SimulationForkPoint } from '#analysis/ask/forked-simulation.ts'
 import { analyzeEntryLoss } from '#analysis/ask/loss.ts'
-import { summarizeCluster } from '#analysis/queries/world.ts'
+import { isLogBehind, summarizeCluster } from '#analysis/queries/world.ts'
 import {
   type ClusterQuestionAnswerText,
-  describeElectionForecast,
-  describeElectionWinners,
   explainHowEntryCanCommit,
   explainWhetherClusterCanProgress,
   explainWhetherEntryCanBeLost,
 } from '#content/narration/futures/answers.ts'
+import {
+  describeElectionForecast,
+  describeElectionWinners,
+} from '#content/narration/futures/election-forecasts.ts'
 import { formatNoQuorumWarning } from '#content/narration/quorum.ts'
 import { logIndex, millis, NEVER, type ServerId, serverId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
@@ -158,6 +160,14 @@ function checkWinners(run: OracleRun, check: Check): void {
     check('headline', idsIn(headline).includes(id) === / wins|already the leader/.test(text), text)
     check('not running', /is down|is paused/.test(text) === !run.isRunning(id), text)
     if (/cannot reach a majority|cannot exchange/.test(text)) check('cut off', !run.reachesMajority(id), text)
+    if (/ha(s a|ve) more up-to-date/.test(text) && !text.includes('will'))
+      check(
+        'ahead now',
+        idsIn(text)
+          .slice(1)
+          .every((voter) => isLogBehind(host.server.log, run.host(voter).server.log)),
+        text,
+      )
     if (text.includes('lacks a committed')) check('lacks', run.lacksCommitted(host), text)
     if (text.includes('is a learner'))
       check('learner', isLearnerInOwnLog(host) && !winsUnopposed(run, id, 400), text)

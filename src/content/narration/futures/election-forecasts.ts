@@ -1,0 +1,131 @@
+import type { ElectionForecast } from '#analysis/ask/elections.ts'
+import { unreachable } from '#core/base/assert.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { VoteRefusalReason } from '#core/raft/model/election-facts.ts'
+import { formatNodeList } from '../sentence.ts'
+
+/** Returns the sentence that answers "Who can win an election now?", such as `S2, S3 and S5 can win.` */
+export function describeElectionWinners(electionForecasts: readonly ElectionForecast[]): string {
+  const winners = electionForecasts.filter(({ wins }) => wins).map(({ server }) => server)
+  if (winners.length > 0)
+    return t(/* id: canWin */ '{winners} can win.', { winners: formatNodeList(winners) })
+  return electionForecasts.every(({ isRuledOut }) => isRuledOut)
+    ? t('No server can win now.')
+    : t('No server won in the simulated futures.')
+}
+
+/**
+ * Describes the result of one server's simulated election, for a list row that is labeled with its name:
+ * `loses: S2 and S3 have more up-to-date logs`.
+ */
+export function describeElectionForecast(candidacy: ElectionForecast): string {
+  const { noElectionReason, wins, voters, refusals, reachesQuorum, waitedForDisk } = candidacy
+  if (noElectionReason === 'unconfirmed') return describeUnconfirmedLeader(candidacy)
+  if (noElectionReason !== null) return NO_ELECTION_TEXT[noElectionReason]
+  if (candidacy.catchesUpFirst)
+    return t('wins with votes from {voters} once it has caught up', { voters: formatSortedServers(voters) })
+  if (wins)
+    return voters.length === 0
+      ? t('wins')
+      : t(/* id: winsWithVotes */ 'wins with votes from {voters}', { voters: formatSortedServers(voters) })
+  const refused = (kind: VoteRefusalReason['kind']) => {
+    const ids = refusals.filter(({ why }) => why.kind === kind).map(({ voter }) => voter)
+    if (ids.length === 0) return null
+    return candidacy.futureReasons.includes(kind)
+      ? describeFutureRefusal(kind, ids, candidacy)
+      : describeRefusal(kind, ids)
+  }
+  if (!reachesQuorum) return t('loses: it cannot exchange messages with a majority')
+  if (waitedForDisk) return t('loses: the election times out while its vote requests wait for a disk write')
+  return (
+    refused('LogBehind') ??
+    refused('HearsLeader') ??
+    refused('AlreadyVoted') ??
+    refused('StaleTerm') ??
+    t('loses: too few votes arrive in time')
+  )
+}
+
+function describeUnconfirmedLeader({ reachesQuorum, lacksCommitted }: ElectionForecast): string {
+  if (reachesQuorum)
+    return lacksCommitted
+      ? t('still acts as leader, but it lacks a committed entry')
+      : t('still acts as leader, but no majority confirmed it in the simulated future')
+  return lacksCommitted
+    ? t('still acts as leader, but cannot win: it cannot reach a majority and lacks a committed entry')
+    : t('still acts as leader, but it cannot reach a majority')
+}
+
+const NO_ELECTION_TEXT = {
+  down: t('is down, so it cannot ask for votes'),
+  paused: t('is paused, so it cannot ask for votes'),
+  leads: t('is already the leader'),
+  learner: t('is a learner, so it does not start elections'),
+  waits: t('does not start an election now'),
+} as const
+
+function describeRefusal(reason: VoteRefusalReason['kind'], ids: readonly ServerId[]): string {
+  const values = { voters: formatSortedServers(ids), count: ids.length }
+  switch (reason) {
+    case 'LogBehind':
+      return t(
+        /* id: losesToNewerLogs */ 'loses: {voters} {count, plural, one {has a more up-to-date log} other {have more up-to-date logs}}',
+        values,
+      )
+    case 'AlreadyVoted':
+      return t('loses: {voters} {count, plural, one {has} other {have}} already voted in that term', values)
+    case 'HearsLeader':
+      return t('loses: {voters} still {count, plural, one {recognizes} other {recognize}} a leader', values)
+    case 'StaleTerm':
+      return t('loses: {voters} {count, plural, one {is} other {are}} in a later term', values)
+    default:
+      return unreachable(reason)
+  }
+}
+
+/** Like `describeRefusal`, for a reason that does not hold yet at every one of the voters. */
+function describeFutureRefusal(
+  reason: VoteRefusalReason['kind'],
+  ids: readonly ServerId[],
+  { areEntriesInFlight }: ElectionForecast,
+): string {
+  const values = { voters: formatSortedServers(ids), count: ids.length }
+  switch (reason) {
+    case 'LogBehind':
+      return areEntriesInFlight
+        ? t(
+            'loses: {voters} will have {count, plural, one {a more up-to-date log} other {more up-to-date logs}} once the messages in flight arrive',
+            values,
+          )
+        : t(
+            'loses: {voters} will have {count, plural, one {a more up-to-date log} other {more up-to-date logs}} by the time its request arrives',
+            values,
+          )
+    case 'AlreadyVoted':
+      return t(
+        'loses: {voters} will have voted for another candidate by the time its request arrives',
+        values,
+      )
+    case 'HearsLeader':
+      return t('loses: {voters} will recognize a leader by the time its request arrives', values)
+    case 'StaleTerm':
+      return t('loses: {voters} will be in a later term by the time its request arrives', values)
+    default:
+      return unreachable(reason)
+  }
+}
+
+const formatSortedServers = (ids: readonly ServerId[]): string =>
+  formatNodeList([...ids].sort((a, b) => a - b))
+
+/** Returns a heading such as `2 servers can win` that counts the servers able to win an election. */
+export function formatElectionWinnersHeading(
+  electionForecasts: readonly Pick<ElectionForecast, 'wins' | 'isRuledOut'>[],
+): string {
+  const winners = electionForecasts.filter(({ wins }) => wins).length
+  if (winners > 0) return t('{winners, plural, one {# server} other {# servers}} can win', { winners })
+  return electionForecasts.every(({ isRuledOut }) => isRuledOut)
+    ? t('None of them can win')
+    : t('None of them won in the simulation')
+}
