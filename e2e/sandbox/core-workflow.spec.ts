@@ -161,8 +161,12 @@ test('a minority leader’s log is repaired after a partition heals', async ({ p
     await sendCommand(page, old, 'put x 3')
     await clickPlay(page)
     // Every client retry appends another entry.
-    await expect(serverButton(page, old, 'log ends at ([2-9]|1\\d), committed to [01]')).toBeVisible()
-    await expect(serverButton(page, follower, 'log ends at ([2-9]|1\\d), committed to [01]')).toBeVisible()
+    await expect(
+      serverButton(page, old, 'log ends at ([2-9]|1\\d), known to be committed to [01]'),
+    ).toBeVisible()
+    await expect(
+      serverButton(page, follower, 'log ends at ([2-9]|1\\d), known to be committed to [01]'),
+    ).toBeVisible()
   })
   await test.step('the majority elects its own leader, and commits', async () => {
     await expect(leaderButton(page)).toHaveCount(2)

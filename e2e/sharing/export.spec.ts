@@ -45,7 +45,7 @@ test('the current view exports as self-contained images', async ({ page }) => {
   // A portable SVG uses no fonts, style sheets or external resources.
   expect(light).not.toMatch(/<text|<style|<image|<foreignObject|var\(|color-mix|NaN|undefined/)
   expect([...light.matchAll(/https?:[^"]*/g)].map(String)).toEqual(['http://www.w3.org/2000/svg'])
-  expect(light).toContain('<title>S5, candidate, term 2, log ends at 1, committed to 1</title>')
+  expect(light).toContain('<title>S5, candidate, term 2, log ends at 1, known to be committed to 1</title>')
 
   await exportDialog.getByRole('checkbox', { name: 'Timeline' }).check()
   await exportDialog.getByRole('radio', { name: 'Black on white' }).check()

@@ -216,7 +216,7 @@ const DESCRIPTIONS: { readonly [Id in RuleId]: (values: RuleValues[Id]) => Descr
       ? t('heard from {leader}', { leader: name(peer) })
       : t('voted for {candidate}', { candidate: name(peer) }),
     timeout === null
-      ? t('no timer: not a member')
+      ? t('no timer: not a voter')
       : t('election timer ← {timeout}', { timeout: describeDuration(timeout) }),
   ],
   'follower.timeout': describeTimeout,
@@ -286,7 +286,7 @@ const DESCRIPTIONS: { readonly [Id in RuleId]: (values: RuleValues[Id]) => Descr
   'leader.ownTerm': ({ index, entryTerm, currentTerm }) => [
     compareEntryTerm(index, entryTerm, currentTerm),
     {
-      effect: t(/* id: doNotCommitYet */ 'do not commit entry {index} yet', { index }),
+      effect: t(/* id: doNotCommitYet */ 'do not advance commitIndex to {index} yet', { index }),
       broken: t('commit entry {index} anyway', { index }),
     },
   ],

@@ -207,7 +207,7 @@ export function describeSafetyViolation(violation: SafetyViolation): readonly [s
       const { lastApplied, commitIndex, lastLogIndex } = violation
       return [
         t(
-          '{server} has applied entries up to index {lastApplied} and committed entries up to index {commitIndex}. Its log ends at index {lastLogIndex}.',
+          '{server} has applied entries up to index {lastApplied}, and its commitIndex is {commitIndex}. Its log ends at index {lastLogIndex}.',
           { server, lastApplied, commitIndex, lastLogIndex },
         ),
         t('An entry must be in the log before it is committed, and committed before it is applied.'),

@@ -186,7 +186,7 @@ function Explanation({ data }: { data: ReportData }) {
       <table>
         <thead>
           <tr>
-            {[t('Server'), t('Role'), t('Term'), t('Vote'), t('Committed'), t('Log: term and command')].map(
+            {[t('Server'), t('Role'), t('Term'), t('Vote'), 'commitIndex', t('Log: term and command')].map(
               (title) => (
                 <th key={title}>{title}</th>
               ),

@@ -287,7 +287,7 @@ function describeConfigurationSource({ index, voters, committed }: ServerViewMod
   if (index === 0) return voters.length === 0 ? t('not known yet') : t('initial configuration')
   return committed
     ? t('set by entry {index}, committed', { index })
-    : t('set by entry {index}, not committed on this server', { index })
+    : t('set by entry {index}, not known to be committed', { index })
 }
 
 function describeOwnVote({ id, members }: ServerViewModel, isCatchingUp: boolean): string {

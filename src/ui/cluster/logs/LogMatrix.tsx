@@ -86,7 +86,7 @@ function LoadingState() {
   )
 }
 
-const NOTE = t('color shows the term; filled means committed')
+const NOTE = t('color shows the term; filled means known to be committed')
 
 function Heading({ children }: { children?: ReactNode }) {
   return (
@@ -387,7 +387,7 @@ function describeLog(frame: Frame | null, id: ServerViewModel['id'], plain: bool
           first <= lastIndex && t('entries {first} to {last}', { first, last: lastIndex }),
           unknown.includes('commit')
             ? t('commitIndex unknown')
-            : t('committed up to {index}', { index: commitIndex }),
+            : t('known to be committed up to {index}', { index: commitIndex }),
         )
   const peerIndexes = peer === null ? [] : [`nextIndex ${peer.nextIndex}`, `matchIndex ${peer.matchIndex}`]
   const log = unknown.includes('log') ? t('log unknown') : joinPhrases(contents, ...peerIndexes)

@@ -153,7 +153,7 @@ type CellStatus = 'committed' | 'open' | 'open unknown' | 'doomed'
 
 const STATUS_LABELS: Readonly<Record<CellStatus, string>> = {
   committed: t('committed'),
-  open: t('not committed here'),
+  open: t('not known to be committed'),
   'open unknown': t('commitIndex unknown'),
   doomed: t('about to be deleted'),
 }

@@ -259,7 +259,7 @@ function VoteDots({ votes, color }: { votes: Votes; color: string }) {
   })
 }
 
-/** The last log entries as small cells, filled if committed. An empty log is drawn as a dash. */
+/** The last log entries as small cells, filled if known to be committed. An empty log is drawn as a dash. */
 function LogTail({ server, maxEntries, isMonochrome }: LogTailProps) {
   const { tail, snapshot, lastIndex, commitIndex } = server
   const terms = snapshot === null ? tail.slice(-maxEntries) : tail.slice(1 - maxEntries)

@@ -58,7 +58,7 @@ function describeLog({ lastIndex, commitIndex, unknown = [] }: ServerViewModel):
   if (lastIndex === 0) return t('empty log')
   return unknown.includes('commit')
     ? t('log ends at {lastIndex}, commitIndex unknown', { lastIndex })
-    : t('log ends at {lastIndex}, committed to {commitIndex}', { lastIndex, commitIndex })
+    : t('log ends at {lastIndex}, known to be committed to {commitIndex}', { lastIndex, commitIndex })
 }
 
 /** What a running server is. `title` starts a label, and `phrase` says the same after other text. */
