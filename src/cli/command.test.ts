@@ -1,11 +1,9 @@
-import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { afterAll, expect, test } from 'vitest'
+import { runCli } from './testing/run-cli.ts'
 
-const RUN = fileURLToPath(new URL('./run.mjs', import.meta.url))
 /** ESC, BEL, the one-character CSI, DEL and a right-to-left override. `JSON.stringify` escapes only the first two. */
 const HOSTILE = 'x\u001bc\u0007\u009b2J\u007f\u202e'
 const SERVER = `${HOSTILE}\nforged`
@@ -20,8 +18,8 @@ writeFileSync(
     .join(''),
 )
 
-function outputOf(...args: string[]): string {
-  const { stdout, stderr } = spawnSync(process.execPath, [RUN, ...args], { cwd, encoding: 'utf8' })
+function outputOf(command: string, ...args: string[]): string {
+  const { stdout, stderr } = runCli(command, args, cwd)
   return stdout + stderr
 }
 
@@ -31,8 +29,8 @@ test.each([
   ['an unknown option', ['search', `--${HOSTILE}`]],
   ['trace file names and server names', ['trace', TRACE, HOSTILE]],
   ['JSON', ['trace', TRACE, '--json']],
-])('control characters are escaped in %s', (_, args) => {
-  const output = outputOf(...args)
+])('control characters are escaped in %s', (_, [command = '', ...args]) => {
+  const output = outputOf(command, ...args)
   expect(output).toContain('\\u009b')
   expect(output).not.toMatch(/(?!\n)[\p{Cc}\p{Bidi_Control}]|^forged/mu)
 })

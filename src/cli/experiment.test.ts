@@ -1,25 +1,25 @@
-import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
-
-const RUN = fileURLToPath(new URL('./run.mjs', import.meta.url))
+import { byTestSize } from '#core/base/testing/test-size.ts'
+import { runCli } from './testing/run-cli.ts'
 
 function runOnFile(text: string) {
   const folder = mkdtempSync(join(tmpdir(), 'whitewater-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const file = join(folder, 'experiment.json')
   writeFileSync(file, text)
-  return spawnSync(process.execPath, [RUN, 'cli/experiment', file, '--json'], { encoding: 'utf8' })
+  return runCli('experiment', [file, '--json'])
 }
 
 test('the example in the documentation runs and prints one summary per series', () => {
   const docs = readFileSync(new URL('../../docs/experiments.md', import.meta.url), 'utf8')
-  const { series } = JSON.parse(runOnFile(/```json\n(.*?)```/s.exec(docs)?.[1] ?? '').stdout)
+  const example = JSON.parse(/```json\n(.*?)```/s.exec(docs)?.[1] ?? '')
+  const runs = byTestSize({ quick: 20, full: example.runs })
+  const { series } = JSON.parse(runOnFile(JSON.stringify({ ...example, runs })).stdout)
   expect(series).toMatchObject(
-    ['150-300', '150-175', '7 servers'].map((label) => ({ label, runs: 1000, unfinished: 0 })),
+    ['150-300', '150-175', '7 servers'].map((label) => ({ label, runs, unfinished: 0 })),
   )
   expect(Object.keys(series[0])).toEqual(['label', 'runs', 'unfinished', 'median', 'mean', 'p99', 'max'])
 })

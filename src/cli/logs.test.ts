@@ -1,16 +1,11 @@
-import { spawnSync } from 'node:child_process'
-import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { advanceWorldTo } from '#core/simulation/position.ts'
 import { World } from '#core/simulation/world.ts'
-
-const RUN = fileURLToPath(new URL('./run.mjs', import.meta.url))
+import { runCli } from './testing/run-cli.ts'
 
 function logs(...args: string[]) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [RUN, 'cli/logs', ...args], {
-    encoding: 'utf8',
-  })
+  const { status, stdout, stderr } = runCli('logs', args)
   return { status, stdout: stdout.trim(), stderr: stderr.trim() }
 }
 

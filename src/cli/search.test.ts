@@ -1,14 +1,9 @@
-import { spawnSync } from 'node:child_process'
-import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
-
-const RUN = fileURLToPath(new URL('./run.mjs', import.meta.url))
+import { runCli } from './testing/run-cli.ts'
 
 function search(...args: string[]) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [RUN, 'cli/search', ...args], {
-    encoding: 'utf8',
-  })
+  const { status, stdout, stderr } = runCli('search', args)
   return { status, stdout, stderr: stderr.trim(), lines: stdout.trimEnd().split('\n') }
 }
 
@@ -20,7 +15,7 @@ test('finds a counterexample for a broken rule and prints a working link to it',
   expect(lines[3]).toMatch(/^Count a minority as a majority: /)
   const link = lines.at(-1) ?? ''
   expect(await decodeScenarioLink(link)).toMatchObject({ ok: true, scenario: { name: lines[3] } })
-  const sim = spawnSync(process.execPath, [RUN, 'cli/sim', link], { encoding: 'utf8' })
+  const sim = runCli('sim', [link])
   expect([sim.status, sim.stderr]).toEqual([0, ''])
 })
 

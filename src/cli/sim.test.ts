@@ -1,14 +1,12 @@
-import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { serializeScenario } from '#core/scenario/file.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { runCli } from './testing/run-cli.ts'
 
-const RUN = fileURLToPath(new URL('./run.mjs', import.meta.url))
 let folder = ''
 let file = ''
 
@@ -20,9 +18,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true }))
 
 function sim(...args: string[]) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [RUN, 'cli/sim', ...args], {
-    encoding: 'utf8',
-  })
+  const { status, stdout, stderr } = runCli('sim', args)
   return { status, stdout, stderr: stderr.trim(), lines: stdout.trimEnd().split('\n') }
 }
 

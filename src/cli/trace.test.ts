@@ -1,12 +1,10 @@
-import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { runCli } from './testing/run-cli.ts'
 
-const RUN = fileURLToPath(new URL('./run.mjs', import.meta.url))
 const START = [1, 2, 3].map(
   (node) =>
     `{"t":0,"node":${node},"event":"start","term":1,"vote":null,"role":"follower","commit":0,"log":[1,1]}`,
@@ -30,9 +28,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true }))
 
 function trace(...args: string[]) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [RUN, 'cli/trace', ...args], {
-    encoding: 'utf8',
-  })
+  const { status, stdout, stderr } = runCli('trace', args)
   return { status, stderr, lines: stdout.trimEnd().split('\n') }
 }
 

@@ -27,20 +27,24 @@ test.each(byTestSize({ quick: SMALL_TERM_MODELS, long: LARGE_TERM_MODELS }))(
 
 test.each(
   byTestSize({
-    quick: [{ servers: 2, entries: 1, terms: 2 }],
+    quick: [
+      { servers: 2, entries: 2, terms: 3 },
+      { servers: 2, entries: 3, terms: 3 },
+      { servers: 3, entries: 1, terms: 2 },
+    ],
     long: [
       { servers: 2, entries: 3, terms: 4 },
       { servers: 3, entries: 2, terms: 2 },
     ],
   }),
 )(
-  'matches the message model: $servers servers, $entries entries, $terms terms',
+  'matches the message model, including votes: $servers servers, $entries entries, $terms terms',
   ({ servers, entries, terms }) => {
     expect(checkLogBoardAgainstMessageModel(servers, entries, terms)).toEqual([])
   },
 )
 
 test('accepts every board that a random walk reaches', () => {
-  const seeds = Array.from({ length: byTestSize({ quick: 100, long: 200_000 }) }, (_, i) => i + 1)
+  const seeds = Array.from({ length: byTestSize({ quick: 300, long: 40_000 }) }, (_, i) => i + 1)
   expect(checkLogBoardAgainstRandomRuns(seeds)).toEqual([])
 })

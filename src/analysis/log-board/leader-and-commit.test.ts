@@ -6,6 +6,7 @@ import {
   buildScenarioStartingFromLogs,
 } from '#content/narration/log-board-scenarios.ts'
 import { millis, serverId } from '#core/base/ids.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import { parseScenarioFile, serializeScenario } from '#core/scenario/file.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
@@ -138,7 +139,8 @@ test('the leader and the commit index narrow down what is committed', () => {
 
 test('in random runs, the true leader and commit index are accepted, and the simulator continues from them', () => {
   let leaders = 0
-  for (let seed = 1; seed <= 400; seed++) {
+  const runs = byTestSize({ quick: 100, full: 400 })
+  for (let seed = 1; seed <= runs; seed++) {
     const run = runRandomRaftModel(seed, 2 + (seed % 4), 8, 6)
     const commitIndex = seed % (run.committed.length + 1)
     const owner = run.board.findIndex(({ log }) => commonPrefixLength(log, run.committed) >= commitIndex)
@@ -170,8 +172,8 @@ test('in random runs, the true leader and commit index are accepted, and the sim
     leaders++
     expect([first, readLeader()], where).toEqual(Array(2).fill(['leader', board[run.leader]?.currentTerm]))
   }
-  expect(leaders).toBeGreaterThan(80)
-}, 120_000)
+  expect(leaders).toBeGreaterThan(runs / 5)
+})
 
 test('playing on from Figure 7 repairs the logs in term 8, and survives a link and a file', async () => {
   const board = parse(`${FIGURE_7}\ncommit index: 3`)

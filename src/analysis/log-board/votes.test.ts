@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { analyzeLogBoard } from './analyze.ts'
-import { checkLogBoardAgainstMessageModel } from './testing/message-model.ts'
 import { checkLogBoardAgainstRandomRuns, randomReachableLogBoard } from './testing/random-walk.ts'
 import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from './text/board-url.ts'
 
@@ -9,21 +8,6 @@ const reachabilityOf = (encoded: string) => {
   if (!read.ok) throw new Error(read.sentence)
   return analyzeLogBoard(read.board).kind
 }
-
-test('logs, terms and votes from random runs are reported as reachable', () => {
-  expect(checkLogBoardAgainstRandomRuns(Array.from({ length: 300 }, (_, i) => i + 1))).toEqual([])
-})
-
-test.for([
-  [2, 2, 3],
-  [2, 3, 3],
-  [3, 1, 2],
-] as const)(
-  'the search agrees with brute force, including votes: %i servers, %i entries, %i terms',
-  ([servers, entries, terms]) => {
-    expect(checkLogBoardAgainstMessageModel(servers, entries, terms)).toEqual([])
-  },
-)
 
 test('an entry on a majority may be uncommitted if it was replicated in a later term', () => {
   const read = decodeClusterLogsFromUrl('0t1v2.12t3v3.12t3v3')

@@ -178,17 +178,20 @@ describe('in a cluster without sessions', () => {
     ).toBeNull()
   })
 
-  test.for([
+  const cases: [bug: string, seed: number][] = [
     ['read-before-own-entry', 1],
-    ['ignore-terms-in-replies', 2],
     ['read-locally', 3],
     ['read-locally', 4],
-  ] as const)('does not blame %s for a duplicate command (seed %i)', ([name, seed]) => {
-    const settings = { ...DEFAULT_SETTINGS, ...getBug(name).settings }
-    const { found } = searchIn(settings, seed).step(20_000)
-    if (found === null) throw new Error('nothing is found')
-    expectCausedByBug(getBug(name), shrinkCounterexample(found, { settings }))
-  })
+  ]
+  test.for(byTestSize<typeof cases>({ quick: cases, full: [...cases, ['ignore-terms-in-replies', 2]] }))(
+    'does not blame %s for a duplicate command (seed %i)',
+    ([name, seed]) => {
+      const settings = { ...DEFAULT_SETTINGS, ...getBug(name).settings }
+      const { found } = searchIn(settings, seed).step(20_000)
+      if (found === null) throw new Error('nothing is found')
+      expectCausedByBug(getBug(name), shrinkCounterexample(found, { settings }))
+    },
+  )
 })
 
 describe('the search finds no violation in a correct cluster', () => {

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { findInjectableBugByName } from '#analysis/search/bugs.ts'
 import { formatNodeName } from '#core/base/ids.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
 import { brokenRuleFuzzPlans, safeFuzzPlans, unsafeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { type FuzzPlan, runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
 import type { RuleEvaluation, RuleId } from '#core/raft/model/rules.ts'
@@ -17,8 +18,6 @@ import { listRuleEntries, listRuleVariables } from './rule-highlights.ts'
 import { listVariantsAffectingRule, RULE_IDS, RULE_TEXT } from './rule-text.ts'
 import { type ObservedStep, termOf } from './testing/observed-step.ts'
 import { RULE_ORACLES } from './testing/rule-oracles.ts'
-
-const RUNS = 60
 
 /** Plans in which followers often receive a snapshot that conflicts with their log, and mishandle it. */
 const snapshotBugFuzzPlans = safeFuzzPlans.map((plan): FuzzPlan => {
@@ -40,6 +39,15 @@ const joiningFuzzPlans = safeFuzzPlans.map((plan): FuzzPlan => {
     .map((move, i) => ({ ...move, kind: kinds[i] ?? 'Crash', gap: i < 3 ? 60 : 0, a: 9, c: 7 }))
   return { ...plan, servers: 3, settings: DEFAULT_SETTINGS, before: 0, moves, after: 2 * plan.after }
 })
+
+/** Each kind of plan, with enough runs for the quick size to reach every rule. */
+const PLANS = [
+  [safeFuzzPlans, 12],
+  [unsafeFuzzPlans, 30],
+  [brokenRuleFuzzPlans, 48],
+  [snapshotBugFuzzPlans, 32],
+  [joiningFuzzPlans, 8],
+] as const
 
 /** Runs a plan, and passes on every step that a server completes. */
 function observeSteps(plan: FuzzPlan, onStep: (step: ObservedStep) => void): void {
@@ -198,19 +206,11 @@ function findFalseClaims(step: ObservedStep): string[] {
   return found
 }
 
-test('in random runs, every rule is reached and agrees with the state before and after', {
-  timeout: 300_000,
-}, () => {
+test('in random runs, every rule is reached and agrees with the state before and after', () => {
   const reached = { effect: new Set<RuleId>(), broken: new Set<RuleId>(), none: new Set<RuleId>() }
   const failures = new Map<string, string>()
-  for (const plans of [
-    safeFuzzPlans,
-    unsafeFuzzPlans,
-    brokenRuleFuzzPlans,
-    snapshotBugFuzzPlans,
-    joiningFuzzPlans,
-  ])
-    for (const plan of fc.sample(plans, { numRuns: RUNS, seed: 27 }))
+  for (const [plans, runs] of PLANS)
+    for (const plan of fc.sample(plans, { numRuns: byTestSize<number>({ quick: runs, full: 60 }), seed: 27 }))
       observeSteps(plan, (step) => {
         for (const { rule, outcome } of step.evaluations) reached[outcome].add(rule)
         for (const claim of findFalseClaims(step))

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { explainTimeout } from '#analysis/causes/timeouts.ts'
 import { millis, serverId } from '#core/base/ids.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import { safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
@@ -167,7 +168,7 @@ test.for<[string, SimulationConfig, (fact: Fact) => boolean, number]>([
 
 test('in random runs, every election timeout has a cause, and each cause agrees with the state', () => {
   const seen = new Set<string>()
-  for (const plan of fc.sample(safeFuzzPlans, { seed: 27, numRuns: 60 })) {
+  for (const plan of fc.sample(safeFuzzPlans, { seed: 27, numRuns: byTestSize({ quick: 25, full: 60 }) })) {
     const history = simulate(runFuzzPlan(plan).setup)
     history.seek(1500)
     const timeouts = history.recording.facts.filter(({ fact }) => isTimeout(fact))
@@ -225,4 +226,4 @@ test('in random runs, every election timeout has a cause, and each cause agrees 
     }
   }
   expect(seen.size).toBeGreaterThanOrEqual(12)
-}, 120_000)
+})

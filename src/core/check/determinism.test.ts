@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { byTestSize } from '../base/testing/test-size.ts'
 import type { SimulationConfig } from '../simulation/script.ts'
 import { hashWorldState } from '../simulation/state-hash.ts'
 import { World } from '../simulation/world.ts'
@@ -12,7 +13,7 @@ import {
 import { EXPECTED_CORPUS_STATE_HASHES } from './testing/expected-hashes.ts'
 
 const corpus = Object.entries(DETERMINISM_CORPUS)
-const END = EVENT_COUNTS_TO_HASH_AT.at(-1) as number
+const END = byTestSize({ quick: 2000, full: EVENT_COUNTS_TO_HASH_AT.at(-1) as number })
 /** The number of events between state hashes, and between keyframes. */
 const HASH_INTERVAL = 500
 
@@ -43,7 +44,7 @@ describe('a simulation', () => {
     const first = straightHashes(setup)
     expect(first.size).toBe(END / HASH_INTERVAL)
     expect(hashesAlong(new World(setup))).toEqual(first)
-    expect(first.get(END)).toBe(EXPECTED_CORPUS_STATE_HASHES[name]?.at(-1))
+    expect(first.get(END)).toBe(EXPECTED_CORPUS_STATE_HASHES[name]?.[EVENT_COUNTS_TO_HASH_AT.indexOf(END)])
   })
 
   it.each(corpus)('has the same history after a JSON round trip: %s', (name, setup) => {

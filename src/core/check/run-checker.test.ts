@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { clientId, type Micros, millis, serverId, term } from '../base/ids.ts'
+import { byTestSize } from '../base/testing/test-size.ts'
 import type { KeyValueCommand } from '../raft/model/commands.ts'
 import type { Host } from '../simulation/host.ts'
 import type { InitialServerState, Intervention, ScriptItem, SimulationConfig } from '../simulation/script.ts'
@@ -243,7 +244,8 @@ describe('RunChecker', () => {
 
   test('restores checkpoints in runs with broken rules and failing disks', () => {
     const found = new Set<string>()
-    for (let seed = 1; seed <= 6; seed++) for (const kind of checkWithRestores(seed)) found.add(kind)
+    const seeds = byTestSize({ quick: [3, 4], full: [1, 2, 3, 4, 5, 6] })
+    for (const seed of seeds) for (const kind of checkWithRestores(seed)) found.add(kind)
     for (const kind of ['OneVote', 'CommittedStays', 'LeaderCompleteness', 'StateMachineSafety'])
       expect(found).toContain(kind)
   })

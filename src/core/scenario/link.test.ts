@@ -4,6 +4,7 @@ import { describe, expect, it, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import type { ServerId } from '../base/ids.ts'
 import { micros } from '../base/ids.ts'
+import { byTestSize } from '../base/testing/test-size.ts'
 import { sanitizeDisplayName } from '../base/visible.ts'
 import { BREAKABLE_RULES } from '../raft/model/settings.ts'
 import type { Intervention } from '../simulation/script.ts'
@@ -190,7 +191,7 @@ describe('a link', () => {
         const opened = await decodeScenarioLink(await encodeScenarioLink(scenario, stateHash))
         expect(opened).toEqual({ ok: true, scenario, stateHash })
       }),
-      { seed: 1, numRuns: 300 },
+      { seed: 1, numRuns: byTestSize({ quick: 100, full: 300 }) },
     )
   })
 
@@ -227,7 +228,8 @@ describe('a damaged link', () => {
 
   it('is rejected if any single character is wrong', async () => {
     let tried = 0
-    for (const scenario of SCENARIO_LIBRARY.map((entry) => entry.scenario)) {
+    const stride = byTestSize({ quick: 5, full: 1 })
+    for (const { scenario } of SCENARIO_LIBRARY.filter((_, i) => i % stride === 0)) {
       const link = await encodeScenarioLink(scenario, 1)
       for (let i = 1; i < link.length; i++) {
         // Try only two substitutions per position; trying all of them would take minutes.
@@ -239,7 +241,7 @@ describe('a damaged link', () => {
         }
       }
     }
-    expect(tried).toBeGreaterThan(5000)
+    expect(tried).toBeGreaterThan(5000 / stride)
   })
 
   it('is rejected if a character is missing or duplicated', async () => {

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { millis } from '../base/ids.ts'
+import { byTestSize } from '../base/testing/test-size.ts'
 import { MANUAL_CLIENT_ID } from './clients.ts'
 import {
   clientPutIntervention,
@@ -98,6 +99,6 @@ test('liveness: while a majority is connected, every request is answered', () =>
       expect(run.factsOfKind('ClientGaveUp')).toEqual([])
       expect(manualClient(run).done.at(-1)).toMatchObject({ command, state: 'answered' })
     }),
-    { numRuns: 500, seed: 1 },
+    { numRuns: byTestSize({ quick: 100, full: 500 }), seed: 1 },
   )
 })

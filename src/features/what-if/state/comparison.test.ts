@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { findRunDifferences } from '#analysis/compare/run-diff.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis, serverId } from '#core/base/ids.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
 import { listVoters } from '#core/raft/model/configuration.ts'
 import { entriesBetween, firstIndex, lastIndex } from '#core/raft/model/log.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
@@ -283,20 +284,23 @@ async function outcomesWith(seed: number, ...changes: ScriptItem[]): Promise<str
   return [...shown]
 }
 
-test.each([1, 2])('one lost vote request changes only the timing (seed %i)', async (seed) => {
-  const shown: string[] = []
-  for (const to of [2, 3, 4, 5])
-    shown.push(
-      ...(await outcomesWith(
-        seed,
-        scriptItemAt(2, { kind: 'Drop', message: { from: 1, to, n: 1, copy: 0 } }),
-      )),
+test.each(byTestSize({ quick: [1], full: [1, 2] }))(
+  'one lost vote request changes only the timing (seed %i)',
+  async (seed) => {
+    const shown: string[] = []
+    for (const to of [2, 3, 4, 5])
+      shown.push(
+        ...(await outcomesWith(
+          seed,
+          scriptItemAt(2, { kind: 'Drop', message: { from: 1, to, n: 1, copy: 0 } }),
+        )),
+      )
+    expect(shown).toContainEqual(
+      expect.stringMatching(/same, but it comes ([\d.]+ ms) earlier.* same, but it comes \1 later/),
     )
-  expect(shown).toContainEqual(
-    expect.stringMatching(/same, but it comes ([\d.]+ ms) earlier.* same, but it comes \1 later/),
-  )
-  expect(shown.filter((text) => /entr(y|ies)|is (still )?in term/.test(text))).toEqual([])
-})
+    expect(shown.filter((text) => /entr(y|ies)|is (still )?in term/.test(text))).toEqual([])
+  },
+)
 
 test('a commit that one run never reaches is a different outcome', async () => {
   const shown = await outcomesWith(DEFAULT_SCENARIO.seed, scriptItemAt(42, { kind: 'Isolate', server: 1 }))

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
 import { brokenRuleFuzzPlans, safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
@@ -64,7 +65,7 @@ function crashAll(hosts: readonly Host[]): Host[] {
 test('in random runs, the tables mark exactly what each event changed, however the event is reached', () => {
   const seen = new Set<string>()
   const plans = [safeFuzzPlans, brokenRuleFuzzPlans].flatMap((all) =>
-    fc.sample(all, { seed: 27, numRuns: 20 }),
+    fc.sample(all, { seed: 27, numRuns: byTestSize({ quick: 5, full: 20 }) }),
   )
   for (const plan of plans) {
     const { setup } = runFuzzPlan(plan, { mayBreak: true })
@@ -107,7 +108,7 @@ test('in random runs, the tables mark exactly what each event changed, however t
   expect([...seen].sort().join()).toBe(
     'commitIndex,currentTerm,key,lastApplied,matchIndex,nextIndex,unwritten currentTerm,unwritten votedFor,votedFor',
   )
-}, 120_000)
+})
 
 const put = (ms: number, value: string): Scenario['script'][number] => ({
   at: millis(ms),
