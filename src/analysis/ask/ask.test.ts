@@ -6,6 +6,7 @@ import { crashServer, scriptItemAtMs as line } from '#core/scenario/script-build
 import { advanceWorldTo } from '#core/simulation/position.ts'
 import type { SimulationConfig } from '#core/simulation/script.ts'
 import { World } from '#core/simulation/world.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { getEntryCommitOutcome } from '../queries/world.ts'
 import { analyzeClusterProgress, analyzeEntryCommit, simulateElection } from './ask.ts'
 import { type ForkedSimulationScript, SimulationForkPoint } from './forked-simulation.ts'
@@ -76,7 +77,7 @@ describe('Can this entry still be lost?', () => {
     const fork = new SimulationForkPoint(setup, world.snapshot())
     const answer = analyzeEntryLoss(fork, entry(1, world.hosts[0]?.server.currentTerm ?? 0))
     expect(answer).toMatchObject({ outcome: 'open', holders: [4], lossExample: null })
-    expect(explainWhetherEntryCanBeLost(answer).answer).toBe('No future was found in which it is lost.')
+    expect(explainWhetherEntryCanBeLost(answer).answer).toBe(sourceText('noLosingFuture'))
   })
 
   test('a committed entry that no server has synced is lost in a power cut', () => {

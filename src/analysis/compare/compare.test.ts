@@ -9,6 +9,7 @@ import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/script.ts'
 import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
 import { World } from '#core/simulation/world.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { listNetworkLinkOverrides } from '../queries/world.ts'
 import { findRunDifferences } from './run-diff.ts'
 import { findScriptItemsOnlyInFirstRun, rescheduleScriptItem } from './script-diff.ts'
@@ -107,7 +108,7 @@ describe('comparing two runs at the same time', () => {
   ] as const)('notices %j before it has any effect', ([act, detail]) => {
     const variant = stateAt(withScript(scriptItemAt(500, act)), 500)
     expect(describeMinorRunDifference(diffClusterStates(stateAt(DEFAULT_SCENARIO, 500), variant))).toBe(
-      `Only details differ, such as ${detail}.`,
+      sourceText('onlyDetailsDiffer', { detail }),
     )
   })
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { InvalidExperimentError, resolveExperiment } from './definition.ts'
 import {
   decodeExperimentLink,
@@ -85,8 +86,10 @@ test('an experiment survives its file and its link', async () => {
 
 test('a truncated or mistyped link is rejected', async () => {
   const link = (await encodeExperimentLink(read({}))) ?? ''
-  await expect(decodeExperimentLink(link.slice(0, -9))).rejects.toThrow('This link is incomplete')
-  await expect(decodeExperimentLink('figure-61')).rejects.toThrow('no experiment at this address')
+  await expect(decodeExperimentLink(link.slice(0, -9))).rejects.toThrow(
+    sourceText('experimentLinkIncomplete'),
+  )
+  await expect(decodeExperimentLink('figure-61')).rejects.toThrow(sourceText('noSuchExperiment'))
 })
 
 test('an experiment that is too large for a link gets none', async () => {

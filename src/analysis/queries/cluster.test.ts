@@ -16,6 +16,7 @@ import { crashServer, scriptItemAtMs } from '#core/scenario/script-builders.ts'
 import { advanceWorldTo } from '#core/simulation/position.ts'
 import type { ScriptItem } from '#core/simulation/script.ts'
 import { World } from '#core/simulation/world.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { analyzeClusterProgress, analyzeEntryCommit } from '../ask/ask.ts'
 import { forecastElections } from '../ask/elections.ts'
 import { SimulationForkPoint } from '../ask/forked-simulation.ts'
@@ -75,7 +76,9 @@ test('the members are not read from a removed server', () => {
   ]
   const { state } = open('rolling-replacement', 6000, ...outage.map((act) => scriptItemAtMs(5000, act)))
   expect(formatNoQuorumWarning(summarizeCluster(state))).toBe(
-    'No leader possible: 0 of 3 members are up; a quorum requires 2.',
+    sourceText('noLeaderPossible', {
+      reason: sourceText('tooFewUp', { members: '0 of 3 members', count: 0, needed: 2 }),
+    }),
   )
 })
 

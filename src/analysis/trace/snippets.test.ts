@@ -14,6 +14,7 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { byTestSize } from '#core/base/testing/test-size.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { listTraceFindings } from './testing/trace-builders.ts'
 
 const SNIPPETS_DIR = fileURLToPath(new URL('testing/snippets/', import.meta.url))
@@ -119,7 +120,7 @@ async function buildProgram(folder: string, language: Language): Promise<void> {
 }
 
 const LINES_PER_RUN = 13
-const WRONG_VOTE = 'S2 voted for S3, though S2’s log is more up-to-date.'
+const WRONG_VOTE = sourceText('traceVotedForStaleLog', { server: 'S2', candidate: 'S3' })
 const BUILD_TIMEOUT_MS = 300_000
 
 const languages = byTestSize({ quick: QUICK, long: { ...QUICK, ...EXTERNAL } })

@@ -6,6 +6,7 @@ import { millis, serverId } from '#core/base/ids.ts'
 import { SafetyChecker } from '#core/check/safety-checker.ts'
 import { SimulationHistory } from '#core/simulation/history.ts'
 import { DEFAULT_SETTINGS } from '#core/simulation/settings.ts'
+import { anyOf, inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { formatEventSentenceAsText } from '../narration/sentence.ts'
 import { buildCausalChainCaptions, buildCounterexampleCaptions } from './captions.ts'
 
@@ -29,9 +30,11 @@ test('a causal chain leads from an intervention to the given event', () => {
   const chain = buildCausalChainCaptions(run, elected.event)
   expect(chain).toHaveLength(3)
   expect(chain.map(({ sentences }) => sentences.map(formatEventSentenceAsText).join(' '))).toEqual([
-    expect.stringMatching(/^S1 became a candidate in term 1\. It was forced to time out/),
-    expect.stringMatching(/voted for S1 in term 1/),
-    expect.stringMatching(/S1 was elected leader of term 1/),
+    expect.stringMatching(
+      inOrder(sourceText('becameCandidate', { server: 'S1', term: 1 }), sourceText('wasForcedToTimeOut')),
+    ),
+    expect.stringMatching(sourcePattern('votedStatement', { candidate: 'S1', term: 1 })),
+    expect.stringMatching(sourcePattern('wasElectedByOthers', { server: 'S1', term: 1 })),
   ])
   expect(chain[0]?.at).toBe(millis(10))
   expect(run.world.events).toBe(elected.event + 1)
@@ -53,21 +56,43 @@ const NULL_CHECKER = {
   restore: () => {},
 }
 
+const CANDIDACY = anyOf(sourcePattern('becameCandidate'), sourcePattern('becameCandidateAgain'))
+const ELECTION = anyOf(sourcePattern('wasElectedByOthers'), sourcePattern('wasElectedAlone'))
+const COMMIT = sourcePattern('committedEntries')
+const COMMAND_APPENDED = anyOf(
+  sourcePattern('appendedRequest', { command: /\w+←.*/ }),
+  sourcePattern('appendedCommandStatement', { command: /\w+←.*/ }),
+)
+const ANY_APPEND = anyOf(
+  COMMAND_APPENDED,
+  sourcePattern('appendedNoOpStatement'),
+  sourcePattern('appendedEntry'),
+  sourcePattern('appendedEntries'),
+)
+
 test.each<[string, SearchableViolationKind, readonly RegExp[]]>([
-  ['vote-twice', 'ElectionSafety', [/votes a second time/, /was elected leader/, /was elected leader/]],
-  ['vote-twice', 'OneVote', [/became a candidate|voted for/, /votes a second time/]],
-  ['forget-term', 'TermsRise', [/moved to term|became a candidate/, /has forgotten its term/]],
+  ['vote-twice', 'ElectionSafety', [sourcePattern('voteTwice'), ELECTION, ELECTION]],
+  ['vote-twice', 'OneVote', [anyOf(CANDIDACY, sourcePattern('votedStatement')), sourcePattern('voteTwice')]],
+  ['forget-term', 'TermsRise', [anyOf(sourcePattern('movedToTerm'), CANDIDACY), sourcePattern('forgetTerm')]],
+  ['vote-without-comparing', 'LeaderCompleteness', [COMMIT, sourcePattern('voteWithoutComparing'), ELECTION]],
+  ['skip-consistency-check', 'LogMatching', [ANY_APPEND, sourcePattern('skipConsistencyCheck')]],
+  ['apply-uncommitted', 'StateMachineSafety', [ANY_APPEND, COMMAND_APPENDED]],
   [
-    'vote-without-comparing',
-    'LeaderCompleteness',
-    [/ committed entr/, /votes for a server with a less up-to-date log/, /was elected leader/],
+    'truncate-always',
+    'IndexOrder',
+    [anyOf(COMMIT, sourcePattern('learnedEntryCommitted')), sourcePattern('truncateAlways')],
   ],
-  ['skip-consistency-check', 'LogMatching', [/appended/, /without checking the preceding entry/]],
-  ['apply-uncommitted', 'StateMachineSafety', [/appended/, /appended \w+←/]],
-  ['truncate-always', 'IndexOrder', [/committed/, /deletes entries that do not conflict/]],
-  ['truncate-always', 'CommittedStays', [/ committed entr/, /deletes entries that do not conflict/]],
-  ['no-sessions', 'ExactlyOnce', [/appended \w+←/, /appended \w+←/, /committed/]],
-  ['read-locally', 'Linearizability', [/appended \w+←/, /got S\d’s reply to \w+←/, /got S\d’s reply to get/]],
+  ['truncate-always', 'CommittedStays', [COMMIT, sourcePattern('truncateAlways')]],
+  ['no-sessions', 'ExactlyOnce', [COMMAND_APPENDED, COMMAND_APPENDED, COMMIT]],
+  [
+    'read-locally',
+    'Linearizability',
+    [
+      COMMAND_APPENDED,
+      sourcePattern('gotReplyStatement', { command: /\w+←.*/ }),
+      sourcePattern('gotReplyStatement', { command: /get.*/ }),
+    ],
+  ],
 ])('the steps for %s violating %s show both conflicting events', (name, kind, descriptions) => {
   const bug = findInjectableBugByName(name)
   if (bug === undefined) throw new Error(`there is no ${name}`)

@@ -27,11 +27,14 @@ export function formatNoQuorumWarning(cluster: ClusterSummary): string | null {
  */
 export function describeRunningVoterShortage(running: QuorumCount, servers: number): string {
   const { count, needed } = running
-  return t('{members} {count, plural, one {is} other {are}} up; a quorum requires {needed}.', {
-    members: describeQuorumCount(running, servers),
-    count,
-    needed,
-  })
+  return t(
+    /* id: tooFewUp */ '{members} {count, plural, one {is} other {are}} up; a quorum requires {needed}.',
+    {
+      members: describeQuorumCount(running, servers),
+      count,
+      needed,
+    },
+  )
 }
 
 /**

@@ -12,7 +12,7 @@ test('bold text becomes a part of its own, and values are not parsed as markup',
 })
 
 test('the text of an event names its subject once', () => {
-  expect(formatEventSentenceAsText(sentence('S1 <b>stepped down</b>.'))).toBe('S1 stepped down. §5.1')
+  expect(formatEventSentenceAsText(sentence('S1 <b>fell asleep</b>.'))).toBe('S1 fell asleep. §5.1')
 })
 
 test('the name is split off only if the sentence begins with it as a word', () => {

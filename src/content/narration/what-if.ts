@@ -96,9 +96,12 @@ function describeMainDifference({
   if (here !== there)
     return isClearlyFewer(here, there)
       ? t('Only {count, plural, one {# entry is} other {# entries are}} committed.', { count: here })
-      : t('{count, plural, =0 {No entries are} one {# entry is} other {# entries are}} committed.', {
-          count: here,
-        })
+      : t(
+          /* id: committedCount */ '{count, plural, =0 {No entries are} one {# entry is} other {# entries are}} committed.',
+          {
+            count: here,
+          },
+        )
   if (deposed !== null) {
     const server = formatNodeName(deposed.server)
     return deposed.knows
@@ -146,7 +149,7 @@ export function describeMinorRunDifference({
   const [, detail] = DETAILS.find(([aspect]) => aspects.has(aspect)) ?? []
   return detail === undefined
     ? t('Both runs are now the same.')
-    : t('Only details differ, such as {detail}.', { detail })
+    : t(/* id: onlyDetailsDiffer */ 'Only details differ, such as {detail}.', { detail })
 }
 
 /** A display phrase for each minor way in which two compared runs can differ, most significant first. */

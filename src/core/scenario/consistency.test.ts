@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { millis, serverId } from '../base/ids.ts'
 import type { Scenario } from './scenario.ts'
 import { DEFAULT_SCENARIO } from './scenario.ts'
@@ -56,6 +57,6 @@ describe('selecting an added server', () => {
 
   test('is valid only if the script adds that server', () => {
     expect(selecting([{ at: millis(10), skip: 0, act: add }])).toBeNull()
-    expect(selecting([])).toBe('view.selection: There is no S6 in a cluster of 5.')
+    expect(selecting([])).toBe(`view.selection: ${sourceText('noSuchServer', { server: 'S6', servers: 5 })}`)
   })
 })

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { figure8dScenario } from '#content/library/replication.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../simulation/settings.ts'
 import { parseScenarioFile, serializeScenario } from './file.ts'
 import { ENGINE_VERSION, type Scenario } from './scenario.ts'
@@ -100,7 +101,7 @@ describe('a scenario file', () => {
     ['{"whitewater": 1}', 'seed is missing.'],
     [
       '{"whitewater": 1, "seed": 1, "engine": {"toString": 1}}',
-      `engine must be a whole number from 1 to ${ENGINE_VERSION}.`,
+      sourceText('fieldOutOfRange', { field: 'engine', min: 1, max: ENGINE_VERSION }),
     ],
     ['{"whitewater": 1, "seed": 1, "settings": 5}', 'settings must be an object.'],
     ['{"whitewater": 1, "seed": 1, "script": [5]}', 'Script line 1 must be an object.'],

@@ -2,6 +2,7 @@ import { deflateRawSync } from 'node:zlib'
 import fc from 'fast-check'
 import { describe, expect, it, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import type { ServerId } from '../base/ids.ts'
 import { micros } from '../base/ids.ts'
 import { byTestSize } from '../base/testing/test-size.ts'
@@ -370,8 +371,7 @@ describe('a forged link with a valid checksum', () => {
   it('reports the scenario’s validation error', async () => {
     const link = forged(0, Uint8Array.of(2, 1, 0, 0, 0, 7, 1, 0, 1, 7))
     expect(await decodeScenarioLink(link)).toMatchObject({
-      sentence:
-        'This link does not contain a valid scenario. Script line 1: There is no S7 in a cluster of 5.',
+      sentence: `This link does not contain a valid scenario. Script line 1: ${sourceText('noSuchServer', { server: 'S7', servers: 5 })}`,
     })
   })
 })

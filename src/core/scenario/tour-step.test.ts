@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { logIndex, millis, serverId } from '../base/ids.ts'
 import { parseScenarioFile, serializeScenario } from './file.ts'
 import { decodeScenarioLink, encodeScenarioLink } from './link.ts'
@@ -88,7 +89,7 @@ test('rejects a step that highlights a nonexistent server', () => {
   const far: TourStep = { ...(stops[0] as TourStep), targets: [{ kind: 'server', server: serverId(9) }] }
   expect(parseScenarioFile(serializeScenario({ ...DEFAULT_SCENARIO, stops: [far] }))).toEqual({
     ok: false,
-    sentence: 'stops: There is no S9 in a cluster of 5.',
+    sentence: `stops: ${sourceText('noSuchServer', { server: 'S9', servers: 5 })}`,
   })
 })
 
@@ -96,6 +97,6 @@ test('a validation error identifies the step', () => {
   const given = { ...DEFAULT_SCENARIO, stops: [...stops, { ...stops[0], text: '\0' }] }
   expect(validateScenario(given)).toEqual({
     ok: false,
-    sentence: `Tour step ${stops.length + 1}: text must be a string of at most 600 visible characters.`,
+    sentence: `Tour step ${stops.length + 1}: ${sourceText('fieldTooLong', { field: 'text', maxLength: 600 })}`,
   })
 })

@@ -217,5 +217,8 @@ function checkServersExist(named: readonly number[], servers: number): string | 
   const found = named.find((id) => id > servers)
   return found === undefined
     ? null
-    : t('There is no {server} in a cluster of {servers}.', { server: `S${found}`, servers })
+    : t(/* id: noSuchServer */ 'There is no {server} in a cluster of {servers}.', {
+        server: `S${found}`,
+        servers,
+      })
 }

@@ -4,6 +4,7 @@ import { SimulationForkPoint } from '#analysis/ask/forked-simulation.ts'
 import { type LibraryEntry, SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { explainWhetherClusterCanProgress } from '#content/narration/futures/answers.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { clientId, millis } from '../base/ids.ts'
 import type { Unbranded } from '../raft/testing/server-test-bench.ts'
 import { DEFAULT_SCENARIO } from '../scenario/scenario.ts'
@@ -114,7 +115,7 @@ describe('a client during a partition that leaves the leader in the minority', (
     const lost = run.factsOfKind('MessageLost').filter(({ from }) => from === 11)
     expect(new Set(lost.map(({ to, why }) => `${to} ${why}`))).toEqual(new Set(['3 Cut', '4 Cut', '5 Cut']))
     expect(lost.map((fact) => describeFact(fact).summary[1])).toContain(
-      'The network was cut between C1 and S3.',
+      sourceText('networkCut', { sender: 'C1', recipient: 'S3' }),
     )
     expect(answerTimes(run.until(7000))).toHaveLength(1)
   })

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { sourcePattern } from '#tooling/testing/source-text.ts'
 import { type LinkPreview, loadLinkPreview } from './link-preview.ts'
 
 const loadValidPreview = async (fragment: string): Promise<LinkPreview> => {
@@ -26,7 +27,9 @@ test('previews a step of a library scenario', async () => {
     step: { at: 3, of: 6 },
     start: '#/scenario/leader-crash',
   })
-  expect(paragraphs[1]).toBe('The leader, S3, crashes. A follower times out and takes over.')
+  const sentences = SCENARIO_LIBRARY.find(({ id }) => id === 'leader-crash')?.description.split(/(?<=\.) /)
+  expect(sentences?.length).toBeGreaterThan(2)
+  expect(paragraphs[1]).toBe(sentences?.slice(0, 2).join(' '))
 })
 
 test('previews a shared scenario with and without a tour', async () => {
@@ -56,7 +59,7 @@ test.for([
   ['#/elsewhere/3', /is incomplete/],
   ['#/learn/no-such-lesson/2', /no lesson/],
   ['#/scenario/no-such-one', /no scenario/],
-  ['#w1.abc', /link is incomplete/],
+  ['#w1.abc', sourcePattern('linkIncomplete')],
 ] as const)('returns an error message for %s', async ([fragment, text]) => {
   expect(await loadLinkPreview(fragment)).toMatch(text)
 })

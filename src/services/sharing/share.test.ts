@@ -5,6 +5,7 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
+import { sourcePattern } from '#tooling/testing/source-text.ts'
 import { resumePlayback, seekToStart, seekToTime } from '../actions/playback.ts'
 import { parseScenarioLink } from '../routing/routes.ts'
 import { createShareLink, openScenarioLink } from './share.ts'
@@ -69,7 +70,7 @@ test('warns of a replay mismatch once the linked position is reached', async () 
       await port.respondToAll()
       return run.state.getState().replayMismatchWarning
     })
-    .toMatch(/by 120000 ms, the run has diverged from the one/)
+    .toMatch(sourcePattern('replayMismatch', { time: 120000 }))
   expect(run.player.now).toBe(120_000_000)
 })
 

@@ -44,7 +44,9 @@ function checkLayers(edge) {
   const ownRank = source === 'cli' ? contentRank : LAYERS.indexOf(source)
   // Any test may use the built-in scenarios and the narration.
   const highestRank = TEST_CODE.test(edge.from) ? Math.max(ownRank, contentRank) : ownRank
-  if (source !== target && LAYERS.indexOf(target) > highestRank) report('Import from a later layer', [edge])
+  const isTestTool = /\.test\./.test(edge.from) && edge.to.startsWith('tooling/testing/')
+  if (source !== target && LAYERS.indexOf(target) > highestRank && !isTestTool)
+    report('Import from a later layer', [edge])
   if (source !== target && !edge.isSubpath) report(`Relative import instead of #${target}/…`, [edge])
   if (source === target && edge.isSubpath) report('Subpath import within a layer', [edge])
 }

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   acceptLine,
   appendEntries,
@@ -145,7 +146,7 @@ describe('runs in one file', () => {
       receiveLine(3, 2, appendReply(1)),
     ]
     expect(listTraceProblems(lines)).toEqual([
-      '8 problem: S2 restarted in term 0, though it had reached term 1.',
+      `8 problem: ${sourceText('traceRestartedInOldTerm', { server: 'S2', term: 0, oldTerm: 1 })}`,
     ])
   })
 })

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   acceptLine,
   appendEntries,
@@ -149,7 +150,7 @@ describe('with linesLost', () => {
   test('a second vote is still a problem', () => {
     const votes = [1, 3].map((to) => acceptLine(2, to, requestVote(2), { term: 2, vote: to }))
     expect(listTraceFindings([...EMPTY, ...votes], LINES_LOST)).toEqual([
-      '5 problem: S2 voted for S3 in term 2, though it had voted for S1.',
+      `5 problem: ${sourceText('traceVotedTwice', { server: 'S2', candidate: 'S3', term: 2, first: 'S1' })}`,
     ])
   })
 })
@@ -181,7 +182,7 @@ describe('without linesLost', () => {
   test('a missing line does not excuse a second vote', () => {
     const votes = [1, 3].map((to) => acceptLine(2, to, requestVote(2), { term: 2, vote: to }))
     expect(listTraceProblems([...EMPTY, skipsEntries, ...votes])).toEqual([
-      '6 problem: S2 voted for S3 in term 2, though it had voted for S1.',
+      `6 problem: ${sourceText('traceVotedTwice', { server: 'S2', candidate: 'S3', term: 2, first: 'S1' })}`,
     ])
   })
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { getTraceOutcome } from '#content/narration/trace/summary.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   acceptLine,
   appendEntries,
@@ -78,7 +79,7 @@ test('a message that is not understood prevents an all-clear', () => {
 test('missing evidence for one rule does not suspend the others', () => {
   const secondVote = acceptLine(2, 3, requestVote(1))
   expect(listTraceFindings([...without('log', 'commit', 'role'), secondVote])).toEqual([
-    '12 problem: S2 voted for S3 in term 1, though it had voted for S1.',
+    `12 problem: ${sourceText('traceVotedTwice', { server: 'S2', candidate: 'S3', term: 1, first: 'S1' })}`,
   ])
 })
 
@@ -94,7 +95,7 @@ test('10,000 servers get a verdict on the first 100', () => {
   )
   const report = reportOnTrace(lines)
   expect(report).toMatchObject({ servers: 100, problems: [{ rule: 'ElectionSafety', line: 2 }] })
-  expect(report.unreadable[0]).toEqual({ line: 101, why: 'A trace can include at most 100 servers.' })
+  expect(report.unreadable[0]).toEqual({ line: 101, why: sourceText('traceServerLimit', { limit: 100 }) })
 })
 
 test('10,000 peers get a verdict that is not an all-clear', () => {

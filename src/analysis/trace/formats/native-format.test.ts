@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { computeCausalOrder } from '../order/causal-order.ts'
 import { pairSendsWithReceives } from '../order/message-pairing.ts'
 import { type ParsedTrace, TraceParser } from '../parsing/parser.ts'
@@ -17,7 +18,7 @@ const START = [1, 2, 3].map(
 /** S2 votes for S3, whose log is shorter. */
 const WRONG =
   '{"t":9,"node":2,"event":"recv","peer":3,"type":"RequestVote","msg":{"Term":2,"CandidateId":3,"LastLogIndex":1,"LastLogTerm":1},"reply":{"Term":2,"VoteGranted":true},"term":2,"vote":3}'
-const SENTENCE = 'S2 voted for S3, though S2’s log is more up-to-date.'
+const SENTENCE = sourceText('traceVotedForStaleLog', { server: 'S2', candidate: 'S3' })
 
 const sentences = (...lines: readonly string[]) =>
   reportOnTrace(lines).problems.map(({ line, sentence }) => [line, sentence])
@@ -72,10 +73,10 @@ describe('a trace gives the same result', () => {
         ),
       )
     expect(renamed((node) => `${node - 1}`)).toEqual([
-      [4, 'S1 voted for S2, though S1’s log is more up-to-date.'],
+      [4, sourceText('traceVotedForStaleLog', { server: 'S1', candidate: 'S2' })],
     ])
     expect(renamed((node) => `"${'abc'[node - 1]}-1"`)).toEqual([
-      [4, 'b-1 voted for c-1, though b-1’s log is more up-to-date.'],
+      [4, sourceText('traceVotedForStaleLog', { server: 'b-1', candidate: 'c-1' })],
     ])
   })
 
@@ -160,7 +161,9 @@ describe('event order', () => {
 
 test('state lines alone can reveal two leaders', () => {
   const leader = (node: string) => `{"node":"${node}","event":"state","term":3,"role":"Leader"}`
-  expect(sentences(leader('a'), leader('b'))).toEqual([[2, 'b and a both acted as leader in term 3.']])
+  expect(sentences(leader('a'), leader('b'))).toEqual([
+    [2, sourceText('traceTwoLeaders', { server: 'b', other: 'a', term: 3 })],
+  ])
 })
 
 test('sentences use the program’s own numbering', () => {
@@ -169,6 +172,6 @@ test('sentences use the program’s own numbering', () => {
     ...[1, 0].map((commit) => `{"node":0,"event":"state","term":0,"commit":${commit},"log":[0,0]}`),
   ]
   expect(reportOnTrace(lines).warnings).toMatchObject([
-    { sentence: 'S0 lowered its commitIndex from 1 to 0.' },
+    { sentence: sourceText('traceCommitLowered', { server: 'S0', from: 1, to: 0 }) },
   ])
 })

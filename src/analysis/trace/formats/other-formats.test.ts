@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { TraceParser } from '../parsing/parser.ts'
 import { listTraceFindings } from '../testing/trace-builders.ts'
 
@@ -39,10 +40,30 @@ describe('the state trace of etcd/raft', () => {
   })
 
   test.each([
-    [7, '"index":3', '"index":2', '9 problem: S2 voted for S1, though S2’s log is more up-to-date.'],
-    [10, 'StateFollower', 'StateLeader', '11 consequence: S1 and S2 both acted as leader in term 2.'],
-    [10, '"term":2', '"term":1', '10 problem: S2 went from term 2 back to term 1.'],
-    [13, '"commit":3', '"commit":2', '13 warning: S2 lowered its commitIndex from 3 to 2.'],
+    [
+      7,
+      '"index":3',
+      '"index":2',
+      `9 problem: ${sourceText('traceVotedForStaleLog', { server: 'S2', candidate: 'S1' })}`,
+    ],
+    [
+      10,
+      'StateFollower',
+      'StateLeader',
+      `11 consequence: ${sourceText('traceTwoLeaders', { server: 'S1', other: 'S2', term: 2 })}`,
+    ],
+    [
+      10,
+      '"term":2',
+      '"term":1',
+      `10 problem: ${sourceText('traceTermDecreased', { server: 'S2', oldTerm: 2, term: 1 })}`,
+    ],
+    [
+      13,
+      '"commit":3',
+      '"commit":2',
+      `13 warning: ${sourceText('traceCommitLowered', { server: 'S2', from: 3, to: 2 })}`,
+    ],
   ])('reports a bug planted in line %i', (at, from, to, sentence) => {
     expect(listTraceFindings(change(trace, at, from, to))).toContain(sentence)
   })
@@ -74,16 +95,16 @@ describe('the raft_trace of CCF', () => {
   test('reports an illegal vote at the line where the request arrived', () => {
     const older = change(trace, 6, '"last_committable_idx":2', '"last_committable_idx":1')
     expect(listTraceFindings(older)).toContain(
-      '6 problem: S1 voted for S0, though S1’s log is more up-to-date.',
+      `6 problem: ${sourceText('traceVotedForStaleLog', { server: 'S1', candidate: 'S0' })}`,
     )
   })
 
   test('reports a second leader and a decreasing commitIndex', () => {
     expect(listTraceFindings(change(trace, 9, 'Follower', 'Leader'))).toContain(
-      '9 consequence: S1 and S0 both acted as leader in term 2.',
+      `9 consequence: ${sourceText('traceTwoLeaders', { server: 'S1', other: 'S0', term: 2 })}`,
     )
     expect(listTraceFindings(change(trace, 10, '"commit_idx":2', '"commit_idx":1'))).toEqual([
-      '10 warning: S1 lowered its commitIndex from 2 to 1.',
+      `10 warning: ${sourceText('traceCommitLowered', { server: 'S1', from: 2, to: 1 })}`,
     ])
   })
 })
@@ -134,9 +155,24 @@ describe('the log of etcd/raft', () => {
   })
 
   test.each([
-    [9, 'Log:1/3', 'Log:1/2', '14 problem: S2 voted for S1, though S2’s log is more up-to-date.'],
-    [10, 'became follower', 'became leader', '17 consequence: S1 and S2 both acted as leader in term 2.'],
-    [12, 'Commit:2', 'Commit:1', '12 warning: S2 lowered its commitIndex from 2 to 1.'],
+    [
+      9,
+      'Log:1/3',
+      'Log:1/2',
+      `14 problem: ${sourceText('traceVotedForStaleLog', { server: 'S2', candidate: 'S1' })}`,
+    ],
+    [
+      10,
+      'became follower',
+      'became leader',
+      `17 consequence: ${sourceText('traceTwoLeaders', { server: 'S1', other: 'S2', term: 2 })}`,
+    ],
+    [
+      12,
+      'Commit:2',
+      'Commit:1',
+      `12 warning: ${sourceText('traceCommitLowered', { server: 'S2', from: 2, to: 1 })}`,
+    ],
   ])('reports a bug planted in line %i', (at, from, to, sentence) => {
     expect(listTraceFindings(change(trace, at, from, to))).toContain(sentence)
   })
@@ -145,7 +181,7 @@ describe('the log of etcd/raft', () => {
     const json = trace.map((msg) => JSON.stringify({ level: 'info', logger: 'raft', msg }))
     expect(listTraceFindings(json)).toEqual([])
     expect(listTraceFindings(change(json, 10, 'follower', 'leader'))).toContain(
-      '17 consequence: S1 and S2 both acted as leader in term 2.',
+      `17 consequence: ${sourceText('traceTwoLeaders', { server: 'S1', other: 'S2', term: 2 })}`,
     )
   })
 })
@@ -166,8 +202,13 @@ describe('a log captured from etcd/raft 3.4 by testing/etcd-partition.go', () =>
   })
 
   test.each([
-    [174, 'Log:2/4', 'Log:1/3', 'S3 voted for S2, though S3’s log is more up-to-date.'],
-    [234, 'became follower', 'became leader', 'S1 and S2 both acted as leader in term 3.'],
+    [174, 'Log:2/4', 'Log:1/3', sourceText('traceVotedForStaleLog', { server: 'S3', candidate: 'S2' })],
+    [
+      234,
+      'became follower',
+      'became leader',
+      sourceText('traceTwoLeaders', { server: 'S1', other: 'S2', term: 3 }),
+    ],
   ])('shows a bug planted in line %i', (at, from, to, sentence) => {
     expect(listTraceFindings(change(trace, at, from, to))).toContainEqual(expect.stringContaining(sentence))
   })

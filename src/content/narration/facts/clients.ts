@@ -22,7 +22,7 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
       ],
       statement: claim(
         'appendedCommand',
-        '{server} <b>appended {command}</b> from {client} as entry {index} in term {term}.',
+        /* id: appendedRequest */ '{server} <b>appended {command}</b> from {client} as entry {index} in term {term}.',
         values,
       ),
     }
@@ -192,7 +192,7 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
     summary: summarizeReply(fact, client),
     statement: claim(
       'gotReply',
-      '{client} <b>got {server}’s reply to {command}</b> after {duration}: {result}.',
+      /* id: gotReplyStatement */ '{client} <b>got {server}’s reply to {command}</b> after {duration}: {result}.',
       {
         client,
         server: fact.server,

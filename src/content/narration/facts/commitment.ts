@@ -35,10 +35,14 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
           : claim('majorityHasOldEntry', 'A majority has entry {index}.', { index }),
         claim('entryIsFromEarlierTerm', 'An entry from an earlier term must wait.'),
       ],
-      statement: claim('oldEntryIsUncommitted', '{server} <b>cannot commit entry {index} yet</b>.', {
-        server,
-        index,
-      }),
+      statement: claim(
+        'oldEntryIsUncommitted',
+        /* id: cannotCommitYet */ '{server} <b>cannot commit entry {index} yet</b>.',
+        {
+          server,
+          index,
+        },
+      ),
       explanation: [
         describeReplicas(fact),
         claim(
@@ -56,7 +60,7 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
         first === last
           ? claim(
               'learnedCommit',
-              '{server} learned from {leader} that <b>entry {last} is committed</b>.',
+              /* id: learnedEntryCommitted */ '{server} learned from {leader} that <b>entry {last} is committed</b>.',
               values,
             )
           : claim(

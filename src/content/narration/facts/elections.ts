@@ -134,14 +134,20 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
         claim('heardFromLeader', '{leader} has won the election in term {term}.', values),
       ],
       statement: claim('abandonedElection', '{server} <b>became a follower again</b>.', values),
-      explanation: [claim('heardFromLeader', '{leader} was elected leader of term {term}.', values)],
+      explanation: [
+        claim(
+          'heardFromLeader',
+          /* id: wasElectedSummary */ '{leader} was elected leader of term {term}.',
+          values,
+        ),
+      ],
     }
   },
 }
 
 function describeNewLeader(fact: FactOfKind<'BecameLeader'>, server: ServerId): FactDescription {
   const { term, voters, servers } = fact
-  const headline = claim('isLeader', '{server} is now the leader.', { server })
+  const headline = claim('isLeader', /* id: isNowLeader */ '{server} is now the leader.', { server })
   // An imported trace may not record the votes.
   if (voters.length === 0)
     return {
@@ -386,7 +392,10 @@ function describeTermChange(
     case 'pre-candidate':
     case 'follower':
       return {
-        statement: claim('sawHigherTerm', '{server} <b>moved to term {term}</b>.', { server, term }),
+        statement: claim('sawHigherTerm', /* id: movedToTerm */ '{server} <b>moved to term {term}</b>.', {
+          server,
+          term,
+        }),
         explanation,
       }
     default:

@@ -17,7 +17,11 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
       claim('appendedNoOp', '{server} appends a no-op entry.', { server }),
       remark('The no-op helps commit older entries.'),
     ],
-    statement: claim('appendedNoOp', '{server} <b>appended a no-op as entry {index}</b>.', { server, index }),
+    statement: claim(
+      'appendedNoOp',
+      /* id: appendedNoOpStatement */ '{server} <b>appended a no-op as entry {index}</b>.',
+      { server, index },
+    ),
     explanation: [remark('Once that entry is committed, so is everything before it.')],
   }),
   EntryAdded: ({ index, term, text }, server) => {
@@ -41,7 +45,7 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
       ],
       statement: claim(
         'appendedCommand',
-        '{server} <b>appended {command} as entry {index}</b> in term {term}.',
+        /* id: appendedCommandStatement */ '{server} <b>appended {command} as entry {index}</b> in term {term}.',
         values,
       ),
     }
@@ -247,8 +251,12 @@ function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: Serv
   if (staleMatchIndex !== undefined && why.kind !== 'StaleTerm')
     return {
       summary: [
-        claim('leaderCountsLostEntries', '{leader} still counts entries that {server} lost.', names),
-        remark('A new election would fix that.'),
+        claim(
+          'leaderCountsLostEntries',
+          /* id: countsLost */ '{leader} still counts entries that {server} lost.',
+          names,
+        ),
+        remark(/* id: electionWouldFix */ 'A new election would fix that.'),
       ],
       statement: claim('rejectedAppend', '{server} <b>rejected {leader}’s AppendEntries</b>.', names),
       explanation: [

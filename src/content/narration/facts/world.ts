@@ -246,10 +246,15 @@ function describeCrash(
   if (unwritten === null || (unwritten === 0 && diskIncomplete)) return { summary: [headline], statement }
   if (unwritten === 0)
     return {
-      summary: [headline, claim('keptState', 'Its log, term and vote stay on disk.')],
+      summary: [
+        headline,
+        claim('keptState', /* id: stateStaysOnDisk */ 'Its log, term and vote stay on disk.'),
+      ],
       statement,
       explanation: [
-        claim('keptState', 'Its currentTerm, votedFor and {log} stay on disk.', { log: lastIndex }),
+        claim('keptState', /* id: logStaysOnDisk */ 'Its currentTerm, votedFor and {log} stay on disk.', {
+          log: lastIndex,
+        }),
       ],
     }
   const loss = claim(
@@ -427,7 +432,11 @@ function describeMessageLoss(fact: FactOfKind<'MessageLost'>): FactDescription {
       return {
         summary: [
           claim('lostAtCut', '{message} to {recipient} was lost.', values),
-          claim('lostAtCut', 'The network was cut between {sender} and {recipient}.', nameLinkEnds(fact)),
+          claim(
+            'lostAtCut',
+            /* id: networkCut */ 'The network was cut between {sender} and {recipient}.',
+            nameLinkEnds(fact),
+          ),
         ],
         statement: claim(
           'lostAtCut',

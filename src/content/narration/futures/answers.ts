@@ -59,7 +59,7 @@ export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQu
           '§5.4.1',
         )
       : explained(
-          t('No future was found in which it is lost.'),
+          t(/* id: noLosingFuture */ 'No future was found in which it is lost.'),
           [t('{servers, plural, one {The only server stores} other {All # servers store}} it.', { servers })],
           null,
         )

@@ -77,7 +77,11 @@ export const visibleTextCodec = (maxLength: number): Codec<string> =>
   stringCodec(
     (value) =>
       value.length <= maxLength && value.split('\n').every((line) => revealInvisibleChars(line) === line),
-    (field) => t('{field} must be a string of at most {maxLength} visible characters.', { field, maxLength }),
+    (field) =>
+      t(/* id: fieldTooLong */ '{field} must be a string of at most {maxLength} visible characters.', {
+        field,
+        maxLength,
+      }),
   )
 
 /**

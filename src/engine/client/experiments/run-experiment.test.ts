@@ -3,6 +3,7 @@ import { type Experiment, measureSeries } from '#analysis/experiments/experiment
 import type { Measurement } from '#analysis/experiments/metrics.ts'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { type TrialRequest, type TrialResponse, TrialWorkerSession } from '../../worker/trials/session.ts'
 import { type FakeWorker, stubWorkers } from '../workers/testing/fake-worker.ts'
 import { runExperiment } from './run-experiment.ts'
@@ -117,7 +118,7 @@ test("a failed worker's batches go to the others, and the experiment fails when 
 
 test('the experiment fails if the browser refuses to start a worker', async () => {
   stubWorkers(new Error('blocked'))
-  await expect(start().done).rejects.toThrow('A background worker could not be started: blocked.')
+  await expect(start().done).rejects.toThrow(sourceText('workerNotStarted', { reason: 'blocked' }))
 })
 
 test('an interrupted experiment continues after the runs that every series already has', async () => {

@@ -1,5 +1,6 @@
 import { gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { generateExampleTrace } from './example-trace.ts'
 import type { TraceCheckResult } from './protocol.ts'
 import { buildTraceCheckResult, checkTraceAsync, parseTraceFiles } from './trace-file.ts'
@@ -20,7 +21,7 @@ test('the example trace has one problem, reported with its consequence', async (
   expect(problems).toHaveLength(1)
   const [first] = problems
   expect(first).toMatchObject({
-    sentence: 'S1 voted for S3, though S1’s log is more up-to-date.',
+    sentence: sourceText('traceVotedForStaleLog', { server: 'S1', candidate: 'S3' }),
     section: '§5.4.1',
   })
   expect(first?.then.map(({ section }) => section)).toEqual(['Fig. 3'])

@@ -17,6 +17,7 @@ import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-wor
 import { undoEdit } from '#services/actions/edit.ts'
 import { seekToTime, togglePlayback } from '#services/actions/playback.ts'
 import { activeComparison, endComparison } from '#services/ui-state/ui-store.ts'
+import { inOrder, sourceText } from '#tooling/testing/source-text.ts'
 import { tryWhatIf } from '../controls.tsx'
 import { keepWhatIfScenario } from './actions.ts'
 import { hasRunEnded, type RunComparison, startRunComparison } from './comparison.ts'
@@ -304,5 +305,7 @@ test.each(byTestSize({ quick: [1], full: [1, 2] }))(
 
 test('a commit that one run never reaches is a different outcome', async () => {
   const shown = await outcomesWith(DEFAULT_SCENARIO.seed, scriptItemAt(42, { kind: 'Isolate', server: 1 }))
-  expect(shown.at(-1)).toMatch(/1 entry is committed.*No entries are committed/)
+  expect(shown.at(-1)).toMatch(
+    inOrder(sourceText('committedCount', { count: 1 }), sourceText('committedCount', { count: 0 })),
+  )
 })

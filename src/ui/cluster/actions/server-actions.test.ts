@@ -3,6 +3,7 @@ import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { buildInitialFrame } from '#engine/worker/testing/in-process-worker.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import type { ServerAction } from '../../extensions/registry.ts'
 import { listServerActions } from './server-actions.ts'
 
@@ -39,7 +40,7 @@ describe('server actions', () => {
       'S1 is the leader, so it has no election timer.',
     )
     expect(actionsOn({ state: 'down' })('pause').disabledReason).toBe('S1 is down.')
-    expect(actionsOn({})('transfer').disabledReason).toBe('S1 is not the leader.')
+    expect(actionsOn({})('transfer').disabledReason).toBe(sourceText('actionNeedsLeader', { server: 'S1' }))
     expect(actionsOn({}, { end: {} as Frame['end'] })('crash').disabledReason).toBe('The run has ended.')
   })
 

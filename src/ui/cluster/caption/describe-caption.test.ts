@@ -15,6 +15,7 @@ import {
 import type { RunRecordsDelta } from '#engine/protocol/protocol.ts'
 import type { SafetyCheckedSimulationHistory } from '#engine/worker/frame.ts'
 import { buildFrame } from '#engine/worker/frame.ts'
+import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { buildEventCaptionText, findCaptionFact } from './describe-caption.ts'
 
 /** Every message takes 10 ms. S1 leads from 21 ms, appends a command at 110 ms, and commits it at 130 ms. */
@@ -50,21 +51,23 @@ function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
 }
 
 test('a command can be lost only until a majority has stored it', () => {
-  expect(play(115, 5).caption).toContain('It can still be lost.')
-  expect(play(125, 5).caption).toContain('It is now stored on a majority.')
+  expect(play(115, 5).caption).toContain(sourceText('entryCanBeLost'))
+  expect(play(125, 5).caption).toContain(sourceText('entryIsOnMajority'))
 })
 
 test('a command that half of the servers have stored cannot be lost', () => {
-  expect(play(115, 2).caption).toContain('It is not committed yet.')
+  expect(play(115, 2).caption).toContain(sourceText('entryIsUncommitted'))
 })
 
 test('a caption that no longer holds is marked as past', () => {
   const { record, caption } = play(50, 3)
-  expect(caption).toContain('S1 is now the leader.')
+  expect(caption).toContain(sourceText('isNowLeader', { server: 'S1' }))
   expect(
     buildEventCaptionText(record, play(105, 3, scriptItemAt(101, { kind: 'Crash', server: 1 })).frame),
   ).toMatchObject({
-    headline: expect.stringMatching(/^Earlier: S1 was elected/),
+    headline: expect.stringMatching(
+      sourcePattern('earlierEvent', { event: sourcePattern('wasElectedSummary', { leader: 'S1' }) }),
+    ),
     event: expect.stringMatching(/^At 21.0 ms: /),
   })
 })
@@ -72,25 +75,36 @@ test('a caption that no longer holds is marked as past', () => {
 test('the headline of a past event leaves its reason to the technical line', () => {
   const { record } = play(5, 3)
   expect(buildEventCaptionText(record, play(50, 3).frame)).toMatchObject({
-    headline: 'Earlier: S1 became a candidate in term 1.',
-    event: 'At 1.0 ms: S1 became a candidate in term 1. It was forced to time out.',
+    headline: `Earlier: ${sourceText('becameCandidate', { server: 'S1', term: 1 })}`,
+    event: `At 1.0 ms: ${sourceText('becameCandidate', { server: 'S1', term: 1 })} ${sourceText('wasForcedToTimeOut')}`,
   })
 })
 
 test('an entry stays committed when the only server that knew it crashes', () => {
   const { caption, events } = play(1000, 5, scriptItemAt(135, { kind: 'Crash', server: 1 }))
-  expect(caption).toBe('Entry 1 is committed. No running server knows that the entry is committed.')
-  expect(events).not.toContain('cannot commit')
+  expect(caption).toBe(`${sourceText('isCommitted', { index: 1 })} ${sourceText('nobodyKnowsCommit')}`)
+  expect(events).not.toMatch(sourcePattern('cannotCommitYet'))
 })
 
 test('messages are reported as sent only once the disk has released them', () => {
   const slowDisk = scriptItemAt(100, { kind: 'SetDisk', server: 1, latency: 80_000 })
   const { caption, events } = play(185, 3, slowDisk)
-  expect(caption).toContain('The entry is waiting to be written to disk.')
-  const sinceAppend = events.slice(events.indexOf('S1 appended'))
-  expect(sinceAppend).toContain('S1 queued entry 1 for S2')
-  expect(sinceAppend).not.toContain('S1 sent')
-  expect(play(190, 3, slowDisk).events).toContain('S1 sent 4 messages that had been waiting for a disk write')
+  expect(caption).toContain(sourceText('entryAwaitsDisk'))
+  const sinceAppend = events.slice(events.search(sourcePattern('appendedRequest', { server: 'S1' })))
+  expect(sinceAppend).toContain(
+    sourceText('queuedEntries', { server: 'S1', entries: 'entry 1', follower: 'S2' }),
+  )
+  expect(sinceAppend).not.toMatch(
+    anyOf(
+      sourcePattern('sentNewEntries'),
+      sourcePattern('sentEntriesToLaggard'),
+      sourcePattern('sentEntriesAfterRejection'),
+      sourcePattern('sentEntriesAfterSnapshot'),
+      sourcePattern('resentEntries'),
+      sourcePattern('releasedMessages', { server: 'S1' }),
+    ),
+  )
+  expect(play(190, 3, slowDisk).events).toContain(sourceText('releasedMessages', { server: 'S1', count: 4 }))
 })
 
 describe('a follower whose disk is wiped', () => {
@@ -98,15 +112,17 @@ describe('a follower whose disk is wiped', () => {
 
   test('is not said to keep its log', () => {
     const { caption, events } = play(400, 3, wipe)
-    expect(caption).toContain('S3’s disk lost everything.')
-    expect(events).not.toContain('stay on disk')
+    expect(caption).toContain(sourceText('lostDisk', { server: 'S3' }))
+    expect(events).not.toMatch(anyOf(sourceText('stateStaysOnDisk'), sourcePattern('logStaysOnDisk')))
   })
 
   test('stays empty because of matchIndex, until the election that the caption names', () => {
     const { caption, events, frame } = play(2000, 3, wipe)
-    expect(caption).toBe('S1 still counts entries that S3 lost. A new election would fix that.')
+    expect(caption).toBe(
+      `${sourceText('countsLost', { leader: 'S1', server: 'S3' })} ${sourceText('electionWouldFix')}`,
+    )
     expect(events).toContain(
-      'ignored S3’s rejection. Its matchIndex for S3 is 1, which still counts entries that S3 has lost',
+      `${sourceText('ignoredRejection', { server: 'S1', follower: 'S3' })} ${sourceText('ownMatchCountsLostEntries', { follower: 'S3', index: 1 })}`,
     )
     expect(frame.servers[2]?.lastIndex).toBe(0)
     expect(

@@ -50,7 +50,7 @@ export function buildEventCaptionText(record: FactRecord, frame: Frame): Caption
   const statement = formatClaim(listFactClaims(record.fact).statement)
   const isLatest = record.event === frame.events - 1
   return {
-    headline: isLatest ? statement : t('Earlier: {event}', { event: statement }),
+    headline: isLatest ? statement : t(/* id: earlierEvent */ 'Earlier: {event}', { event: statement }),
     detail: '',
     event,
     rule,

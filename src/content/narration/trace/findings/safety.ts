@@ -9,7 +9,7 @@ export const SAFETY_FINDINGS = {
       'Check how votes are granted and counted, and make sure that a server stops sending messages as leader once it steps down.',
     ),
     describe: (server, { other, term }, f) => [
-      t('{server} and {other} both acted as leader in term {term}.', {
+      t(/* id: traceTwoLeaders */ '{server} and {other} both acted as leader in term {term}.', {
         server,
         other: f.server(other),
         term: f.term(term),

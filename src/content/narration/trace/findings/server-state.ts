@@ -13,8 +13,11 @@ export const SERVER_STATE_FINDINGS = {
       const values = { server, term: f.term(term), oldTerm: f.term(oldTerm) }
       return [
         isRestart
-          ? t('{server} restarted in term {term}, though it had reached term {oldTerm}.', values)
-          : t('{server} went from term {oldTerm} back to term {term}.', values),
+          ? t(
+              /* id: traceRestartedInOldTerm */ '{server} restarted in term {term}, though it had reached term {oldTerm}.',
+              values,
+            )
+          : t(/* id: traceTermDecreased */ '{server} went from term {oldTerm} back to term {term}.', values),
         t(
           'A server that returns to an earlier term can vote twice, or accept a leader that has been replaced.',
         ),
@@ -91,7 +94,7 @@ export const SERVER_STATE_FINDINGS = {
     field: 'commit',
     hint: t('Never decrease commitIndex. If the server restarted here, add a “start” line.'),
     describe: (server, { commit, oldCommit }, f) => [
-      t('{server} lowered its commitIndex from {from} to {to}.', {
+      t(/* id: traceCommitLowered */ '{server} lowered its commitIndex from {from} to {to}.', {
         server,
         from: f.index(oldCommit),
         to: f.index(commit),
