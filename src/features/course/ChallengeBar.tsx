@@ -2,12 +2,12 @@ import { Check, X } from 'lucide-react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import {
-  getChallengeAssignment,
   getChallengeStore,
   leaveChallenge,
   showNextChallengeHint,
   startChallenge,
 } from '#services/challenges/challenge-attempt.ts'
+import { getChallengeAssignment } from '#services/persistence/open-scenario.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { COURSE_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { Button } from '#ui/components/Button.tsx'

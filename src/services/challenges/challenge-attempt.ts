@@ -8,9 +8,9 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { setPlaying } from '../actions/playback.ts'
 import { saveHomeworkAnswer } from '../persistence/homework-answer.ts'
-import { getOpenScenarioId, openScenario } from '../persistence/open-scenario.ts'
+import { getChallengeAssignment, getOpenScenarioId, openScenario } from '../persistence/open-scenario.ts'
 import { markCourseItemDone } from '../persistence/progress.ts'
-import { safeSessionStorage } from '../persistence/tab-state.ts'
+import type { ChallengeAssignment } from '../persistence/scenario-repository.ts'
 import { notifyChunkLoadError } from '../ui-state/ui-store.ts'
 import type { ChallengeOutcome } from './replay.ts'
 
@@ -23,18 +23,9 @@ interface ChallengeAttempt {
   readonly hints: number
 }
 
-/** The assignment from which a challenge was opened. */
-interface ChallengeAssignment {
-  /** The localStorage key under which the script is saved, as JSON, once it solves the challenge. */
-  readonly solutionKey: string
-  /** The URL fragment that leads back to the assignment. */
-  readonly fragment: string
-}
-
 const UNSOLVED = { kind: 'unsolved' } as const
 const NO_ATTEMPT: ChallengeAttempt = { challenge: null, result: UNSOLVED, hints: 0 }
 
-const assignmentKey = (run: Run) => `whitewater.challenge.${getOpenScenarioId(run)}`
 /** The scenarios, by ID, whose challenge the user has closed. */
 const dismissedScenarioIds = new Set<string>()
 
@@ -92,15 +83,10 @@ export function startChallenge(
   assignment: ChallengeAssignment | null = null,
 ): void {
   // A copy, so that the store notices a restart even if nothing was edited.
-  void openScenario(run, { ...challenge.scenario })
-  if (assignment !== null) safeSessionStorage.set(assignmentKey(run), JSON.stringify(assignment))
+  void openScenario(run, { ...challenge.scenario }, null, assignment)
   getChallengeStore(run).setState({ hints: 0 })
   setPlaying(run, false)
 }
-
-/** Returns the assignment from which this tab opened the run's challenge, or `null` if there is none. */
-export const getChallengeAssignment = (run: Run): ChallengeAssignment | null =>
-  JSON.parse(safeSessionStorage.get(assignmentKey(run)) ?? 'null')
 
 /** Reveals one more hint for the run's active challenge. */
 export const showNextChallengeHint = (run: Run): void =>

@@ -1,4 +1,5 @@
 import { MAX_SERVERS } from '#core/base/ids.ts'
+import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import { MAX_SCENARIO_NAME_LENGTH, type Scenario, type ScenarioViewState } from '#core/scenario/scenario.ts'
 import type { EditOperation } from '#engine/client/run/edit-history.ts'
 import { DocumentRepository } from './repository.ts'
@@ -14,12 +15,22 @@ export interface SavedScenario {
   readonly savedAt: number
   /** The URL fragment that the scenario was opened from, if any. */
   readonly link: string | null
+  /** The assignment that gets the credit if this is an attempt at a homework challenge. */
+  readonly assignment?: ChallengeAssignment
   /** Whether the user switched to another scenario. If so, the next visit does not reopen this one. */
   readonly left: boolean
   /** The position, selection and speed to restore. */
   readonly view: ScenarioViewState
   /** The original scenario and its edit history, as JSON lines (see `serializeEditJournal`). */
   readonly journal: string
+}
+
+/** The assignment from which a challenge was opened. */
+export interface ChallengeAssignment {
+  /** The localStorage key under which the script is saved, as JSON, once it solves the challenge. */
+  readonly solutionKey: string
+  /** The URL fragment that leads back to the assignment. */
+  readonly fragment: string
 }
 
 /**
@@ -62,8 +73,8 @@ const MAX_DATE_MS = 8.64e15
 
 /** Checks the shape of a stored scenario record, without parsing its journal. */
 export function isSavedScenario(value: unknown): value is SavedScenario {
-  if (typeof value !== 'object' || value === null) return false
-  const { id, name, servers, acts, savedAt, link, left, view, journal } = value as Record<string, unknown>
+  if (!isJsonObject(value)) return false
+  const { id, name, servers, acts, savedAt, link, assignment, left, view, journal } = value
   return (
     [id, name, journal].every((part) => typeof part === 'string') &&
     (name as string).length <= MAX_SCENARIO_NAME_LENGTH &&
@@ -71,9 +82,16 @@ export function isSavedScenario(value: unknown): value is SavedScenario {
     isIntegerInRange(0, Infinity, acts) &&
     isIntegerInRange(0, MAX_DATE_MS, savedAt) &&
     (link === null || typeof link === 'string') &&
+    (assignment === undefined || isChallengeAssignment(assignment)) &&
     typeof left === 'boolean' &&
     typeof view === 'object'
   )
+}
+
+function isChallengeAssignment(value: unknown): boolean {
+  if (!isJsonObject(value)) return false
+  const { solutionKey, fragment } = value
+  return typeof solutionKey === 'string' && typeof fragment === 'string'
 }
 
 const isIntegerInRange = (min: number, max: number, value: unknown): boolean =>
