@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
@@ -36,9 +36,13 @@ const PRACTICE_COUNTS = Array.from({ length: MAX_PRACTICE_COUNT + 1 }, (_, count
 /** The page on which a teacher picks an assignment's items and gets its link. */
 export function AssignmentEditor() {
   const [draft, setDraft] = useState(loadDraft)
+  const wasSaved = useRef(true)
   const edit = (change: Partial<AssignmentDefinition>) => {
     const next = { ...draft, version: PRACTICE_GENERATOR_VERSION, ...change }
-    saveDraft(next)
+    const isSaved = saveDraft(next)
+    if (!isSaved && wasSaved.current)
+      showToast(t('This browser cannot store the assignment. Copy its link before you leave.'), 'bad')
+    wasSaved.current = isSaved
     setDraft(next)
   }
   const countOf = (kind: PracticeKind) => draft.practice.find((set) => set.kind === kind)?.count ?? 0

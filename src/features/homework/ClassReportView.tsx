@@ -1,6 +1,6 @@
 import { memo, type ReactNode } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
-import type { ClassReport } from './model/grading.ts'
+import type { ClassReport } from './model/class-report.ts'
 import { describeIrregularities, listUncountedFiles } from './report-text.ts'
 
 const MAX_MISSED_QUESTIONS = 10
@@ -16,17 +16,17 @@ export const ClassReportView = memo(function ClassReportView({ report }: { repor
           title={t('Scores')}
           columns={[t('Student'), t('Score'), tInContext('questions', 'Answered'), t('Notes'), ...titles]}
         >
-          {report.students.map((file) => (
-            <tr key={file.submission.student}>
+          {report.students.map((result) => (
+            <tr key={result.submission.student}>
               <th scope="row">
-                <bdi>{file.submission.student}</bdi>
+                <bdi>{result.submission.student}</bdi>
               </th>
               <td className="homework-number">
-                <b>{`${file.grade.score} / ${file.grade.total}`}</b>
+                <b>{`${result.grade.score} / ${result.grade.total}`}</b>
               </td>
-              <td className="homework-number">{file.grade.answered}</td>
-              <td className="homework-flag">{describeIrregularities(file, report)}</td>
-              {file.grade.items.map(({ id, score, total }) => (
+              <td className="homework-number">{result.grade.answered}</td>
+              <td className="homework-flag">{describeIrregularities(result)}</td>
+              {result.grade.items.map(({ id, score, total }) => (
                 <td key={id} className="homework-number">{`${score} / ${total}`}</td>
               ))}
             </tr>

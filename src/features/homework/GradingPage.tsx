@@ -12,7 +12,8 @@ import { FileDropZone } from '#ui/components/FileDropZone.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { ClassReportView } from './ClassReportView.tsx'
 import type { Assignment } from './model/assignment.ts'
-import { buildClassReport, type GradedFile, gradeFile, type RejectedFile } from './model/grading.ts'
+import { buildClassReport } from './model/class-report.ts'
+import { type GradedFile, gradeFile, type RejectedFile } from './model/grading.ts'
 import { formatGradesAsCsv } from './report-text.ts'
 
 /** Asks for the link of the assignment to grade. The questions come from it, never from a student's file. */

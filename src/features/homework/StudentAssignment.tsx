@@ -1,9 +1,9 @@
 import { Check } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
-import { sanitizeDisplayName } from '#core/base/visible.ts'
 import { t } from '#core/i18n/translate.ts'
 import { startChallenge } from '#services/challenges/challenge-attempt.ts'
 import { downloadFile } from '#services/persistence/files.ts'
+import { markHomeworkSavedToFile } from '#services/persistence/homework-answer.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
 import { clearHistoryEntryScenarioId, navigate } from '#services/routing/navigation.ts'
 import { assignmentUrlFragment, type RouteOfKind, SIMULATOR_URL_FRAGMENT } from '#services/routing/routes.ts'
@@ -12,10 +12,11 @@ import { Button } from '#ui/components/Button.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { AssignedLesson, AssignedPractice } from './AssignedItems.tsx'
-import { type Assignment, MAX_NAME_LENGTH } from './model/assignment.ts'
+import { LoadResultButton } from './LoadResultButton.tsx'
+import type { Assignment } from './model/assignment.ts'
 import { gradeSubmission, type ItemGrade } from './model/grading.ts'
 import { type Submission, serializeResultFile } from './model/result-file.ts'
-import { normalizeStudentName } from './model/variant.ts'
+import { NameForm } from './NameForm.tsx'
 import {
   getAnswerKey,
   loadCurrentStudent,
@@ -37,8 +38,13 @@ export function StudentAssignment(props: Props) {
     saveCurrentStudent(assignment, name)
     setStudent(name)
   }
-  if (student === null) return <NameForm assignment={assignment} onSubmit={switchTo} />
-  return <StudentWork {...props} student={student} onSignOut={() => switchTo(null)} />
+  if (student !== null) return <StudentWork {...props} student={student} onSwitch={switchTo} />
+  return (
+    <CourseLayout title={assignment.title}>
+      <NotAnExamNotice />
+      <NameForm assignment={assignment} onSubmit={switchTo} />
+    </CourseLayout>
+  )
 }
 
 const NotAnExamNotice = () => (
@@ -49,45 +55,12 @@ const NotAnExamNotice = () => (
   </p>
 )
 
-function NameForm({ assignment, onSubmit }: { assignment: Assignment; onSubmit: (name: string) => void }) {
-  const [name, setName] = useState('')
-  const problem = normalizeStudentName(assignment, name) === '' ? t('Enter your name to start.') : null
-  const submit = () => (problem === null ? onSubmit(sanitizeDisplayName(name)) : showToast(problem))
-  return (
-    <CourseLayout title={assignment.title}>
-      <NotAnExamNotice />
-      <form className="homework homework-narrow" action={submit}>
-        <label className="homework-field">
-          {t('Your full name')}
-          <input
-            className="field"
-            autoComplete="name"
-            maxLength={MAX_NAME_LENGTH}
-            value={name}
-            onChange={(event) => setName(event.target.value)}
-          />
-        </label>
-        <p>
-          {t(
-            'Your questions depend on your name, so enter the same name to continue later. If a classmate has the same name, add your student ID.',
-          )}
-        </p>
-        <div className="homework-actions">
-          <Button variant="primary" onClick={submit}>
-            {t('Start')}
-          </Button>
-        </div>
-      </form>
-    </CourseLayout>
-  )
-}
-
 function StudentWork({
   assignment,
   route,
   student,
-  onSignOut,
-}: Props & { student: string; onSignOut: () => void }) {
+  onSwitch,
+}: Props & { student: string; onSwitch: (student: string | null) => void }) {
   const [submission, setSubmission] = useState(() => loadSubmission(assignment, student))
   useEffect(() => {
     // The same student may be working in another tab.
@@ -99,12 +72,24 @@ function StudentWork({
     saveFirstAnswer(assignment, student, id, answer)
     setSubmission(loadSubmission(assignment, student))
   }
+  const onLoad = (owner: string) => {
+    setSubmission(loadSubmission(assignment, owner))
+    onSwitch(owner)
+  }
   const shared = { assignment, route, submission, onAnswer }
   const lesson = assignment.lessons.find(({ id }) => id === route.item)
   if (lesson !== undefined) return <AssignedLesson {...shared} lesson={lesson} />
   const practice = assignment.practice.find(({ kind }) => kind === route.item)
   if (practice !== undefined) return <AssignedPractice {...shared} kind={practice.kind} />
-  return <Overview assignment={assignment} route={route} submission={submission} onSignOut={onSignOut} />
+  return (
+    <Overview
+      assignment={assignment}
+      route={route}
+      submission={submission}
+      onLoad={onLoad}
+      onSignOut={() => onSwitch(null)}
+    />
+  )
 }
 
 const ITEM_KIND_LABELS = { lesson: t('Lesson'), practice: t('Practice'), challenge: t('Challenge') }
@@ -113,8 +98,9 @@ function Overview({
   assignment,
   route,
   submission,
+  onLoad,
   onSignOut,
-}: Props & { submission: Submission; onSignOut: () => void }) {
+}: Props & { submission: Submission; onLoad: (student: string) => void; onSignOut: () => void }) {
   const run = useRun()
   const grade = useMemo(() => gradeSubmission(assignment, submission), [assignment, submission])
   const { student } = submission
@@ -135,6 +121,7 @@ function Overview({
   const save = () => {
     const name = `${toFileNameStem(`${assignment.title} ${student}`) ?? 'homework'}.result.json`
     downloadFile(name, serializeResultFile(assignment, submission, grade.score))
+    markHomeworkSavedToFile()
     showToast(t('Saved as {name}. Hand this file in to your teacher.', { name }))
   }
   return (
@@ -157,6 +144,7 @@ function Overview({
             <Button variant={grade.answered === grade.total ? 'primary' : 'plain'} singleClick onClick={save}>
               {t('Save result file')}
             </Button>
+            <LoadResultButton assignment={assignment} onLoad={onLoad} />
             <Button variant="quiet" onClick={onSignOut}>
               {t('Switch student')}
             </Button>

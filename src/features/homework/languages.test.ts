@@ -8,6 +8,7 @@ async function loadHomework() {
   return {
     ...(await import('#content/challenges/challenges.ts')),
     ...(await import('./model/assignment.ts')),
+    ...(await import('./model/class-report.ts')),
     ...(await import('./model/grading.ts')),
     ...(await import('./model/result-file.ts')),
     ...(await import('./model/testing/submissions.ts')),
@@ -69,7 +70,9 @@ test('a file made in Chinese gets the same score in both languages', async () =>
   for (const page of [english, chinese]) {
     const total = page.listQuestionIds(await open(page)).length + page.COURSE_CHALLENGES.length
     const { students } = await gradeClass(page, [file])
-    expect(students).toMatchObject([{ statedScore: total - 1, grade: { score: total - 1, total } }])
+    expect(students).toMatchObject([
+      { files: [{ statedScore: total - 1 }], grade: { score: total - 1, total } },
+    ])
   }
 })
 

@@ -1,10 +1,12 @@
 import { revealInvisibleChars } from '#core/base/visible.ts'
-import { joinSentences } from '#core/i18n/join.ts'
+import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { formatCsv } from '#services/persistence/csv.ts'
-import type { ClassReport, DuplicateFile, GradedFile, RejectedFile } from './model/grading.ts'
+import type { ClassReport, StudentResult } from './model/class-report.ts'
+import type { GradedFile, RejectedFile } from './model/grading.ts'
 
-const PROBLEM_TEXT: Readonly<Record<RejectedFile['problem'], string>> = {
+/** Why a file cannot be graded, in words for the teacher. */
+export const RESULT_FILE_PROBLEM_TEXT: Readonly<Record<RejectedFile['problem'], string>> = {
   damaged: t(/* id: resultFileDamaged */ 'This result file is damaged. Ask the student to save it again.'),
   tooLarge: t('This file is too large to be a result file.'),
   unreadable: t('This file could not be read. If it is a folder, add the files inside it.'),
@@ -16,41 +18,56 @@ const PROBLEM_TEXT: Readonly<Record<RejectedFile['problem'], string>> = {
   ),
 }
 
-function describeDuplicate({ file, counted, isIdentical }: DuplicateFile): string {
-  const fileName = revealInvisibleChars(counted.fileName)
-  return isIdentical
-    ? t(/* id: resultFileDuplicate */ 'This file is identical to {fileName}.', { fileName })
-    : t(
-        'This student also handed in {fileName}, which is counted instead. This file would score {score} out of {total}.',
-        { fileName, score: file.grade.score, total: file.grade.total },
-      )
-}
-
 /** Lists every file that does not count, with a name that is safe to display and the reason. */
 export const listUncountedFiles = ({ rejected, duplicates }: ClassReport) =>
   [
-    ...rejected.map(({ fileName, problem }) => ({ fileName, reason: PROBLEM_TEXT[problem] })),
-    ...duplicates.map((duplicate) => ({
-      fileName: duplicate.file.fileName,
-      reason: describeDuplicate(duplicate),
+    ...rejected.map(({ fileName, problem }) => ({ fileName, reason: RESULT_FILE_PROBLEM_TEXT[problem] })),
+    ...duplicates.map(({ file, counted }) => ({
+      fileName: file.fileName,
+      reason: t(/* id: resultFileDuplicate */ 'This file is identical to {fileName}.', {
+        fileName: revealInvisibleChars(counted.fileName),
+      }),
     })),
   ].map(({ fileName, reason }, key) => ({ key, fileName: revealInvisibleChars(fileName), reason }))
 
-/** Returns what the teacher should know about a student's file, or an empty string. */
-export function describeIrregularities(file: GradedFile, { duplicates }: ClassReport): string {
-  const { statedScore, grade } = file
-  const notes: string[] = []
-  if (statedScore === null) notes.push(t('The file contains no score, so it may have been edited.'))
-  else if (statedScore !== grade.score)
+/** Returns what the teacher should know about a student's files, or an empty string. */
+export function describeIrregularities({ files, conflicts, similarNames }: StudentResult): string {
+  const notes = files.flatMap(describeStatedScore)
+  if (files.length > 1) notes.unshift(t('Combined from {count} files.', { count: files.length }))
+  notes.push(...describeConflicts(conflicts))
+  if (similarNames.length > 0)
     notes.push(
       t(
-        /* id: scoreMismatch */ 'The file claims a score of {statedScore}, which does not match its answers, so it may have been edited.',
-        { statedScore },
+        'This may be the same student as {names}. Each name has its own questions and is graded separately.',
+        {
+          names: formatList(similarNames, 'disjunction'),
+        },
       ),
     )
-  if (duplicates.some(({ counted, isIdentical }) => counted === file && !isIdentical))
-    notes.push(t('This student handed in more than one version.'))
   return joinSentences(...notes)
+}
+
+/** Returns a sentence about the questions that lost their point in a merge, or nothing if there are none. */
+export const describeConflicts = (count: number): string[] =>
+  count === 0
+    ? []
+    : [
+        t(
+          '{count, plural, one {# question was answered correctly in one attempt but missed in another, so it earns no point.} other {# questions were answered correctly in one attempt but missed in another, so they earn no points.}}',
+          { count },
+        ),
+      ]
+
+function describeStatedScore({ statedScore, grade }: GradedFile): string[] {
+  if (statedScore === grade.score) return []
+  return [
+    statedScore === null
+      ? t('The file contains no score, so it may have been edited.')
+      : t(
+          /* id: scoreMismatch */ 'The file claims a score of {statedScore}, which does not match its answers, so it may have been edited.',
+          { statedScore },
+        ),
+  ]
 }
 
 /** Formats the class's scores as CSV, with one row per student and one column per item. */
@@ -66,16 +83,16 @@ export function formatGradesAsCsv(report: ClassReport): string {
       t('Notes'),
       t('File'),
     ],
-    ...report.students.map((file) => {
-      const { score, total, answered, items } = file.grade
+    ...report.students.map((result) => {
+      const { score, total, answered, items } = result.grade
       return [
-        file.submission.student,
+        result.submission.student,
         score,
         total,
         answered,
         ...items.map((item) => item.score),
-        describeIrregularities(file, report),
-        revealInvisibleChars(file.fileName),
+        describeIrregularities(result),
+        result.files.map(({ fileName }) => revealInvisibleChars(fileName)).join('; '),
       ]
     }),
   ])

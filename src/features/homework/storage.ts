@@ -1,3 +1,4 @@
+import { activeCatalog } from '#core/i18n/translate.ts'
 import { saveHomeworkAnswer } from '#services/persistence/homework-answer.ts'
 import { safeSessionStorage } from '#services/persistence/tab-state.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
@@ -7,10 +8,14 @@ import {
   isAssignmentDefinition,
   resolveAssignment,
 } from './model/assignment.ts'
+import { type GradedSubmission, gradeSubmission } from './model/grading.ts'
+import { type MergedSubmission, mergeSubmissions } from './model/merge.ts'
 import { isAnswer, isChallengeScript, listQuestionIds, type Submission } from './model/result-file.ts'
 import { normalizeStudentName } from './model/variant.ts'
 
 const DRAFT_KEY = 'whitewater.homework.draft'
+/** Takes the place of a question's ID in the key that holds a student's name as it was typed. */
+const NAME_ID = 'name'
 
 /** An assignment with nothing picked. */
 export const EMPTY_DRAFT: AssignmentDefinition = { title: '', lessons: [], practice: [], challenges: [] }
@@ -37,9 +42,9 @@ export function loadDraft(): AssignmentDefinition {
   }
 }
 
-/** Saves the assignment that the teacher is editing. */
-export const saveDraft = (draft: AssignmentDefinition): void =>
-  void safeLocalStorage.set(DRAFT_KEY, JSON.stringify(draft))
+/** Saves the assignment that the teacher is editing. Returns false if it is kept only in memory. */
+export const saveDraft = (draft: AssignmentDefinition): boolean =>
+  safeLocalStorage.set(DRAFT_KEY, JSON.stringify(draft))
 
 const studentKey = ({ id }: Assignment) => `whitewater.homework.${id}.student`
 
@@ -47,10 +52,32 @@ const studentKey = ({ id }: Assignment) => `whitewater.homework.${id}.student`
 export const loadCurrentStudent = (assignment: Assignment): string | null =>
   safeSessionStorage.get(studentKey(assignment))
 
-/** Records who is working on the assignment in this tab; `null` signs the student out. */
+/** Records who is working on the assignment in this tab, and remembers the name. `null` signs the student out. */
 export function saveCurrentStudent(assignment: Assignment, student: string | null): void {
-  if (student === null) safeSessionStorage.remove(studentKey(assignment))
-  else safeSessionStorage.set(studentKey(assignment), student)
+  if (student === null) return safeSessionStorage.remove(studentKey(assignment))
+  safeSessionStorage.set(studentKey(assignment), student)
+  safeLocalStorage.set(getAnswerKey(assignment, student, NAME_ID), JSON.stringify(student))
+}
+
+/** Lists the names under which the assignment has been opened in this browser, in alphabetical order. */
+export function listSavedStudents(assignment: Assignment): string[] {
+  // Work from before names were remembered has only the normalized name, at the end of its keys.
+  const prefixes = [
+    NAME_ID,
+    ...listQuestionIds(assignment),
+    ...assignment.challenges.map(({ id }) => id),
+  ].map((id) => getAnswerKey(assignment, '', id))
+  const names = safeLocalStorage
+    .keys()
+    .flatMap((key) =>
+      prefixes.filter((prefix) => key.startsWith(prefix)).map(({ length }) => key.slice(length)),
+    )
+  return [...new Set(names)]
+    .map((name) => {
+      const typed = readJson(getAnswerKey(assignment, name, NAME_ID))
+      return typeof typed === 'string' ? typed : name
+    })
+    .sort(new Intl.Collator(activeCatalog().locale).compare)
 }
 
 /**
@@ -83,4 +110,15 @@ export function saveFirstAnswer(
 ): void {
   const key = getAnswerKey(assignment, student, id)
   if (!isAnswer(readJson(key))) saveHomeworkAnswer(key, answer)
+}
+
+/** Merges a result file's work into what its student has done in this browser, and saves the outcome. */
+export function importSubmission(assignment: Assignment, file: GradedSubmission): MergedSubmission {
+  const { student } = file.submission
+  const submission = loadSubmission(assignment, student)
+  const merged = mergeSubmissions({ submission, grade: gradeSubmission(assignment, submission) }, file)
+  const { answers, scripts } = merged.submission
+  for (const [id, answer] of [...Object.entries(answers), ...Object.entries(scripts)])
+    saveHomeworkAnswer(getAnswerKey(assignment, student, id), answer)
+  return merged
 }

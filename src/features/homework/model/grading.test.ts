@@ -10,7 +10,8 @@ import {
   encodeAssignmentLink,
   resolveAssignment,
 } from './assignment.ts'
-import { buildClassReport, type GradedFile, gradeFile, gradeSubmission } from './grading.ts'
+import { buildClassReport } from './class-report.ts'
+import { type GradedFile, gradeFile, gradeSubmission } from './grading.ts'
 import { listQuestionIds, MAX_RESULT_FILE_BYTES, serializeResultFile } from './result-file.ts'
 import { buildPerfectSubmission } from './testing/submissions.ts'
 import { getAssignmentVariant } from './variant.ts'
@@ -126,7 +127,8 @@ test('each student counts once, whatever the order of the files', async () => {
     buildClassReport(assignment, [...files].reverse()),
   ]) {
     expect(report.students.map(({ grade }) => grade.score)).toEqual([TOTAL])
-    expect(report.duplicates.map(({ isIdentical }) => isIdentical)).toEqual([true, false])
+    expect(report.students[0]?.files).toHaveLength(2)
+    expect(report.duplicates).toHaveLength(1)
     expect(report.rejected).toHaveLength(1)
   }
 })

@@ -1,6 +1,5 @@
 import { generatePracticeQuestion, isPracticeAnswerCorrect } from '#analysis/practice/practice.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/question-text.ts'
-import { activeCatalog } from '#core/i18n/translate.ts'
 import { replayChallenge } from '#services/challenges/replay.ts'
 import { gradeLesson } from '#services/lessons/grading.ts'
 import type { Assignment } from './assignment.ts'
@@ -10,12 +9,14 @@ import {
   type ResultFileProblem,
   type Submission,
 } from './result-file.ts'
-import { getAssignmentVariant, normalizeStudentName } from './variant.ts'
+import { getAssignmentVariant } from './variant.ts'
 
 /** The result of one question or challenge, which is worth one point. */
-interface Mark {
+export interface Mark {
   /** Identifies the question across students. Practice questions differ, so all of one kind share an ID. */
   readonly id: string
+  /** The key under which a submission holds the answer or script. */
+  readonly answerId: string
   readonly text: string
   readonly isAnswered: boolean
   readonly isCorrect: boolean
@@ -37,11 +38,12 @@ export interface ItemGrade extends Tally {
 }
 
 /** A student's result on an assignment. */
-export interface AssignmentGrade extends Tally {
+interface AssignmentGrade extends Tally {
   readonly items: readonly ItemGrade[]
 }
 
-const tally = (marks: readonly Mark[]): Tally => ({
+/** Adds up marks. */
+export const tallyMarks = (marks: readonly Mark[]): Tally => ({
   score: marks.filter(({ isCorrect }) => isCorrect).length,
   answered: marks.filter(({ isAnswered }) => isAnswered).length,
   total: marks.length,
@@ -58,10 +60,15 @@ export function gradeSubmission(
     id,
     title,
     marks,
-    ...tally(marks),
+    ...tallyMarks(marks),
   })
   const lessons = assignment.lessons.map((lesson) =>
-    item('lesson', lesson.id, lesson.title, gradeLesson(lesson, answers).questions),
+    item(
+      'lesson',
+      lesson.id,
+      lesson.title,
+      gradeLesson(lesson, answers).questions.map((question) => ({ ...question, answerId: question.id })),
+    ),
   )
   const practice = assignment.practice.map(({ kind }) => {
     const marks = slots
@@ -71,7 +78,7 @@ export function gradeSubmission(
         const isCorrect =
           isAnswered &&
           isPracticeAnswerCorrect(generatePracticeQuestion(kind, seed, assignment.version), answers[id])
-        return { id: kind, text: PRACTICE_KIND_LABELS[kind], isAnswered, isCorrect }
+        return { id: kind, answerId: id, text: PRACTICE_KIND_LABELS[kind], isAnswered, isCorrect }
       })
     return item('practice', kind, PRACTICE_KIND_LABELS[kind], marks)
   })
@@ -79,18 +86,24 @@ export function gradeSubmission(
     const { id, title, task } = challenge
     const script = scripts[id]
     const isCorrect = script !== undefined && replayChallenge(challenge, script).kind === 'solved'
-    return item('challenge', id, title, [{ id, text: task, isAnswered: script !== undefined, isCorrect }])
+    return item('challenge', id, title, [
+      { id, answerId: id, text: task, isAnswered: script !== undefined, isCorrect },
+    ])
   })
   const items = [...lessons, ...practice, ...challenges]
-  return { items, ...tally(items.flatMap(({ marks }) => marks)) }
+  return { items, ...tallyMarks(items.flatMap(({ marks }) => marks)) }
+}
+
+/** A student's work together with its grade. */
+export interface GradedSubmission {
+  readonly submission: Submission
+  readonly grade: AssignmentGrade
 }
 
 /** A result file that was graded. `statedScore` is what the file claims, and is never used as a score. */
-export interface GradedFile {
+export interface GradedFile extends GradedSubmission {
   readonly fileName: string
-  readonly submission: Submission
   readonly statedScore: number | null
-  readonly grade: AssignmentGrade
 }
 
 /** A file that could not be graded. */
@@ -116,78 +129,4 @@ export async function gradeFile(
     // A handwritten script that crashes the simulator must not stop the rest of the class.
     return { fileName, problem: 'damaged' }
   }
-}
-
-/** A graded file that does not count, because `counted` is from the same student. */
-export interface DuplicateFile {
-  readonly file: GradedFile
-  readonly counted: GradedFile
-  readonly isIdentical: boolean
-}
-
-/** How often a question was answered wrongly or left unanswered, out of the `asked` times that it was posed. */
-interface MissedQuestion {
-  readonly id: string
-  readonly text: string
-  readonly item: Pick<ItemGrade, 'kind' | 'title'>
-  readonly wrong: number
-  readonly unanswered: number
-  readonly asked: number
-}
-
-/** The results of a class. */
-export interface ClassReport {
-  /** One file per student, sorted by name. */
-  readonly students: readonly GradedFile[]
-  readonly duplicates: readonly DuplicateFile[]
-  readonly rejected: readonly RejectedFile[]
-  /** The questions that anyone missed, by descending share of misses. */
-  readonly missed: readonly MissedQuestion[]
-}
-
-/**
- * Combines graded files. Of several files from one student, the one with the most answers counts, since work only
- * grows. On a tie the lower score counts, so that starting over does not replace the first answers.
- */
-export function buildClassReport(
-  assignment: Assignment,
-  files: readonly (GradedFile | RejectedFile)[],
-): ClassReport {
-  const graded = files
-    .filter((file) => 'grade' in file)
-    .sort((a, b) => b.grade.answered - a.grade.answered || a.grade.score - b.grade.score)
-  const byStudent = new Map<string, GradedFile>()
-  const duplicates: DuplicateFile[] = []
-  const contents = ({ submission, statedScore }: GradedFile) => JSON.stringify([submission, statedScore])
-  for (const file of graded) {
-    const name = normalizeStudentName(assignment, file.submission.student)
-    const counted = byStudent.get(name)
-    if (counted === undefined) byStudent.set(name, file)
-    else duplicates.push({ file, counted, isIdentical: contents(file) === contents(counted) })
-  }
-  // In Chinese, this sorts by pinyin.
-  const { compare } = new Intl.Collator(activeCatalog().locale)
-  const students = [...byStudent.values()].sort((a, b) => compare(a.submission.student, b.submission.student))
-  const rejected = files.filter((file) => 'problem' in file)
-  return { students, duplicates, rejected, missed: listMissedQuestions(students) }
-}
-
-function listMissedQuestions(students: readonly GradedFile[]): MissedQuestion[] {
-  const questions = new Map<string, MissedQuestion>()
-  for (const item of students.flatMap(({ grade }) => grade.items))
-    for (const { id, text, isAnswered, isCorrect } of item.marks) {
-      const { wrong = 0, unanswered = 0, asked = 0 } = questions.get(id) ?? {}
-      questions.set(id, {
-        id,
-        text,
-        item,
-        wrong: wrong + Number(isAnswered && !isCorrect),
-        unanswered: unanswered + Number(!isAnswered),
-        asked: asked + 1,
-      })
-    }
-  const missRate = ({ wrong, unanswered, asked }: MissedQuestion) => (wrong + unanswered) / asked
-  return [...questions.values()]
-    .filter((question) => missRate(question) > 0)
-    .sort((a, b) => missRate(b) - missRate(a) || b.wrong / b.asked - a.wrong / a.asked)
 }

@@ -1,0 +1,61 @@
+import { useRef } from 'react'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { showToast, uiStore } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { FileDropZone } from '#ui/components/FileDropZone.tsx'
+import type { Assignment } from './model/assignment.ts'
+import { gradeFile, type RejectedFile } from './model/grading.ts'
+import { describeConflicts, RESULT_FILE_PROBLEM_TEXT } from './report-text.ts'
+import { importSubmission } from './storage.ts'
+
+/** The grading page's advice for these problems is addressed to the teacher. */
+const PROBLEM_TEXT: Readonly<Record<RejectedFile['problem'], string>> = {
+  ...RESULT_FILE_PROBLEM_TEXT,
+  damaged: t('This result file is damaged. Save it again in the browser where you did the work.'),
+  otherVersion: t(
+    'This file is for another version of the questions. Reload the assignment in both browsers, and save the file again.',
+  ),
+}
+
+interface Props {
+  readonly assignment: Assignment
+  /** Called with the name in the file, once its work has been saved under that name. */
+  readonly onLoad: (student: string) => void
+}
+
+/** Lets a student continue from result files, which can be picked or dropped anywhere on the page. */
+export function LoadResultButton({ assignment, onLoad }: Props) {
+  const picker = useRef<HTMLInputElement>(null)
+  const load = async (files: readonly File[]) => {
+    for (const graded of await Promise.all(files.map((file) => gradeFile(assignment, file)))) {
+      if ('problem' in graded) return showToast(PROBLEM_TEXT[graded.problem], 'bad')
+      const { toast } = uiStore.getState()
+      const { submission, conflicts } = importSubmission(assignment, graded)
+      const { student } = submission
+      onLoad(student)
+      // Do not hide a warning that the answers could not be stored.
+      if (uiStore.getState().toast === toast)
+        showToast(
+          joinSentences(t('Loaded the work of {student}.', { student }), ...describeConflicts(conflicts)),
+        )
+    }
+  }
+  return (
+    <>
+      <Button onClick={() => picker.current?.click()}>{t('Load result file…')}</Button>
+      <input
+        ref={picker}
+        type="file"
+        multiple
+        hidden
+        aria-label={t('Result file')}
+        onChange={({ target }) => {
+          void load([...(target.files ?? [])])
+          target.value = ''
+        }}
+      />
+      <FileDropZone text={t('Drop your result file to continue')} onFile={(...files) => void load(files)} />
+    </>
+  )
+}
