@@ -40,7 +40,7 @@ export type Route =
     }
   /** The page that grades results of the encoded assignment `source`; null asks for its link. */
   | { readonly kind: 'grading'; readonly source: string | null }
-  /** `source` is a built-in experiment's ID or an encoded experiment; null reopens the tab's last one. */
+  /** `source` is a built-in experiment's ID or an encoded experiment; null reopens the last one. */
   | { readonly kind: 'experiments'; readonly source: string | null }
   /** The landing page of a QR code that leads to the fragment `to`. */
   | { readonly kind: 'join'; readonly to: string }

@@ -3,7 +3,6 @@ import { Undo2 } from 'lucide-react'
 import { useId, useState } from 'react'
 import { type ExperimentDefinition, MAX_LIMIT_MS, MAX_RUNS } from '#analysis/experiments/definition.ts'
 import { METRICS, type MetricId } from '#analysis/experiments/metrics.ts'
-import { BUILT_IN_EXPERIMENTS, findBuiltInExperiment } from '#content/experiments/built-in.ts'
 import { METRIC_TEXT } from '#content/experiments/metric-text.ts'
 import { micros, millis } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -16,8 +15,8 @@ import { formatInteger } from '#ui/components/format.ts'
 import { useFilePicker } from '#ui/hooks/use-file-picker.ts'
 import { withMetric, withSettings } from '../state/edits.ts'
 import { listVariedKeys, startsWithSites } from '../state/parameters.ts'
-import { findUneditedBuiltIn } from '../state/persistence.ts'
 import { setExperiment, startRuns, stopRuns, undoExperimentEdit, useExperimentState } from '../state/store.ts'
+import { ExperimentPicker } from './ExperimentPicker.tsx'
 import { ScenarioPicker } from './ScenarioPicker.tsx'
 import { VariationEditor } from './VariationEditor.tsx'
 import '#ui/components/field.css'
@@ -77,29 +76,6 @@ export function ExperimentForm({ definition }: Props) {
         </Button>
       </div>
     </section>
-  )
-}
-
-function ExperimentPicker({ definition }: Props) {
-  const id = findUneditedBuiltIn(definition)?.id ?? ''
-  return (
-    <label>
-      {t('Experiment')}
-      <select
-        className="field"
-        value={id}
-        onChange={({ currentTarget }) =>
-          setExperiment(findBuiltInExperiment(currentTarget.value) ?? definition)
-        }
-      >
-        {id === '' && <option value="">{t('Your own experiment')}</option>}
-        {BUILT_IN_EXPERIMENTS.map((builtIn) => (
-          <option key={builtIn.id} value={builtIn.id}>
-            {translateStoredName(builtIn.title)}
-          </option>
-        ))}
-      </select>
-    </label>
   )
 }
 
