@@ -73,7 +73,11 @@ function enableAutosave(run: Run): void {
     }
     saveOpenScenario(run)
   })
-  addEventListener('pagehide', () => saveOpenScenario(run))
+  addEventListener('pagehide', () => {
+    // Names and numbers are applied when their field loses the focus, which a reload does not trigger.
+    if (document.activeElement instanceof HTMLInputElement) document.activeElement.blur()
+    saveOpenScenario(run)
+  })
   document.addEventListener('visibilitychange', () => {
     if (document.visibilityState === 'hidden') saveOpenScenario(run)
   })

@@ -16,6 +16,7 @@ import {
   PRACTICE_TOPICS,
   savePracticeSession,
   withQuestion,
+  withSavedTally,
   withSubmittedAnswer,
 } from './practice-session.ts'
 import './practice-page.css'
@@ -32,7 +33,7 @@ export function PracticePage({ route }: { route: RouteOfKind<'practice'> }) {
     replaceUrlFragment(practiceUrlFragment(session.topic, session.seed))
   }, [session])
   const showNext = () => {
-    flushSync(() => setSession(withQuestion(session, topic, randomSeed())))
+    flushSync(() => setSession(withQuestion(withSavedTally(session), topic, randomSeed())))
     container.current?.querySelector('h2')?.focus()
   }
   return (
@@ -43,7 +44,9 @@ export function PracticePage({ route }: { route: RouteOfKind<'practice'> }) {
             <Button
               key={option}
               aria-pressed={option === topic}
-              onClick={() => option !== topic && setSession(withQuestion(session, option, randomSeed()))}
+              onClick={() =>
+                option !== topic && setSession(withQuestion(withSavedTally(session), option, randomSeed()))
+              }
             >
               {option === 'mix' ? t('All topics') : PRACTICE_KIND_LABELS[option]}
             </Button>
@@ -67,9 +70,9 @@ export function PracticePage({ route }: { route: RouteOfKind<'practice'> }) {
         <PracticeQuestionView
           question={question}
           answer={isSubmitted ? draft : null}
-          onSubmit={(answer) => setSession(withSubmittedAnswer(session, answer))}
+          onSubmit={(answer) => setSession(withSubmittedAnswer(withSavedTally(session), answer))}
           initialDraft={draft}
-          onDraftChange={(next) => setSession({ ...session, draft: next })}
+          onDraftChange={(next) => setSession({ ...withSavedTally(session), draft: next })}
           actions={
             <Button variant="primary" singleClick onClick={showNext}>
               {t('Next question')}

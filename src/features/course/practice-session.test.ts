@@ -4,6 +4,7 @@ import {
   getSessionQuestion,
   openPracticeSession,
   savePracticeSession,
+  withSavedTally,
   withSubmittedAnswer,
 } from './practice-session.ts'
 
@@ -30,4 +31,12 @@ test.each([
   safeLocalStorage.set('whitewater.practice', text)
   const fresh = { topic: 'mix', seed: 99, draft: null, isSubmitted: false, answered: 0, correct: 0 }
   expect(open('unknown', 2 ** 32)).toEqual(fresh)
+})
+
+test('a tab that was opened earlier adds to the tally of the others', () => {
+  safeLocalStorage.set('whitewater.practice', '{}')
+  const [earlier, later] = [open('vote', 7), open('vote', 8)]
+  for (const session of [later, earlier])
+    savePracticeSession(withSubmittedAnswer(withSavedTally(session), getSessionQuestion(session).solution))
+  expect(open(null, null)).toMatchObject({ seed: 7, answered: 2, correct: 2 })
 })

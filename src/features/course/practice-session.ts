@@ -59,6 +59,9 @@ export const withQuestion = (
   isSubmitted: false,
 })
 
+/** Takes the tally from storage, where another tab may have added to it. Call it before changing a session. */
+export const withSavedTally = (session: PracticeSession): PracticeSession => ({ ...session, ...readTally() })
+
 /** Submits an answer to the current question, and counts it in the tally. */
 export const withSubmittedAnswer = (session: PracticeSession, answer: PracticeAnswer): PracticeSession => ({
   ...session,
@@ -80,6 +83,12 @@ function readStorage(): Partial<Record<keyof PracticeSession | 'version', unknow
   }
 }
 
+function readTally(): Pick<PracticeSession, 'answered' | 'correct'> {
+  const saved = readStorage()
+  const answered = isCount(saved.answered) ? saved.answered : 0
+  return { answered, correct: isCount(saved.correct) ? Math.min(saved.correct, answered) : 0 }
+}
+
 /**
  * Returns the saved session, moved to the question that the URL names if that is a different one. Invalid
  * parts of either are ignored.
@@ -96,7 +105,5 @@ export function openPracticeSession(route: RouteOfKind<'practice'>, newSeed: num
     saved.draft.length <= MAX_ANSWER_LENGTH &&
     saved.draft.every(Number.isInteger)
   const draft = isSameQuestion && isAnswer ? (saved.draft as PracticeAnswer) : null
-  const answered = isCount(saved.answered) ? saved.answered : 0
-  const correct = isCount(saved.correct) ? Math.min(saved.correct, answered) : 0
-  return { topic, seed, draft, isSubmitted: draft !== null && saved.isSubmitted === true, answered, correct }
+  return { topic, seed, draft, isSubmitted: draft !== null && saved.isSubmitted === true, ...readTally() }
 }

@@ -6,6 +6,7 @@ import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from '#analysis/log
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { replaceUrlFragment } from '#services/routing/navigation.ts'
 import { LOG_BOARD_URL_FRAGMENT, type Route, type RouteOfKind } from '#services/routing/routes.ts'
+import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import { notifyChunkLoadError, showToast } from '#services/ui-state/ui-store.ts'
 import { DEFAULT_EXAMPLE_LOGS } from './examples.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
@@ -49,7 +50,13 @@ interface State {
 /** Callback that receives the edited logs and the entry to select. Omit `selected` to keep the selection. */
 export type LogBoardChangeHandler = (board: LogBoardState, selected?: LogBoardCell | null) => void
 
-/** Holds the log board's state (logs, selected entry and undo stack) and mirrors the logs in the URL. */
+/** The localStorage key of the logs that were last edited, in the form that the URL uses. */
+const STORAGE_KEY = 'whitewater.board'
+
+/**
+ * Holds the log board's state (logs, selected entry and undo stack) and mirrors the logs in the URL. A URL without logs
+ * reopens the ones that were last edited.
+ */
 export function useLogBoardEditor(route: RouteOfKind<'board'>) {
   const [state, setState] = useState<State>(() => initialState(route))
   if (state.route !== route) setState(initialState(route))
@@ -57,9 +64,16 @@ export function useLogBoardEditor(route: RouteOfKind<'board'>) {
   useEffect(() => {
     if (problem !== null) showToast(problem, 'bad')
   }, [problem])
+  useEffect(() => {
+    // The QR code shows the URL, so it has to name the logs.
+    const saved = route.logs === null ? safeLocalStorage.get(STORAGE_KEY) : null
+    if (saved !== null) replaceUrlFragment(`${LOG_BOARD_URL_FRAGMENT}/${saved}`)
+  }, [route])
   const { board, selected, undoStack } = state
   const show = (next: Partial<State> & { readonly board: LogBoardState }) => {
-    replaceUrlFragment(`${LOG_BOARD_URL_FRAGMENT}/${encodeClusterLogsForUrl(next.board)}`)
+    const logs = encodeClusterLogsForUrl(next.board)
+    replaceUrlFragment(`${LOG_BOARD_URL_FRAGMENT}/${logs}`)
+    if (next.board !== board) safeLocalStorage.set(STORAGE_KEY, logs)
     setState((last) => ({ ...last, ...next }))
   }
   const change: LogBoardChangeHandler = (next, cell = selected) => {
@@ -80,7 +94,9 @@ export function useLogBoardEditor(route: RouteOfKind<'board'>) {
 }
 
 function initialState(route: RouteOfKind<'board'>): State {
-  const decoded = decodeClusterLogsFromUrl(route.logs ?? DEFAULT_EXAMPLE_LOGS)
+  const decoded = decodeClusterLogsFromUrl(
+    route.logs ?? safeLocalStorage.get(STORAGE_KEY) ?? DEFAULT_EXAMPLE_LOGS,
+  )
   const first = decoded.ok ? decoded : decodeClusterLogsFromUrl(DEFAULT_EXAMPLE_LOGS)
   return { route, board: first.ok ? first.board : [], selected: null, undoStack: [] }
 }
