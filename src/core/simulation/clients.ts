@@ -2,7 +2,6 @@ import {
   type ClientId,
   clientId,
   type LogIndex,
-  logIndex,
   type Micros,
   NEVER,
   type ServerId,
@@ -18,6 +17,7 @@ import {
 import type { ClientReply, ClientRequest } from '../raft/model/messages.ts'
 import type { ClientSideFact } from './facts.ts'
 import type { Settings } from './settings.ts'
+import type { StaleReadDetector } from './stale-reads.ts'
 
 /** Client C1, which sends the commands from the user or the scenario's script. */
 export const MANUAL_CLIENT_ID = clientId(11)
@@ -45,11 +45,8 @@ export interface ClientOperation {
   readonly command: ClientCommand
   /** The ID of the client session in which the command is sent (Thesis §6.3), or `null` if it has none. */
   readonly session: LogIndex | null
-  /**
-   * For a Get, the log index of the last write to its key that was acknowledged before the Get was sent. An
-   * answer that does not reflect this index is stale.
-   */
-  readonly floor: LogIndex
+  /** The index of the event in which the command was issued. */
+  readonly issuedIn: number
   readonly issuedAt: Micros
   readonly attempt: number
   readonly sentAt: Micros
@@ -96,12 +93,11 @@ export interface ClientContext {
   /** The number of servers. Their IDs start at 1. */
   readonly servers: number
   readonly settings: Settings
+  readonly staleReads: StaleReadDetector
   send(request: ClientRequest): void
   fact(fact: ClientSideFact): void
   /** Records that the write to `key` at log index `index` was acknowledged to a client. */
   acknowledge(key: string, index: LogIndex): void
-  /** Returns the log index of the last acknowledged write to `key`, or 0 if there is none. */
-  acknowledged(key: string): LogIndex
 }
 
 /** Creates an idle client with no session and no known leader. */
@@ -143,12 +139,12 @@ export function issueClientCommand(
   const serial = ++client.lastSerial
   const { now, settings } = context
   const server = to ?? client.leader ?? randomServer(client, serial, context)
-  const floor = command.kind === 'Get' ? context.acknowledged(command.key) : logIndex(0)
+  if (isKeyValueCommand(command)) context.staleReads.onRequest(command)
   const operation: ClientOperation = {
     serial,
     command,
     session: null,
-    floor,
+    issuedIn: context.event,
     issuedAt: now,
     attempt: 0,
     sentAt: now,
@@ -205,7 +201,7 @@ function transmit(client: Client, old: ClientOperation, server: ServerId, contex
   const { now, settings, event } = context
   const dueAt = (now + settings.clientTimeout) as Micros
   const attempt = old.attempt + 1
-  const { serial, command, floor, issuedAt } = old
+  const { serial, command, issuedIn, issuedAt } = old
   const isFirst = old.attempt === 0 && needsSession(command, settings)
   const session = isFirst ? client.session : old.session
   const tried = [...old.tried, server]
@@ -215,7 +211,7 @@ function transmit(client: Client, old: ClientOperation, server: ServerId, contex
     serial,
     command,
     session,
-    floor,
+    issuedIn,
     issuedAt,
     attempt,
     sentAt: now,
@@ -260,7 +256,7 @@ function finishAnswered(
 ): void {
   const isFollower = leader !== server
   if (!isFollower) client.leader = server
-  const { command, session, issuedAt, floor } = operation
+  const { command, session, issuedAt, issuedIn } = operation
   if (result.kind === 'SessionExpired') return onSessionExpired(client, operation, server, context)
   const answered: ClientOperation = {
     ...operation,
@@ -271,8 +267,12 @@ function finishAnswered(
   }
   finish(client, isFollower ? { ...answered, follower: server } : answered)
   const took = (context.now - issuedAt) as Micros
-  const stale = command.kind === 'Get' && upTo < floor
-  context.fact({ kind: 'ClientAnswered', client: client.id, command, server, result, took, stale })
+  const evidence = isKeyValueCommand(command)
+    ? context.staleReads.onResult(command, result, issuedIn, context.event)
+    : null
+  const stale = evidence !== null
+  const fact = { kind: 'ClientAnswered', client: client.id, command, server, result, took, stale } as const
+  context.fact(evidence === 'EarlierRead' ? { ...fact, newerValueWasRead: true } : fact)
   if (result.kind === 'Done' && isKeyValueCommand(command)) context.acknowledge(command.key, upTo)
   if (result.kind === 'SessionOpened' && session === null) onSessionOpened(client, result.session, context)
 }

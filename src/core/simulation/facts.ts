@@ -189,8 +189,10 @@ type ClientCommandFact =
       readonly server: ServerId
       readonly result: CommandResult
       readonly took: Micros
-      /** Whether a read missed a write that had been acknowledged before the read was sent. */
+      /** Whether the value in the result was known to have been replaced before the command was sent. */
       readonly stale: boolean
+      /** Set if that was known only from an earlier read, and not from an acknowledged write. */
+      readonly newerValueWasRead?: true
     }
 
 /**

@@ -149,7 +149,7 @@ const DERIVED_FIELDS = new Set([
   'ackedSentAt',
   'firstOpen',
   'upTo',
-  'floor',
+  'issuedIn',
   'tried',
 ])
 /**

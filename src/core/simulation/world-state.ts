@@ -5,6 +5,7 @@ import type { Fact } from './facts.ts'
 import type { Host } from './host.ts'
 import type { Network } from './network.ts'
 import type { Settings } from './settings.ts'
+import type { StaleReadDetector } from './stale-reads.ts'
 
 /** A snapshot of a `World` from which the run can resume deterministically. `World` documents the fields. */
 export interface WorldState {
@@ -27,6 +28,7 @@ export interface WorldState {
   readonly network: Network
   readonly halted: RunHalt | null
   readonly acked: ReadonlyMap<string, LogIndex>
+  readonly staleReads: StaleReadDetector
 }
 
 /** Upper bounds that halt a run before it uses too much time or memory. */

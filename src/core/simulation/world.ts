@@ -49,6 +49,7 @@ import { hasBrokenRaftAssumptions } from './script.ts'
 import { SimulatedRaftContext } from './server-context.ts'
 import type { Settings } from './settings.ts'
 import { placeNewServer } from './site-interventions.ts'
+import { StaleReadDetector } from './stale-reads.ts'
 import type { WorldState } from './world-state.ts'
 import { DEFAULT_RUN_LIMITS, findExceededRunLimit, type RunLimits } from './world-state.ts'
 
@@ -74,6 +75,7 @@ export class World {
   halted: RunHalt | null = null
   /** For each key, the log index of the last write acknowledged to a client. */
   acked = new Map<string, LogIndex>()
+  staleReads: StaleReadDetector
   /** The highest commitIndex that any server has ever had. Only the loss of committed entries lowers it. */
   committed = logIndex(0)
   /** The first committed entry of each term. Shared with keyframes, so never mutated. */
@@ -95,6 +97,7 @@ export class World {
     seed: number
     servers: number
     settings: Settings
+    staleReads: StaleReadDetector
   }
 
   constructor(setup: SimulationConfig, limits = DEFAULT_RUN_LIMITS) {
@@ -108,6 +111,7 @@ export class World {
     const first = initialConfiguration(ids)
     this.hosts = ids.map((id) => createHost(id, first, setup.initial?.[id - 1] ?? null))
     this.clients = [createClient(MANUAL_CLIENT_ID), createClient(WORKLOAD_CLIENT_ID)]
+    this.staleReads = StaleReadDetector.create(setup.initial)
     this.serverContext = new SimulatedRaftContext(this)
     this.clientContext = {
       now: this.now,
@@ -115,10 +119,10 @@ export class World {
       seed: this.seed,
       servers: setup.servers,
       settings: this.settings,
+      staleReads: this.staleReads,
       send: (request) => this.send(request),
       fact: (fact) => this.fact(fact),
       acknowledge: (key, index) => this.acked.set(key, logIndex(Math.max(index, this.acked.get(key) ?? 0))),
-      acknowledged: (key) => this.acked.get(key) ?? logIndex(0),
     }
     for (const host of this.hosts) this.run(host, { kind: 'Started' })
     rescheduleClientWorkload(this.client(WORKLOAD_CLIENT_ID), this.forClient())
@@ -187,6 +191,7 @@ export class World {
     this.clientContext.seed = this.seed
     this.clientContext.settings = this.settings
     this.clientContext.servers = this.hosts.length
+    this.clientContext.staleReads = this.staleReads
     return this.clientContext
   }
 
@@ -316,6 +321,7 @@ export class World {
       network: this.network.copy(),
       halted,
       acked: new Map(this.acked),
+      staleReads: this.staleReads.copy(),
     }
   }
 
@@ -336,6 +342,7 @@ export class World {
     this.network = from.network.copy()
     this.halted = from.halted
     this.acked = new Map(from.acked)
+    this.staleReads = from.staleReads.copy()
   }
 
   /** Returns the IDs of all servers in ascending order. */

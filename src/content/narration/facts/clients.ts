@@ -203,10 +203,15 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
     ),
     explanation: fact.stale
       ? [
-          claim(
-            'readIsStale',
-            'The result is stale: a newer write was acknowledged before the request was sent.',
-          ),
+          fact.newerValueWasRead
+            ? claim(
+                'newerValueWasRead',
+                'The result is stale: a newer value was read before the request was sent.',
+              )
+            : claim(
+                'readIsStale',
+                'The result is stale: a newer write was acknowledged before the request was sent.',
+              ),
         ]
       : [],
   }),

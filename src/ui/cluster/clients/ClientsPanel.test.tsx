@@ -1,6 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
-import { clientId, logIndex, micros, serverId } from '#core/base/ids.ts'
+import { clientId, micros, serverId } from '#core/base/ids.ts'
 import type { ClientOperation } from '#core/simulation/clients.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { RunContext } from '../../hooks/run-context.ts'
@@ -10,7 +10,7 @@ const operation: ClientOperation = {
   serial: 1,
   command: { kind: 'Put', key: 'x', value: '3' },
   session: null,
-  floor: logIndex(0),
+  issuedIn: 0,
   issuedAt: micros(1000),
   tried: [],
   attempt: 1,

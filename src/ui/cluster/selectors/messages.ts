@@ -14,9 +14,8 @@ export function isMessageSelected(selection: SelectedServerOrMessage | null, nam
 export const isSameMessageId = (a: MessageId, b: MessageId): boolean =>
   a.from === b.from && a.to === b.to && a.n === b.n && a.copy === b.copy
 
-/** Whether an operation is a read that missed a write acknowledged before the read was sent. */
-export function isStaleRead(run: Run, client: ClientId, { cause, command }: ClientOperation): boolean {
-  if (command.kind !== 'Get') return false
+/** Whether an operation returned a value that was known to have been replaced before it was sent. */
+export function isStaleRead(run: Run, client: ClientId, { cause }: ClientOperation): boolean {
   for (let i = run.records.factsUpTo(cause); run.records.facts[i]?.event === cause; i++) {
     const { fact } = run.records.facts[i] as FactRecord
     if (fact.kind === 'ClientAnswered' && fact.client === client) return fact.stale

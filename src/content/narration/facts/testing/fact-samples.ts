@@ -225,6 +225,7 @@ const CLIENT_FACT_SAMPLES = {
     answer,
     { ...answer, command: get, result: { kind: 'Found', value: null } },
     { ...answer, command: get, result: { kind: 'Found', value: '1' }, stale: true },
+    { ...answer, command: get, result: { kind: 'Found', value: '1' }, stale: true, newerValueWasRead: true },
     { ...answer, command: { kind: 'OpenSession' }, result: { kind: 'SessionOpened', session: 2 } },
     { ...answer, command: add, result: { kind: 'ChangeRefused', why: 'NotCaughtUp' } },
   ],
