@@ -1,6 +1,6 @@
 // What can keep heartbeats or votes from arriving in time, and the intervention or setting behind each.
 
-import type { Micros, ServerId, Term } from '#core/base/ids.ts'
+import type { Micros, NodeId, ServerId, Term } from '#core/base/ids.ts'
 import type { SimulationHistory } from '#core/simulation/history.ts'
 import type { Intervention } from '#core/simulation/script.ts'
 import type { NetworkLinkSettings } from '#core/simulation/settings.ts'
@@ -65,12 +65,7 @@ export function findTimeoutCauseOrigin<Verdict>(
     findLastChange(history, by, kinds, read)
   switch (timeoutCause.kind) {
     case 'Cut':
-      return toOrigin(
-        lastChange(
-          ['Partition', 'Isolate', 'Cut', 'DisconnectSite', 'MoveServer', 'ChangeMembers', 'AddLearner'],
-          ({ network }) => network.isCut(timeoutCause.from, timeoutCause.to),
-        ),
-      )
+      return toOrigin(findCutOrigin(history, event, timeoutCause.from, timeoutCause.to))
     case 'RecipientDown':
       return toOrigin(lastChange(['Crash', 'CrashSite'], (world) => world.hostOf(timeoutCause.to)?.up))
     case 'RecipientPaused':
@@ -132,6 +127,29 @@ export function findTimeoutCauseOrigin<Verdict>(
   }
 }
 
+/** Returns the index of the intervention that cut a link that is cut at `event`, or -1. */
+export const findCutOrigin = <Verdict>(
+  history: SimulationHistory<Verdict>,
+  event: number,
+  from: NodeId,
+  to: NodeId,
+): number =>
+  findLastChange(
+    history,
+    event,
+    [
+      'Partition',
+      'Isolate',
+      'Cut',
+      'DisconnectSite',
+      'MoveServer',
+      'ChangeMembers',
+      'AddLearner',
+      'PlaceClient',
+    ],
+    ({ network }) => network.isCut(from, to),
+  )
+
 const toOrigin = (event: number): TimeoutCauseOrigin =>
   event < 0 ? { kind: 'start' } : { kind: 'event', event }
 
@@ -139,7 +157,7 @@ const toOrigin = (event: number): TimeoutCauseOrigin =>
  * Returns the index of the last intervention of the given kinds, up to event `by`, that changed the value
  * that `read` returns. If there is none, returns -1 and leaves the history just after `by`.
  */
-function findLastChange<Verdict>(
+export function findLastChange<Verdict>(
   history: SimulationHistory<Verdict>,
   by: number,
   kinds: readonly Intervention['kind'][],

@@ -200,8 +200,12 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   findEventThatMadeTrue(events: number, predicate: (hosts: readonly Host[]) => boolean): number {
     const before = this.keyframes.last(({ state }) => state.events <= events && !predicate(state.hosts))
     if (before === null) return -1
-    this.seek(before.state.events)
-    this.run(() => this.world.events >= events || predicate(this.world.hosts), never)
+    // The condition can change several times before the next keyframe, and the last change counts.
+    const end = Math.min(events, this.keyframes.firstAfter(before)?.state.events ?? events)
+    let lastFalse = this.seek(before.state.events)
+    while (this.world.events < end && this.advance())
+      if (!predicate(this.world.hosts)) lastFalse = this.world.events
+    this.seek(Math.min(lastFalse + 1, events))
     return this.world.event
   }
 

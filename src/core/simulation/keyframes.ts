@@ -115,6 +115,11 @@ export class KeyframeStore {
     return this.firstPass.findLast(predicate) ?? null
   }
 
+  /** Returns the next keyframe after the given one, or `null`. Ignores keyframes saved during replays. */
+  firstAfter({ state: { events } }: Keyframe): Keyframe | null {
+    return this.firstPass.find(({ state }) => state.events > events) ?? null
+  }
+
   discardAfter({ state: { events } }: Keyframe): void {
     this.keep((keyframe) => keyframe.state.events <= events)
     this.replayed = this.replayed.filter(({ state }) => state.events <= events)
@@ -146,10 +151,11 @@ const totalBytes = (keyframes: readonly SizedKeyframe[]): number =>
  * Estimates how many bytes a keyframe adds, not counting logs and messages that it shares with earlier ones.
  * `before` is the event count of the previous keyframe.
  */
-function estimateBytes({ hosts, network, acked }: WorldState, before: number): number {
+function estimateBytes({ hosts, network, acked, staleReads }: WorldState, before: number): number {
   const isNew = ({ cause }: InFlightMessage) => cause >= before
   const flights = [...network.inFlight.all(), ...hosts.flatMap(({ inbox }) => inbox)]
-  let bytes = 6000 + 60 * acked.size + 8 * flights.length + 500 * flights.filter(isNew).length
+  let bytes =
+    6000 + 60 * (acked.size + staleReads.size) + 8 * flights.length + 500 * flights.filter(isNew).length
   for (const { server } of hosts) {
     const { log, store, sessions, peers } = server
     bytes += 1000 + 250 * peers.length + 60 * store.size

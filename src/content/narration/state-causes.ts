@@ -1,0 +1,51 @@
+// Sentences about the state that an event depends on.
+
+import type { StateCause } from '#analysis/causes/state-causes.ts'
+import { unreachable } from '#core/base/assert.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+
+/** Describes a state as of `cause.event`. Returns `null` if the caption of its origin is enough. */
+export function describeStateCause(cause: StateCause): string | null {
+  switch (cause.kind) {
+    case 'Down':
+      return t('{server} was down, so it received no messages.', { server: formatNodeName(cause.server) })
+    case 'Paused':
+      return t('{server} was paused, so it handled no messages.', { server: formatNodeName(cause.server) })
+    case 'DiskStalled':
+      return t('{server}’s disk was stalled, so no write could finish.', {
+        server: formatNodeName(cause.server),
+      })
+    case 'Cut':
+      return t('The link from {from} to {to} was cut.', {
+        from: formatNodeName(cause.from),
+        to: formatNodeName(cause.to),
+      })
+    case 'ForgetfulVoter':
+      return t('With the data that it lost, {server} would have refused to vote for {candidate}.', {
+        server: formatNodeName(cause.server),
+        candidate: formatNodeName(cause.candidate),
+      })
+    case 'Acknowledged': {
+      const values = {
+        leader: formatNodeName(cause.leader),
+        follower: formatNodeName(cause.follower),
+        index: cause.index,
+      }
+      return cause.isLate
+        ? t(
+            '{follower}’s acknowledgment arrived late, after {follower} had lost entry {index}. It raised {leader}’s matchIndex for {follower} to {index}.',
+            values,
+          )
+        : t(
+            '{follower}’s acknowledgment raised {leader}’s matchIndex for {follower} to {index}. A rejection does not lower it.',
+            values,
+          )
+    }
+    case 'LostEntry':
+    case 'MessageFault':
+      return null
+    default:
+      return unreachable(cause)
+  }
+}
