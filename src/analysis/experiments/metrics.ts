@@ -8,10 +8,11 @@ import type { SimulationObserver } from '#core/simulation/event-context.ts'
 import type { Host } from '#core/simulation/host.ts'
 import { advanceWorldTo } from '#core/simulation/position.ts'
 import type { SimulationConfig } from '#core/simulation/script.ts'
-import { World } from '#core/simulation/world.ts'
+import type { World } from '#core/simulation/world.ts'
 import { logHasEntry } from '../queries/world.ts'
 import { Connectivity } from './connectivity.ts'
 import { isFault } from './follow-leader.ts'
+import { createTrialWorld } from './trial-world.ts'
 
 /** The result of one run. */
 export interface Measurement {
@@ -51,7 +52,7 @@ export type MetricId = keyof typeof METRICS
 
 /** Simulates one run for at most `limit` µs and returns its value. Equal inputs give equal results. */
 export const measureRun = (metric: MetricId, run: SimulationConfig, limit: Micros): Measurement =>
-  METRICS[metric].measure(new World(run), limit)
+  METRICS[metric].measure(createTrialWorld(run), limit)
 
 /** The time up to which a run that has no further events before `limit` was observed. */
 const observedUntil = (world: World, limit: Micros): Micros => world.halted?.at ?? limit

@@ -1,11 +1,11 @@
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
-import { World } from '#core/simulation/world.ts'
 import { InvalidExperimentError } from './definition.ts'
 import { buildRunScenario, type Experiment, type ExperimentSeries } from './experiment.ts'
 import { EXPERIMENT_RUN_LIMITS } from './follow-leader.ts'
 import { METRICS, type Measurement } from './metrics.ts'
+import { createTrialWorld } from './trial-world.ts'
 
 /** The most events that a whole experiment may need, which take a few minutes on one core. */
 const MAX_TOTAL_EVENTS = 500_000_000
@@ -35,7 +35,7 @@ export class TrialMeasurer {
     const scenario = buildRunScenario(this.experiment, variant, Math.floor(trial / series.length))
     this.eventsLeft += MAX_TOTAL_EVENTS / (runs * series.length)
     const events = Math.min(this.eventsLeft, EXPERIMENT_RUN_LIMITS.events)
-    const world = new World(scenario, { ...EXPERIMENT_RUN_LIMITS, events })
+    const world = createTrialWorld(scenario, { ...EXPERIMENT_RUN_LIMITS, events })
     const measurement = METRICS[metric].measure(world, limit)
     if (world.events >= events) {
       const problem = t(
