@@ -16,7 +16,8 @@ test('finds a counterexample for a broken rule and prints a working link to it',
   const link = lines.at(-1) ?? ''
   expect(await decodeScenarioLink(link)).toMatchObject({ ok: true, scenario: { name: lines[3] } })
   const sim = runCli('sim', [link])
-  expect([sim.status, sim.stderr]).toEqual([0, ''])
+  expect([sim.status, sim.stderr]).toEqual([1, ''])
+  expect(sim.stdout).toContain(lines.at(-3))
 })
 
 test('--json prints a single object', () => {

@@ -1,6 +1,7 @@
 // `whitewater search`: searches random scenarios for a safety violation, shrinks it and prints a link.
 
 import { type ParseArgsConfig, parseArgs } from 'node:util'
+import { createSafetyCheckedHistory } from '#analysis/queries/safety.ts'
 import {
   findInjectableBugByName,
   INJECTABLE_RAFT_BUGS,
@@ -16,12 +17,11 @@ import {
   buildCounterexampleScenario,
   type CounterexampleScenario,
   encodeCounterexampleLink,
-  summarizeFoundViolation,
 } from '#content/counterexample/counterexample-scenario.ts'
-import { describeSafetyViolation } from '#content/narration/safety/safety.ts'
 import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
 import { formatCount, printOutput, runCliCommand, UsageError } from './command.ts'
+import { judgeRun, type RunVerdict } from './run-verdict.ts'
 
 const USAGE = `Usage: search [--break NAME]… [--property NAME] [--seconds N] [--seed N] [--json]
   --break     a rule to break, as many as you like; without it, the cluster is correct:
@@ -167,7 +167,7 @@ function formatStats({ scenarios, events, seconds }: SearchStats): string {
 }
 
 function formatJson(
-  { finding }: Counterexample,
+  minimized: Counterexample,
   { scenario, captions }: CounterexampleScenario,
   stats: SearchStats,
   sizes: ShrinkStats,
@@ -178,7 +178,9 @@ function formatJson(
     at,
     sentences: sentences.map(formatEventSentenceAsText),
   }))
-  return JSON.stringify({ ...stats, sizes, finding, captions: plainCaptions, scenario, link })
+  const { finding } = minimized
+  const findings = listFindings(minimized)
+  return JSON.stringify({ ...stats, sizes, finding, findings, captions: plainCaptions, scenario, link })
 }
 
 function formatText(
@@ -197,16 +199,17 @@ function formatText(
     ...captions.flatMap(({ at, sentences }) =>
       sentences.map((sentence) => `${time(at)}  ${formatEventSentenceAsText(sentence)}`),
     ),
-    `${time(minimized.finding.at)}  ${describeFinding(minimized)}`,
+    ...listFindings(minimized).map(({ at, sentence }) => `${time(at)}  ${sentence}`),
     '',
     link,
   ].join('\n')
 }
 
-function describeFinding({ finding }: Counterexample): string {
-  if (finding.violation !== null) return describeSafetyViolation(finding.violation).join(' ')
-  const summary = summarizeFoundViolation(finding)
-  return `${summary.charAt(0).toUpperCase()}${summary.slice(1)}.`
+/** Replays a counterexample to list all that the page reports about it, which may be more than was searched for. */
+function listFindings({ setup, finding }: Counterexample): RunVerdict['findings'] {
+  const history = createSafetyCheckedHistory(setup)
+  history.seek(finding.event + 1)
+  return judgeRun(history).findings
 }
 
 runCliCommand(USAGE, main)

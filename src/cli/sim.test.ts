@@ -2,9 +2,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { READ_AFTER_POWER_CUT } from '#analysis/causes/testing/cases.ts'
 import { serializeScenario } from '#core/scenario/file.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import type { RunVerdict } from './run-verdict.ts'
 import { runCli } from './testing/run-cli.ts'
 
 let folder = ''
@@ -61,6 +63,31 @@ test('--link prints a link that replays identically, and a hash mismatch prints 
     0,
     expect.stringMatching(/^This scenario replays differently here/),
   ])
+})
+
+test('a violation ends the run, is named in every format, and makes the exit code 1', () => {
+  const json = sim('lost-disk', '--json')
+  const { verdict, findings }: RunVerdict = JSON.parse(json.lines.at(-1) ?? '')
+  expect([json.status, verdict]).toEqual([1, 'violated'])
+  expect(findings.map(({ kind }) => kind)).toEqual(['CommittedStays', 'LeaderCompleteness'])
+  expect(JSON.parse(json.lines.at(-2) ?? '').event).toBe(findings.at(-1)?.event)
+  const [text, trace] = [sim('lost-disk'), sim('lost-disk', '--trace')]
+  expect([text.status, trace.status]).toEqual([1, 1])
+  for (const { sentence } of findings) {
+    expect(text.stdout).toContain(sentence)
+    expect(trace.stderr).toContain(sentence)
+  }
+})
+
+test('by default, a run goes on past its last intervention', () => {
+  const path = join(folder, 'power-cut.json')
+  writeFileSync(path, serializeScenario({ ...READ_AFTER_POWER_CUT, view: DEFAULT_SCENARIO.view }))
+  const { status, lines } = sim(path, '--json')
+  expect(status).toBe(1)
+  expect(JSON.parse(lines.at(-1) ?? '').findings.at(-1)).toMatchObject({
+    kind: 'Linearizability',
+    at: 2_260_000,
+  })
 })
 
 test.each(['--help', '-h'])('%s lists the options and the built-in scenarios', (option) => {

@@ -1,7 +1,8 @@
-// `whitewater sim`: runs a scenario and prints its history as text, JSON or a trace.
+// `whitewater sim`: runs a scenario and prints its history and safety verdict as text, JSON or a trace.
 
 import { existsSync, readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
+import { createSafetyCheckedHistory } from '#analysis/queries/safety.ts'
 import { TraceWriter } from '#analysis/trace/writing/trace-writer.ts'
 import { OUTAGES } from '#content/lessons/course/outages/outages.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
@@ -12,11 +13,12 @@ import { parseScenarioFile } from '#core/scenario/file.ts'
 import { decodeScenarioLink, describeSharedReplayMismatch, encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { SimulationEventTrigger } from '#core/simulation/event-context.ts'
-import type { Fact } from '#core/simulation/facts.ts'
+import type { ExecutedEvent } from '#core/simulation/notable-events.ts'
 import { advanceWorldTo } from '#core/simulation/position.ts'
 import { hashWorldState } from '#core/simulation/state-hash.ts'
 import { World } from '#core/simulation/world.ts'
 import { printError, printOutput, runCliCommand, UsageError } from './command.ts'
+import { judgeRun, type RunVerdict } from './run-verdict.ts'
 
 /** The scenarios that can be run by name. Each outage has a run without and a run with its remedy. */
 const BUILT_IN = [
@@ -30,10 +32,12 @@ const BUILT_IN = [
 const USAGE = `Usage: sim WHAT [--until MS] [--all] [--json] [--link] [--trace]
   WHAT     a scenario file, a link (or its part from # on), or one of: ${BUILT_IN.map(({ id }) => id).join(', ')}
   --until  how far to run, in simulated milliseconds; by default until a second past the scenario's view
+           and its last intervention
   --all    tell minor events too, such as heartbeats
   --json   print one JSON object for each event
   --trace  print a trace of the servers instead (docs/trace.md)
-  --link   print only a link to the scenario`
+  --link   print only a link to the scenario
+Exits with 1 if a safety property is violated, and with 2 if the run could not be checked in full.`
 
 async function main(args: readonly string[]): Promise<void> {
   const { values, positionals } = parseArguments(args)
@@ -45,15 +49,29 @@ async function main(args: readonly string[]): Promise<void> {
     printError(describeSharedReplayMismatch(scenario.view.at))
   if (values.link) return printOutput(await encodeScenarioLink(scenario, hash))
   const until = parseEndTime(values.until, scenario)
-  if (values.trace) return printTrace(scenario, until)
-  const world = run(scenario, until, (event) => {
-    if (values.json) printOutput(formatJson(event))
-    else for (const line of formatText(event, values.all)) printOutput(line)
-  })
+  const history = createSafetyCheckedHistory(scenario)
+  const { world } = history
+  while (history.nextEventTime() <= until) {
+    history.seek(world.events + 1)
+    const executed = history.lastEvent as ExecutedEvent
+    if (values.trace) continue
+    if (values.json) printOutput(formatJson(executed))
+    else for (const line of formatText(executed, values.all)) printOutput(line)
+  }
+  const verdict = judgeRun(history)
+  process.exitCode = EXIT_CODES[verdict.verdict]
   const end = hashWorldState(world).toString(16).padStart(8, '0')
-  if (values.json) printOutput(JSON.stringify({ hash: end }))
-  else printOutput(`${(until / 1000).toFixed(3).padStart(10)}  ${world.events} events, state hash ${end}`)
+  if (values.trace) {
+    printTrace(scenario, world.events)
+    for (const { at, sentence } of verdict.findings) printError(`${formatTime(at)}  ${sentence}`)
+  } else if (values.json) printOutput(JSON.stringify({ hash: end, ...verdict }))
+  else {
+    for (const { at, sentence } of verdict.findings) printOutput(`${formatTime(at)}  ${sentence}`)
+    printOutput(`${formatTime(history.end?.at ?? until)}  ${world.events} events, state hash ${end}`)
+  }
 }
+
+const EXIT_CODES: Readonly<Record<RunVerdict['verdict'], number>> = { safe: 0, violated: 1, undecided: 2 }
 
 function parseArguments(args: readonly string[]) {
   try {
@@ -107,50 +125,31 @@ function hashAtView(scenario: Scenario): number {
   return hashWorldState(world)
 }
 
-function parseEndTime(input: string | undefined, { view, stops }: Scenario): Micros {
-  if (input === undefined) return Math.max(view.at + 1_000_000, stops.at(-1)?.at ?? 0, 2_000_000) as Micros
+function parseEndTime(input: string | undefined, { view, stops, script }: Scenario): Micros {
+  if (input === undefined)
+    return Math.max(
+      Math.max(view.at, script.at(-1)?.at ?? 0) + 1_000_000,
+      stops.at(-1)?.at ?? 0,
+      2_000_000,
+    ) as Micros
   const until = Number(input)
   if (input.trim() === '' || !(until >= 0 && until <= 1_000_000_000))
     throw new UsageError(`--until needs a time in milliseconds, not "${input}".`)
   return Math.round(until * 1000) as Micros
 }
 
-function printTrace(scenario: Scenario, until: Micros): void {
+function printTrace(scenario: Scenario, events: number): void {
   const world = new World(scenario)
   const writer = new TraceWriter(world, (line) => printOutput(JSON.stringify(line)))
   world.observer = writer
-  advanceWorldTo(world, until, null)
+  while (world.events < events && world.advance());
   writer.end()
 }
 
-interface RecordedEvent {
-  readonly event: number
-  readonly at: Micros
-  readonly cause: number
-  readonly what: SimulationEventTrigger
-  readonly facts: Fact[]
-}
+const formatJson = ({ event, at, cause, what, facts }: ExecutedEvent): string =>
+  JSON.stringify({ event, at, cause, ...flattenTrigger(what), facts })
 
-function run(scenario: Scenario, until: Micros, onEvent: (event: RecordedEvent) => void): World {
-  const world = new World(scenario)
-  let current: RecordedEvent | null = null
-  world.observer = {
-    event(event, at, cause, what) {
-      if (current !== null) onEvent(current)
-      current = { event, at, cause, what, facts: [] }
-    },
-    fact: (fact) => current?.facts.push(fact),
-    sent() {},
-    ended() {},
-    redirected() {},
-  }
-  advanceWorldTo(world, until, null)
-  if (current !== null) onEvent(current)
-  return world
-}
-
-const formatJson = ({ what, facts, ...rest }: RecordedEvent): string =>
-  JSON.stringify({ ...rest, ...flattenTrigger(what), facts })
+const formatTime = (at: Micros): string => (at / 1000).toFixed(3).padStart(10)
 
 /** Returns the JSON fields for an event's trigger. A message is reduced to its ID, payload and send time. */
 function flattenTrigger(trigger: SimulationEventTrigger): object {
@@ -161,13 +160,12 @@ function flattenTrigger(trigger: SimulationEventTrigger): object {
   return trigger.kind === 'Act' ? { kind: 'Act', act: trigger.item.act } : trigger
 }
 
-function formatText({ at, facts }: RecordedEvent, all: boolean): string[] {
+function formatText({ at, facts }: ExecutedEvent, all: boolean): string[] {
   const shown = facts.map(describeFact).filter(({ importance }) => all || importance !== 'quiet')
-  const time = (at / 1000).toFixed(3).padStart(10)
   return shown.map((sentence) => {
     const { name, rest } = splitLeadingName(sentence)
     const citation = sentence.rule === null ? '' : `  ${sentence.rule}`
-    return `${time}  ${name.padEnd(2)}  ${formatSentenceParts(rest)}${citation}`
+    return `${formatTime(at)}  ${name.padEnd(2)}  ${formatSentenceParts(rest)}${citation}`
   })
 }
 

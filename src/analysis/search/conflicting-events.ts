@@ -84,8 +84,15 @@ function eventsForViolation(records: Records, violation: SafetyViolation): numbe
       return latest(commits(server, violation.index))
     case 'ExactlyOnce':
       return latest((fact) => fact.kind === 'CommandAppended' && fact.index === violation.first)
-    case 'Linearizability':
-      return [...latest(leads(server)), ...operationEvents(records, violation.evidence)]
+    case 'Linearizability': {
+      const { repeated, evidence } = violation
+      const copies = (repeated === undefined ? [] : [repeated.first, repeated.index]).map(
+        (index): FactPredicate =>
+          (fact) =>
+            fact.kind === 'CommandAppended' && fact.index === index,
+      )
+      return [...latest(leads(server), ...copies), ...operationEvents(records, evidence)]
+    }
     default:
       return unreachable(violation)
   }

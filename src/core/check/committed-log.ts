@@ -1,5 +1,7 @@
 import type { ClientId, LogIndex, ServerId, Term } from '../base/ids.ts'
+import { isKeyValueCommand } from '../raft/model/commands.ts'
 import type { LogEntry } from '../raft/model/log.ts'
+import type { RepeatedWrite } from './properties.ts'
 import { ReferenceKeyValueStore } from './reference-store.ts'
 
 /**
@@ -22,6 +24,8 @@ export interface CommitRecord {
 export interface CommittedEntryRecord {
   readonly entry: LogEntry
   readonly server: ServerId
+  /** The index of the event in which it did so. */
+  readonly event: number
   /**
    * Which server committed the entry and in which term, or `null` if it was applied without being committed.
    */
@@ -76,6 +80,17 @@ export class CommittedLog {
   findEarlierApplication(entry: LogEntry): LogIndex | null {
     const first = this.applications.firstOf(entry)
     return first === null || first >= entry.index ? null : first
+  }
+
+  /** Lists the writes to `key` that were applied again in event `since` or later, in log order. */
+  listRepeatedWrites(key: string, since: number): RepeatedWrite[] {
+    return this.slots.flatMap((slot) => {
+      if (slot === undefined || slot.event < since) return []
+      const { index, command, request } = slot.entry
+      if (request?.session !== null || !isKeyValueCommand(command) || command.key !== key) return []
+      const first = this.findEarlierApplication(slot.entry)
+      return first === null ? [] : { client: request.client, serial: request.serial, command, first, index }
+    })
   }
 
   /** Returns the index of the last configuration entry at or before `index`, or 0 if there is none. */

@@ -127,7 +127,21 @@ export type SafetyViolationDetails =
       readonly index: LogIndex
     }
   /** No sequential order of the operations explains a client's latest response. */
-  | { readonly kind: 'Linearizability'; readonly evidence: LinearizabilityEvidence }
+  | {
+      readonly kind: 'Linearizability'
+      readonly evidence: LinearizabilityEvidence
+      /** Set if the responses are linearizable once this write, and any like it, count as often as applied. */
+      readonly repeated?: RepeatedWrite
+    }
+
+/** A client's write that had no session, and was applied at log index `first` and again at `index` (§8). */
+export interface RepeatedWrite {
+  readonly client: ClientId
+  readonly serial: number
+  readonly command: KeyValueCommand
+  readonly first: LogIndex
+  readonly index: LogIndex
+}
 
 /** A callback that reports a violation in the current event. The offending server comes first. */
 export type ViolationReporter = (servers: readonly ServerId[], details: SafetyViolationDetails) => void

@@ -1,8 +1,10 @@
 import { isKeyValueCommand, type KeyValueCommand } from '../raft/model/commands.ts'
 import type { Client, ClientOperation } from '../simulation/clients.ts'
 import type { World } from '../simulation/world.ts'
+import type { CommittedLog } from './committed-log.ts'
 import { LinearizabilityChecker, type LinearizabilityCheckpoint } from './linearizability/checker.ts'
-import type { NonFatalCheckerFinding, SafetyViolation } from './properties.ts'
+import type { LinearizabilityEvidence } from './linearizability/evidence.ts'
+import type { NonFatalCheckerFinding, RepeatedWrite, SafetyViolation } from './properties.ts'
 import { SafetyChecker, type SafetyCheckerCheckpoint } from './safety-checker.ts'
 
 /** The saved state of a `RunChecker`, for rolling back with `restore`. */
@@ -25,7 +27,7 @@ export class RunChecker {
 
   constructor(world: World) {
     this.servers = new SafetyChecker(world)
-    this.clients = new ClientChecker(world)
+    this.clients = new ClientChecker(world, this.servers.committedLog)
     this.initialViolation = this.servers.initialViolation
   }
 
@@ -66,9 +68,11 @@ class ClientChecker {
   /** The store keys already reported as too expensive to check for linearizability. */
   private undecidedKeys: readonly string[] = []
   private readonly checker = new LinearizabilityChecker()
+  private readonly committedLog: CommittedLog
   private seen: readonly ObservedClient[]
 
-  constructor(world: World) {
+  constructor(world: World, committedLog: CommittedLog) {
+    this.committedLog = committedLog
     this.seen = world.clients.map(() => ({ lastSerial: 0, lastDone: 0 }))
     this.recordInitialLogs(world)
   }
@@ -152,10 +156,27 @@ class ClientChecker {
     // The client records the responding server as leader (§8), while `operation.server` may be a later retry.
     const server = operation.follower ?? client.leader ?? operation.server
     const evidence = this.checker.answer(client.id, serial, result, event, at)
-    if (evidence !== null) return [{ kind: 'Linearizability', at, event, servers: [server], evidence }]
+    if (evidence !== null) {
+      const repeated = this.findRepeatToBlame(evidence)
+      return [
+        { kind: 'Linearizability', at, event, servers: [server], evidence, ...(repeated && { repeated }) },
+      ]
+    }
     if (this.checker.isDecidable(key) || this.undecidedKeys.includes(key)) return []
     this.undecidedKeys = [...this.undecidedKeys, key]
     return [{ kind: 'UndecidedKey', at, event, key }]
+  }
+
+  /**
+   * Finds a write that was applied again after the conflicting operations began, and whose repetition accounts
+   * for the responses. If it takes several such writes, returns the last one that is needed.
+   */
+  private findRepeatToBlame({ key, operations, operation }: LinearizabilityEvidence): RepeatedWrite | null {
+    const since = (operations[0] ?? operation).invoked.event
+    const repeats = this.committedLog.listRepeatedWrites(key, since)
+    const suffices = (count: number) => this.checker.isLinearizableWithRepeats(key, repeats.slice(0, count))
+    if (repeats.length === 0 || !suffices(repeats.length)) return null
+    return repeats.findLast((_, i) => i === 0 || !suffices(i)) ?? null
   }
 
   private stillUndecided(): readonly string[] {

@@ -52,7 +52,7 @@ export class SafetyChecker {
   private readonly firstEvents: number
   private readonly entries = new LogEntryHistory()
   private readonly votes = new VoteHistory()
-  private readonly committedLog = new CommittedLog()
+  readonly committedLog = new CommittedLog()
   private readonly leaders: LeaderChecker
   private readonly durability: CommitDurabilityChecker
   private readonly stores: KeyValueStoreChecker
@@ -251,7 +251,7 @@ export class SafetyChecker {
       if (slot === undefined) {
         const { counted: members } = this.durability
         const committed = index <= commitIndex ? { server: id, term: currentTerm, members } : null
-        const first = this.committedLog.add({ entry, server: id, committed })
+        const first = this.committedLog.add({ entry, server: id, event: this.world.event, committed })
         if (first !== null) this.stores.reportDuplicate(id, entry, first)
       } else if (!areEntriesEqual(slot.entry, entry)) {
         const theirs = slot.entry.term

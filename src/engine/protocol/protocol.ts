@@ -3,9 +3,10 @@
 import type { ClusterQuestion, ClusterQuestionAnswer } from '#analysis/ask/ask.ts'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import type { RunDifferences } from '#analysis/compare/run-diff.ts'
+import type { SafetyCheckSummary } from '#analysis/queries/safety.ts'
 import type { CaptionedEvent } from '#content/counterexample/captions.ts'
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '#core/base/ids.ts'
-import type { NonFatalCheckerFinding, SafetyPropertyId, SafetyViolation } from '#core/check/properties.ts'
+import type { SafetyViolation } from '#core/check/properties.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { PendingFollowerRead, PendingRead, Role } from '#core/raft/model/server.ts'
@@ -196,22 +197,6 @@ export interface Frame {
   readonly violation: SafetyViolation | null
   readonly safety: SafetyCheckSummary
   readonly recordDelta: RunRecordsDelta
-}
-
-/** The results of the safety checks up to a frame. */
-export interface SafetyCheckSummary {
-  /** How many of the five safety properties in Figure 3 of the Raft paper have not been violated. */
-  readonly heldPropertyCount: number
-  /** The violations and inconclusive checks so far, in event order. */
-  readonly notes: readonly NonFatalCheckerFinding[]
-  /** The safety properties that were violated although Raft guarantees them under the cluster's settings. */
-  readonly violatedProperties: readonly SafetyPropertyId[]
-  /** The indexes of the events after which playback pauses because a safety property was violated. */
-  readonly pauseEvents: readonly number[]
-  /** Servers that have lost persistent state. */
-  readonly serversWithDataLoss: readonly ServerId[]
-  /** Whether an operator has forced a configuration, which Raft's guarantees do not cover. */
-  readonly wasConfigurationForced: boolean
 }
 
 /** When and why a run ended. */

@@ -1,18 +1,16 @@
+import {
+  findViolationAtEvent,
+  type SafetyCheckedSimulationHistory,
+  summarizeSafetyChecks,
+} from '#analysis/queries/safety.ts'
 import { listCutLinks, listNetworkLinkOverrides } from '#analysis/queries/world.ts'
 import { type LogIndex, logIndex, type Micros, NEVER, type Term } from '#core/base/ids.ts'
 import { countUnchangedLogEntries } from '#core/check/observed-state.ts'
-import {
-  FIGURE_3_PROPERTIES,
-  type NonFatalCheckerFinding,
-  type SafetyViolation,
-  violatesRaftGuarantee,
-} from '#core/check/properties.ts'
 import { leaseExpiryTime } from '#core/raft/clients/reads.ts'
 import { type ConfigurationWithLogIndex, listVoters } from '#core/raft/model/configuration.ts'
 import { entriesBetween, type Log, lastIndex, lastTerm, termAt } from '#core/raft/model/log.ts'
 import type { PendingMembershipChange, Server } from '#core/raft/model/server.ts'
 import type { ClientSession } from '#core/raft/model/state-machine.ts'
-import type { SimulationHistory } from '#core/simulation/history.ts'
 import type { Host } from '#core/simulation/host.ts'
 import {
   type HostClock,
@@ -32,7 +30,6 @@ import type {
   MembershipViewModel,
   PeerViewModel,
   RunRecordsDelta,
-  SafetyCheckSummary,
   ServerViewModel,
   SnapshotViewModel,
 } from '../protocol/protocol.ts'
@@ -94,46 +91,6 @@ function firstVisibleIndex({ first, columns }: LogWindow, world: World): LogInde
 function clientFrame(client: World['clients'][number]): ClientViewModel {
   const { id, leader, open, done, nextAt } = client
   return { id, leader, open, done, nextAt }
-}
-
-/** A simulation history whose events are checked for safety violations as they are computed. */
-export type SafetyCheckedSimulationHistory = SimulationHistory<SafetyViolation, NonFatalCheckerFinding>
-
-/** Summarizes the safety checks up to the history's current position. */
-function summarizeSafetyChecks({ notes, end, world }: SafetyCheckedSimulationHistory): SafetyCheckSummary {
-  const past = notes.filter(({ event }) => event < world.events)
-  const last = end !== null && end.event < world.events ? end.verdict : null
-  const all: readonly NonFatalCheckerFinding[] = last === null ? past : [...past, last]
-  const violations = all.filter(
-    (note): note is SafetyViolation => note.kind !== 'UndecidedKey' && violatesRaftGuarantee(note),
-  )
-  const violatedProperties = violations.map(({ kind }) => kind)
-  const pauseEvents = violations.map(({ event }) => event)
-  const heldPropertyCount = FIGURE_3_PROPERTIES.filter((id) => !violatedProperties.includes(id)).length
-  const serversWithDataLoss = world.hosts
-    .filter(({ diskFailureCount, hasLostLogTail }) => diskFailureCount > 0 || hasLostLogTail)
-    .map(({ id }) => id)
-  const wasConfigurationForced = world.setup.script.some(
-    ({ act }, i) => act.kind === 'ForceConfiguration' && i < world.scriptDone,
-  )
-  return {
-    heldPropertyCount,
-    notes: all,
-    violatedProperties,
-    pauseEvents,
-    serversWithDataLoss,
-    wasConfigurationForced,
-  }
-}
-
-/** Returns the most serious violation detected at event index `event`, or `null` if there is none. */
-export function findViolationAtEvent(
-  { notes, end }: SafetyCheckedSimulationHistory,
-  event: number,
-): SafetyViolation | null {
-  if (end !== null && end.event === event && end.verdict !== null) return end.verdict
-  const here = notes.flatMap((note) => (note.event === event && note.kind !== 'UndecidedKey' ? [note] : []))
-  return here.find(violatesRaftGuarantee) ?? here[0] ?? null
 }
 
 /** The number of entries in the miniature log under each server. */

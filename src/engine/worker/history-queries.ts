@@ -1,9 +1,9 @@
+import { findViolationAtEvent, type SafetyCheckedSimulationHistory } from '#analysis/queries/safety.ts'
 import { buildCounterexampleCaptions, type CaptionedEvent } from '#content/counterexample/captions.ts'
 import { captionsToTourSteps } from '#content/counterexample/counterexample-scenario.ts'
 import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
 import { type Log, termAt } from '#core/raft/model/log.ts'
 import type { WorkerResponseMap } from '../protocol/protocol.ts'
-import { findViolationAtEvent, type SafetyCheckedSimulationHistory } from './frame.ts'
 
 /**
  * Lists the events that led to the safety violation at the given event index, if any, both as captions and as

@@ -2,11 +2,11 @@ import { answerClusterQuestion } from '#analysis/ask/ask.ts'
 import { forecastElections } from '#analysis/ask/elections.ts'
 import { SimulationForkPoint } from '#analysis/ask/forked-simulation.ts'
 import { findRunDifferences } from '#analysis/compare/run-diff.ts'
+import { createSafetyCheckedHistory, type SafetyCheckedSimulationHistory } from '#analysis/queries/safety.ts'
 import { buildEventCauses } from '#content/counterexample/event-causes.ts'
-import { RunChecker } from '#core/check/run-checker.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { previewForcedConfiguration } from '#core/simulation/forced-configuration.ts'
-import { SimulationHistory, type SimulationHistoryMemoryLimits } from '#core/simulation/history.ts'
+import type { SimulationHistoryMemoryLimits } from '#core/simulation/history.ts'
 import type { RunPosition } from '#core/simulation/position.ts'
 import { hashWorldStateIncrementally } from '#core/simulation/state-hash.ts'
 import type {
@@ -15,7 +15,6 @@ import type {
   WorkerRequestParams,
   WorkerResponseMap,
 } from '../protocol/protocol.ts'
-import type { SafetyCheckedSimulationHistory } from './frame.ts'
 import { buildFrame } from './frame.ts'
 import { findEventThatAddedLogEntry, findViolationCauses } from './history-queries.ts'
 import { RunRecordsBatcher } from './record-sync.ts'
@@ -56,7 +55,7 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
       this.history.replaceScript(scenario)
       this.recordSync.invalidateFrom(this.history.count)
     } else {
-      this.history = new SimulationHistory(scenario, (world) => new RunChecker(world), this.budget)
+      this.history = createSafetyCheckedHistory(scenario, this.budget)
     }
     this.hashes.clear()
     this.scenario = scenario

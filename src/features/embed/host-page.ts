@@ -1,7 +1,9 @@
+import { listViolations } from '#analysis/queries/safety.ts'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { describeSafetyViolation } from '#content/narration/safety/safety.ts'
 import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
 import type { Micros } from '#core/base/ids.ts'
+import type { SafetyViolation } from '#core/check/properties.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -102,8 +104,8 @@ function postEvents({ records }: Run, frame: Frame, before: Frame | null, post: 
       section: sentence.rule,
     })
   }
-  if (frame.violation !== null)
-    post('violation', { ms: frame.at / 1000, sentence: describeSafetyViolation(frame.violation)[0] })
+  for (const violation of listViolations(frame.safety.notes))
+    if (violation.event >= before.events) post('violation', summarizeViolation(violation))
   if (frame.end !== null && before.end === null) post('ended', { ms: frame.end.at / 1000 })
 }
 
@@ -139,6 +141,12 @@ export function executeHostPageCommand(
   }
 }
 
+const summarizeViolation = (violation: SafetyViolation) => ({
+  ms: violation.at / 1000,
+  property: violation.kind,
+  sentence: describeSafetyViolation(violation)[0],
+})
+
 function summarizeState(run: Run) {
   const { frame, playing } = run.state.getState()
   const servers = (frame?.servers ?? []).map(({ id, state, role, currentTerm, commitIndex, lastIndex }) => ({
@@ -149,5 +157,6 @@ function summarizeState(run: Run) {
     entries: lastIndex,
     committed: commitIndex,
   }))
-  return { ms: run.player.now / 1000, playing, servers }
+  const violations = listViolations(frame?.safety.notes ?? []).map(summarizeViolation)
+  return { ms: run.player.now / 1000, playing, servers, violations }
 }

@@ -1,8 +1,9 @@
+import { listViolations } from '#analysis/queries/safety.ts'
 import {
   formatHistoryAsJson,
   formatHistoryAsMermaid,
   formatHistoryAsText,
-} from '#content/narration/facts/history-export.ts'
+} from '#content/narration/export/history-export.ts'
 import { t } from '#core/i18n/translate.ts'
 import { serializeScenario } from '#core/scenario/file.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -56,12 +57,13 @@ export function downloadRunHistory(run: Run, format: keyof typeof HISTORY_EXTENS
   const events = frame?.events ?? 0
   const facts = run.records.facts.slice(0, run.records.factsUpTo(events))
   const messages = run.records.messages.filter(({ event }) => event < events)
+  const violations = listViolations(frame?.safety.notes ?? [])
   const text =
     format === 'text'
-      ? formatHistoryAsText(facts)
+      ? formatHistoryAsText(facts, violations)
       : format === 'json'
-        ? formatHistoryAsJson(facts)
-        : formatHistoryAsMermaid(messages, facts)
+        ? formatHistoryAsJson(facts, violations)
+        : formatHistoryAsMermaid(messages, facts, violations)
   const name = toScenarioFileName(scenario.name).replace('.whitewater.json', HISTORY_EXTENSIONS[format])
   downloadFile(name, text, 'text/plain')
   showToast(t('Saved as {name}', { name }))

@@ -1,5 +1,4 @@
-import { type Fact, isLogTailLoss } from '#core/simulation/facts.ts'
-import type { FactRecord } from '#core/simulation/records.ts'
+import { findViolationCause, type ViolationCause } from '#analysis/causes/violation-causes.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -21,32 +20,14 @@ export function shouldShowViolation(frame: Frame, { entries }: Pick<Tour, 'entri
   return isHaltOrGuaranteeViolation(frame) || frame.time >= (entries.at(-1)?.step.at ?? 0)
 }
 
-/**
- * Finds what to blame for this frame's violation: the stale follower read that gave the wrong answer, or else the
- * last forced configuration or rule that an unsafe setting made a server break. Failing that, if the frame
- * violates a guarantee, finds the last loss of a log tail. Returns `null` if there is none.
- */
-export function findLastRaftRuleBreach(run: Run, frame: Frame): FactRecord | null {
-  const findLast = (matches: (fact: Fact) => boolean) =>
-    run.records.facts.findLast(({ event, fact }) => event < frame.events && matches(fact)) ?? null
-  const isForced = ({ kind }: Fact) => kind === 'ConfigurationForced' && isHaltOrGuaranteeViolation(frame)
-  return (
-    findLast((fact) => isStaleReadIn(frame, fact)) ??
-    findLast((fact) => fact.kind === 'RuleBroken' || isForced(fact)) ??
-    (isHaltOrGuaranteeViolation(frame) ? findLast(isLogTailLoss) : null)
-  )
-}
-
-/** Whether `fact` is a stale follower read that gave the answer that this frame's violation is about. */
-function isStaleReadIn({ violation }: Frame, fact: Fact): boolean {
-  if (violation?.kind !== 'Linearizability' || fact.kind !== 'ReadAnswered' || fact.way.kind !== 'stale')
-    return false
-  const { key, found, operation } = violation.evidence
-  return (
-    fact.server === violation.servers[0] &&
-    fact.client === operation.client &&
-    fact.key === key &&
-    fact.value === found
+/** Finds what to blame for this frame's violation or failed invariant, or returns `null` if nothing is known. */
+export function findCauseOfFrameViolation(run: Run, frame: Frame): ViolationCause | null {
+  const { violation, end, safety, events } = frame
+  if (violation === null && end?.fact?.kind !== 'Impossible') return null
+  return findViolationCause(
+    run.records.facts.slice(0, run.records.factsUpTo(events)),
+    violation,
+    safety.notes,
   )
 }
 

@@ -2,7 +2,11 @@ import { assert } from '../../base/assert.ts'
 import type { ClientId, Micros } from '../../base/ids.ts'
 import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
 import type { ClientOperationTimestamp, ObservedClientOperation } from './client-operation.ts'
-import { buildLinearizabilityEvidence, type LinearizabilityEvidence } from './evidence.ts'
+import {
+  buildLinearizabilityEvidence,
+  type LinearizabilityEvidence,
+  replayClientOperationsOnKey,
+} from './evidence.ts'
 import { PerKeyLinearizationSet } from './key-linearizations.ts'
 
 /** The saved state of a `LinearizabilityChecker`, for rolling back with `restore`. */
@@ -91,6 +95,29 @@ export class LinearizabilityChecker {
     const id = this.close(client, serial)
     const { key } = (this.operations[id] as MutableOperation).command
     this.set(key, this.statesOf(key).abandon(id))
+  }
+
+  /**
+   * Whether the responses so far for `key` are known to be linearizable if each of the given commands may take
+   * effect one more time.
+   */
+  isLinearizableWithRepeats(
+    key: string,
+    repeats: readonly Pick<ObservedClientOperation, 'client' | 'serial'>[],
+  ): boolean {
+    const operations = this.operations.flatMap((operation) => {
+      if (operation.command.key !== key) return []
+      const own = repeats.filter(
+        ({ client, serial }) => client === operation.client && serial === operation.serial,
+      )
+      // Places must be distinct, so each copy is invoked just after the original.
+      const copies = own.map((_, i) => {
+        const place = operation.invoked.place + (i + 1) / (own.length + 1)
+        return { ...operation, invoked: { ...operation.invoked, place }, answered: null }
+      })
+      return [operation, ...copies]
+    })
+    return replayClientOperationsOnKey(operations, true).states.verdict.kind === 'yes'
   }
 
   verdict(): LinearizabilityVerdict {

@@ -59,7 +59,7 @@ class RaftScenario extends HTMLElement {
     this.sendCommand('load', { src })
   }
 
-  /** Resolves to the current time, playback status and server states, once a scenario has loaded. */
+  /** Resolves to the current time, playback status, server states and violations, once a scenario has loaded. */
   state(): Promise<unknown> {
     const id = ++this.lastId
     return new Promise((resolve) => {

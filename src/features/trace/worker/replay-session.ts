@@ -1,3 +1,4 @@
+import type { SafetyCheckSummary } from '#analysis/queries/safety.ts'
 import type { TraceServerState } from '#analysis/trace/event.ts'
 import { locateTraceLine } from '#analysis/trace/parsing/parser.ts'
 import { deriveReplayFacts } from '#analysis/trace/replay/facts.ts'
@@ -22,7 +23,6 @@ import {
   type Frame,
   type LogWindow,
   RECORDED_TRACE_EPOCH,
-  type SafetyCheckSummary,
   type ServerViewModel,
   type TraceFileLine,
   type TraceWorkerApi,

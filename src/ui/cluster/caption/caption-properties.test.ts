@@ -3,6 +3,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import type { SafetyCheckedSimulationHistory } from '#analysis/queries/safety.ts'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
@@ -21,7 +22,6 @@ import type { FactRecord } from '#core/simulation/records.ts'
 import { DEFAULT_SETTINGS } from '#core/simulation/settings.ts'
 import type { World } from '#core/simulation/world.ts'
 import type { RunRecordsDelta } from '#engine/protocol/protocol.ts'
-import type { SafetyCheckedSimulationHistory } from '#engine/worker/frame.ts'
 import { buildFrame } from '#engine/worker/frame.ts'
 import { buildEventCaptionText, findCaptionFact } from './describe-caption.ts'
 

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import type { SafetyCheckedSimulationHistory } from '#analysis/queries/safety.ts'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
 import { millis } from '#core/base/ids.ts'
@@ -13,7 +14,6 @@ import {
   scriptItemAt,
 } from '#core/simulation/testing/observed-run.ts'
 import type { RunRecordsDelta } from '#engine/protocol/protocol.ts'
-import type { SafetyCheckedSimulationHistory } from '#engine/worker/frame.ts'
 import { buildFrame } from '#engine/worker/frame.ts'
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { buildEventCaptionText, findCaptionFact } from './describe-caption.ts'

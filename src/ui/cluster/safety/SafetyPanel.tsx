@@ -1,5 +1,7 @@
+import type { SafetyCheckSummary } from '#analysis/queries/safety.ts'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { RAFT_PAPER_URL } from '#content/narration/paper-sections.ts'
+import { describeViolationCause } from '#content/narration/safety/causes.ts'
 import {
   describeClientOperation,
   describeSafetyViolation,
@@ -11,16 +13,15 @@ import {
   getSafetyPropertyStatus,
   type SafetyPropertyStatus,
 } from '#content/narration/safety/status.ts'
-import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
 import type { SafetyPropertyId } from '#core/check/properties.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { Frame, SafetyCheckSummary } from '#engine/protocol/protocol.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { undoEdit } from '#services/actions/edit.ts'
 import { resumePlayback, seekToEvent } from '#services/actions/playback.ts'
 import { describeActiveUnsafeVariants } from '#services/actions/settings.ts'
 import {
-  findLastRaftRuleBreach,
+  findCauseOfFrameViolation,
   isHaltOrGuaranteeViolation,
   listFramesWithVisibleViolations,
 } from '#services/tour/violations.ts'
@@ -226,20 +227,14 @@ function describeConsequence({ end, at, safety }: Frame, isGuaranteed: boolean):
 function ViolationText({ frame }: { frame: Frame }) {
   const run = useRun()
   const { violation, end } = frame
+  const found = findCauseOfFrameViolation(run, frame)
+  const cause = found && <p>{describeViolationCause(found)}</p>
   if (violation !== null) {
     const [summary, explanation] = describeSafetyViolation(violation)
-    const breach = findLastRaftRuleBreach(run, frame)
     return (
       <>
         <p>{summary}</p>
-        {breach !== null && (
-          <p>
-            {t('At {time} ms: {event}', {
-              time: formatMillisWithoutUnit(breach.at),
-              event: formatEventSentenceAsText(describeFact(breach.fact)),
-            })}
-          </p>
-        )}
+        {cause}
         <p className="safety-explanation">{explanation}</p>
       </>
     )
@@ -247,9 +242,12 @@ function ViolationText({ frame }: { frame: Frame }) {
   if (end === null || end.fact === null) return null
   const sentence = describeFact(end.fact)
   return (
-    <p>
-      <NarrationSentenceText parts={sentence.parts} />
-    </p>
+    <>
+      <p>
+        <NarrationSentenceText parts={sentence.parts} />
+      </p>
+      {cause}
+    </>
   )
 }
 

@@ -1,5 +1,6 @@
 import { useLayoutEffect } from 'react'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
+import { describeViolationCause } from '#content/narration/safety/causes.ts'
 import { describeSafetyViolation } from '#content/narration/safety/safety.ts'
 import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
@@ -11,13 +12,12 @@ import { undoEdit } from '#services/actions/edit.ts'
 import { resumePlayback, seekToEvent } from '#services/actions/playback.ts'
 import { setReplayMismatchWarning } from '#services/sharing/share.ts'
 import {
-  findLastRaftRuleBreach,
+  findCauseOfFrameViolation,
   isHaltOrGuaranteeViolation,
   shouldShowViolation,
 } from '#services/tour/violations.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
-import { formatMillisWithoutUnit } from '../../components/format.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useTour } from '../../hooks/use-tour.ts'
 import { logCellElementId } from '../logs/cell-navigation.ts'
@@ -94,18 +94,13 @@ export function ViolationBanner() {
 }
 
 /**
- * Returns the sentences of the violation banner: what happened, and then either the broken rule that caused
- * it or why it matters.
+ * Returns the sentences of the violation banner: what happened, and then either its cause or why it
+ * matters.
  */
 function bannerSentences(run: Run, frame: Frame): readonly string[] {
   const { violation, end } = frame
-  const breach = findLastRaftRuleBreach(run, frame)
-  const cause =
-    breach &&
-    t(/* id: violationCause */ 'At {time} ms: {event}', {
-      time: formatMillisWithoutUnit(breach.at),
-      event: formatEventSentenceAsText(describeFact(breach.fact)),
-    })
+  const found = findCauseOfFrameViolation(run, frame)
+  const cause = found && describeViolationCause(found)
   if (violation !== null) {
     const [summary, explanation] = describeSafetyViolation(violation)
     return [summary, cause ?? explanation]

@@ -1,46 +1,73 @@
 import { formatNodeName } from '#core/base/ids.ts'
+import type { SafetyViolation } from '#core/check/properties.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/records.ts'
+import { describeFact } from '../facts/describe-fact.ts'
 import { formatMessageTitle } from '../messages.ts'
+import { describeViolationWithCause } from '../safety/causes.ts'
+import { SAFETY_PROPERTY_TEXT } from '../safety/safety.ts'
 import {
   describeDuration,
   formatEventSentenceAsText,
   formatSentenceParts,
   splitLeadingName,
 } from '../sentence.ts'
-import { describeFact } from './describe-fact.ts'
 
-/** Formats a run's history with one line per fact: `182.3 ms S3 was elected leader of term 1 … §5.2`. */
-export const formatHistoryAsText = (facts: readonly FactRecord[]): string =>
-  facts
-    .map(
-      ({ at, fact }) =>
-        `${describeDuration(at).padStart(10)}  ${formatEventSentenceAsText(describeFact(fact))}\n`,
-    )
+/**
+ * Formats a run's history with one line per fact or safety violation: `182.3 ms S3 was elected leader of term 1 …
+ * §5.2`.
+ */
+export const formatHistoryAsText = (
+  facts: readonly FactRecord[],
+  violations: readonly SafetyViolation[] = [],
+): string =>
+  listHistoryLines(facts, violations)
+    .map(({ at, sentence }) => `${describeDuration(at).padStart(10)}  ${sentence}\n`)
     .join('')
 
-/** Formats a run's history as a JSON array of `{ ms, sentence, fact }` objects. */
-export const formatHistoryAsJson = (facts: readonly FactRecord[]): string =>
+/** Formats a run's history as a JSON array of `{ ms, sentence, fact }` and `{ ms, sentence, violation }` objects. */
+export const formatHistoryAsJson = (
+  facts: readonly FactRecord[],
+  violations: readonly SafetyViolation[] = [],
+): string =>
   `${JSON.stringify(
-    facts.map(({ at, fact }) => ({
+    listHistoryLines(facts, violations).map(({ at, sentence, data }) => ({
       ms: at / 1000,
-      sentence: formatEventSentenceAsText(describeFact(fact)),
-      fact,
+      sentence,
+      ...data,
     })),
     null,
     2,
   )}\n`
+
+/** The sort is stable, so a violation follows the facts of its event. */
+const listHistoryLines = (facts: readonly FactRecord[], violations: readonly SafetyViolation[]) =>
+  [
+    ...facts.map(({ event, at, fact }) => ({
+      event,
+      at,
+      sentence: formatEventSentenceAsText(describeFact(fact)),
+      data: { fact },
+    })),
+    ...violations.map((violation) => ({
+      event: violation.event,
+      at: violation.at,
+      sentence: describeViolationWithCause(violation, facts, violations),
+      data: { violation },
+    })),
+  ].sort((a, b) => a.event - b.event)
 
 /** The maximum number of arrows and notes in an exported sequence diagram, to keep it readable. */
 const MAX_DIAGRAM_LINES = 300
 
 /**
  * Formats a run's history as a Mermaid sequence diagram, with messages (except heartbeats) as arrows and
- * notable facts as notes. Keeps only the last `MAX_DIAGRAM_LINES` of them.
+ * notable facts and safety violations as notes. Keeps only the last `MAX_DIAGRAM_LINES` of them.
  */
 export function formatHistoryAsMermaid(
   messages: readonly MessageRecord[],
   facts: readonly FactRecord[],
+  violations: readonly SafetyViolation[] = [],
 ): string {
   const arrows = messages
     .filter(({ routine }) => !routine)
@@ -55,8 +82,12 @@ export function formatHistoryAsMermaid(
       ? [{ event, text: `Note over ${subject}: ${escapeMermaid(text)}` }]
       : []
   })
+  const verdicts = violations.flatMap(({ event, kind, servers: [server] }) => {
+    const text = t('{property} is violated', { property: SAFETY_PROPERTY_TEXT[kind].name })
+    return server === undefined ? [] : { event, text: `Note over ${formatNodeName(server)}: ${text}` }
+  })
   // The sort is stable, so an event's notes precede the messages that it sends.
-  const lines = [...notes, ...arrows].sort((a, b) => a.event - b.event)
+  const lines = [...notes, ...verdicts, ...arrows].sort((a, b) => a.event - b.event)
   const omitted = lines.length - MAX_DIAGRAM_LINES
   const omissionNote =
     omitted > 0

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { type Micros, millis, serverId } from '#core/base/ids.ts'
+import { type Micros, millis, serverId, term } from '#core/base/ids.ts'
+import type { SafetyViolation } from '#core/check/properties.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/records.ts'
 import { formatHistoryAsJson, formatHistoryAsMermaid, formatHistoryAsText } from './history-export.ts'
 
@@ -54,6 +55,20 @@ test('the Mermaid export marks lost messages and omits heartbeats', () => {
     '  S2--xS1: RequestVote reply, accepted, lost',
     '',
   ])
+})
+
+test('every export has the safety violations, after the facts of their event', () => {
+  const violation: SafetyViolation = {
+    kind: 'ElectionSafety',
+    term: term(1),
+    servers: [one, two],
+    event: 0,
+    at: millis(150.2),
+  }
+  const lines = JSON.parse(formatHistoryAsJson(facts, [violation]))
+  expect(lines).toMatchObject([{ fact: {} }, { violation }, { fact: {} }])
+  expect(formatHistoryAsText(facts, [violation])).toContain(lines[1].sentence)
+  expect(formatHistoryAsMermaid([], facts, [violation])).toContain('Note over S1: Election Safety')
 })
 
 test('the Mermaid export keeps only the end of a long history', () => {

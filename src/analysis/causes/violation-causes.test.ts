@@ -1,0 +1,127 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { millis, serverId } from '#core/base/ids.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
+import { violatesRaftGuarantee } from '#core/check/properties.ts'
+import { brokenRuleFuzzPlans, unsafeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
+import { runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import {
+  buildGetCommand,
+  buildPutCommand,
+  clientRequest,
+  expireElectionTimer,
+  isolateServer,
+  restartWithDataLoss,
+  restartWithoutTail,
+  scriptItemAtMs,
+} from '#core/scenario/script-builders.ts'
+import { MANUAL_CLIENT_ID } from '#core/simulation/clients.ts'
+import type { RunPosition } from '#core/simulation/position.ts'
+import type { Intervention, SimulationConfig } from '#core/simulation/script.ts'
+import { DEFAULT_SETTINGS } from '#core/simulation/settings.ts'
+import { createSafetyCheckedHistory, listViolations, summarizeSafetyChecks } from '../queries/safety.ts'
+import { READ_AFTER_POWER_CUT, RETRIED_WRITE } from './testing/cases.ts'
+import { findViolationCause } from './violation-causes.ts'
+
+const atMs = (ms: number): RunPosition => ({ kind: 'time', at: millis(ms), skip: null })
+
+/** Returns a run's violations up to a position, each with its cause. */
+function listCauses(setup: SimulationConfig, position = atMs(2500)) {
+  const history = createSafetyCheckedHistory(setup)
+  history.goTo(position)
+  const { notes } = summarizeSafetyChecks(history)
+  return listViolations(notes).map((violation) => {
+    const facts = history.recording.facts.filter(({ event }) => event <= violation.event)
+    return { violation, cause: findViolationCause(facts, violation, notes) }
+  })
+}
+
+const fromLibrary = (id: string) =>
+  SCENARIO_LIBRARY.find((entry) => entry.id === id)?.scenario as SimulationConfig
+
+const withAct = (setup: SimulationConfig, ms: number, act: Intervention): SimulationConfig => ({
+  ...setup,
+  script: [...setup.script, scriptItemAtMs(ms, act)].sort((a, b) => a.at - b.at),
+})
+
+test.for([
+  ['disjoint-majorities', 'ConfigurationJump', 'ConfigurationAppended'],
+  ['bug-of-2015', 'EarlyConfigurationChange', 'ConfigurationAppended'],
+  ['stale-read', 'UnconfirmedRead', 'ReadAnswered'],
+  ['stale-read-slow-clock', 'OutlivedLease', 'ReadAnswered'],
+  ['lost-vote', 'DataLoss', 'StorageLost'],
+  ['lost-disk', 'DataLoss', 'StorageLost'],
+] as const)('blames %s on %s', ([id, kind, fact]) => {
+  expect(listCauses(fromLibrary(id)).at(-1)?.cause).toMatchObject({ kind, record: { fact: { kind: fact } } })
+})
+
+test('blames a read of a lost write on the power cut, and marks it as stale', () => {
+  expect(listCauses(READ_AFTER_POWER_CUT).at(-1)).toMatchObject({
+    violation: { kind: 'Linearizability', at: millis(2260) },
+    cause: { kind: 'DataLoss', record: { at: millis(1461) } },
+  })
+  const history = createSafetyCheckedHistory(READ_AFTER_POWER_CUT)
+  history.goTo(atMs(2260))
+  expect(history.lastEvent?.facts).toMatchObject([
+    { kind: 'ClientAnswered', result: { value: '1' }, stale: true },
+  ])
+})
+
+test('blames an impossible reply on the write that was applied twice', () => {
+  const write = { command: { key: 'z', value: '1' }, first: 2, index: 18 }
+  expect(listCauses(RETRIED_WRITE, atMs(1000))).toMatchObject([
+    { violation: { kind: 'ExactlyOnce' }, cause: null },
+    { violation: { kind: 'Linearizability' }, cause: { kind: 'RepeatedWrite', write, wasRetried: true } },
+  ])
+})
+
+test.for([
+  ['lost-reply', 750, restartWithoutTail(3, 1), 'RepeatedWrite'],
+  ['stale-read', 695, restartWithoutTail(3, 1), 'UnconfirmedRead'],
+] as const)('does not blame %s on a data loss that did no harm', ([id, ms, act, kind]) => {
+  const causes = listCauses(withAct(fromLibrary(id), ms, act))
+  expect(causes.find(({ violation }) => violation.kind === 'Linearizability')?.cause?.kind).toBe(kind)
+})
+
+test('prefers the loss of the entry to a later loss of something else', () => {
+  const setup = withAct(fromLibrary('lost-disk'), 280, restartWithDataLoss(1, 'vote'))
+  expect(listCauses(setup).at(-1)).toMatchObject({
+    violation: { kind: 'LeaderCompleteness' },
+    cause: { record: { fact: { server: 3, what: 'disk' } } },
+  })
+})
+
+test('does not blame a stale read on an earlier duplicate of the write that it returns', () => {
+  const request = { from: MANUAL_CLIENT_ID, to: serverId(1), n: 1, copy: 0 }
+  const setup: SimulationConfig = {
+    ...DEFAULT_SCENARIO,
+    settings: { ...DEFAULT_SETTINGS, followerReads: 'stale' },
+    script: [
+      scriptItemAtMs(1, expireElectionTimer(1)),
+      scriptItemAtMs(100, clientRequest(1, buildPutCommand('x', '1'))),
+      scriptItemAtMs(101, { kind: 'Duplicate', message: request }),
+      scriptItemAtMs(300, isolateServer(3)),
+      scriptItemAtMs(310, clientRequest(1, buildPutCommand('x', '2'))),
+      scriptItemAtMs(400, clientRequest(3, buildGetCommand('x'))),
+    ],
+  }
+  const [duplicate, wrongReply] = listCauses(setup)
+  expect([duplicate?.violation.kind, wrongReply?.cause?.kind]).toEqual(['ExactlyOnce', 'UnconfirmedRead'])
+  expect(wrongReply?.violation).not.toHaveProperty('repeated')
+})
+
+test('in random runs, every violation of a guarantee has a cause', () => {
+  const numRuns = byTestSize({ quick: 15, full: 150 })
+  const found = fc
+    .sample(fc.oneof(unsafeFuzzPlans, brokenRuleFuzzPlans), { seed: 1, numRuns })
+    .flatMap((plan) => {
+      const { setup, world } = runFuzzPlan({ ...plan, before: 0 }, { mayBreak: true })
+      return listCauses(setup, { kind: 'events', events: world.events })
+    })
+  expect(found.length).toBeGreaterThan(numRuns / 10)
+  expect(found.filter(({ violation, cause }) => cause === null && violatesRaftGuarantee(violation))).toEqual(
+    [],
+  )
+})

@@ -1,0 +1,225 @@
+// Finds what to blame for a safety violation: the point at which the run left what Raft allows or assumes.
+
+import type { ServerId } from '#core/base/ids.ts'
+import type { ObservedClientOperation } from '#core/check/linearizability/client-operation.ts'
+import type { NonFatalCheckerFinding, RepeatedWrite, SafetyViolation } from '#core/check/properties.ts'
+import { isKeyValueCommand, isSamePayload } from '#core/raft/model/commands.ts'
+import type { BreakableRule } from '#core/raft/model/settings.ts'
+import { type Fact, isLogTailLoss } from '#core/simulation/facts.ts'
+import type { FactRecord } from '#core/simulation/records.ts'
+
+/** What a safety violation is blamed on. */
+export type ViolationCause =
+  /** A write without a session was applied twice (§8). Unless `wasRetried`, the network duplicated it. */
+  | { readonly kind: 'RepeatedWrite'; readonly write: RepeatedWrite; readonly wasRetried: boolean }
+  | { readonly kind: BreachKind; readonly record: FactRecord }
+
+type BreachKind =
+  | 'BrokenRule'
+  | 'DataLoss'
+  | 'ForcedConfiguration'
+  /** A server that was behind answered a read without consulting a majority (Thesis §6.4). */
+  | 'UnconfirmedRead'
+  /** A leader relied on its lease after another had been elected (Thesis §6.4.1). */
+  | 'OutlivedLease'
+  /** Several voters changed at once, without joint consensus (§6). */
+  | 'ConfigurationJump'
+  /** A leader changed the voters before it had committed an entry from its own term. */
+  | 'EarlyConfigurationChange'
+
+type Breach = Extract<ViolationCause, { record: FactRecord }>
+type Records = readonly FactRecord[]
+type LinearizabilityViolation = Extract<SafetyViolation, { kind: 'Linearizability' }>
+
+/**
+ * Finds the cause of a violation, or returns `null` if the facts show none. Of several faults that can lead to it,
+ * prefers the last one that concerns the same entry or property.
+ * @param facts The run's facts up to and including the violation's event.
+ * @param violation The violation, or `null` for a server's failed invariant.
+ * @param notes The checker's findings about the run.
+ */
+export function findViolationCause(
+  facts: Records,
+  violation: SafetyViolation | null,
+  notes: readonly NonFatalCheckerFinding[],
+): ViolationCause | null {
+  // The description of this violation gives its cause.
+  if (violation?.kind === 'ExactlyOnce' && !violation.promised) return null
+  if (violation?.kind === 'Linearizability') return findCauseOfWrongReply(facts, violation, notes)
+  const breaches = listBreaches(facts).filter(
+    ({ record }) => !breaksRule(record.fact, ['readBeforeOwnEntry']),
+  )
+  const direct = violation && breaches.findLast((breach) => isDirectCause(breach, violation))
+  // Without a direct cause, one violation has led to another.
+  return direct ?? breaches.at(-1) ?? null
+}
+
+function findCauseOfWrongReply(
+  facts: Records,
+  { evidence, repeated, event }: LinearizabilityViolation,
+  notes: readonly NonFatalCheckerFinding[],
+): ViolationCause | null {
+  const read = evidence.operations.flatMap((operation) => findLaggingRead(facts, operation) ?? []).at(-1)
+  if (repeated !== undefined && (read === undefined || read.fact.index >= repeated.index))
+    return { kind: 'RepeatedWrite', write: repeated, wasRetried: wasRetried(facts, repeated) }
+  const breaches = listBreaches(facts)
+  if (read !== undefined) {
+    const { server, way } = read.fact
+    if (way.kind === 'local' || way.kind === 'stale') return { kind: 'UnconfirmedRead', record: read }
+    const leader = way.kind === 'follower' ? way.leader : server
+    const bug = breaches.findLast(
+      ({ record: { event, fact } }) => event <= read.event && breaksRule(fact, READ_RULES, leader),
+    )
+    if (bug !== undefined) return bug
+  }
+  const earlier = notes.findLast((note) => note.event <= event && ENTRY_LOSSES.includes(note.kind))
+  if (earlier !== undefined && earlier.kind !== 'UndecidedKey')
+    return findViolationCause(
+      facts.filter((record) => record.event <= earlier.event),
+      earlier,
+      notes,
+    )
+  if (read?.fact.way.kind === 'lease') return { kind: 'OutlivedLease', record: read }
+  if (read?.fact.way.kind === 'follower') {
+    const { leader } = read.fact.way
+    const grant = facts.findLast(
+      ({ event, fact }) => event <= read.event && fact.kind === 'ReadIndexGranted' && fact.server === leader,
+    )
+    if (grant?.fact.kind === 'ReadIndexGranted' && grant.fact.byLease)
+      return { kind: 'OutlivedLease', record: grant }
+  }
+  return breaches.at(-1) ?? null
+}
+
+const READ_RULES: readonly BreakableRule[] = ['readBeforeOwnEntry', 'ignoreTermsInReplies', 'countMinority']
+const ENTRY_LOSSES: readonly NonFatalCheckerFinding['kind'][] = ['LeaderCompleteness', 'StateMachineSafety']
+
+type ReadRecord = FactRecord & { readonly fact: Extract<Fact, { kind: 'ReadAnswered' }> }
+
+/** Finds the answer to a read that bypassed the log, if it lacked entries that had been committed by then. */
+function findLaggingRead(
+  facts: Records,
+  { client, command, invoked, answered }: ObservedClientOperation,
+): ReadRecord | null {
+  if (answered?.result.kind !== 'Found') return null
+  const { value } = answered.result
+  const read = facts.findLast(
+    (record): record is ReadRecord =>
+      record.event > invoked.event &&
+      record.event < answered.event &&
+      record.fact.kind === 'ReadAnswered' &&
+      record.fact.client === client &&
+      record.fact.key === command.key &&
+      record.fact.value === value,
+  )
+  if (read === undefined) return null
+  // A data loss can undo commits, so the earlier ones count only if nothing has been committed since.
+  const commits = facts.filter(({ event, fact }) => event <= read.event && fact.kind === 'Committed')
+  const loss = facts.findLast(
+    ({ event, fact }) => event < (commits.at(-1)?.event ?? 0) && isLogTailLoss(fact),
+  )
+  const isBehind = commits.some(
+    ({ event, fact }) =>
+      event > (loss?.event ?? -1) && fact.kind === 'Committed' && fact.last > read.fact.index,
+  )
+  return isBehind ? read : null
+}
+
+const wasRetried = (facts: Records, { client, command }: RepeatedWrite): boolean =>
+  facts.some(
+    ({ fact }) =>
+      fact.kind === 'ClientSent' &&
+      fact.attempt > 1 &&
+      fact.client === client &&
+      isKeyValueCommand(fact.command) &&
+      isSamePayload(fact.command, command),
+  )
+
+/** Lists the events at which the run broke one of Raft's rules or assumptions, oldest first. */
+function listBreaches(facts: Records): Breach[] {
+  const breaches: Breach[] = []
+  const leadersWithoutCommit = new Set<ServerId>()
+  for (const record of facts) {
+    const { fact } = record
+    if (fact.kind === 'BecameLeader') leadersWithoutCommit.add(fact.server)
+    else if (fact.kind === 'Committed') leadersWithoutCommit.delete(fact.server)
+    else if (fact.kind === 'RuleBroken') breaches.push({ kind: 'BrokenRule', record })
+    else if (fact.kind === 'StorageLost' || isLogTailLoss(fact)) breaches.push({ kind: 'DataLoss', record })
+    else if (fact.kind === 'ConfigurationForced') breaches.push({ kind: 'ForcedConfiguration', record })
+    else if (fact.kind === 'ConfigurationAppended' && breaches.at(-1)?.record.event !== record.event) {
+      const { was, configuration: now } = fact
+      if (was.next !== null || now.next !== null) continue
+      const changed = [...was.voters, ...now.voters].filter(
+        (id) => was.voters.includes(id) !== now.voters.includes(id),
+      )
+      if (changed.length > 1) breaches.push({ kind: 'ConfigurationJump', record })
+      else if (changed.length === 1 && leadersWithoutCommit.has(fact.server))
+        breaches.push({ kind: 'EarlyConfigurationChange', record })
+    }
+  }
+  return breaches
+}
+
+const VOTE_RULES: readonly BreakableRule[] = ['voteTwice', 'forgetVote', 'forgetTerm']
+const LOST_ENTRY_RULES: readonly BreakableRule[] = [
+  'voteWithoutComparing',
+  'commitOldTerms',
+  'truncateAlways',
+  'countMinority',
+  'keepOldVotes',
+  'acceptStaleSnapshot',
+  'ignoreSnapshotBoundary',
+]
+
+/** Whether a breach can produce this violation by itself, rather than by way of another violation. */
+function isDirectCause({ kind, record: { fact } }: Breach, violation: SafetyViolation): boolean {
+  const [offender] = violation.servers
+  const changesVoters = kind !== 'BrokenRule' && kind !== 'DataLoss'
+  switch (violation.kind) {
+    case 'OneVote':
+      return breaksRule(fact, VOTE_RULES, offender)
+    case 'TermsRise':
+      return breaksRule(fact, ['forgetTerm'], offender)
+    case 'ElectionSafety':
+      return (
+        changesVoters ||
+        fact.kind === 'StorageLost' ||
+        breaksRule(fact, [...VOTE_RULES, 'countMinority', 'keepOldVotes'])
+      )
+    case 'LogMatching':
+    case 'LogTermsRise':
+      return breaksRule(fact, ['skipConsistencyCheck', 'ignoreSnapshotBoundary'])
+    case 'IndexOrder':
+      return violation.lastApplied > violation.commitIndex
+        ? breaksRule(fact, ['applyUncommitted'], offender)
+        : breaksRule(fact, ['truncateAlways', 'acceptStaleSnapshot'], offender)
+    case 'CommitRises':
+      return breaksRule(fact, ['acceptStaleSnapshot', 'truncateAlways'], offender)
+    case 'CommittedStays':
+      return violation.outside
+        ? losesEntry(fact, violation.index)
+        : changesVoters || breaksRule(fact, LOST_ENTRY_RULES)
+    case 'LeaderCompleteness':
+      return changesVoters || losesEntry(fact, violation.index) || breaksRule(fact, LOST_ENTRY_RULES)
+    case 'StateMachineSafety':
+      return (
+        changesVoters ||
+        losesEntry(fact, violation.index) ||
+        breaksRule(fact, [...LOST_ENTRY_RULES, 'applyUncommitted', 'skipConsistencyCheck'])
+      )
+    default:
+      return false
+  }
+}
+
+const breaksRule = (fact: Fact, rules: readonly BreakableRule[], server?: ServerId): boolean =>
+  fact.kind === 'RuleBroken' && rules.includes(fact.broken) && fact.server === (server ?? fact.server)
+
+/** Whether a data loss covered the log index. */
+function losesEntry(fact: Fact, index: number): boolean {
+  if (fact.kind === 'StorageLost') return fact.what === 'disk'
+  if (fact.kind === 'LogTailLost') return fact.first <= index && index <= fact.last
+  return (
+    fact.kind === 'ServerCrashed' && fact.lastIndex < index && index <= fact.lastIndex + (fact.unwritten ?? 0)
+  )
+}

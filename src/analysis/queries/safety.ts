@@ -1,0 +1,81 @@
+// The one definition of a run's safety verdict, which the page and the command line share.
+
+import type { ServerId } from '#core/base/ids.ts'
+import {
+  FIGURE_3_PROPERTIES,
+  type NonFatalCheckerFinding,
+  type SafetyPropertyId,
+  type SafetyViolation,
+  violatesRaftGuarantee,
+} from '#core/check/properties.ts'
+import { RunChecker } from '#core/check/run-checker.ts'
+import { SimulationHistory, type SimulationHistoryMemoryLimits } from '#core/simulation/history.ts'
+import type { SimulationConfig } from '#core/simulation/script.ts'
+
+/** A simulation history whose events are checked for safety violations as they are computed. */
+export type SafetyCheckedSimulationHistory = SimulationHistory<SafetyViolation, NonFatalCheckerFinding>
+
+/** Starts a run that is checked after every event, and ends at the first fatal violation. */
+export const createSafetyCheckedHistory = (
+  setup: SimulationConfig,
+  budget?: SimulationHistoryMemoryLimits,
+): SafetyCheckedSimulationHistory => new SimulationHistory(setup, (world) => new RunChecker(world), budget)
+
+/** The results of the safety checks up to a position in a run. */
+export interface SafetyCheckSummary {
+  /** How many of the five safety properties in Figure 3 of the Raft paper have not been violated. */
+  readonly heldPropertyCount: number
+  /** The violations and inconclusive checks so far, in event order. */
+  readonly notes: readonly NonFatalCheckerFinding[]
+  /** The safety properties that were violated although Raft guarantees them under the cluster's settings. */
+  readonly violatedProperties: readonly SafetyPropertyId[]
+  /** The indexes of the events after which playback pauses because a safety property was violated. */
+  readonly pauseEvents: readonly number[]
+  /** Servers that have lost persistent state. */
+  readonly serversWithDataLoss: readonly ServerId[]
+  /** Whether an operator has forced a configuration, which Raft's guarantees do not cover. */
+  readonly wasConfigurationForced: boolean
+}
+
+/** Summarizes the safety checks up to the history's current position. */
+export function summarizeSafetyChecks({
+  notes,
+  end,
+  world,
+}: SafetyCheckedSimulationHistory): SafetyCheckSummary {
+  const past = notes.filter(({ event }) => event < world.events)
+  const last = end !== null && end.event < world.events ? end.verdict : null
+  const all: readonly NonFatalCheckerFinding[] = last === null ? past : [...past, last]
+  const violations = listViolations(all).filter(violatesRaftGuarantee)
+  const violatedProperties = [...new Set(violations.map(({ kind }) => kind))]
+  const pauseEvents = violations.map(({ event }) => event)
+  const heldPropertyCount = FIGURE_3_PROPERTIES.filter((id) => !violatedProperties.includes(id)).length
+  const serversWithDataLoss = world.hosts
+    .filter(({ diskFailureCount, hasLostLogTail }) => diskFailureCount > 0 || hasLostLogTail)
+    .map(({ id }) => id)
+  const wasConfigurationForced = world.setup.script.some(
+    ({ act }, i) => act.kind === 'ForceConfiguration' && i < world.scriptDone,
+  )
+  return {
+    heldPropertyCount,
+    notes: all,
+    violatedProperties,
+    pauseEvents,
+    serversWithDataLoss,
+    wasConfigurationForced,
+  }
+}
+
+/** Returns the checker's findings without the inconclusive ones. */
+export const listViolations = (notes: readonly NonFatalCheckerFinding[]): SafetyViolation[] =>
+  notes.filter((note) => note.kind !== 'UndecidedKey')
+
+/** Returns the most serious violation detected at event index `event`, or `null` if there is none. */
+export function findViolationAtEvent(
+  { notes, end }: SafetyCheckedSimulationHistory,
+  event: number,
+): SafetyViolation | null {
+  if (end !== null && end.event === event && end.verdict !== null) return end.verdict
+  const here = listViolations(notes).filter((note) => note.event === event)
+  return here.find(violatesRaftGuarantee) ?? here[0] ?? null
+}

@@ -1,0 +1,32 @@
+// The command line and the page may not import each other, so they are compared here.
+
+import { expect, test } from 'vitest'
+import * as cases from '#analysis/causes/testing/cases.ts'
+import { measureRun } from '#analysis/experiments/metrics.ts'
+import { createSafetyCheckedHistory } from '#analysis/queries/safety.ts'
+import { judgeRun } from '#cli/run-verdict.ts'
+import { OUTAGES } from '#content/lessons/course/outages/outages.ts'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import type { Micros } from '#core/base/ids.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { SimulationWorkerSession } from '#engine/worker/session.ts'
+
+test.for<{ id: string; scenario: Scenario }>([
+  ...SCENARIO_LIBRARY,
+  ...OUTAGES.map(({ id, scenes: [{ scenario }] }) => ({ id, scenario })),
+  ...Object.entries(cases).map(([id, scenario]) => ({ id, scenario })),
+])('the page, `sim` and experiments agree about $id', ({ scenario }) => {
+  const at = (Math.max(scenario.view.at, scenario.stops.at(-1)?.at ?? 0) + 1_000_000) as Micros
+  const position = { kind: 'time', at, skip: null } as const
+  const session = new SimulationWorkerSession(() => 0)
+  session.load({ scenario, epoch: 1 })
+  const { safety, end } = session.frame({ position, window: { first: 'head', columns: 1 }, lastDelta: 0 })
+
+  const history = createSafetyCheckedHistory(scenario)
+  history.goTo(position)
+  const { verdict, findings } = judgeRun(history)
+  const shown = [...safety.notes, ...(end?.fact ? [{ kind: end.fact.kind, event: end.event }] : [])]
+  expect(findings).toMatchObject(shown.map(({ kind, event }) => ({ kind, event })))
+  expect(verdict).toBe(end !== null || safety.violatedProperties.length > 0 ? 'violated' : 'safe')
+  expect(measureRun('elections', scenario, at).isFinished).toBe(end === null)
+})
