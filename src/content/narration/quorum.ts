@@ -14,11 +14,11 @@ export function formatNoQuorumWarning(cluster: ClusterSummary): string | null {
   const shortage = findRunningVoterShortage(cluster)
   if (shortage === null) return null
   if (cluster.servers.every(({ state }) => state === 'down'))
-    return t('No leader possible: every server is down.')
+    return t(/* id: everyServerDown */ 'No leader possible: every server is down.')
   const reason = describeRunningVoterShortage(shortage, cluster.servers.length)
   return isClusterStuckWithoutLeader(cluster)
     ? t(/* id: noLeaderPossible */ 'No leader possible: {reason}', { reason })
-    : t('No majority: {reason}', { reason })
+    : t(/* id: noMajorityUp */ 'No majority: {reason}', { reason })
 }
 
 /**
@@ -45,13 +45,13 @@ export function describeQuorumCount({ set, count, size, hasLearners }: QuorumCou
   const values = { set, count, size }
   if (hasLearners)
     return t(
-      '{count} of {size} {set, select, old {old } new {new } other {}}{size, plural, one {voter} other {voters}}',
+      /* id: countOfVoters */ '{count} of {size} {set, select, old {old } new {new } other {}}{size, plural, one {voter} other {voters}}',
       values,
     )
   return set === 'only' && size === servers
-    ? t('{count} of {size, plural, one {# server} other {# servers}}', values)
+    ? t(/* id: countOfServers */ '{count} of {size, plural, one {# server} other {# servers}}', values)
     : t(
-        '{count} of {size} {set, select, old {old } new {new } other {}}{size, plural, one {member} other {members}}',
+        /* id: countOfMembers */ '{count} of {size} {set, select, old {old } new {new } other {}}{size, plural, one {member} other {members}}',
         values,
       )
 }

@@ -23,16 +23,16 @@ export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQu
   if (outcome === 'replaced' && !rulesIntact) return REPLACED_UNDER_BROKEN_RULE
   if (outcome === 'replaced')
     return explained(
-      t('It has already been lost.'),
-      [t('Another entry has been committed in its place.')],
+      t(/* id: alreadyLost */ 'It has already been lost.'),
+      [t(/* id: replaced */ 'Another entry has been committed in its place.')],
       '§5.3',
     )
   if (outcome === 'committed' && rulesIntact)
     return explained(
-      t('No, it is committed.'),
+      t(/* id: safeBecauseCommitted */ 'No, it is committed.'),
       [
-        t('Every majority includes a server that stores the entry.'),
-        t('That server will not vote for a candidate that lacks the entry.'),
+        t(/* id: majoritiesIntersect */ 'Every majority includes a server that stores the entry.'),
+        t(/* id: holderRefusesVote */ 'That server will not vote for a candidate that lacks the entry.'),
       ],
       '§5.4.1',
     )
@@ -40,8 +40,8 @@ export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQu
     const reason = explainLoss(lossExample)
     return outcome === 'committed'
       ? explained(
-          t('Yes, even though it is committed.'),
-          [t('A Raft rule was broken in this run.'), reason],
+          t(/* id: committedButCanBeLost */ 'Yes, even though it is committed.'),
+          [t(/* id: ruleWasBroken */ 'A Raft rule was broken in this run.'), reason],
           null,
         )
       : explained(t(/* id: canBeLost */ 'Yes.'), [reason], holders.length * 2 > servers ? '§5.4.2' : '§5.3')
@@ -60,16 +60,25 @@ export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQu
         )
       : explained(
           t(/* id: noLosingFuture */ 'No future was found in which it is lost.'),
-          [t('{servers, plural, one {The only server stores} other {All # servers store}} it.', { servers })],
+          [
+            t(
+              /* id: storedEverywhereWithBrokenRule */ '{servers, plural, one {The only server stores} other {All # servers store}} it.',
+              { servers },
+            ),
+          ],
           null,
         )
   return explained(
-    t('No future was found in which it is lost.'),
+    t(/* id: noLosingFuture */ 'No future was found in which it is lost.'),
     [
       loss.tried === 0
-        ? t('Every server has the entry in its log.')
-        : t('In every attempt, the servers that lack the entry failed to overwrite it.'),
-      outcome === 'committed' ? t('But a Raft rule was broken in this run.') : t('That is not a proof.'),
+        ? t(/* id: inEveryLog */ 'Every server has the entry in its log.')
+        : t(
+            /* id: attemptsFailed */ 'In every attempt, the servers that lack the entry failed to overwrite it.',
+          ),
+      outcome === 'committed'
+        ? t(/* id: ruleWasBrokenToo */ 'But a Raft rule was broken in this run.')
+        : t(/* id: notAProof */ 'That is not a proof.'),
     ],
     null,
   )
@@ -83,13 +92,16 @@ function explainLoss({
   const server = formatNodeName(leader)
   if (needsPowerCut)
     return t(
-      '{server} has not flushed the entry to disk and could become leader without it after a power failure.',
+      /* id: notFlushed */ '{server} has not flushed the entry to disk and could become leader without it after a power failure.',
       { server },
     )
   return isCurrentLeader
-    ? t('The leader, {server}, does not store the entry and could overwrite it on the other servers.', {
-        server,
-      })
+    ? t(
+        /* id: leaderCouldOverwrite */ 'The leader, {server}, does not store the entry and could overwrite it on the other servers.',
+        {
+          server,
+        },
+      )
     : t(
         /* id: couldLeadWithoutEntry */ '{server} does not store the entry and could become leader if conditions change. The entry would then be overwritten on the other servers.',
         { server },
@@ -101,17 +113,21 @@ export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQu
   const { outcome, rulesIntact, entry, knownBy, stored, servers, obstacles, leader, recoveryPlan } = commit
   if (outcome === 'committed')
     return knownBy.length > 0
-      ? explained(t('Nothing: it is committed.'), [], null)
+      ? explained(t(/* id: knownCommitted */ 'Nothing: it is committed.'), [], null)
       : explained(
-          t('It is committed, but no running server knows that.'),
-          [t('A leader that stores the entry finds out by committing an entry from its own term.')],
+          t(/* id: unknownCommitted */ 'It is committed, but no running server knows that.'),
+          [
+            t(
+              /* id: howLeaderFindsOut */ 'A leader that stores the entry finds out by committing an entry from its own term.',
+            ),
+          ],
           '§5.4.2',
         )
   if (outcome === 'replaced')
     return rulesIntact
       ? explained(
-          t('It can never be committed.'),
-          [t('Another entry has been committed in its place.')],
+          t(/* id: neverCommitted */ 'It can never be committed.'),
+          [t(/* id: replaced */ 'Another entry has been committed in its place.')],
           '§5.3',
         )
       : REPLACED_UNDER_BROKEN_RULE
@@ -122,7 +138,10 @@ export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQu
       : recoveryPlan?.steps.some(({ kind }) => kind === 'Command') === true
   const reasons = [
     stored.count * 2 > stored.size
-      ? t('{members} {count, plural, one {has} other {have}} it on disk, which is a majority.', copies)
+      ? t(
+          /* id: majorityOnDisk */ '{members} {count, plural, one {has} other {have}} it on disk, which is a majority.',
+          copies,
+        )
       : t(
           /* id: shortOfQuorumOnDisk */ '{members} {count, plural, one {has} other {have}} it on disk; a quorum requires {needed}.',
           copies,
@@ -130,13 +149,13 @@ export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQu
     ...(isOld
       ? [
           t(
-            'A leader counts replicas only for entries from its own term. Earlier entries are committed indirectly.',
+            /* id: onlyOwnTermCounts */ 'A leader counts replicas only for entries from its own term. Earlier entries are committed indirectly.',
           ),
         ]
       : []),
     ...(leader !== null && !leader.hasEntry
       ? [
-          t('{leader}, the leader of term {term}, does not have the entry.', {
+          t(/* id: leaderLacksEntry */ '{leader}, the leader of term {term}, does not have the entry.', {
             leader: formatNodeName(leader.id),
             term: leader.term,
           }),
@@ -146,21 +165,28 @@ export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQu
   ]
   const rule = isOld ? '§5.4.2' : '§5.3'
   if (recoveryPlan === null)
-    return explained(t('No future was found in which it is committed.'), reasons, rule)
+    return explained(
+      t(/* id: noCommittingFuture */ 'No future was found in which it is committed.'),
+      reasons,
+      rule,
+    )
   const duration = describeDuration(recoveryPlan.timeToCommit)
   if (recoveryPlan.steps.length === 0)
     return explained(
       describeCommitWait(commit),
       [
         ...reasons,
-        t('No intervention is needed: the entry will be committed after {duration}.', { duration }),
+        t(
+          /* id: commitsUnaided */ 'No intervention is needed: the entry will be committed after {duration}.',
+          { duration },
+        ),
       ],
       rule,
     )
   return explained(
     t(/* id: oneWayToCommit */ 'One way: {steps}.', { steps: describeRemedy(recoveryPlan.steps) }),
     [
-      t('It is then committed after {duration}.', { duration }),
+      t(/* id: commitsAfterRemedy */ 'It is then committed after {duration}.', { duration }),
       ...describeAlternatives(recoveryPlan),
       ...reasons,
     ],
@@ -174,14 +200,24 @@ export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQu
  */
 function describeCommitWait({ entry, stored, leader }: EntryCommitAnalysis): string {
   const missing = stored.needed - stored.count
-  if (leader === null || !leader.hasEntry) return t('The entry is waiting for a leader that stores it.')
-  if (entry.term < leader.term) return t('It is waiting for a leader to commit an entry from its own term.')
-  if (missing <= 0) return t('The entry is waiting for a leader to learn that a quorum stores it.')
+  if (leader === null || !leader.hasEntry)
+    return t(/* id: awaitsLeader */ 'The entry is waiting for a leader that stores it.')
+  if (entry.term < leader.term)
+    return t(/* id: awaitsOwnTermEntry */ 'It is waiting for a leader to commit an entry from its own term.')
+  if (missing <= 0)
+    return t(
+      /* id: awaitsAcknowledgments */ 'The entry is waiting for a leader to learn that a quorum stores it.',
+    )
   return stored.set === 'only'
-    ? t('It is waiting for {missing, plural, one {# more server} other {# more servers}} to store it.', {
-        missing,
-      })
-    : t('It is waiting for majorities of both the old and the new members to store it.')
+    ? t(
+        /* id: awaitsReplicas */ 'It is waiting for {missing, plural, one {# more server} other {# more servers}} to store it.',
+        {
+          missing,
+        },
+      )
+    : t(
+        /* id: awaitsBothMajorities */ 'It is waiting for majorities of both the old and the new members to store it.',
+      )
 }
 
 /** Returns the text that answers "Can the cluster still make progress?" */
@@ -196,25 +232,34 @@ export function explainWhetherClusterCanProgress({
     const duration = describeDuration(recoveryPlan.timeToCommit)
     const outcome =
       leader === null
-        ? t('A leader is elected, and a new command is committed after {duration}.', { duration })
-        : t('A new command is committed after {duration}.', { duration })
-    return explained(t('Yes.'), [outcome, ...describeClientMove(recoveryPlan), ...causes], null)
+        ? t(
+            /* id: progressAfterElection */ 'A leader is elected, and a new command is committed after {duration}.',
+            { duration },
+          )
+        : t(/* id: progressUnaided */ 'A new command is committed after {duration}.', { duration })
+    return explained(
+      t(/* id: canProgress */ 'Yes.'),
+      [outcome, ...describeClientMove(recoveryPlan), ...causes],
+      null,
+    )
   }
   const remedies =
     recoveryPlan === null
-      ? [t('No way to recover was found.')]
+      ? [t(/* id: noRecoveryFound */ 'No way to recover was found.')]
       : [
-          t('One way to recover: {steps}.', { steps: describeRemedy(recoveryPlan.steps) }),
-          t('A new command is then committed after {duration}.', {
+          t(/* id: oneWayToRecover */ 'One way to recover: {steps}.', {
+            steps: describeRemedy(recoveryPlan.steps),
+          }),
+          t(/* id: progressAfterRemedy */ 'A new command is then committed after {duration}.', {
             duration: describeDuration(recoveryPlan.timeToCommit),
           }),
           ...describeClientMove(recoveryPlan),
           ...describeAlternatives(recoveryPlan),
         ]
   return isRuledOut
-    ? explained(t('Not now.'), [...causes, ...remedies], '§5.2')
+    ? explained(t(/* id: cannotProgress */ 'Not now.'), [...causes, ...remedies], '§5.2')
     : explained(
-        t('In a simulated future with no intervention, the cluster stalled.'),
+        t(/* id: stalledInFuture */ 'In a simulated future with no intervention, the cluster stalled.'),
         [...causes, ...remedies],
         null,
       )
@@ -225,18 +270,21 @@ function describeObstacle(obstacle: CommitObstacle): string {
     case 'TooFewRunning':
       return describeRunningVoterShortage(obstacle.running, obstacle.servers)
     case 'NoConnectedQuorum':
-      return t('No server can exchange messages with a majority.')
+      return t(/* id: noConnectedQuorum */ 'No server can exchange messages with a majority.')
     case 'LeaderCutOff': {
       const { followers } = obstacle
       const leader = formatNodeName(obstacle.leader)
-      const cutOff = t('Right now the leader, {leader}, cannot exchange messages with a majority.', {
-        leader,
-      })
+      const cutOff = t(
+        /* id: leaderCutOff */ 'Right now the leader, {leader}, cannot exchange messages with a majority.',
+        {
+          leader,
+        },
+      )
       if (followers.length === 0) return cutOff
       return joinSentences(
         cutOff,
         t(
-          '{followers} can reach a majority, but each heartbeat from {leader} resets {count, plural, one {that follower’s election timer} other {their election timers}}.',
+          /* id: followersKeptWaiting */ '{followers} can reach a majority, but each heartbeat from {leader} resets {count, plural, one {that follower’s election timer} other {their election timers}}.',
           { followers: formatNodeList(followers), leader, count: followers.length },
         ),
       )
@@ -244,17 +292,17 @@ function describeObstacle(obstacle: CommitObstacle): string {
     case 'LostEntries': {
       const [leader, follower] = [formatNodeName(obstacle.leader), formatNodeName(obstacle.follower)]
       return t(
-        '{leader}’s matchIndex still counts entries that {follower} has lost, so {leader} does not resend them. The next election resets matchIndex.',
+        /* id: matchCountsLostEntries */ '{leader}’s matchIndex still counts entries that {follower} has lost, so {leader} does not resend them. The next election resets matchIndex.',
         { leader, follower },
       )
     }
     case 'StalledDisks':
       return t(
-        '{count, plural, one {The disk on {servers} has} other {The disks on {servers} have}} stalled.',
+        /* id: disksStalled */ '{count, plural, one {The disk on {servers} has} other {The disks on {servers} have}} stalled.',
         { servers: formatNodeList(obstacle.servers), count: obstacle.servers.length },
       )
     case 'WaitingForDisk':
-      return t('Messages from {servers} are waiting for a disk write.', {
+      return t(/* id: messagesAwaitDisk */ 'Messages from {servers} are waiting for a disk write.', {
         servers: formatNodeList(obstacle.servers),
       })
     default:
@@ -266,8 +314,10 @@ function describeAlternatives({ alternatives }: CommitRecoveryPlan): readonly st
   if (alternatives.length === 0) return []
   const steps = alternatives
     .map(describeRemedy)
-    .reduce((steps, otherSteps) => t('{steps}, or {otherSteps}', { steps, otherSteps }))
-  return [t('Alternatively, {steps}.', { steps })]
+    .reduce((steps, otherSteps) =>
+      t(/* id: eitherRemedy */ '{steps}, or {otherSteps}', { steps, otherSteps }),
+    )
+  return [t(/* id: otherRemedies */ 'Alternatively, {steps}.', { steps })]
 }
 
 /**
@@ -281,7 +331,7 @@ function describeRemedy(remedy: readonly CommitRecoveryStep[]): string {
   return [repairs, elections, commands]
     .filter((phase) => phase.length > 0)
     .map((phase) => formatList(phase.map(describeStep)))
-    .reduce((steps, nextSteps) => t('{steps}, then {nextSteps}', { steps, nextSteps }))
+    .reduce((steps, nextSteps) => t(/* id: remedyPhases */ '{steps}, then {nextSteps}', { steps, nextSteps }))
 }
 
 function describeStep(step: CommitRecoveryStep): string {
@@ -289,15 +339,15 @@ function describeStep(step: CommitRecoveryStep): string {
     case 'Heal':
       return t(/* id: healNetwork */ 'heal the network')
     case 'Restart':
-      return t('restart {server}', { server: formatNodeName(step.server) })
+      return t(/* id: restartStep */ 'restart {server}', { server: formatNodeName(step.server) })
     case 'Resume':
-      return t('resume {server}', { server: formatNodeName(step.server) })
+      return t(/* id: resumeStep */ 'resume {server}', { server: formatNodeName(step.server) })
     case 'Crash':
-      return t('crash {server}', { server: formatNodeName(step.server) })
+      return t(/* id: crashStep */ 'crash {server}', { server: formatNodeName(step.server) })
     case 'Reboot':
-      return t('crash and restart {server}', { server: formatNodeName(step.server) })
+      return t(/* id: rebootStep */ 'crash and restart {server}', { server: formatNodeName(step.server) })
     case 'Elect':
-      return t('have {server} win an election', { server: formatNodeName(step.server) })
+      return t(/* id: electStep */ 'have {server} win an election', { server: formatNodeName(step.server) })
     case 'Command':
       return t(/* id: sendNewCommand */ 'send a new command')
     default:
@@ -310,8 +360,10 @@ function describeStep(step: CommitRecoveryStep): string {
  * is broken.
  */
 const REPLACED_UNDER_BROKEN_RULE: ClusterQuestionAnswerText = {
-  answer: t('Another entry was committed at its index.'),
-  reasons: [t('A Raft rule was broken in this run, so that outcome may not be final.')],
+  answer: t(/* id: replacedWithBrokenRule */ 'Another entry was committed at its index.'),
+  reasons: [
+    t(/* id: mayNotBeFinal */ 'A Raft rule was broken in this run, so that outcome may not be final.'),
+  ],
   rule: null,
 }
 
@@ -327,7 +379,7 @@ const explained = (
 
 /** Formats how many alternative runs were simulated to answer a question, as in `4 futures simulated`. */
 export const formatSimulatedRunCount = (tried: number): string =>
-  t('{tried, plural, one {# future} other {# futures}} simulated', { tried })
+  t(/* id: futuresSimulated */ '{tried, plural, one {# future} other {# futures}} simulated', { tried })
 
 /** Returns the title of the example run that demonstrates an answer: `How entry 2 from term 3 can be lost`. */
 export function formatExampleRunTitle(
@@ -340,7 +392,7 @@ export function formatExampleRunTitle(
         term: answer.entry.term,
       })
     case 'commit':
-      return t('How entry {index} from term {term} can be committed', {
+      return t(/* id: howEntryCommits */ 'How entry {index} from term {term} can be committed', {
         index: answer.entry.index,
         term: answer.entry.term,
       })
@@ -359,8 +411,11 @@ function describeClientMove({ future }: CommitRecoveryPlan): string[] {
   return server === undefined
     ? []
     : [
-        t('C1 cannot reach {server} over the network, so this result assumes that C1 is next to it.', {
-          server,
-        }),
+        t(
+          /* id: clientWasMoved */ 'C1 cannot reach {server} over the network, so this result assumes that C1 is next to it.',
+          {
+            server,
+          },
+        ),
       ]
 }

@@ -11,8 +11,8 @@ export function describeElectionWinners(electionForecasts: readonly ElectionFore
   if (winners.length > 0)
     return t(/* id: canWin */ '{winners} can win.', { winners: formatNodeList(winners) })
   return electionForecasts.every(({ isRuledOut }) => isRuledOut)
-    ? t('No server can win now.')
-    : t('No server won in the simulated futures.')
+    ? t(/* id: nobodyCanWin */ 'No server can win now.')
+    : t(/* id: nobodyWon */ 'No server won in the simulated futures.')
 }
 
 /**
@@ -24,10 +24,12 @@ export function describeElectionForecast(candidacy: ElectionForecast): string {
   if (noElectionReason === 'unconfirmed') return describeUnconfirmedLeader(candidacy)
   if (noElectionReason !== null) return NO_ELECTION_TEXT[noElectionReason]
   if (candidacy.catchesUpFirst)
-    return t('wins with votes from {voters} once it has caught up', { voters: formatSortedServers(voters) })
+    return t(/* id: winsAfterCatchingUp */ 'wins with votes from {voters} once it has caught up', {
+      voters: formatSortedServers(voters),
+    })
   if (wins)
     return voters.length === 0
-      ? t('wins')
+      ? t(/* id: winsAlone */ 'wins')
       : t(/* id: winsWithVotes */ 'wins with votes from {voters}', { voters: formatSortedServers(voters) })
   const refused = (kind: VoteRefusalReason['kind']) => {
     const ids = refusals.filter(({ why }) => why.kind === kind).map(({ voter }) => voter)
@@ -36,33 +38,40 @@ export function describeElectionForecast(candidacy: ElectionForecast): string {
       ? describeFutureRefusal(kind, ids, candidacy)
       : describeRefusal(kind, ids)
   }
-  if (!reachesQuorum) return t('loses: it cannot exchange messages with a majority')
-  if (waitedForDisk) return t('loses: the election times out while its vote requests wait for a disk write')
+  if (!reachesQuorum) return t(/* id: losesCutOff */ 'loses: it cannot exchange messages with a majority')
+  if (waitedForDisk)
+    return t(
+      /* id: losesToDisk */ 'loses: the election times out while its vote requests wait for a disk write',
+    )
   return (
     refused('LogBehind') ??
     refused('HearsLeader') ??
     refused('AlreadyVoted') ??
     refused('StaleTerm') ??
-    t('loses: too few votes arrive in time')
+    t(/* id: losesTooSlow */ 'loses: too few votes arrive in time')
   )
 }
 
 function describeUnconfirmedLeader({ reachesQuorum, lacksCommitted }: ElectionForecast): string {
   if (reachesQuorum)
     return lacksCommitted
-      ? t('still acts as leader, but it lacks a committed entry')
-      : t('still acts as leader, but no majority confirmed it in the simulated future')
+      ? t(/* id: leadsWithoutCommitted */ 'still acts as leader, but it lacks a committed entry')
+      : t(
+          /* id: leadsUnconfirmed */ 'still acts as leader, but no majority confirmed it in the simulated future',
+        )
   return lacksCommitted
-    ? t('still acts as leader, but cannot win: it cannot reach a majority and lacks a committed entry')
-    : t('still acts as leader, but it cannot reach a majority')
+    ? t(
+        /* id: leadsCutOffWithoutCommitted */ 'still acts as leader, but cannot win: it cannot reach a majority and lacks a committed entry',
+      )
+    : t(/* id: leadsCutOff */ 'still acts as leader, but it cannot reach a majority')
 }
 
 const NO_ELECTION_TEXT = {
-  down: t('is down, so it cannot ask for votes'),
-  paused: t('is paused, so it cannot ask for votes'),
-  leads: t('is already the leader'),
-  learner: t('is a learner, so it does not start elections'),
-  waits: t('does not start an election now'),
+  down: t(/* id: candidateIsDown */ 'is down, so it cannot ask for votes'),
+  paused: t(/* id: candidateIsPaused */ 'is paused, so it cannot ask for votes'),
+  leads: t(/* id: alreadyLeads */ 'is already the leader'),
+  learner: t(/* id: candidateIsLearner */ 'is a learner, so it does not start elections'),
+  waits: t(/* id: startsNoElection */ 'does not start an election now'),
 } as const
 
 function describeRefusal(reason: VoteRefusalReason['kind'], ids: readonly ServerId[]): string {
@@ -74,11 +83,20 @@ function describeRefusal(reason: VoteRefusalReason['kind'], ids: readonly Server
         values,
       )
     case 'AlreadyVoted':
-      return t('loses: {voters} {count, plural, one {has} other {have}} already voted in that term', values)
+      return t(
+        /* id: losesToEarlierVotes */ 'loses: {voters} {count, plural, one {has} other {have}} already voted in that term',
+        values,
+      )
     case 'HearsLeader':
-      return t('loses: {voters} still {count, plural, one {recognizes} other {recognize}} a leader', values)
+      return t(
+        /* id: losesToKnownLeader */ 'loses: {voters} still {count, plural, one {recognizes} other {recognize}} a leader',
+        values,
+      )
     case 'StaleTerm':
-      return t('loses: {voters} {count, plural, one {is} other {are}} in a later term', values)
+      return t(
+        /* id: losesToLaterTerm */ 'loses: {voters} {count, plural, one {is} other {are}} in a later term',
+        values,
+      )
     default:
       return unreachable(reason)
   }
@@ -95,22 +113,28 @@ function describeFutureRefusal(
     case 'LogBehind':
       return areEntriesInFlight
         ? t(
-            'loses: {voters} will have {count, plural, one {a more up-to-date log} other {more up-to-date logs}} once the messages in flight arrive',
+            /* id: losesToEntriesInFlight */ 'loses: {voters} will have {count, plural, one {a more up-to-date log} other {more up-to-date logs}} once the messages in flight arrive',
             values,
           )
         : t(
-            'loses: {voters} will have {count, plural, one {a more up-to-date log} other {more up-to-date logs}} by the time its request arrives',
+            /* id: losesToFutureLogs */ 'loses: {voters} will have {count, plural, one {a more up-to-date log} other {more up-to-date logs}} by the time its request arrives',
             values,
           )
     case 'AlreadyVoted':
       return t(
-        'loses: {voters} will have voted for another candidate by the time its request arrives',
+        /* id: losesToFutureVotes */ 'loses: {voters} will have voted for another candidate by the time its request arrives',
         values,
       )
     case 'HearsLeader':
-      return t('loses: {voters} will recognize a leader by the time its request arrives', values)
+      return t(
+        /* id: losesToFutureLeader */ 'loses: {voters} will recognize a leader by the time its request arrives',
+        values,
+      )
     case 'StaleTerm':
-      return t('loses: {voters} will be in a later term by the time its request arrives', values)
+      return t(
+        /* id: losesToFutureTerm */ 'loses: {voters} will be in a later term by the time its request arrives',
+        values,
+      )
     default:
       return unreachable(reason)
   }
@@ -124,8 +148,9 @@ export function formatElectionWinnersHeading(
   electionForecasts: readonly Pick<ElectionForecast, 'wins' | 'isRuledOut'>[],
 ): string {
   const winners = electionForecasts.filter(({ wins }) => wins).length
-  if (winners > 0) return t('{winners, plural, one {# server} other {# servers}} can win', { winners })
+  if (winners > 0)
+    return t(/* id: winnerCount */ '{winners, plural, one {# server} other {# servers}} can win', { winners })
   return electionForecasts.every(({ isRuledOut }) => isRuledOut)
-    ? t('None of them can win')
-    : t('None of them won in the simulation')
+    ? t(/* id: noneCanWin */ 'None of them can win')
+    : t(/* id: noneWon */ 'None of them won in the simulation')
 }

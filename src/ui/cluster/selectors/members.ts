@@ -78,7 +78,10 @@ export function describeRequiredMajority(servers: readonly ServerView[]): string
   if (others.length > 0)
     return joinPhrases(
       ...[source, ...others].map(({ id, members }) =>
-        t('{leader}: {quorum}', { leader: formatServerName(id), quorum: formatQuorum(members) }),
+        t(/* id: quorumOfLeader */ '{leader}: {quorum}', {
+          leader: formatServerName(id),
+          quorum: formatQuorum(members),
+        }),
       ),
     )
   const isInitial =
@@ -90,7 +93,10 @@ const formatQuorum = ({ voters, next }: MembershipViewModel): string =>
   formatList((next === null ? [voters] : [voters, next]).map(formatMajority))
 
 const formatMajority = (set: readonly ServerId[]): string =>
-  t('{majority} of {voters}', { majority: majoritySize(set), voters: formatServerIdRanges(set) })
+  t(/* id: majorityOfVoters */ '{majority} of {voters}', {
+    majority: majoritySize(set),
+    voters: formatServerIdRanges(set),
+  })
 
 /** Formats sorted server IDs with ranges, such as `S1–S4, S6`. */
 export const formatServerIdRanges = (set: readonly number[]): string =>
