@@ -3,7 +3,9 @@ import { describe, expect, test } from 'vitest'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { crashFuzzPlans, safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { type FuzzPlan, runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
-import { findTraceProblems, InMemoryTraceWriter } from './testing/helpers.ts'
+import { checkTrace } from './checks/checker.ts'
+import type { TraceRuleId } from './checks/finding.ts'
+import { findTraceProblems, InMemoryTraceWriter, parseTraceLines } from './testing/helpers.ts'
 import {
   dropRandomLines,
   dropRestartLines,
@@ -36,10 +38,11 @@ const showsReply = ({ reply, type }: TraceOutputLine) => reply !== undefined || 
 /** Throws with the first problem and the lines leading up to it. */
 function expectNone(lines: readonly TraceOutputLine[], form = 'as it is'): void {
   const problems = findTraceProblems(lines, { linesLost: form.endsWith('missing') })
-  // If no line shows a reply, the program may just not log replies, so votedFor counts as a vote that was sent.
-  // A vote that an unlogged restart loses then looks like the bug in cases/vote-changes-without-replies.ndjson.
-  const isVoteAmbiguous = form === 'without restarts' && !lines.some(showsReply)
-  const first = problems.find(({ rule }) => !(isVoteAmbiguous && rule === 'VotesOncePerTerm'))
+  // Only replies show when a server saves its state. Without any, a term or vote that an unlogged restart loses
+  // looks exactly like a bug, such as the one in cases/vote-changes-without-replies.ndjson.
+  const isUndecidable = form === 'without restarts' && !lines.some(showsReply)
+  const [first] = problems
+  if (first !== undefined && isUndecidable) return expectNotChecked(lines, first.rule)
   if (first === undefined) return
   throw new Error(
     [form, first, ...lines.slice(Math.max(0, first.line - 12), first.line)]
@@ -48,14 +51,19 @@ function expectNone(lines: readonly TraceOutputLine[], form = 'as it is'): void 
   )
 }
 
+/** Asserts that once the checker is told that lines are missing, it lists `rule` as not checked instead. */
+function expectNotChecked(lines: readonly TraceOutputLine[], rule: TraceRuleId): void {
+  const { findings, unchecked } = checkTrace(parseTraceLines(lines, { linesLost: true }))
+  expect(findings.filter(({ severity }) => severity !== 'warning')).toEqual([])
+  expect(unchecked.flatMap(({ rules }) => rules)).toContain(rule)
+}
+
 /** Reformatted or incomplete variants of a trace. They require the full server state on every line. */
 const FORMS: Readonly<Record<string, (lines: Whole, seed: number) => Whole>> = {
   'with 2% of its lines missing': (lines, seed) => dropRandomLines(lines, 2, seed),
   'with 20% of its lines missing': (lines, seed) => dropRandomLines(lines, 20, seed),
   // Not combined with dropped lines, which would make restarts indistinguishable from bugs.
-  // Without any message, nothing shows that state is saved late, so a lost term would be reported.
-  'without restarts': (lines) =>
-    lines.some(({ event }) => event === 'recv') ? dropRestartLines(lines) : lines,
+  'without restarts': dropRestartLines,
   'of a lab': toCourseLabFormat,
   'server by server': groupLinesByServer,
   'of a lab, server by server': (lines) => groupLinesByServer(toCourseLabFormat(lines)),
@@ -118,6 +126,8 @@ const ONCE_BLAMED = [
   ['a single voter that loses entries and elects itself again', 'without restarts', 2036, '18'],
   ['a candidate that loses terms before it asks for votes', 'without restarts', 2209, '38'],
   ['an unsent vote that is lost in a run without replies', 'without restarts', 2218, '0', crashFuzzPlans],
+  ['a term that is lost in a run without messages', 'without restarts', 1, '10', crashFuzzPlans],
+  ['terms that are lost in a longer run without messages', 'without restarts', 1, '682', crashFuzzPlans],
 ] as const
 
 test.each(ONCE_BLAMED)('no false positive for %s', (...[, name, seed, path, plans = safeFuzzPlans]) => {

@@ -59,6 +59,9 @@ export const REQUEST_VOTE_RULES = {
     needs: [],
     check(step, run) {
       const [voter, candidate, term] = findBindingVote(step, run)
+      // If only votedFor shows a vote, then the missing lines may include a crash that undid the one before.
+      if (voter == null && step.followsGap && !run.habits.logsReplies && (step.vote ?? NO_VOTE) !== NO_VOTE)
+        return 'previousLine'
       if (voter == null || candidate == null || term == null) return
       const earlier = votesSoFar(run).get(`${voter} ${term}`) ?? []
       if (earlier.includes(candidate)) return

@@ -14,7 +14,8 @@ export const STATE_RULES = {
     severity: 'problem',
     when: ({ event }) => event.kind !== 'apply' && event.kind !== 'crash',
     needs: ['term'],
-    check({ term, oldTerm, oldRole, commit, oldCommit, announcedTerm, event }, { habits, kinds }) {
+    check(step, { habits, kinds }) {
+      const { term, oldTerm, oldRole, commit, oldCommit, announcedTerm, event } = step
       // etcd logs a message when it is queued, which is before the term is saved.
       const isAnnounced = term < announcedTerm && !(event.starts && event.early)
       // Only a restart resets commitIndex, so that shows one even without a `start` line.
@@ -24,6 +25,9 @@ export const STATE_RULES = {
         oldRole === 'candidate' && announcedTerm < (oldTerm ?? 0) && kinds.has('send RequestVote')
       const mayBeUnsaved =
         habits.savesInBackground || isUnsentCandidacy || (seemsRestarted && kinds.has('send'))
+      // The missing lines may show a restart, or may not.
+      if (!isAnnounced && !mayBeUnsaved && step.followsGap && term < (step.previous?.term ?? 0))
+        return 'previousLine'
       if (!isAnnounced && (term >= (oldTerm ?? 0) || mayBeUnsaved)) return
       const isHarmless = !isAnnounced && event.starts
       return { term, oldTerm: Math.max(announcedTerm, oldTerm ?? 0), isRestart: event.starts, isHarmless }
