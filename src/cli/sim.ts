@@ -43,6 +43,10 @@ async function main(args: readonly string[]): Promise<void> {
   const { values, positionals } = parseArguments(args)
   const [source] = positionals
   if (source === undefined || positionals.length !== 1) throw new UsageError(USAGE)
+  if (values.link && (values.trace || values.until !== undefined))
+    throw new UsageError(
+      '--link does not run the scenario, so it cannot be combined with --trace or --until.',
+    )
   const { scenario, expectedHash } = await loadScenario(source)
   const hash = expectedHash !== null || values.link ? hashAtView(scenario) : null
   if (expectedHash !== null && expectedHash !== hash)

@@ -18,6 +18,8 @@ describe('parseClientCommand', () => {
     ['x<-3', 'put x 3'],
     ['x <- 3', 'put x 3'],
     ['x←3', 'put x 3'],
+    ['x:=3', 'put x 3'],
+    ['x＝3', 'put x 3'],
     ['x=-3', 'put x -3'],
     ['get=3', 'put get 3'],
     ['put größe 3,5', 'put größe 3,5'],
@@ -50,6 +52,23 @@ describe('parseClientCommand', () => {
   ])('rejects %j with an error message', (text, sentence) => {
     expect(parseClientCommand(text)).toEqual({ ok: false, sentence })
   })
+})
+
+it.each([
+  'x==3',
+  'x+=1',
+  'x!=3',
+  'x<=3',
+  'x=x+1',
+  'x=1,y=2',
+  'x=3;',
+  'put x=3 y=4',
+  'put x, 3',
+  'set x =3',
+  'get x=3',
+  'put "a b"',
+])('%s is not mistaken for a command with an odd key or value', (text) => {
+  expect(parseClientCommand(text).ok).toBe(false)
 })
 
 it('an oversized command is rejected by its length, before it is parsed', () => {

@@ -11,7 +11,9 @@ const MAX_ARGUMENT_LENGTH = 16
  * The maximum length of a typed command, in characters. Bounds the quadratic time of the `ASSIGNMENT` regex.
  */
 const MAX_COMMAND_LENGTH = 1000
-const ASSIGNMENT = /^([^=←\s]+?)\s*(?:=|<-|←)\s*(\S+)$/u
+const ASSIGNMENT = /^([^=←\s]+?)\s*(?:[:：]?[=＝]|<-|←)\s*(\S+)$/u
+/** What is left in a key or value by a comparison, a compound assignment or a second command. */
+const OPERATOR = /[=＝←]|<-|[,;]$/
 
 /**
  * Parses a user-typed command: `put x 3` (or `x=3`), `get x`, `delete x` or `cas x 3 5`. Returns a
@@ -64,6 +66,8 @@ function parseAssignment(text: string, verb: string): CommandParseResult {
   const [, key = '', value = ''] = ASSIGNMENT.exec(text) ?? []
   if (key === '')
     return failure(t('There is no command “{verb}”. Try put x 3, get x, delete x or cas x 3 5.', { verb }))
+  if (/[-+*/%!<>]$/.test(key) || [...'+-*/'].some((operator) => value.startsWith(key + operator)))
+    return failure(t('Commands cannot calculate or compare. Set a key to a value, as in x=3.'))
   return parseArguments([key, value], 2, '', ([k, v]) => ({ kind: 'Put', key: k, value: v }))
 }
 
@@ -81,6 +85,12 @@ function parseArguments(
       return failure(t('“{arg}” has more than {limit} characters.', { arg, limit: MAX_ARGUMENT_LENGTH }))
     if (revealInvisibleChars(arg) !== arg)
       return failure(t('“{arg}” contains an invisible character.', { arg: revealInvisibleChars(arg) }))
+    if (OPERATOR.test(arg) || /^["“]|["”]$/.test(arg))
+      return failure(
+        t('“{arg}” is not a plain key or value. Send one command at a time, such as put x 3 or x=3.', {
+          arg,
+        }),
+      )
   }
   const [first = '', second = '', third = ''] = args
   return { ok: true, command: make([first, second, third]) }

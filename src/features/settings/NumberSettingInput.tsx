@@ -53,6 +53,10 @@ function NumberField({ definition, descriptionId, value, disabled, onDraft, onCo
   /** The text being typed, or `null` when not editing. */
   const [text, setText] = useState<string | null>(null)
   const isInvalid = text !== null && parseSettingInput(definition, text) === null
+  const range = {
+    min: formatSettingWithUnit(definition, definition.min),
+    max: formatSettingWithUnit(definition, definition.max),
+  }
   const draft = (next: string) => {
     setText(next)
     const found = parseSettingInput(definition, next)
@@ -90,10 +94,9 @@ function NumberField({ definition, descriptionId, value, disabled, onDraft, onCo
       />
       {isInvalid && (
         <p className="setting-error" role="alert">
-          {t(/* id: settingOutOfRange */ 'Enter a value from {min} to {max}.', {
-            min: formatSettingWithUnit(definition, definition.min),
-            max: formatSettingWithUnit(definition, definition.max),
-          })}
+          {definition.kind === 'count'
+            ? t('Enter a whole number from {min} to {max}.', range)
+            : t(/* id: settingOutOfRange */ 'Enter a value from {min} to {max}.', range)}
         </p>
       )}
     </>

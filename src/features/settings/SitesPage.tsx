@@ -1,5 +1,6 @@
 import { type KeyboardEvent, useState } from 'react'
-import { formatNodeName, type Micros, millis } from '#core/base/ids.ts'
+import { formatNodeName, type Micros, micros } from '#core/base/ids.ts'
+import { parseTypedNumber } from '#core/base/parse-number.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { SettingsWarning } from '#core/scenario/settings/warnings.ts'
 import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
@@ -117,7 +118,7 @@ interface LatencyFieldProps {
 function LatencyField({ label, value, onCommit }: LatencyFieldProps) {
   /** The text being typed, or `null` when not editing. */
   const [text, setText] = useState<string | null>(null)
-  const typed = millis(Number(text?.replace(',', '.')))
+  const typed = micros(parseTypedNumber(text ?? '', 1000) ?? 0)
   const isValid = typed >= 1 && typed <= MAX_SITE_LATENCY
   const isInvalid = text !== null && !isValid
   const commit = () => {

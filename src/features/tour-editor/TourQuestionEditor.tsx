@@ -3,6 +3,7 @@ import { currentLeader } from '#analysis/queries/cluster.ts'
 import { describeIntervention, formatInterventionQuestion } from '#content/narration/interventions.ts'
 import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatNodeName, type Micros, millis, serverId } from '#core/base/ids.ts'
+import { parseTypedNumber } from '#core/base/parse-number.ts'
 import { t } from '#core/i18n/translate.ts'
 import {
   MAX_QUESTION_OPTIONS,
@@ -79,9 +80,11 @@ export function TourQuestionEditor({ index, step: { at, question } }: { index: n
           label={t('Correct number')}
           value={String(question.right)}
           maxLength={9}
-          onSave={(text, coalesce) =>
-            change({ ...question, right: Number(text.replace(/\D/g, '')) }, coalesce)
-          }
+          help={t('Only a whole number of 0 or more is saved.')}
+          onSave={(text, coalesce) => {
+            const right = parseTypedNumber(text)
+            if (right !== null) change({ ...question, right }, coalesce)
+          }}
         />
       )}
       {question?.kind === 'what if' && <WhatIfFields at={at} question={question} change={change} />}

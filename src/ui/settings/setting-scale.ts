@@ -1,4 +1,5 @@
 import { minIndex } from 'd3'
+import { parseTypedNumber } from '#core/base/parse-number.ts'
 import type { SettingDefinition } from '#core/scenario/settings/definition.ts'
 
 /** The definition of a setting whose value is a duration, a probability or a count. */
@@ -19,10 +20,8 @@ export function formatSettingWithUnit(setting: NumericSettingDefinition, value: 
 
 /** Parses text in the display unit into a stored value. Returns `null` if it is malformed or out of range. */
 export function parseSettingInput(setting: NumericSettingDefinition, text: string): number | null {
-  const plain = text.trim().replace(',', '.')
-  if (!/^\d+(\.\d*)?$/.test(plain)) return null
-  const value = Math.round(Number(plain) * SCALES[setting.kind])
-  return value >= setting.min && value <= setting.max ? value : null
+  const value = parseTypedNumber(text, SCALES[setting.kind])
+  return value !== null && value >= setting.min && value <= setting.max ? value : null
 }
 
 /** Moves a value one step up or down, clamped to the setting's range. */

@@ -5,6 +5,7 @@ import { type ExperimentDefinition, MAX_LIMIT_MS, MAX_RUNS } from '#analysis/exp
 import { METRICS, type MetricId } from '#analysis/experiments/metrics.ts'
 import { METRIC_TEXT } from '#content/experiments/metric-text.ts'
 import { micros, millis } from '#core/base/ids.ts'
+import { parseTypedNumber } from '#core/base/parse-number.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCENARIO_NAME_LENGTH } from '#core/scenario/scenario.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
@@ -161,8 +162,8 @@ interface IntegerFieldProps {
 function IntegerField({ label, value, max, onChange }: IntegerFieldProps) {
   const id = useId()
   const [draft, setDraft] = useState<string | null>(null)
-  const typed = draft === null ? value : Number(draft.replace(/[,\s]/g, ''))
-  const isValid = Number.isInteger(typed) && typed >= 1 && typed <= max
+  const typed = draft === null ? value : (parseTypedNumber(draft) ?? 0)
+  const isValid = typed >= 1 && typed <= max
   const commit = () => {
     if (isValid && typed !== value) onChange(typed)
     setDraft(null)
