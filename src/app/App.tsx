@@ -1,10 +1,12 @@
 import { lazy, type ReactElement, StrictMode, Suspense, useLayoutEffect, useState } from 'react'
+import { setServerNames } from '#core/base/ids.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { StandaloneQrCodeDialog } from '#features/join/QrCodeDialog.tsx'
 import { currentRoute, onNavigation } from '#services/routing/navigation.ts'
 import type { Route } from '#services/routing/routes.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { closeDialog, stopPresenting } from '#services/ui-state/ui-store.ts'
+import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
 import { RunErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { FatalErrorScreen } from '#ui/errors/FatalErrorScreen.tsx'
 import { FeatureSlot } from '#ui/extensions/registry.ts'
@@ -77,7 +79,10 @@ function AppRouter() {
   useLayoutEffect(
     () =>
       onNavigation(({ route }, hasFragmentChanged) => {
-        if (hasFragmentChanged) setPage(({ key }) => ({ route, key: key + 1 }))
+        if (!hasFragmentChanged) return
+        // The next page renders before the simulator's effects are cleaned up.
+        if (route.kind !== 'cluster' && route.kind !== 'trace') setServerNames([])
+        setPage(({ key }) => ({ route, key: key + 1 }))
       }),
     [],
   )
@@ -91,7 +96,13 @@ function AppRouter() {
   }, [player, route.kind])
   return (
     <FileOpenerContext value={openUserFile}>
-      {route.kind === 'cluster' ? <SimulatorPage /> : <Suspense>{renderLazyPage(route, key)}</Suspense>}
+      {route.kind === 'cluster' ? (
+        <WithServerNames>
+          <SimulatorPage />
+        </WithServerNames>
+      ) : (
+        <Suspense>{renderLazyPage(route, key)}</Suspense>
+      )}
       <FeatureSlot name="pageOverlay" />
     </FileOpenerContext>
   )

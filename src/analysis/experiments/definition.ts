@@ -129,7 +129,8 @@ const isLinkBeyond = ({ act }: ScriptItem, servers: number): boolean =>
 function resizeInitialState(initial: Scenario['initial'], servers: number): Scenario['initial'] {
   const last = initial?.at(-1)
   if (initial === null || last === undefined) return null
-  return Array.from({ length: servers }, (_, i) => initial[i] ?? asFollower(last))
+  const { name: _name, isDown: _isDown, ...added } = asFollower(last)
+  return Array.from({ length: servers }, (_, i) => initial[i] ?? added)
 }
 
 const asFollower = ({ isLeader: _, ...follower }: InitialServerState): InitialServerState => follower

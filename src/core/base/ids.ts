@@ -41,14 +41,17 @@ export const MAX_MESSAGE_COPIES = 31
 /** Whether the ID belongs to a server rather than a client. */
 export const isServer = (id: NodeId): id is ServerId => id <= MAX_SERVERS
 
+/** The number of characters that fit on a server's icon. */
+export const MAX_SERVER_NAME_LENGTH = 5
+
 /**
- * Server names from an imported trace. This is module state because `formatNodeName` has hundreds of callers
- * and only one trace is displayed at a time.
+ * Server names from an imported trace or a scenario. This is module state because `formatNodeName` has hundreds
+ * of callers and only one cluster is displayed at a time.
  */
-let customServerNames: readonly string[] = []
+let customServerNames: readonly (string | undefined)[] = []
 
 /** Globally overrides the servers' display names, in ID order. Pass `[]` to restore `S1`, `S2` and so on. */
-export function setServerNames(names: readonly string[]): void {
+export function setServerNames(names: readonly (string | undefined)[]): void {
   customServerNames = names
 }
 

@@ -1,5 +1,6 @@
-import { type LogIndex, MAX_SERVERS, type ServerId, type Term } from '../base/ids.ts'
+import { type LogIndex, MAX_SERVER_NAME_LENGTH, MAX_SERVERS, type ServerId, type Term } from '../base/ids.ts'
 
+import { t } from '../i18n/translate.ts'
 import type { InitialServerState, ScriptItem } from '../simulation/script.ts'
 import { ByteReader, ByteWriter, DecodeError } from './encoding/bytes.ts'
 import {
@@ -12,6 +13,7 @@ import {
   nullableCodec,
   nullableIntegerCodec,
   objectCodec,
+  stringCodec,
   taggedUnionCodec,
   textCodec,
   validateFields,
@@ -65,6 +67,8 @@ const FIELD_TAGS: { readonly [Name in keyof Scenario]: number } = {
 const STATE_HASH_TAG = 9
 /** Precedes one number for each server in `initial`: twice its commitIndex, plus 1 for the leader. */
 const INITIAL_VOLATILE_STATE_TAG = 11
+/** Precedes, for each server in `initial`, whether it is down and its name, which is empty by default. */
+const INITIAL_STATUS_AND_NAME_TAG = 12
 const FIELD_NAMES = Object.keys(FIELD_TAGS) as (keyof Scenario)[]
 
 /**
@@ -90,6 +94,10 @@ export function encodeScenarioBytes(scenario: Scenario, stateHash: number | null
     writer.varint(INITIAL_VOLATILE_STATE_TAG)
     for (const value of volatile) writer.varint(value)
   }
+  if (scenario.initial?.some(({ isDown, name }) => isDown || name !== undefined)) {
+    writer.varint(INITIAL_STATUS_AND_NAME_TAG)
+    for (const { isDown, name = '' } of scenario.initial) writer.varint(isDown ? 1 : 0).text(name)
+  }
   if (stateHash !== null) writer.varint(STATE_HASH_TAG).uint32(stateHash)
   return writer.toBytes()
 }
@@ -109,6 +117,10 @@ export function decodeScenarioBytes(bytes: Uint8Array): { scenario: unknown; sta
     else if (tag === STATE_HASH_TAG) stateHash = reader.uint32()
     else if (tag === INITIAL_VOLATILE_STATE_TAG && Array.isArray(scenario['initial']))
       scenario['initial'] = scenario['initial'].map((disk) => withVolatileState(disk, reader.varint()))
+    else if (tag === INITIAL_STATUS_AND_NAME_TAG && Array.isArray(scenario['initial']))
+      scenario['initial'] = scenario['initial'].map((disk) =>
+        withStatusAndName(disk, reader.varint(), reader.text()),
+      )
     else throw new DecodeError('newer')
   }
   return { scenario, stateHash }
@@ -118,6 +130,12 @@ const withVolatileState = (disk: object, value: number): object => ({
   ...disk,
   ...(value > 1 && { commitIndex: Math.floor(value / 2) }),
   ...(value % 2 === 1 && { isLeader: true }),
+})
+
+const withStatusAndName = (disk: object, status: number, name: string): object => ({
+  ...disk,
+  ...(status === 1 && { isDown: true }),
+  ...(name !== '' && { name }),
 })
 
 const stepText = visibleTextCodec(MAX_TOUR_STEP_TEXT_LENGTH)
@@ -190,7 +208,7 @@ const seed: Codec<number> = {
   read: (reader) => reader.uint32(),
 }
 
-type DiskState = Omit<InitialServerState, 'commitIndex' | 'isLeader'>
+type DiskState = Pick<InitialServerState, 'currentTerm' | 'votedFor' | 'log'>
 
 const diskFields: FieldCodecs<DiskState> = {
   currentTerm: integerCodec<Term>(0, MAX_TERM),
@@ -201,9 +219,21 @@ const diskFields: FieldCodecs<DiskState> = {
   ),
 }
 
-const optionalFields = { commitIndex: integerCodec<LogIndex>(1, MAX_INITIAL_ENTRIES), isLeader: booleanCodec }
+const optionalFields = {
+  commitIndex: integerCodec<LogIndex>(1, MAX_INITIAL_ENTRIES),
+  isLeader: booleanCodec,
+  isDown: booleanCodec,
+  name: stringCodec(
+    (value) => value.length <= MAX_SERVER_NAME_LENGTH && /^[\p{L}(][\p{L}\d_#().-]*$/u.test(value),
+    (field) =>
+      t('{field} must be a name of at most {limit} letters and digits.', {
+        field,
+        limit: MAX_SERVER_NAME_LENGTH,
+      }),
+  ),
+}
 
-/** Encodes only the disks. Links store the optional fields under `INITIAL_VOLATILE_STATE_TAG`. */
+/** Encodes only the disks. Links store the optional fields under tags of their own. */
 const logs = arrayCodec<InitialServerState>(
   {
     ...objectCodec(diskFields),

@@ -74,6 +74,10 @@ export function countScenarioServers({ servers, script }: Pick<Scenario, 'server
   return Math.max(servers, ...script.flatMap(({ act }) => listServersAddedBy(act)))
 }
 
+/** Returns the names that a scenario gives its servers, in the form that `setServerNames` takes. */
+export const listServerNames = (initial: Scenario['initial']): (string | undefined)[] =>
+  initial?.map(({ name }) => name) ?? []
+
 const DEFAULT_SERVER_COUNT = 5
 
 /** The scenario that the app opens with: five servers and no script. S3 wins the first election unopposed. */

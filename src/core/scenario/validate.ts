@@ -60,6 +60,9 @@ function checkInitialState(initial: readonly InitialServerState[] | null, server
     if (problem !== null)
       return withErrorLocation(t('Initial state of {server}', { server: `S${i + 1}` }), problem)
   }
+  const names = initial.map(({ name }, i) => name ?? `S${i + 1}`)
+  const duplicate = names.find((name, i) => names.indexOf(name) !== i)
+  if (duplicate !== undefined) return t('{server} is listed twice.', { server: duplicate })
   return checkLatestTerm(initial) ?? checkLogMatching(initial) ?? checkVolatileState(initial)
 }
 
@@ -67,6 +70,8 @@ function checkInitialState(initial: readonly InitialServerState[] | null, server
 function checkVolatileState(initial: readonly InitialServerState[]): string | null {
   if (initial.filter(({ isLeader }) => isLeader).length > 1)
     return t('Only one server can start as the leader.')
+  if (initial.some(({ isLeader, isDown }) => isLeader && isDown))
+    return t('A server that is down cannot start as the leader.')
   const isMajority = (holds: (other: InitialServerState) => boolean) =>
     initial.filter(holds).length > initial.length / 2
   for (const [i, { currentTerm, votedFor, log, commitIndex, isLeader }] of initial.entries()) {

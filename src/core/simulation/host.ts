@@ -107,7 +107,7 @@ export interface Host {
   sendCauses: number[]
 }
 
-/** Creates a running host with the given disk contents, or with an empty disk if they are `null`. */
+/** Creates a host with the given disk contents, or with an empty disk if they are `null`. */
 export function createHost(
   id: ServerId,
   bootstrapConfiguration: ConfigurationWithLogIndex,
@@ -129,7 +129,7 @@ export function createHost(
     writing: idleDiskWriteState(),
     diskFailureCount: 0,
     hasLostLogTail: false,
-    up: true,
+    up: !initial?.isDown,
     paused: false,
     inbox: [],
     clock: DRIFT_FREE_HOST_CLOCK,

@@ -155,6 +155,10 @@ export interface InitialServerState {
   readonly commitIndex?: LogIndex
   /** Makes the server start as the leader of `currentTerm`, with nextIndex and matchIndex as after an election. */
   readonly isLeader?: true
+  /** Makes the server start out crashed. */
+  readonly isDown?: true
+  /** The name to show instead of `S1`, `S2` and so on. It has no effect on the run. */
+  readonly name?: string
 }
 
 /** All inputs of a simulation. Equal configs always produce identical runs. */

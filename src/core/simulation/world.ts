@@ -124,7 +124,7 @@ export class World {
       fact: (fact) => this.fact(fact),
       acknowledge: (key, index) => this.acked.set(key, logIndex(Math.max(index, this.acked.get(key) ?? 0))),
     }
-    for (const host of this.hosts) this.run(host, { kind: 'Started' })
+    for (const host of this.hosts) if (host.up) this.run(host, { kind: 'Started' })
     rescheduleClientWorkload(this.client(WORKLOAD_CLIENT_ID), this.forClient())
   }
 

@@ -4,7 +4,8 @@ import { SimulationForkPoint } from '#analysis/ask/forked-simulation.ts'
 import { findRunDifferences } from '#analysis/compare/run-diff.ts'
 import { createSafetyCheckedHistory, type SafetyCheckedSimulationHistory } from '#analysis/queries/safety.ts'
 import { buildEventCauses } from '#content/counterexample/event-causes.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
+import { setServerNames } from '#core/base/ids.ts'
+import { listServerNames, type Scenario } from '#core/scenario/scenario.ts'
 import { previewForcedConfiguration } from '#core/simulation/forced-configuration.ts'
 import type { SimulationHistoryMemoryLimits } from '#core/simulation/history.ts'
 import type { RunPosition } from '#core/simulation/position.ts'
@@ -57,6 +58,8 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     } else {
       this.history = createSafetyCheckedHistory(scenario, this.budget)
     }
+    // Some captions are written here, and the page's names do not reach a worker.
+    setServerNames(listServerNames(scenario.initial))
     this.hashes.clear()
     this.scenario = scenario
     this.epoch = epoch

@@ -7,6 +7,7 @@ import { currentUrlFragment } from '#services/routing/navigation.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { LANGUAGE_PARAMETER } from '#services/ui-state/language.ts'
 import { preferencesStore } from '#services/ui-state/preferences.ts'
+import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
 import { RunErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { FatalErrorScreen, ReloadButton } from '#ui/errors/FatalErrorScreen.tsx'
 import { RunContext } from '#ui/hooks/run-context.ts'
@@ -67,7 +68,9 @@ function ActiveEmbed({ options, isVisible }: { options: EmbedOptions; isVisible:
   return (
     <RunContext value={run}>
       <RunErrorBoundary fallback={(error) => <FatalErrorScreen message={getErrorMessage(error)} />}>
-        <EmbeddedPlayer content={loaded.content} options={options} fullAppUrl={buildFullAppUrl(fragment)} />
+        <WithServerNames>
+          <EmbeddedPlayer content={loaded.content} options={options} fullAppUrl={buildFullAppUrl(fragment)} />
+        </WithServerNames>
       </RunErrorBoundary>
     </RunContext>
   )

@@ -1,5 +1,4 @@
-/** The number of characters that fit on a server's icon. */
-const ROOM = 5
+import { MAX_SERVER_NAME_LENGTH } from '#core/base/ids.ts'
 
 /**
  * Returns display names for a trace's servers. "2" becomes "S2", short names are kept, and long ones lose
@@ -14,7 +13,7 @@ export function shortenServerNames(names: readonly string[]): string[] {
   })
 }
 
-const fits = (name: string): boolean => name.length <= ROOM
+const fits = (name: string): boolean => name.length <= MAX_SERVER_NAME_LENGTH
 
 /** `node-1`, `node-2` → `1`, `2` */
 function withoutCommon(names: readonly string[]): readonly string[] {

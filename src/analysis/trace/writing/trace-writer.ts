@@ -104,8 +104,10 @@ export class TraceWriter implements SimulationObserver {
       written.up = up
       if (up) this.line(id, 'start')
       else this.write({ t: this.at, node: id, event: 'crash' })
-    } else if (written === undefined) this.line(id, 'start')
-    else if (up && this.hasChanged(host, written)) {
+    } else if (written === undefined) {
+      this.line(id, 'start')
+      if (!up) this.write({ t: this.at, node: id, event: 'crash' })
+    } else if (up && this.hasChanged(host, written)) {
       const isTimeout = server.role === 'candidate' && server.currentTerm !== written.state['term']
       this.line(id, isTimeout && !this.isIntervention ? 'timeout' : 'state')
     }
