@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { clickLastTourStep, serverButton, tourBar } from '../support/app.ts'
+import { clickLastTourStep, clusterStage, serverButton, tourBar } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -122,8 +122,9 @@ test('Figure 7 keeps its labels, leader and commit index in a link and in the si
   await answers(page).getByRole('button', { name: 'Play from here' }).click()
   await expect(serverButton(page, 1, 'leader, term 8')).toBeVisible()
   await expect(
-    page.getByText(sourcePattern('simulatorNames', { names: /S1 for leader, S2 for Node 0.*/ })),
+    page.getByText(sourcePattern('simulatorNames', { names: /S1 for leader and Node0 for Node 0/ })),
   ).toBeVisible()
+  await expect(clusterStage(page).getByRole('button', { name: /^\(f\), follower/ })).toBeVisible()
 })
 
 test('choosing a leader fills in a term that suits the logs', async ({ page }) => {

@@ -12,6 +12,10 @@ function logs(...args: string[]) {
 test('--json prints the analysis and a link to a run that produces the logs', async () => {
   const { link, ...rest } = JSON.parse(logs('1,1,2', '1,1', '-', '--down', '3', '--json').stdout)
   expect(rest).toEqual({
+    readAs: ['S1: 1 1 2', 'S2: 1 1', 'S3: - down'],
+    notes: [],
+    firstIndex: 1,
+    safe: [[true, true, false], [true, true], []],
     reachable: true,
     why: 'A correct cluster can reach this state. S2 was the leader of term 1. S1 was the leader of term 2. The run involves 2 elections and 3 new entries.',
     electable: ['S1'],
@@ -26,8 +30,25 @@ test('--json prints the analysis and a link to a run that produces the logs', as
 })
 
 test('unreachable logs have no link, electable servers or commit statuses', () => {
-  const { stdout } = logs('1', '2', '3', '--json')
+  const { status, stdout } = logs('1', '2', '3', '--json')
+  expect(status).toBe(1)
   expect(JSON.parse(stdout)).toMatchObject({ reachable: false, link: null, electable: [], committed: [] })
+})
+
+test('the output uses the labels and indexes of the input', () => {
+  const { status, stdout } = logs('index 10 11', 'a: 1 2', 'b: 1 2', 'c: 1', '--down', 'c', '--down', '1')
+  expect(status).toBe(0)
+  expect(stdout).toContain('  index 10 11\n  a: 1 2 down\n  b: 1 2\n  c: 1 down')
+  expect(stdout.match(/entry \d+/g)).toEqual(['entry 10', 'entry 11'])
+  expect(stdout).not.toMatch(/\bS\d\b/)
+})
+
+test('ambiguous logs get no answer, but the arguments for each reading', () => {
+  expect(logs('(1,2) (2,3)')).toMatchObject({
+    status: 2,
+    stdout: '',
+    stderr: expect.stringContaining("'(term, index)' '(1,2) (2,3)'"),
+  })
 })
 
 test('invalid arguments print a usage error', () => {

@@ -1,57 +1,105 @@
-// `whitewater logs`: reports whether a set of logs is reachable, and which servers could win an election.
+// `whitewater logs`: gives the log board's answers about a set of logs.
 
 import { type ParseArgsConfig, parseArgs } from 'node:util'
 import { analyzeLogBoard, type LogBoardAnalysis } from '#analysis/log-board/analyze.ts'
-import type { LogBoardState } from '#analysis/log-board/board.ts'
-import { parseClusterLogs } from '#analysis/log-board/text/board-text.ts'
+import { getLogBoardNumbering, getServerLabel, type LogBoardState } from '#analysis/log-board/board.ts'
+import { findServersWithEntry, listLogEntryOverwritePlans } from '#analysis/log-board/entry-loss.ts'
+import { findServerByName, formatClusterLogs, parseClusterLogs } from '#analysis/log-board/text/board-text.ts'
+import { decodeClusterLogsFromUrl } from '#analysis/log-board/text/board-url.ts'
 import {
+  askWhetherEntryIsSafe,
+  describeEarlierEntries,
   describeElectionResultFromLogs,
+  describeWhetherEntryIsSafe,
   describeWhetherLogsCanOccur,
   formatVerdict,
+  withServerLabels,
 } from '#content/narration/log-board.ts'
-import { buildScenarioProducingLogs } from '#content/narration/log-board-scenarios.ts'
-import { formatNodeName } from '#core/base/ids.ts'
+import {
+  buildScenarioProducingLogs,
+  describeSimulatorDifferences,
+} from '#content/narration/log-board-scenarios.ts'
+import { serverId } from '#core/base/ids.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { printOutput, runCliCommand, UsageError } from './command.ts'
 
-const USAGE = `Usage: logs LOG… [--down SERVERS] [--json]
-  LOG     the terms of a server's entries, S1 first: 1,1,2 or - for an empty log
+const USAGE = `Usage: logs LOG…|LINK [--down SERVERS] [--json]
+  LOG     the terms of a server's entries, S1 first: 1,1,2 or - for an empty log.
+          Any line that the log board accepts works too, such as "index 10 11 12".
+  LINK    the address of logs on the log board
   --down  servers that are down: 1,3
-  --json  print one JSON object`
+  --json  print one JSON object
+Exits with 0 if the logs can occur, 1 if they cannot, 2 if they could not be read, and 3 if undecided.`
+
+const EXIT_CODES = { possible: 0, impossible: 1, undecided: 3 } as const
+
+interface Report {
+  readonly board: LogBoardState
+  readonly analysis: LogBoardAnalysis
+  /** What was inferred from the input or is assumed. */
+  readonly notes: readonly string[]
+  readonly link: string | null
+}
 
 async function main(args: readonly string[]): Promise<void> {
-  const { board, json } = readOptions(args)
+  const { values, positionals } = parseArguments(args)
+  const read = readBoard(positionals)
+  const board = withServersDown(read.board, values.down)
   const analysis = analyzeLogBoard(board)
   const link =
     analysis.kind === 'possible'
-      ? await encodeScenarioLink(buildScenarioProducingLogs(analysis.replay), null)
+      ? await encodeScenarioLink(buildScenarioProducingLogs(board, analysis.replay), null)
       : null
-  printOutput(json ? formatJson(analysis, link) : formatText(board, analysis, link))
+  const notes = [
+    ...(read.notes ?? []),
+    describeEarlierEntries(board),
+    link === null ? '' : describeSimulatorDifferences(board),
+  ].filter((note) => note !== '')
+  printOutput((values.json ? formatJson : formatText)({ board, analysis, notes, link }))
+  process.exitCode = EXIT_CODES[analysis.kind]
 }
 
-function readOptions(args: readonly string[]): { readonly board: LogBoardState; readonly json: boolean } {
-  const { values, positionals } = parseArguments(args)
-  if (positionals.length === 0) throw new UsageError(USAGE)
+function readBoard(args: readonly string[]) {
+  if (args.length === 0) throw new UsageError(USAGE)
   // The label keeps a first log such as 1,2,3 from being read as a row of indexes.
-  const parsed = parseClusterLogs(positionals.join('\n').replace(/^(?=\d[^:\n]*(?:\n|$))/, 'S1: '))
-  if (!parsed.ok) throw new UsageError(parsed.sentence)
-  const down = values.down.split(/[\s,]+/).filter((word) => word !== '')
-  const ids = down.map((word) => Number(word.replace(/^s/i, '')))
-  const unknownServer = down.find((_, i) => parsed.board[(ids[i] as number) - 1] === undefined)
-  if (unknownServer !== undefined)
+  const text = args
+    .map((arg, i) => (arg.trim() === '' ? '-' : i === 0 && /^\d+(?:,\d+)+$/.test(arg) ? `S1: ${arg}` : arg))
+    .join('\n')
+  const linked = /^\S*#\/board\/(?:ask\/)?(\S+)$/.exec(text)?.[1]
+  const parsed = linked === undefined ? parseClusterLogs(text) : decodeClusterLogsFromUrl(linked)
+  if (parsed.ok) return parsed
+  const choices = (parsed.choices ?? []).map(
+    ({ label, text }) =>
+      `  ${label}: ${text
+        .trim()
+        .split('\n')
+        .map((line) => `'${line}'`)
+        .join(' ')}`,
+  )
+  throw new UsageError([parsed.sentence, ...choices].join('\n'))
+}
+
+function withServersDown(board: LogBoardState, lists: readonly string[]): LogBoardState {
+  const labels = board.map((_, s) => getServerLabel(board, s + 1))
+  const names = lists.flatMap((list) =>
+    list
+      .split(',')
+      .flatMap((name) => (findServerByName(name, labels) === null ? (name.match(/\S+/g) ?? []) : name)),
+  )
+  const ids = names.map((name) => {
+    const id = findServerByName(name, labels)
+    if (id !== null) return id
     throw new UsageError(
-      `--down names "${unknownServer}", but there ${parsed.board.length === 1 ? 'is only S1' : `are S1 to S${parsed.board.length}`}.`,
+      `--down names "${name}", but there ${labels.length === 1 ? 'is only' : 'are'} ${labels.join(', ')}.`,
     )
-  return {
-    board: parsed.board.map((server, s) => (ids.includes(s + 1) ? { ...server, up: false } : server)),
-    json: values.json,
-  }
+  })
+  return board.map((server, s) => (ids.includes(serverId(s + 1)) ? { ...server, up: false } : server))
 }
 
 function parseArguments(args: readonly string[]) {
   try {
     const options = {
-      down: { type: 'string', default: '' },
+      down: { type: 'string', multiple: true, default: [] },
       json: { type: 'boolean', default: false },
     } satisfies ParseArgsConfig['options']
     // parseArgs treats a lone "-" (an empty log) as a positional argument.
@@ -71,31 +119,70 @@ const describeUnknownOption = (message: string): string =>
 
 const REACHABLE = { possible: true, impossible: false, undecided: null } as const
 
-function formatJson(analysis: LogBoardAnalysis, link: string | null): string {
-  const { candidates, commitStatuses } =
-    analysis.kind === 'impossible' ? { candidates: [], commitStatuses: [] } : analysis
+function formatJson({ board, analysis, notes, link }: Report): string {
+  const { firstIndex, hidden } = getLogBoardNumbering(board)
+  const details = analysis.kind === 'impossible' ? null : analysis
+  const losses = details === null ? [] : listLogEntryOverwritePlans(board)
   return JSON.stringify({
+    readAs: formatClusterLogs(board).split('\n'),
+    notes,
+    firstIndex,
     reachable: REACHABLE[analysis.kind],
-    why: describeWhetherLogsCanOccur(analysis),
+    why: withServerLabels(describeWhetherLogsCanOccur(analysis, board), board),
     link,
-    electable: candidates.filter(({ wins }) => wins).map(({ server }) => formatNodeName(server)),
-    committed: commitStatuses,
+    electable: (details?.candidates ?? [])
+      .filter(({ wins }) => wins)
+      .map(({ server }) => getServerLabel(board, server)),
+    committed: (details?.commitStatuses ?? []).map((statuses) => statuses.slice(hidden)),
+    safe: losses.map((plans) => plans.slice(hidden).map((plan) => plan === null)),
   })
 }
 
-function formatText(board: LogBoardState, analysis: LogBoardAnalysis, link: string | null): string {
-  if (analysis.kind === 'impossible') return describeWhetherLogsCanOccur(analysis)
-  return [
-    describeWhetherLogsCanOccur(analysis),
-    ...analysis.candidates.map((candidate, s) => {
-      const log = (board[s]?.log ?? []).map(
-        (term, i) => `${term}${COMMIT_MARKERS[analysis.commitStatuses[s]?.[i] ?? 'maybe']}`,
+function formatText({ board, analysis, notes, link }: Report): string {
+  const paragraphs = [
+    ['Read as:', formatClusterLogs(board).replace(/^/gm, '  '), ...notes],
+    [withServerLabels(describeWhetherLogsCanOccur(analysis, board), board)],
+    ...(analysis.kind === 'impossible'
+      ? []
+      : [listElections(board, analysis), listEntrySafety(board, analysis)]),
+    link === null ? [] : [link],
+  ]
+  return paragraphs.flatMap((lines) => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')
+}
+
+type Details = Exclude<LogBoardAnalysis, { kind: 'impossible' }>
+
+function listElections(board: LogBoardState, { candidates, commitStatuses }: Details): string[] {
+  const width = Math.max(...board.map((_, s) => getServerLabel(board, s + 1).length))
+  const rows = candidates.map((candidate, s) => {
+    const log = (board[s]?.log ?? [])
+      .map((term, i) => `${term}${COMMIT_MARKERS[commitStatuses[s]?.[i] ?? 'maybe']}`)
+      .slice(getLogBoardNumbering(board).hidden)
+    const verdict = formatVerdict(describeElectionResultFromLogs(candidate, board.length))
+    return `${getServerLabel(board, s + 1).padEnd(width)}  ${log.join(' ').padEnd(24)}  ${withServerLabels(verdict, board)}`
+  })
+  return [...rows, '! is committed, ? may be']
+}
+
+/** Answers once for each distinct entry, in index order. */
+function listEntrySafety(board: LogBoardState, { commitStatuses }: Details): string[] {
+  const answers = listLogEntryOverwritePlans(board).flatMap((plans, s) =>
+    plans.slice(getLogBoardNumbering(board).hidden).map((loss, i) => {
+      const cell = { server: serverId(s + 1), index: getLogBoardNumbering(board).hidden + i + 1 }
+      const status = commitStatuses[s]?.[cell.index - 1] ?? null
+      const answer = describeWhetherEntryIsSafe(
+        status,
+        findServersWithEntry(board, cell).length,
+        board.length,
+        loss,
       )
-      return `${formatNodeName(candidate.server)}  ${log.join(' ').padEnd(24)}  ${formatVerdict(describeElectionResultFromLogs(candidate, board.length))}`
+      return {
+        i,
+        text: `${askWhetherEntryIsSafe(board, cell)} ${withServerLabels(formatVerdict(answer), board)}`,
+      }
     }),
-    '! is committed, ? may be',
-    ...(link === null ? [] : [link]),
-  ].join('\n')
+  )
+  return [...new Set(answers.sort((a, b) => a.i - b.i).map(({ text }) => text))]
 }
 
 const COMMIT_MARKERS = { yes: '!', maybe: '?', no: '' } as const

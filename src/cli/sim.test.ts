@@ -112,3 +112,7 @@ test.each([
   expect([status, stdout]).toEqual([2, ''])
   expect(stderr).toMatch(message)
 })
+
+test('an option that --link would ignore is rejected', () => {
+  expect(sim(file, '--link', '--until', '5')).toMatchObject({ status: 2, stdout: '' })
+})

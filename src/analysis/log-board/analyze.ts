@@ -1,5 +1,6 @@
 import {
   findLogBoardCommit,
+  getLogBoardNumbering,
   type LogBasedElectionResult,
   type LogBoardState,
   predictElectionsFromLogs,
@@ -99,10 +100,13 @@ export function computeCommitStatuses(board: LogBoardState): readonly (readonly 
 function statusesOfPrefix(board: LogBoardState, { server, log }: MajorityPrefix): StatusOrUnknown[] {
   const given = findLogBoardCommit(board)?.index ?? 0
   const statuses = new Array<StatusOrUnknown>(given).fill('yes')
+  // The entries that are not shown get no status.
+  const known = Math.max(given, getLogBoardNumbering(board).hidden)
+  while (statuses.length < known) statuses.push(null)
   const isExact = board.length <= MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS
   // Committing an entry also commits all earlier ones.
   let mayBeCommitted = false
-  for (let length = log.length; length > given; length--) {
+  for (let length = log.length; length > known; length--) {
     const entry = { server, length }
     mayBeCommitted ||= findLeaderHistoryProducingLogs(board, { committed: entry }) !== null
     const mustBeCommitted =

@@ -2,7 +2,7 @@ import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
 
 /** What the user entered for one server on the log board. A field is `null` if it was left unspecified. */
 export interface LogBoardServer {
-  /** The term of each log entry. */
+  /** The term of each log entry, starting with any that are not shown (see `getLogBoardNumbering`). */
   readonly log: readonly Term[]
   readonly currentTerm: Term | null
   /** The server's vote in `currentTerm`. */
@@ -14,6 +14,8 @@ export interface LogBoardServer {
   readonly isLeader?: true
   /** Says that this log's entries up to this index are committed. At most one server has it. */
   readonly commitIndex?: number
+  /** The user's index of the first entry that is shown, if it is not 1. It is the same for every server. */
+  readonly firstIndex?: number
 }
 
 /**
@@ -25,9 +27,36 @@ export type LogBoardState = readonly LogBoardServer[]
 /** Identifies one entry in the log board by server and log index. */
 export interface LogBoardCell {
   readonly server: ServerId
-  /** The 1-based log index. */
+  /** The 1-based index into the server's `log`. See `toShownIndex`. */
   readonly index: number
 }
+
+/** The most entries that stand in for those before the first index. A replay has to write each of them. */
+const MAX_HIDDEN_ENTRIES = 100
+
+/** How the logs that are analyzed and simulated relate to those that the user sees. */
+export interface LogBoardNumbering {
+  /** The user's index of the first entry that is shown. */
+  readonly firstIndex: number
+  /** How many entries of term 1 start every log in place of those that the user left out. */
+  readonly hidden: number
+  /** What to add to an index to get the user's: -1 if they count from 0, and otherwise a multiple of 100. */
+  readonly shift: number
+}
+
+/** Returns the numbering of logs whose first entry that is shown has this index. */
+export function numberLogsFrom(firstIndex: number): LogBoardNumbering {
+  const hidden = firstIndex <= 1 ? 0 : ((firstIndex - 2) % MAX_HIDDEN_ENTRIES) + 1
+  return { firstIndex, hidden, shift: firstIndex - 1 - hidden }
+}
+
+/** Returns the numbering of the board's logs. */
+export const getLogBoardNumbering = (board: LogBoardState): LogBoardNumbering =>
+  numberLogsFrom(board[0]?.firstIndex ?? 1)
+
+/** Converts a 1-based index into the board's logs to the index that the user knows the entry by. */
+export const toShownIndex = (board: LogBoardState, index: number): number =>
+  index + getLogBoardNumbering(board).shift
 
 /** Returns the label of the server with this ID, or its default name such as `S1`. */
 export const getServerLabel = (board: LogBoardState, id: number): string => board[id - 1]?.label ?? `S${id}`

@@ -10,7 +10,7 @@ import { byTestSize } from '#core/base/testing/test-size.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import { parseScenarioFile, serializeScenario } from '#core/scenario/file.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
+import { listServerNames, type Scenario } from '#core/scenario/scenario.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 import { SimulationHistory } from '#core/simulation/history.ts'
 import { analyzeLogBoard } from './analyze.ts'
@@ -30,7 +30,7 @@ function parse(text: string): LogBoardState {
 function analyzeReachable(board: LogBoardState) {
   const analysis = analyzeLogBoard(board)
   if (analysis.kind !== 'possible')
-    throw new Error(`${formatClusterLogs(board)}\n${describeWhetherLogsCanOccur(analysis)}`)
+    throw new Error(`${formatClusterLogs(board)}\n${describeWhetherLogsCanOccur(analysis, board)}`)
   return analysis
 }
 
@@ -93,7 +93,7 @@ describe('pasted text', () => {
     ['term 3\n1 leader term 2', 'The leader’s term is given as both 2 and 3.'],
     ['1 leader term 0', 'The leader’s term must be between 1 and 99.'],
     ['1 commit x', 'The commit index must be a number from 0 to 30, such as “commit 2”.'],
-    ['index 0 1 2\n1 1 1', 'The indexes must be consecutive (1 2 3 and so on), as in the Raft paper.'],
+    ['index 1 2 4\n1 1 1', 'The indexes must be consecutive numbers, such as 1 2 3 or 10 11 12.'],
     ['(a) 1\nA: 1', 'There are two logs for A.'],
     ['(a) 1\n(b) 1 x', '(b): “x” is not a term. Terms are numbers, such as 1 1 2.'],
   ] as const)('rejects %j', ([text, sentence]) => {
@@ -126,7 +126,7 @@ test.for([
     'Entry 2 is stored on a majority, but it cannot have been committed yet.',
   ],
 ] as const)('%j is contradictory', ([text, sentence]) => {
-  expect(describeWhetherLogsCanOccur(analyzeLogBoard(parse(text)))).toContain(sentence)
+  expect(describeWhetherLogsCanOccur(analyzeLogBoard(parse(text)), parse(text))).toContain(sentence)
 })
 
 test('the leader and the commit index narrow down what is committed', () => {
@@ -191,6 +191,37 @@ test('playing on from Figure 7 repairs the logs in term 8, and survives a link a
   expect(validateScenario({ ...scenario, initial: twoLeaders }).ok).toBe(false)
 })
 
+test('a run starts with the board’s labels and crashed servers, before any event', async () => {
+  const board = parse(FIGURE_7.replace('leader for term 8', 'down'))
+  const { replay } = analyzeReachable(board)
+  const scenario = buildScenarioStartingFromLogs(board, replay)
+  const names = [undefined, '(a)', '(b)', '(c)', '(d)', '(e)', '(f)']
+  expect(listServerNames(scenario.initial)).toEqual(names)
+  const history = simulate(scenario)
+  const listDown = () => history.world.hosts.filter(({ up }) => !up).map(({ id }) => id)
+  expect(listDown()).toEqual([1])
+  history.goTo({ kind: 'time', at: millis(1000), skip: null })
+  expect([listDown(), history.end, history.notes]).toEqual([[1], null, []])
+  expect(history.world.hostOf(serverId(1))?.server.log.length).toBe(10)
+  expect(await decodeScenarioLink(await encodeScenarioLink(scenario, null))).toMatchObject({ scenario })
+  expect(parseScenarioFile(serializeScenario(scenario))).toEqual({ ok: true, scenario })
+
+  const tour = buildScenarioProducingLogs(board, replay)
+  expect(validateScenario(tour).ok && listServerNames(tour.initial)).toEqual(names)
+  expect(tour.stops.map(({ text }) => text).join()).not.toMatch(/S[2-7]/)
+})
+
+test.for([
+  ['Node 0: 1; Follower 12: 1; Charlie: 1', ['Node0', 'F12', 'Charl']],
+  ['0: 1; 1: 1; 2: 1', ['S0', 'S1', 'S2']],
+  ['leader: 1; S1 old: 1; 节点甲: 1', [undefined, 'S1old', '节点甲']],
+  ['Charlie: 1; Charles: 1; C: 1', [undefined, undefined, undefined]],
+] as const)('the labels in %j are shortened for the simulator', ([text, names]) => {
+  const board = parse(text)
+  const scenario = buildScenarioStartingFromLogs(board, analyzeReachable(board).replay)
+  expect(validateScenario(scenario).ok && listServerNames(scenario.initial)).toEqual(names)
+})
+
 test('in Figure 8 (c), entry 2 can be lost although its leader is given', () => {
   const board = parse('1 2 4 leader commit 1; 1 2; 1 2; 1; 1 3 down')
   const cell = { server: serverId(1), index: 2 }
@@ -204,7 +235,8 @@ test('in Figure 8 (c), entry 2 can be lost although its leader is given', () => 
 })
 
 test('each step of "Watch how" names servers that have voted for its leader', () => {
-  const scenario = buildScenarioProducingLogs(analyzeReachable(parse(FIGURE_7)).replay)
+  const board = parse(FIGURE_7).map(({ label: _, ...server }) => server)
+  const scenario = buildScenarioProducingLogs(board, analyzeReachable(board).replay)
   const history = simulate(scenario)
   for (const { at, text } of scenario.stops) {
     const [, leader, term, names = ''] =

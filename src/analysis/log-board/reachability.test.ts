@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import {
   describeElectionResultFromLogs,
   describeLeaderHistory,
-  explainUnreachableLogs,
   formatVerdict,
   summarizeRunThatProducesLogs,
 } from '#content/narration/log-board.ts'
@@ -10,6 +9,7 @@ import {
   buildScenarioProducingLogs,
   buildScenarioStartingFromLogs,
 } from '#content/narration/log-board-scenarios.ts'
+import { explainUnreachableLogs } from '#content/narration/log-board-unreachable.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 import { advanceWorldTo } from '#core/simulation/position.ts'
@@ -20,10 +20,10 @@ import type { LogBoardState } from './board.ts'
 import { enumerateLogCombinations, generateAllPossibleLogs, logBoardFromStrings } from './testing/boards.ts'
 import { parseClusterLogs } from './text/board-text.ts'
 
-function analyzeText(text: string): LogBoardAnalysis {
+function parse(text: string): LogBoardState {
   const parsed = parseClusterLogs(text)
   if (!parsed.ok) throw new Error(parsed.sentence)
-  return analyzeLogBoard(parsed.board)
+  return parsed.board
 }
 
 function possible(analysis: LogBoardAnalysis): ReachableLogsAnalysis {
@@ -32,7 +32,8 @@ function possible(analysis: LogBoardAnalysis): ReachableLogsAnalysis {
 }
 
 test('Figure 8 (c): an entry is on a majority, but it is not committed', async () => {
-  const analysis = possible(analyzeText('1 1 2 4\n1 1 2\n1 1 2\n1 1\n1 1 3 down'))
+  const board = parse('1 1 2 4\n1 1 2\n1 1 2\n1 1\n1 1 3 down')
+  const analysis = possible(analyzeLogBoard(board))
   expect(analysis.candidates.map((item) => formatVerdict(describeElectionResultFromLogs(item, 5)))).toEqual([
     'S1 wins. S2, S3 and S4 vote for it.',
     'S2 wins. S3 and S4 vote for it.',
@@ -51,17 +52,17 @@ test('Figure 8 (c): an entry is on a majority, but it is not committed', async (
     'S2 was the leader of term 1. S1 was the leader of terms 2 and 4. S5 was the leader of term 3.',
   )
   expect(summarizeRunThatProducesLogs(analysis)).toContain('The run involves 4 elections and 5 new entries.')
-  expect(buildScenarioProducingLogs(analysis.replay).script.length).toBeLessThanOrEqual(15)
-  expect(buildScenarioProducingLogs(analysis.replay).stops.map(({ text }) => text)).toEqual([
+  expect(buildScenarioProducingLogs(board, analysis.replay).script.length).toBeLessThanOrEqual(15)
+  expect(buildScenarioProducingLogs(board, analysis.replay).stops.map(({ text }) => text)).toEqual([
     '**S2 is the leader of term 1.** S1 and S3 voted for it. It appends entries 1–2. It replicates its log to S1, S3, S4 and S5.',
     '**S1 is the leader of term 2.** S2 and S3 voted for it. It appends entry 3. It replicates its log to S2.',
     '**S5 is the leader of term 3.** S3 and S4 voted for it. It appends entry 3.',
     '**S1 is the leader of term 4.** S2 and S3 voted for it. It appends entry 4. It replicates its log up to index 3 to S3.',
   ])
   const link = await decodeScenarioLink(
-    await encodeScenarioLink(buildScenarioProducingLogs(analysis.replay), null),
+    await encodeScenarioLink(buildScenarioProducingLogs(board, analysis.replay), null),
   )
-  expect(link.ok && link.scenario).toEqual(buildScenarioProducingLogs(analysis.replay))
+  expect(link.ok && link.scenario).toEqual(buildScenarioProducingLogs(board, analysis.replay))
 })
 
 test.each([
@@ -115,9 +116,12 @@ test.each([
     'S1 cannot have won the election in term 1. S2 and S3 never reached that term. §5.2',
   ],
 ])('%j cannot occur: %s', (text, reason) => {
-  const analysis = analyzeText(text)
+  const board = parse(text)
+  const analysis = analyzeLogBoard(board)
   if (analysis.kind !== 'impossible') throw new Error(`the logs are ${analysis.kind}`)
-  expect(Object.values(explainUnreachableLogs(analysis.why)).flat().filter(Boolean).join(' ')).toBe(reason)
+  expect(Object.values(explainUnreachableLogs(analysis.why, board)).flat().filter(Boolean).join(' ')).toBe(
+    reason,
+  )
 })
 
 test('scenarios built from a board are valid, and the simulator agrees on who can win', () => {
@@ -133,7 +137,7 @@ test('scenarios built from a board are valid, and the simulator agrees on who ca
     if (analysis.kind !== 'possible') continue
     const { replay, candidates } = analysis
     const start = buildScenarioStartingFromLogs(board, replay)
-    const run = buildScenarioProducingLogs(replay)
+    const run = buildScenarioProducingLogs(board, replay)
     expect(validateScenario(start)).toEqual({ ok: true, scenario: start })
     expect(validateScenario(run)).toEqual({ ok: true, scenario: run })
     const world = new World(start)

@@ -25,8 +25,8 @@ const SCRIPTED_SETTINGS: Settings = {
   latencyMax: millis(10),
 }
 
-/** How long `runUntil` waits for its condition before throwing. Longer than any RPC takes. */
-const WAIT_TIMEOUT_MICROS = millis(2000)
+/** How long `runUntil` waits for its condition before throwing. Enough to send the longest log entry by entry. */
+const WAIT_TIMEOUT_MICROS = millis(4000)
 
 /** The delay that keeps a message in flight until it is released. Longer than any scripted run. */
 const HOLD_DELAY_MICROS = millis(20_000)

@@ -1,12 +1,15 @@
 import {
   findLogBoardCommit,
   findLogBoardLeader,
+  getLogBoardNumbering,
   type LogBoardCell,
   type LogBoardState,
+  toShownIndex,
 } from '#analysis/log-board/board.ts'
 import { type LogEntryOverwritePlan, simulateEntryLoss } from '#analysis/log-board/entry-loss.ts'
 import { type LeaderHistoryReplay, listVotersByTerm } from '#analysis/log-board/replay.ts'
-import { logIndex, micros, serverId } from '#core/base/ids.ts'
+import { logIndex, MAX_SERVER_NAME_LENGTH, micros, term } from '#core/base/ids.ts'
+import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import {
   choosePlaybackSlowdown,
@@ -21,7 +24,8 @@ import { describeLeaderActionsInTerm } from './log-board.ts'
  * Builds a scenario that shows how an empty cluster reaches the user-entered logs. It opens at the final
  * state and has one tour step per elected leader.
  */
-export function buildScenarioProducingLogs(replay: LeaderHistoryReplay): Scenario {
+export function buildScenarioProducingLogs(board: LogBoardState, replay: LeaderHistoryReplay): Scenario {
+  const names = nameSimulatedServers(board)
   const { setup, end, termEnds } = replay
   const voters = listVotersByTerm(replay)
   const view = { at: end, skip: null, selection: null, slowdown: choosePlaybackSlowdown(end) }
@@ -29,7 +33,10 @@ export function buildScenarioProducingLogs(replay: LeaderHistoryReplay): Scenari
     ({ at, leaderTerm }): TourStep => ({
       at,
       skip: null,
-      text: describeLeaderActionsInTerm(leaderTerm, voters.get(leaderTerm.term) ?? []),
+      text: describeLeaderActionsInTerm(leaderTerm, voters.get(leaderTerm.term) ?? []).replace(
+        /\bS(\d)\b/g,
+        (name, id) => names[id - 1] ?? name,
+      ),
       targets: [leaderTerm.leader, ...leaderTerm.recipients.map(({ server }) => server)].map((server) => ({
         kind: 'server',
         server,
@@ -39,20 +46,21 @@ export function buildScenarioProducingLogs(replay: LeaderHistoryReplay): Scenari
       notes: '',
     }),
   )
-  return { ...setup, engine: ENGINE_VERSION, name: t('How these logs can arise'), view, stops }
+  const initial = names.every((name) => name === undefined)
+    ? null
+    : names.map((name) => ({ currentTerm: term(0), votedFor: null, log: [], ...(name && { name }) }))
+  return { ...setup, initial, engine: ENGINE_VERSION, name: t('How these logs can arise'), view, stops }
 }
 
 /**
- * Builds a scenario that starts from the user-entered logs in `board`, with its leader and commit index.
- * Servers marked as down crash at time 0.
+ * Builds a scenario that starts from the user-entered logs in `board`, with its leader, commit index,
+ * crashed servers and labels.
  */
 export function buildScenarioStartingFromLogs(
   board: LogBoardState,
   { disks }: LeaderHistoryReplay,
 ): Scenario {
-  const script = board.flatMap(({ up }, s) =>
-    up ? [] : [{ at: micros(0), skip: 0, act: { kind: 'Crash', server: serverId(s + 1) } as const }],
-  )
+  const names = nameSimulatedServers(board)
   const leader = findLogBoardLeader(board)
   const commit = findLogBoardCommit(board)
   const initial = disks.map((disk, s) => {
@@ -63,9 +71,11 @@ export function buildScenarioStartingFromLogs(
       ...disk,
       ...(knowsCommit && { commitIndex: logIndex(commit.index) }),
       ...(isLeader && { isLeader }),
+      ...(board[s]?.up === false && { isDown: true as const }),
+      ...(names[s] && { name: names[s] }),
     }
   })
-  return { ...DEFAULT_SCENARIO, name: t('Starting from these logs'), servers: board.length, initial, script }
+  return { ...DEFAULT_SCENARIO, name: t('Starting from these logs'), servers: board.length, initial }
 }
 
 /** Builds a scenario that shows how one entry in the user-entered logs can be overwritten. */
@@ -80,6 +90,49 @@ export function buildEntryLossScenario(
   const { setup, end } = simulateEntryLoss(board, initial, loss)
   const view = { at: micros(0), skip: null, selection: null, slowdown: choosePlaybackSlowdown(end) }
   const term = board[cell.server - 1]?.log[cell.index - 1] ?? 0
-  const name = t('How entry {index} from term {term} is lost', { index: cell.index, term })
+  const name = t('How entry {index} from term {term} is lost', {
+    index: toShownIndex(board, cell.index),
+    term,
+  })
   return { ...setup, engine: ENGINE_VERSION, name, view, stops: [] }
+}
+
+/**
+ * Returns each server's name in the simulator, or `undefined` for its default name. A label that does not fit is
+ * abbreviated. The label "leader" is left out, because the role may pass to another server.
+ */
+function nameSimulatedServers(board: LogBoardState): (string | undefined)[] {
+  const names = board.map(({ label }, s) =>
+    label === undefined || label === 'leader' ? `S${s + 1}` : abbreviate(label),
+  )
+  const areDistinct = new Set(names).size === names.length
+  return names.map((name, s) => (areDistinct && name !== `S${s + 1}` ? name : undefined))
+}
+
+/** `(a)` → `(a)`, `2` → `S2`, `Node 0` → `Node0`, `Follower 1` → `F1`, `Charlie` → `Charl` */
+function abbreviate(label: string): string {
+  const name = label.replaceAll(' ', '').replace(/^(?=\d)/, 'S')
+  if (name.length <= MAX_SERVER_NAME_LENGTH) return name
+  const number = /\d{1,3}$/.exec(name)?.[0]
+  return number === undefined ? name.slice(0, MAX_SERVER_NAME_LENGTH) : `${name.charAt(0)}${number}`
+}
+
+/** Says how the simulator's server names and indexes differ from the board's. Empty if they do not. */
+export function describeSimulatorDifferences(board: LogBoardState): string {
+  const renamed = nameSimulatedServers(board).flatMap((name, s) => {
+    const [server, label] = [name ?? `S${s + 1}`, board[s]?.label]
+    return label === undefined || label === server ? [] : t('{server} for {label}', { server, label })
+  })
+  const { firstIndex, hidden, shift } = getLogBoardNumbering(board)
+  return joinSentences(
+    renamed.length === 0
+      ? ''
+      : t(/* id: simulatorNames */ 'The simulator uses {names}.', { names: formatList(renamed) }),
+    shift === 0
+      ? ''
+      : t('Your index {index} is index {simulated} in the simulator.', {
+          index: firstIndex,
+          simulated: hidden + 1,
+        }),
+  )
 }

@@ -2,7 +2,7 @@ import { Crown } from 'lucide-react'
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from 'react'
 import type { CommitStatus } from '#analysis/log-board/analyze.ts'
 import type { LogBoardCell, LogBoardServer, LogBoardState } from '#analysis/log-board/board.ts'
-import { getServerLabel } from '#analysis/log-board/board.ts'
+import { getLogBoardNumbering, getServerLabel } from '#analysis/log-board/board.ts'
 import { COMMIT_STATUS_LABELS } from '#content/narration/log-board.ts'
 import { type ServerId, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -28,7 +28,8 @@ interface Props {
 /** An editable table with a row per server and a cell per log entry, plus a button to append an entry. */
 export function EditableLogGrid({ board, analysis, selected, onSelect, onChange }: Props) {
   const grid = useRef<HTMLTableElement>(null)
-  const columns = Math.max(0, ...board.map(({ log }) => log.length)) + 1
+  const { firstIndex, hidden } = getLogBoardNumbering(board)
+  const columns = Math.max(0, ...board.map(({ log }) => log.length - hidden)) + 1
   const impossible = analysis?.board === board && analysis.result.kind === 'impossible'
   useEffect(() => {
     // If the focus is in the grid, it follows the selection.
@@ -51,7 +52,13 @@ export function EditableLogGrid({ board, analysis, selected, onSelect, onChange 
   return (
     <div
       className="board-scroll"
-      style={{ '--columns': Math.max(columns, 5), '--name-length': nameLength } as CSSProperties}
+      style={
+        {
+          '--columns': Math.max(columns, 5),
+          '--name-length': nameLength,
+          '--index-length': `${firstIndex + columns}`.length,
+        } as CSSProperties
+      }
     >
       <table className="board-grid" aria-label={t('Logs')} ref={grid}>
         <thead>
@@ -64,7 +71,7 @@ export function EditableLogGrid({ board, analysis, selected, onSelect, onChange 
             </th>
             {Array.from({ length: columns }, (_, i) => (
               <th scope="col" key={i}>
-                {i + 1}
+                {firstIndex + i}
               </th>
             ))}
           </tr>
@@ -104,7 +111,8 @@ function Row({ board, analysis, selected, onSelect, onChange, onKeyDown, server,
   const isConflicting = (index: number) =>
     conflicts.some((cell) => cell.server === server && cell.index === index)
   const isSelected = (index: number) => selected?.server === server && selected.index === index
-  const tabStop = selected ?? { server: 1, index: 1 }
+  const { firstIndex, hidden } = getLogBoardNumbering(board)
+  const tabStop = selected ?? { server: 1, index: hidden + 1 }
   return (
     <tr data-down={up ? undefined : ''}>
       <th scope="row" className="board-name" data-invalid={isConflicting(0) || undefined}>
@@ -130,22 +138,22 @@ function Row({ board, analysis, selected, onSelect, onChange, onKeyDown, server,
           {up ? t('up') : t('down')}
         </button>
       </td>
-      {[...log, null].map((term, i) => {
-        const cell = { server, index: i + 1 }
+      {[...log.slice(hidden), null].map((term, i) => {
+        const cell = { server, index: hidden + i + 1 }
         const status = commitStatusOf(analysis, cell, term)
         return (
           <td key={i}>
             <button
               type="button"
               className="board-cell"
-              aria-pressed={isSelected(i + 1)}
+              aria-pressed={isSelected(cell.index)}
               onKeyDown={onKeyDown}
               data-cell={cellId(cell)}
               data-commit-status={term === null ? 'new' : (status ?? undefined)}
-              data-invalid={isConflicting(i + 1) || undefined}
+              data-invalid={isConflicting(cell.index) || undefined}
               style={term === null ? undefined : ({ '--term': termColor(term) } as CSSProperties)}
-              tabIndex={tabStop.server === server && tabStop.index === i + 1 ? 0 : -1}
-              aria-label={describeCell(name, i + 1, term, status)}
+              tabIndex={tabStop.server === server && tabStop.index === cell.index ? 0 : -1}
+              aria-label={describeCell(name, firstIndex + i, term, status)}
               onClick={() =>
                 term === null
                   ? onChange(withLogBoardEntryTerm(board, cell, defaultNewEntryTerm(board, server)), cell)

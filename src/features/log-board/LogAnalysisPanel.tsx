@@ -1,12 +1,12 @@
 import { Check, CircleHelp, Play, X } from 'lucide-react'
 import type { LogBoardAnalysis } from '#analysis/log-board/analyze.ts'
 import type { LogBasedElectionResult, LogBoardCell, LogBoardState } from '#analysis/log-board/board.ts'
-import type { LogEntryOverwritePlan } from '#analysis/log-board/entry-loss.ts'
+import { findServersWithEntry, type LogEntryOverwritePlan } from '#analysis/log-board/entry-loss.ts'
 import {
+  askWhetherEntryIsSafe,
+  describeEarlierEntries,
   describeElectionResultFromLogs,
-  describeServerLabels,
   describeWhetherEntryIsSafe,
-  explainUnreachableLogs,
   REACHABILITY_VERDICTS,
   summarizeRunThatProducesLogs,
   withServerLabels,
@@ -14,14 +14,16 @@ import {
 import {
   buildScenarioProducingLogs,
   buildScenarioStartingFromLogs,
+  describeSimulatorDifferences,
 } from '#content/narration/log-board-scenarios.ts'
+import { explainUnreachableLogs } from '#content/narration/log-board-unreachable.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { GlossaryText, PaperSectionLink } from '#ui/components/rich-text.tsx'
-import { findServersWithEntry, pickLogEntryToExplain, withTourExplainingLogs } from './analysis.ts'
+import { pickLogEntryToExplain, withTourExplainingLogs } from './analysis.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
 interface Props {
@@ -74,10 +76,12 @@ function ReachabilitySection({
   result: LogBoardAnalysis
   onOpen: Props['onOpen']
 }) {
+  const assumption = describeEarlierEntries(board)
   return (
     <section>
       <div aria-live="polite">
         <Verdict board={board} result={result} />
+        {assumption !== '' && <p className="board-assumption">{assumption}</p>}
       </div>
       {result.kind === 'possible' && (
         <div className="board-actions">
@@ -85,8 +89,8 @@ function ReachabilitySection({
             onClick={() =>
               onOpen(
                 withTourExplainingLogs(
-                  buildScenarioProducingLogs(result.replay),
-                  describeServerLabels(board),
+                  buildScenarioProducingLogs(board, result.replay),
+                  describeSimulatorDifferences(board),
                 ),
               )
             }
@@ -97,7 +101,7 @@ function ReachabilitySection({
             variant="quiet"
             onClick={() => {
               onOpen(buildScenarioStartingFromLogs(board, result.replay))
-              announceLabels(board)
+              announceDifferences(board)
             }}
           >
             {t('Play from here')}
@@ -108,10 +112,9 @@ function ReachabilitySection({
   )
 }
 
-/** The simulator always calls its servers S1, S2 and so on. */
-function announceLabels(board: LogBoardState): void {
-  const sentence = describeServerLabels(board)
-  if (sentence !== null) showToast(sentence)
+function announceDifferences(board: LogBoardState): void {
+  const sentence = describeSimulatorDifferences(board)
+  if (sentence !== '') showToast(sentence)
 }
 
 function Verdict({ board, result }: { board: LogBoardState; result: LogBoardAnalysis }) {
@@ -134,7 +137,7 @@ function Verdict({ board, result }: { board: LogBoardState; result: LogBoardAnal
         <p>{REACHABILITY_VERDICTS.undecided}</p>
       </>
     )
-  const { sentences, name, rule } = explainUnreachableLogs(result.why)
+  const { sentences, name, rule } = explainUnreachableLogs(result.why, board)
   return (
     <>
       <h2>
@@ -203,19 +206,18 @@ function EntrySafety({ board, cell, result, loss, onShowLoss }: EntrySafetyProps
     board.length,
     loss,
   )
-  const term = board[server - 1]?.log[index - 1] ?? 0
   return (
     <section>
-      <h2>{t('Is entry {index} from term {term} safe?', { index, term })}</h2>
+      <h2>{askWhetherEntryIsSafe(board, cell)}</h2>
       <p>
-        {verdict !== '' && <b>{verdict}</b>} <GlossaryText text={withServerLabels(reason, board)} />
+        <b>{verdict}</b> <GlossaryText text={withServerLabels(reason, board)} />
       </p>
-      {loss !== null && result.kind === 'possible' && (
+      {loss !== null && !loss.needsOtherLeaders && result.kind === 'possible' && (
         <div className="board-actions">
           <Button
             onClick={() => {
               onShowLoss(buildScenarioStartingFromLogs(board, result.replay), loss, cell)
-              announceLabels(board)
+              announceDifferences(board)
             }}
           >
             <Play aria-hidden="true" /> {t('Watch it get overwritten')}

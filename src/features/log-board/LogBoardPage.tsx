@@ -1,6 +1,7 @@
 import { Check, QrCode, Undo2 } from 'lucide-react'
 import { useState } from 'react'
 import { useStore } from 'zustand'
+import type { LogBoardState } from '#analysis/log-board/board.ts'
 import { encodeClusterLogsForUrl } from '#analysis/log-board/text/board-url.ts'
 import { MAX_SERVERS } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -26,13 +27,14 @@ import { isKeyEventInsideElement, useKeyboardCommands } from '#ui/keyboard/use-k
 import { useOpenScenarioWithAutoplay } from '#ui/tour/use-open-in-simulator.ts'
 import { pickLogEntryToExplain } from './analysis.ts'
 import { EditableLogGrid } from './EditableLogGrid.tsx'
-import { LeaderAndCommitEditor, LogEntryToolbar, LogTextEditor, TermAndVoteEditor } from './editors.tsx'
+import { LeaderAndCommitEditor, LogEntryToolbar, TermAndVoteEditor } from './editors.tsx'
 import { withLogBoardServerCount } from './edits.ts'
 import { LOG_BOARD_EXAMPLES } from './examples.ts'
 import { useLogAnalysis, useLogBoardEditor, usePasteLogs } from './hooks.ts'
 import { LogAnalysisPanel } from './LogAnalysisPanel.tsx'
 import { LogDiagramExport } from './LogDiagramExport.tsx'
 import { LogPuzzlePage } from './LogPuzzlePage.tsx'
+import { LogInputReading, LogTextEditor } from './LogTextEditor.tsx'
 import { LOG_PUZZLES, PUZZLE_ROUTE_PREFIX, puzzleProgressId } from './puzzles.ts'
 import '#ui/components/field.css'
 import '#ui/course/log-grid.css'
@@ -51,14 +53,19 @@ export function LogBoardPage({ route }: { route: RouteOfKind<'board'> }) {
 }
 
 function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
-  const { board, selected, change, select, undo } = useLogBoardEditor(route)
+  const { board, input, enterText, selected, change, select, undo } = useLogBoardEditor(route)
   const open = useOpenScenarioWithAutoplay()
   const [isExportOpen, setExportOpen] = useState(false)
-  const { analysis, requestLoss } = useLogAnalysis(board, open)
+  const { analysis: latestAnalysis, requestLoss } = useLogAnalysis(board, open)
+  // Answers about the previous logs would be mistaken for answers about the input.
+  const isUnread = input?.result.ok === false
+  const analysis = isUnread ? null : latestAnalysis
   // Until the user selects an entry, default to the most instructive one.
   const activeCell =
     selected ??
-    (analysis === null || analysis.result.kind === 'impossible' ? null : pickLogEntryToExplain(analysis))
+    (analysis === null || !isNumberedAlike(analysis.board, board) || analysis.result.kind === 'impossible'
+      ? null
+      : pickLogEntryToExplain(analysis))
   const presenting = useUiState(isPresenting)
   useKeyboardCommands({
     only: ['presentation.toggle'],
@@ -66,7 +73,7 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
     focusOwnsKey: isInField,
   })
   useFocusRecovery()
-  usePasteLogs(change)
+  usePasteLogs(enterText)
   usePageTitle(t('Log board'))
   const share = async () => {
     const url = toAbsoluteUrl(LOG_BOARD_URL_FRAGMENT)
@@ -84,6 +91,11 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
           <p className="board-hint">
             {tRich('Select a cell to change its term, or paste logs like <code>1 1 2 4</code>.')}
           </p>
+          <div aria-live="polite">
+            {input !== null && input.source !== 'typed' && (
+              <LogInputReading input={input} onText={enterText} />
+            )}
+          </div>
           <EditableLogGrid
             board={board}
             analysis={analysis}
@@ -135,13 +147,21 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
           {isExportOpen && <LogDiagramExport analysis={analysis} />}
         </section>
         <aside className="board-answers" aria-label={t('Answers')}>
-          <LogAnalysisPanel
-            analysis={analysis}
-            isStale={analysis?.board !== board}
-            cell={activeCell}
-            onOpen={open}
-            onShowLoss={requestLoss}
-          />
+          {isUnread ? (
+            <p className="board-loading">
+              {t(
+                /* id: boardUnread */ 'There are no answers, because your logs could not be read yet. The grid does not show them.',
+              )}
+            </p>
+          ) : (
+            <LogAnalysisPanel
+              analysis={analysis}
+              isStale={analysis?.board !== board}
+              cell={activeCell}
+              onOpen={open}
+              onShowLoss={requestLoss}
+            />
+          )}
         </aside>
         <div className="board-more">
           <div>
@@ -160,7 +180,7 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
             </section>
           </div>
           <div>
-            <LogTextEditor board={board} onChange={change} />
+            <LogTextEditor board={board} input={input} onText={enterText} />
             <TermAndVoteEditor board={board} onChange={change} />
           </div>
         </div>
@@ -168,6 +188,8 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
     </CourseLayout>
   )
 }
+
+const isNumberedAlike = (a: LogBoardState, b: LogBoardState): boolean => a[0]?.firstIndex === b[0]?.firstIndex
 
 const isInField = (event: KeyboardEvent): boolean => isKeyEventInsideElement(event, 'input, textarea, select')
 

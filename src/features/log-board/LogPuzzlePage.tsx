@@ -2,10 +2,15 @@ import { Check } from 'lucide-react'
 import { useState } from 'react'
 import type { CommitStatus } from '#analysis/log-board/analyze.ts'
 import type { LogBoardCell, LogBoardState } from '#analysis/log-board/board.ts'
-import { getServerLabel } from '#analysis/log-board/board.ts'
+import { getLogBoardNumbering, getServerLabel, toShownIndex } from '#analysis/log-board/board.ts'
 import { decodeClusterLogsFromUrl } from '#analysis/log-board/text/board-url.ts'
-import { describeLeaderAndCommitIndex, withServerLabels } from '#content/narration/log-board.ts'
+import {
+  describeEarlierEntries,
+  describeLeaderAndCommitIndex,
+  withServerLabels,
+} from '#content/narration/log-board.ts'
 import { type ServerId, serverId } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { markCourseItemDone } from '#services/persistence/progress.ts'
 import { LOG_BOARD_URL_FRAGMENT } from '#services/routing/routes.ts'
@@ -81,7 +86,12 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
           onSelect={reasons === null ? () => undefined : setActiveCell}
           onChange={rejectEdit}
         />
-        <p className="board-hint">{describeLeaderAndCommitIndex(board)}</p>
+        <p className="board-hint">
+          {joinSentences(
+            describeLeaderAndCommitIndex(board),
+            reasons === null ? describeEarlierEntries(board) : '',
+          )}
+        </p>
       </section>
       <aside className="board-answers" aria-label={t('Your answers')}>
         {reasons === null ? (
@@ -155,9 +165,9 @@ const focusOn = (heading: HTMLElement | null) => heading?.focus()
  */
 function questionCell(analysis: AnalyzedLogs): LogBoardCell | null {
   const found = analysis.result.kind === 'impossible' ? null : pickLogEntryToExplain(analysis)
+  const index = analysis.board[0]?.log.length ?? 0
   return (
-    found ??
-    (analysis.board[0]?.log.length ? { server: serverId(1), index: analysis.board[0].log.length } : null)
+    found ?? (index > getLogBoardNumbering(analysis.board).hidden ? { server: serverId(1), index } : null)
   )
 }
 
@@ -211,7 +221,7 @@ function GuessForm({ board, cell, guess, onChange }: GuessFormProps) {
             <Choice
               title={t('Is {server}’s entry at index {index} committed?', {
                 server: getServerLabel(board, cell.server),
-                index: cell.index,
+                index: toShownIndex(board, cell.index),
               })}
             >
               {(Object.keys(COMMIT_STATUS_CHOICES) as CommitStatus[]).map((status) => (

@@ -1,20 +1,18 @@
 import { expect, test } from 'vitest'
 import { analyzeLogBoard } from '#analysis/log-board/analyze.ts'
-import { findLogEntryOverwritePlan } from '#analysis/log-board/entry-loss.ts'
+import { findServersWithEntry, listLogEntryOverwritePlans } from '#analysis/log-board/entry-loss.ts'
 import { decodeClusterLogsFromUrl } from '#analysis/log-board/text/board-url.ts'
 import { buildScenarioProducingLogs } from '#content/narration/log-board-scenarios.ts'
 import { serverId } from '#core/base/ids.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
-import { findServersWithEntry, pickLogEntryToExplain, withTourExplainingLogs } from './analysis.ts'
+import { pickLogEntryToExplain, withTourExplainingLogs } from './analysis.ts'
 import { LOG_BOARD_EXAMPLES } from './examples.ts'
 
 function analyzeEncodedLogs(encodedLogs: string) {
   const decoded = decodeClusterLogsFromUrl(encodedLogs)
   if (!decoded.ok) throw new Error(decoded.sentence)
   const { board } = decoded
-  const losses = board.map(({ log }, s) =>
-    log.map((_, i) => findLogEntryOverwritePlan(board, { server: serverId(s + 1), index: i + 1 })),
-  )
+  const losses = listLogEntryOverwritePlans(board)
   return { board, result: analyzeLogBoard(board), losses }
 }
 
@@ -22,6 +20,7 @@ test.for([
   ['1124.112.112.11.113d', { server: 1, index: 3 }, 'on a majority, and yet it can be lost'],
   ['112.112.112.11.1', { server: 1, index: 3 }, 'the last one that a majority has'],
   ['1.2.3', null, 'no entry is on a majority'],
+  ['i10.1.2.3', null, 'the entries on a majority are not shown'],
   ['0.0.0', null, 'there is no entry'],
 ] as const)('the most instructive entry of %s is %o: %s', ([encodedLogs, cell]) => {
   expect(pickLogEntryToExplain(analyzeEncodedLogs(encodedLogs))).toEqual(cell)
@@ -36,22 +35,23 @@ test('a server holds an entry only if all preceding entries match', () => {
 test.for(LOG_BOARD_EXAMPLES)(
   '$name is either unreachable or has a tour that ends at its logs',
   ({ name, logs }) => {
-    const { result } = analyzeEncodedLogs(logs)
+    const { board, result } = analyzeEncodedLogs(logs)
     expect(result.kind).toBe(name === 'Impossible logs' ? 'impossible' : 'possible')
     if (result.kind !== 'possible') return
-    const withTour = withTourExplainingLogs(buildScenarioProducingLogs(result.replay))
+    const withTour = withTourExplainingLogs(buildScenarioProducingLogs(board, result.replay))
     expect(validateScenario(withTour)).toEqual({ ok: true, scenario: withTour })
     expect(withTour.view.at).toBe(0)
     expect(withTour.stops.at(-1)?.text).toContain('These are your logs')
-    expect(withTour.stops.at(-1)?.at).toBe(buildScenarioProducingLogs(result.replay).view.at)
+    expect(withTour.stops.at(-1)?.at).toBe(buildScenarioProducingLogs(board, result.replay).view.at)
     const times = withTour.stops.map(({ at }) => at)
     expect(times).toEqual([...new Set(times)].sort((a, b) => a - b))
   },
 )
 
 test('empty logs give a tour with one step', () => {
-  const { result } = analyzeEncodedLogs('0.0.0')
+  const { board, result } = analyzeEncodedLogs('0.0.0')
   expect(
-    result.kind === 'possible' && withTourExplainingLogs(buildScenarioProducingLogs(result.replay)).stops,
+    result.kind === 'possible' &&
+      withTourExplainingLogs(buildScenarioProducingLogs(board, result.replay)).stops,
   ).toHaveLength(1)
 })

@@ -1,19 +1,11 @@
-import type { LogBoardCell, LogBoardState } from '#analysis/log-board/board.ts'
-import { type Micros, type ServerId, serverId } from '#core/base/ids.ts'
+import { getLogBoardNumbering, type LogBoardCell } from '#analysis/log-board/board.ts'
+import { findServersWithEntry } from '#analysis/log-board/entry-loss.ts'
+import { type Micros, serverId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { TourStep } from '#core/scenario/tour-step.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
-
-/** Returns the servers whose logs contain the given entry and all entries before it. */
-export function findServersWithEntry(
-  board: LogBoardState,
-  { server, index }: LogBoardCell,
-): readonly ServerId[] {
-  const log = board[server - 1]?.log.slice(0, index) ?? []
-  return board.flatMap((other, s) => (log.every((term, i) => other.log[i] === term) ? [serverId(s + 1)] : []))
-}
 
 /**
  * Returns the last entry that is stored on a majority and can still be lost (Raft Figure 8). Falls back to
@@ -21,7 +13,9 @@ export function findServersWithEntry(
  */
 export function pickLogEntryToExplain({ board, losses }: AnalyzedLogs): LogBoardCell | null {
   const cells = board.flatMap(({ log }, s) =>
-    log.map((_, i) => ({ server: serverId(s + 1), index: i + 1 }) satisfies LogBoardCell),
+    log
+      .map((_, i) => ({ server: serverId(s + 1), index: i + 1 }) satisfies LogBoardCell)
+      .slice(getLogBoardNumbering(board).hidden),
   )
   const onMajority = cells
     .filter((cell) => findServersWithEntry(board, cell).length * 2 > board.length)
@@ -38,7 +32,7 @@ const STEP_DEFAULTS = { targets: [], shows: ['logs'], question: null, notes: '' 
  * The result opens at time 0.
  * @param note A sentence to add to the introduction.
  */
-export function withTourExplainingLogs(scenario: Scenario, note: string | null = null): Scenario {
+export function withTourExplainingLogs(scenario: Scenario, note = ''): Scenario {
   const first: TourStep = {
     ...START,
     ...STEP_DEFAULTS,
@@ -46,7 +40,7 @@ export function withTourExplainingLogs(scenario: Scenario, note: string | null =
       t(
         /* id: boardTourStart */ 'Every cluster starts with empty logs. **Watch how this one ends up with the logs you entered.**',
       ),
-      note ?? '',
+      note,
     ),
   }
   const last: TourStep = {

@@ -1,15 +1,16 @@
 import type { CommitStatus, LogBoardAnalysis } from '#analysis/log-board/analyze.ts'
 import type { LogBasedElectionResult, LogBoardState } from '#analysis/log-board/board.ts'
-import { getServerLabel } from '#analysis/log-board/board.ts'
+import { getLogBoardNumbering, getServerLabel } from '#analysis/log-board/board.ts'
 import {
   COMMIT_STATUS_LABELS,
+  describeEarlierEntries,
   describeElectionResultFromLogs,
   describeLeaderAndCommitIndex,
-  explainUnreachableLogs,
   formatVerdict,
   REACHABILITY_VERDICTS,
   withServerLabels,
 } from '#content/narration/log-board.ts'
+import { explainUnreachableLogs } from '#content/narration/log-board-unreachable.ts'
 import { formatCitation } from '#content/narration/paper-sections.ts'
 import { t } from '#core/i18n/translate.ts'
 import { countTextColumns } from '#ui/components/text-width.ts'
@@ -59,7 +60,8 @@ export function renderLogDiagramSvg(
   board: LogBoardState,
   { colored, solution, font }: LogDiagramOptions,
 ): LogDiagramSvg {
-  const columns = Math.max(1, ...board.map(({ log }) => log.length))
+  const { firstIndex, hidden } = getLogBoardNumbering(board)
+  const columns = Math.max(1, ...board.map(({ log }) => log.length - hidden))
   const colorOf = (term: number) =>
     colored ? (LIGHT_THEME_TERM_COLORS[(term - 1) % LIGHT_THEME_TERM_COLORS.length] as string) : BLACK
   const statuses = solution === null || solution.kind === 'impossible' ? null : solution.commitStatuses
@@ -74,16 +76,20 @@ export function renderLogDiagramSvg(
     return [
       renderText(MARGIN_PX, y + 25, getServerLabel(board, s + 1), 'font-weight="650"'),
       ...(up ? [] : [renderText(MARGIN_PX + labelPx, y + 25, t('down'), 'font-size="13" fill="#666"')]),
-      ...log.map((term, i) =>
-        renderCell(left + i * CELL_PX, y, term, colorOf(term), statuses?.[s]?.[i] ?? null),
-      ),
+      ...log
+        .slice(hidden)
+        .map((term, i) =>
+          renderCell(left + i * CELL_PX, y, term, colorOf(term), statuses?.[s]?.[hidden + i] ?? null),
+        ),
       ...(candidate ? [renderText(afterCells, y + 25, describeElection(candidate), 'font-size="14"')] : []),
     ]
   })
   const below = TOP_PX + board.length * ROW_PX + 12
   const verdictLines = [
     describeLeaderAndCommitIndex(board),
-    ...(solution === null ? [] : describeReachability(solution)).map((line) => withServerLabels(line, board)),
+    ...(solution === null ? [] : describeReachability(solution, board)).map((line) =>
+      withServerLabels(line, board),
+    ),
   ].filter((line) => line !== '')
   const legend = statuses === null ? [] : renderLegend(below)
   const first = below + (statuses === null ? 14 : 44)
@@ -92,8 +98,8 @@ export function renderLogDiagramSvg(
     renderText(
       left + i * CELL_PX + CELL_PX / 2,
       TOP_PX - 12,
-      `${i + 1}`,
-      'font-size="13" text-anchor="middle"',
+      `${firstIndex + i}`,
+      `font-size="${Math.min(13, Math.floor(60 / `${firstIndex + columns}`.length))}" text-anchor="middle"`,
     ),
   )
   const annotated =
@@ -151,11 +157,11 @@ function renderLegend(y: number): string[] {
 }
 
 /** Returns one sentence per line. */
-function describeReachability(result: LogBoardAnalysis): string[] {
+function describeReachability(result: LogBoardAnalysis, board: LogBoardState): string[] {
   const verdict = REACHABILITY_VERDICTS[result.kind]
-  if (result.kind !== 'impossible') return [verdict]
-  const { sentences, rule } = explainUnreachableLogs(result.why)
-  return [verdict, ...sentences, formatCitation(rule)]
+  if (result.kind !== 'impossible') return [verdict, describeEarlierEntries(board)]
+  const { sentences, rule } = explainUnreachableLogs(result.why, board)
+  return [verdict, ...sentences, formatCitation(rule), describeEarlierEntries(board)]
 }
 
 const renderText = (x: number, y: number, text: string, attributes: string): string =>

@@ -1,26 +1,22 @@
 import { Trash2 } from 'lucide-react'
-import { type CSSProperties, useId, useState } from 'react'
+import { type CSSProperties, useState } from 'react'
 import {
   findLogBoardCommit,
   findLogBoardLeader,
+  getLogBoardNumbering,
   getServerLabel,
   type LogBoardCell,
   type LogBoardServer,
   type LogBoardState,
 } from '#analysis/log-board/board.ts'
-import {
-  formatClusterLogs,
-  MAX_LOG_BOARD_TERM,
-  parseClusterLogs,
-  SERVER_LABEL_RULE,
-} from '#analysis/log-board/text/board-text.ts'
+import { SERVER_LABEL_RULE } from '#analysis/log-board/text/board-text.ts'
+import { MAX_LOG_BOARD_TERM } from '#analysis/log-board/text/read-logs.ts'
 import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { termColor } from '#ui/components/format.ts'
-import { tRich } from '#ui/components/rich-message.ts'
 import {
   withLogBoardCommitIndex,
   withLogBoardCurrentTerm,
@@ -45,7 +41,8 @@ const MIN_TERM_CHOICES = 5
 export function LogEntryToolbar({ board, cell, onChange }: Props) {
   if (cell === null) return <p className="board-bar">{t('Select a cell to change it.')}</p>
   const term = board[cell.server - 1]?.log[cell.index - 1]
-  const entry = { server: getServerLabel(board, cell.server), index: cell.index }
+  const { hidden, shift } = getLogBoardNumbering(board)
+  const entry = { server: getServerLabel(board, cell.server), index: cell.index + shift }
   return (
     <fieldset className="board-bar" aria-label={t('{server}’s entry at index {index}', entry)}>
       <span>{t('Term of {server}’s entry {index}', entry)}</span>
@@ -68,7 +65,10 @@ export function LogEntryToolbar({ board, cell, onChange }: Props) {
           label={t('Remove this entry')}
           disabled={term === undefined}
           onClick={() =>
-            onChange(withoutLogBoardEntry(board, cell), { ...cell, index: Math.max(1, cell.index - 1) })
+            onChange(withoutLogBoardEntry(board, cell), {
+              ...cell,
+              index: Math.max(hidden + 1, cell.index - 1),
+            })
           }
         >
           <Trash2 aria-hidden="true" />
@@ -94,6 +94,10 @@ export function LeaderAndCommitEditor({ board, onChange }: Omit<Props, 'cell'>) 
   const leader = findLogBoardLeader(board)
   const commitIndex = findLogBoardCommit(board)?.index ?? 0
   const longest = Math.max(commitIndex, ...board.map(({ log }) => log.length))
+  const { hidden, shift } = getLogBoardNumbering(board)
+  const commitChoices = Array.from({ length: longest }, (_, i) => i + 1).filter(
+    (index) => index >= hidden || index === commitIndex,
+  )
   return (
     <div className="board-tools board-claims">
       <label>
@@ -137,8 +141,10 @@ export function LeaderAndCommitEditor({ board, onChange }: Omit<Props, 'cell'>) 
           onChange={({ currentTarget: { value } }) => onChange(withLogBoardCommitIndex(board, Number(value)))}
         >
           <option value={0}>{t('unspecified')}</option>
-          {Array.from({ length: longest }, (_, i) => (
-            <option key={i}>{i + 1}</option>
+          {commitChoices.map((index) => (
+            <option key={index} value={index}>
+              {index + shift}
+            </option>
           ))}
         </select>
       </label>
@@ -149,59 +155,6 @@ export function LeaderAndCommitEditor({ board, onChange }: Omit<Props, 'cell'>) 
 function listCurrentTermChoices(board: LogBoardState): Term[] {
   const latest = Math.max(0, ...board.flatMap(({ log, currentTerm }) => [...log, currentTerm ?? 0]))
   return Array.from({ length: Math.min(MAX_LOG_BOARD_TERM, latest + 3) }, (_, i) => term(i + 1))
-}
-
-interface TextDraft {
-  readonly text: string
-  /** The logs from which the text being edited was made. If they change elsewhere, the text is discarded. */
-  readonly board: LogBoardState
-  readonly problem: string | null
-}
-
-/** Edits the logs as text, one line per server, and shows parse errors. */
-export function LogTextEditor({
-  board,
-  onChange,
-}: {
-  board: LogBoardState
-  onChange: LogBoardChangeHandler
-}) {
-  const id = useId()
-  const [draft, setDraft] = useState<TextDraft | null>(null)
-  const currentDraft = draft?.board === board ? draft : null
-  const onInput = (text: string) => {
-    const parsed = parseClusterLogs(text)
-    if (!parsed.ok) return setDraft({ text, board, problem: parsed.sentence })
-    setDraft({ text, board: parsed.board, problem: null })
-    onChange(parsed.board, null)
-  }
-  return (
-    <div className="board-text">
-      <h2>
-        <label htmlFor={id}>{t('Edit as text')}</label>
-      </h2>
-      <textarea
-        id={id}
-        className="field mono"
-        rows={Math.max(5, board.length)}
-        spellCheck={false}
-        autoCapitalize="off"
-        autoComplete="off"
-        value={currentDraft?.text ?? formatClusterLogs(board)}
-        aria-invalid={(currentDraft?.problem ?? null) !== null}
-        aria-describedby={`${id}-problem`}
-        onChange={({ currentTarget }) => onInput(currentTarget.value)}
-      />
-      <p className="board-text-help">
-        {tRich(
-          'Each line can start with any label and can include <code>leader</code>, <code>term 4</code>, <code>commit 2</code>, <code>vote S2</code> or <code>down</code>. A line like <code>index 1 2 3</code> is ignored.',
-        )}
-      </p>
-      <p id={`${id}-problem`} className="board-error" aria-live="polite">
-        {currentDraft?.problem}
-      </p>
-    </div>
-  )
 }
 
 /** Edits each server's label, currentTerm and votedFor. All may be left unspecified. */

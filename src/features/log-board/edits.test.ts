@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { LogBoardState } from '#analysis/log-board/board.ts'
 import { logBoardFromStrings } from '#analysis/log-board/testing/boards.ts'
+import { parseClusterLogs } from '#analysis/log-board/text/board-text.ts'
 import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from '#analysis/log-board/text/board-url.ts'
 import { serverId, term } from '#core/base/ids.ts'
 import {
@@ -115,4 +116,16 @@ test.for([
 ] as const)('renaming S1 to %j gives %j', ([label, expected]) => {
   const renamed = withLogBoardLabel(logBoardFromStrings(['1', '1']), serverId(1), label)
   expect(renamed === null ? null : renamed[0]?.label).toBe(expected)
+})
+
+test('edits never reach the entries before the first index', () => {
+  const parsed = parseClusterLogs('index 10; 2; -')
+  if (!parsed.ok) throw new Error(parsed.sentence)
+  const { board } = parsed
+  const cell = { server: serverId(2), index: 10 }
+  for (const key of ['Backspace', 'ArrowLeft', 'Home'])
+    expect(applyLogGridKeyPress(key, board, cell)).toEqual({ board, cell })
+  expect({ ok: true, board: withLogBoardServerCount(board, 3) }).toEqual(
+    parseClusterLogs('index 10; 2; -; -'),
+  )
 })

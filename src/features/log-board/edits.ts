@@ -1,21 +1,16 @@
 import {
   findLogBoardCommit,
+  getLogBoardNumbering,
   type LogBoardCell,
   type LogBoardServer,
   type LogBoardState,
 } from '#analysis/log-board/board.ts'
 import { chooseCommitIndexOwner, suggestLeaderTerm } from '#analysis/log-board/claims.ts'
-import {
-  formatClusterLogs,
-  MAX_LOG_BOARD_ENTRIES,
-  MAX_LOG_BOARD_TERM,
-  parseClusterLogs,
-} from '#analysis/log-board/text/board-text.ts'
+import { formatClusterLogs, parseClusterLogs } from '#analysis/log-board/text/board-text.ts'
+import { MAX_LOG_BOARD_ENTRIES, MAX_LOG_BOARD_TERM } from '#analysis/log-board/text/read-logs.ts'
 import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 
 // Immutable edits of the logs in the log board, and their keyboard bindings.
-
-const EMPTY_SERVER: LogBoardServer = { log: [], currentTerm: null, votedFor: null, up: true }
 
 const withServer = (
   board: LogBoardState,
@@ -33,8 +28,8 @@ export function withLogBoardEntryTerm(
   newTerm: number,
 ): LogBoardState {
   const length = board[server - 1]?.log.length ?? 0
-  if (newTerm < 1 || newTerm > MAX_LOG_BOARD_TERM || index > Math.min(length + 1, MAX_LOG_BOARD_ENTRIES))
-    return board
+  const maxIndex = getLogBoardNumbering(board).hidden + MAX_LOG_BOARD_ENTRIES
+  if (newTerm < 1 || newTerm > MAX_LOG_BOARD_TERM || index > Math.min(length + 1, maxIndex)) return board
   return withServer(board, server, (state) => {
     const log = [...state.log]
     log[index - 1] = term(newTerm)
@@ -49,7 +44,10 @@ export function withLogBoardEntryTerm(
 export const withoutLogBoardEntry = (board: LogBoardState, { server, index }: LogBoardCell): LogBoardState =>
   withServer(board, server, (state) => ({
     ...state,
-    log: state.log.toSpliced(Math.min(index, state.log.length) - 1, state.log.length === 0 ? 0 : 1),
+    log: state.log.toSpliced(
+      Math.min(index, state.log.length) - 1,
+      state.log.length > getLogBoardNumbering(board).hidden ? 1 : 0,
+    ),
   }))
 
 /** Returns the term of the server's last entry, or 1 if its log is empty. */
@@ -141,7 +139,10 @@ export function withLogBoardServerCount(board: LogBoardState, servers: number): 
     const votedForRemovedServer = typeof state.votedFor === 'number' && state.votedFor > servers
     return votedForRemovedServer ? { ...state, votedFor: null } : state
   })
-  return [...remaining, ...Array.from({ length: servers - remaining.length }, () => EMPTY_SERVER)]
+  const { firstIndex, hidden } = getLogBoardNumbering(board)
+  const log = board[0]?.log.slice(0, hidden) ?? []
+  const empty = { log, currentTerm: null, votedFor: null, up: true, ...(firstIndex !== 1 && { firstIndex }) }
+  return [...remaining, ...Array.from({ length: servers - remaining.length }, () => empty)]
 }
 
 /**
@@ -166,7 +167,7 @@ export function applyLogGridKeyPress(
       ? null
       : { board: withLogBoardEntryTerm(board, cell, term + (key === '+' ? 1 : -1)), cell }
   if (key === 'Backspace' || key === 'Delete') {
-    const isBack = key === 'Backspace' && index > 1
+    const isBack = key === 'Backspace' && index > getLogBoardNumbering(board).hidden + 1
     return { board: withoutLogBoardEntry(board, cell), cell: isBack ? { server, index: index - 1 } : cell }
   }
   const moved = cellAfterKey(key, board, cell)
@@ -182,7 +183,10 @@ function cellAfterKey(
   const clampedCell = (row: number, column: number): LogBoardCell | null => {
     const log = board[row - 1]?.log
     if (log === undefined) return null
-    return { server: serverId(row), index: Math.max(1, Math.min(column, log.length + 1)) }
+    return {
+      server: serverId(row),
+      index: Math.max(getLogBoardNumbering(board).hidden + 1, Math.min(column, log.length + 1)),
+    }
   }
   switch (key) {
     case 'ArrowLeft':

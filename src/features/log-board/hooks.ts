@@ -1,13 +1,13 @@
 import { useEffect, useRef, useState } from 'react'
 import type { LogBoardCell, LogBoardState } from '#analysis/log-board/board.ts'
 import type { LogEntryOverwritePlan } from '#analysis/log-board/entry-loss.ts'
-import { parseClusterLogs } from '#analysis/log-board/text/board-text.ts'
+import { type ClusterLogsParseResult, parseClusterLogs } from '#analysis/log-board/text/board-text.ts'
 import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from '#analysis/log-board/text/board-url.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { replaceUrlFragment } from '#services/routing/navigation.ts'
 import { LOG_BOARD_URL_FRAGMENT, type Route, type RouteOfKind } from '#services/routing/routes.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
-import { notifyChunkLoadError, showToast } from '#services/ui-state/ui-store.ts'
+import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { DEFAULT_EXAMPLE_LOGS } from './examples.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 import { LogAnalysisWorkerClient } from './worker-client.ts'
@@ -39,7 +39,19 @@ export function useLogAnalysis(board: LogBoardState, onLossScenario: (run: Scena
   return { analysis, requestLoss }
 }
 
+/** What the user last entered, and how it was read. It is forgotten when the logs are edited in another way. */
+export interface LogBoardInput {
+  readonly source: 'typed' | 'pasted' | 'link'
+  /** The text, or `null` for a link. */
+  readonly text: string | null
+  readonly result: ClusterLogsParseResult
+}
+
+/** Callback that receives logs as text. */
+export type LogBoardTextHandler = (text: string, source: LogBoardInput['source']) => void
+
 interface State {
+  readonly input: LogBoardInput | null
   readonly route: Route
   readonly board: LogBoardState
   readonly selected: LogBoardCell | null
@@ -60,29 +72,33 @@ const STORAGE_KEY = 'whitewater.board'
 export function useLogBoardEditor(route: RouteOfKind<'board'>) {
   const [state, setState] = useState<State>(() => initialState(route))
   if (state.route !== route) setState(initialState(route))
-  const problem = findParseError(route.logs)
-  useEffect(() => {
-    if (problem !== null) showToast(problem, 'bad')
-  }, [problem])
   useEffect(() => {
     // The QR code shows the URL, so it has to name the logs.
     const saved = route.logs === null ? safeLocalStorage.get(STORAGE_KEY) : null
     if (saved !== null) replaceUrlFragment(`${LOG_BOARD_URL_FRAGMENT}/${saved}`)
   }, [route])
-  const { board, selected, undoStack } = state
+  const { board, input, selected, undoStack } = state
   const show = (next: Partial<State> & { readonly board: LogBoardState }) => {
     const logs = encodeClusterLogsForUrl(next.board)
     replaceUrlFragment(`${LOG_BOARD_URL_FRAGMENT}/${logs}`)
     if (next.board !== board) safeLocalStorage.set(STORAGE_KEY, logs)
-    setState((last) => ({ ...last, ...next }))
+    setState((last) => ({ ...last, input: null, ...next }))
   }
   const change: LogBoardChangeHandler = (next, cell = selected) => {
     const isSame = next === board
     show({ board: next, selected: cell, undoStack: isSame ? undoStack : [...undoStack, board] })
   }
+  const enterText: LogBoardTextHandler = (text, source) => {
+    const result = parseClusterLogs(text)
+    const input = { source, text, result }
+    if (result.ok) show({ board: result.board, input, selected: null, undoStack: [...undoStack, board] })
+    else setState((previous) => ({ ...previous, input }))
+  }
   const last = undoStack.at(-1)
   return {
     board,
+    input,
+    enterText,
     selected,
     change,
     select: (cell: LogBoardCell | null) => setState((previous) => ({ ...previous, selected: cell })),
@@ -98,24 +114,18 @@ function initialState(route: RouteOfKind<'board'>): State {
     route.logs ?? safeLocalStorage.get(STORAGE_KEY) ?? DEFAULT_EXAMPLE_LOGS,
   )
   const first = decoded.ok ? decoded : decodeClusterLogsFromUrl(DEFAULT_EXAMPLE_LOGS)
-  return { route, board: first.ok ? first.board : [], selected: null, undoStack: [] }
+  const input = { source: 'link', text: null, result: decoded } as const
+  return { route, input, board: first.ok ? first.board : [], selected: null, undoStack: [] }
 }
 
-function findParseError(logs: string | null): string | null {
-  const decoded = logs === null ? null : decodeClusterLogsFromUrl(logs)
-  return decoded === null || decoded.ok ? null : decoded.sentence
-}
-
-/** Parses text pasted outside any text field as server logs and passes them to `change`. */
-export function usePasteLogs(change: LogBoardChangeHandler): void {
+/** Passes on text that is pasted outside any text field. */
+export function usePasteLogs(onText: LogBoardTextHandler): void {
   useEffect(() => {
     const onPaste = (event: ClipboardEvent) => {
       if (event.target instanceof Element && event.target.matches('input, textarea')) return
-      const parsed = parseClusterLogs(event.clipboardData?.getData('text') ?? '')
-      if (parsed.ok) change(parsed.board, null)
-      else showToast(parsed.sentence, 'bad')
+      onText(event.clipboardData?.getData('text') ?? '', 'pasted')
     }
     addEventListener('paste', onPaste)
     return () => removeEventListener('paste', onPaste)
-  }, [change])
+  }, [onText])
 }

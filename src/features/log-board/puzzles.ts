@@ -1,17 +1,16 @@
 import type { CommitStatus } from '#analysis/log-board/analyze.ts'
-import type { LogBoardCell, LogBoardState } from '#analysis/log-board/board.ts'
-import type { LogEntryOverwritePlan } from '#analysis/log-board/entry-loss.ts'
+import { type LogBoardCell, type LogBoardState, toShownIndex } from '#analysis/log-board/board.ts'
+import { findServersWithEntry, type LogEntryOverwritePlan } from '#analysis/log-board/entry-loss.ts'
 import {
   describeElectionResultFromLogs,
   describeLeaderHistory,
   describeWhetherEntryIsSafe,
-  explainUnreachableLogs,
   formatVerdict,
 } from '#content/narration/log-board.ts'
+import { explainUnreachableLogs } from '#content/narration/log-board-unreachable.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { findServersWithEntry } from './analysis.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
 /** The puzzles' logs in their URL encoding, easiest first. A test checks them against `generateLogPuzzles`. */
@@ -72,7 +71,7 @@ export function explainPuzzleMistakes(
   const { result, board, losses } = analysis
   if (result.kind === 'impossible')
     return isReachable
-      ? [joinSentences(t('These logs cannot occur.'), ...explainUnreachableLogs(result.why).sentences)]
+      ? [joinSentences(t('These logs cannot occur.'), ...explainUnreachableLogs(result.why, board).sentences)]
       : []
   if (result.kind === 'undecided') return []
   if (isReachable === false)
@@ -98,7 +97,7 @@ function explainCommitStatus(
   cell: LogBoardCell,
   loss: LogEntryOverwritePlan | null,
 ): string {
-  const { index } = cell
+  const index = toShownIndex(board, cell.index)
   if (status === 'yes')
     return t(
       /* id: puzzleDefinitelyCommitted */ 'Entry {index} is definitely committed. Every run that produces these logs commits it.',

@@ -1,17 +1,20 @@
 // Splits one line of typed or pasted logs into its parts.
 
+import { type EntryToken, TAKEN, tokenizeLog } from './entry-tokens.ts'
+
 /** The parts of a line, still as text. A part that the line does not have is `null`. */
 export interface BoardLine {
+  readonly text: string
   readonly label: string | null
   /** Whether a colon follows the label, which makes the line a log even if it has no entries. */
   readonly hasColon: boolean
-  readonly entries: readonly string[]
+  readonly entries: readonly EntryToken[]
   readonly term: string | null
   readonly vote: string | null
   readonly commitIndex: string | null
   readonly isLeader: boolean
   readonly isDown: boolean
-  /** Whether a word such as "index" or a trailing ellipsis marks the line as a row of indexes. */
+  /** Whether a word such as "index" marks the line as a row of indexes. */
   readonly isIndexRow: boolean
 }
 
@@ -29,44 +32,80 @@ const VOTE = new RegExp(
   String.raw`\bvote(?:d[ _]?for)?\b${SEPARATOR}(${NUMBERED_NAME}|\(\w+\)|[^\s,)|]*)`,
   'i',
 )
-const LEADER = /\b(?:is\s+)?(?:the\s+)?(?:current\s+|new\s+)?leader\b(?:\s+is\b)?|\*/i
-const INDEX_ROW = /\b(?:log[ _]?)?(?:index(?:es)?|indices|idx)\b|^\s*#/i
-const ELLIPSIS = /(?:\.{2,}|…)[\s|]*$/
+const LEADER = /\b(?:is\s+)?(?:the\s+)?(?:current\s+|new\s+)?leader\b(?:\s+is\b)?/i
+/** A star marks the leader, unless it is in the log, where it could mean anything. */
+const LEADER_STAR = /(?<=^\s*|^[\s|]*\p{L}[\p{L}\d]*\s*)\*|\*(?=\s*:)|(?<=\s)\*\s*$/u
+const INDEX_ROW =
+  /\b(?:log[ _]?)?(?:index(?:es)?|indices|idx|slots?|positions?)\b|^\s*#(?!\d)|^[\s|]*(?:server|node)s?(?=\s*[|\t,])|索引/i
+/** A word that only announces the log, as in `S1 log: 1 1 2` or the table row `term | 1 | 1 | 2`. */
+const HEADING =
+  /\b(?:logs?|entries|terms)\b(?!\s*\d+\s*:)|(?<!current[ _]?)\bterm(?=\s*[:|\t]\s*(?:\[|\d+[\s,|]+\d))/i
 const LABEL = new RegExp(
-  String.raw`^(?:([^:=]*\p{L}[^:=]*?|\d[\d.]*)\s*[:=]|(${NUMBERED_NAME}|\(\p{L}[\p{L}\d]*\)|\p{L}[\p{L}\d_-]*)[.)]?)`,
+  String.raw`^(?:((?:[\p{L}(][\p{L}\d_#().-]*\s*)(?:(?<=\s)[\p{L}(#][\p{L}\d_#().-]*\s*)*(?:(?<=\s)\d+)?|\d[\d.]*)[\s${TAKEN}]*[:=]|(\d+)[.)](?=\s)|(?!(?:[ti]\d+)+\b|(?:null|nil|none|empty)\b)(${NUMBERED_NAME}|\(\p{L}[\p{L}\d]*\)|\p{L}[\p{L}\d_-]*)(?:\)|\.(?!\.))?)`,
   'iu',
 )
 
-/** Splits a line such as `(a) 1 1 2`, `S1 (leader, term 4): 1 2 4` or `commit index: 2` into its parts. */
-export function splitBoardLine(line: string): BoardLine {
+/**
+ * Splits a line such as `(a) 1 1 2`, `S1 (leader, term 4): 1 2 4` or `commit index: 2` into its parts.
+ * Whatever is neither a keyword nor the label is returned in `entries`.
+ * @param hasPairs Whether the logs are written as pairs, so that `1:2` is an entry and not a label and a term.
+ */
+export function splitBoardLine(text: string, hasPairs: boolean): BoardLine {
+  const line = normalizeNotation(text)
   let rest = line
+  const erase = (match: string) => TAKEN.repeat(match.length)
   const take = (pattern: RegExp): string | null => {
     const match = pattern.exec(rest)
-    rest = rest.replace(pattern, ' ')
+    rest = rest.replace(pattern, erase)
     return match === null ? null : (match[1] ?? match[0])
   }
   // The commit index comes first, because it can contain the words "leader" and "index".
   const commitIndex = take(COMMIT)
+  const isIndexRow = take(INDEX_ROW) !== null
+  take(HEADING)
   const term = take(TERM)
   const vote = take(VOTE)
-  const isLeader = take(LEADER) !== null
-  const isDown = take(/\b(?:down|crashed)\b/i) !== null
-  // An ellipsis after a labeled log only says that the figure goes on.
-  const [hasIndexWord, hasEllipsis] = [take(INDEX_ROW) !== null, take(ELLIPSIS) !== null]
-  take(/\bup\b/i)
+  const isLeader = [take(LEADER), take(LEADER_STAR)].some((mark) => mark !== null)
+  const isDown = take(/\b(?:is\s+)?(?:down|crashed)\b/i) !== null
+  if (!isDown) take(/\bup\b/i)
   // A role is not a label, unless it is numbered, as in "Follower 1:".
   take(/\b(?:possible\s+)?followers?\b(?!\s*\d+\s*:)/i)
-  rest = rest.replace(/\([\s,]*\)/g, ' ')
+  // The punctuation that goes with keywords, as in `(leader, term 4)` and `← leader`.
+  take(new RegExp(String.raw`[([][\s,]*${TAKEN}[\s,${TAKEN}]*[)\]]|[←<–—-]\s*${TAKEN}+(?<=\d\s.*)`, 'g'))
   const hasColon = /[:=]/.test(rest)
-  rest = rest.replace(/^[\s|,:=]+/, '')
-  const [whole = '', beforeColon, word] = LABEL.exec(rest) ?? []
-  const label = (beforeColon ?? word)?.replace(/[\s|,]+/g, ' ').trim() ?? null
-  const entries = rest
-    .slice(whole.length)
-    .split(/[\s,:=()[\]|·]+/)
-    .filter((token) => !/^(?:[-–—_<←]*|empty)$/i.test(token))
-  const isIndexRow = hasIndexWord || (hasEllipsis && label === null && !isLeader)
-  return { label, hasColon, entries, term, vote, commitIndex, isLeader, isDown, isIndexRow }
+  const start = rest.search(new RegExp(`[^\\s|,:=${TAKEN}]|$`))
+  const { label, length } = matchLabel(rest.slice(start), hasPairs)
+  // Without a label, leading separators stay, because they may enclose empty cells.
+  const head = rest.slice(0, start + length)
+  rest = (label === null ? head.replace(/[:=]/g, TAKEN) : erase(head)) + rest.slice(head.length)
+  const entries = tokenizeLog(line, rest.replace(new RegExp(`(?<=${TAKEN}\\s*)[:=]`, 'g'), TAKEN), hasPairs)
+  return { text, label, hasColon, entries, term, vote, commitIndex, isLeader, isDown, isIndexRow }
+}
+
+function matchLabel(text: string, hasPairs: boolean): { label: string | null; length: number } {
+  // Hide the colon of an entry such as `1:2` or `T1:add`.
+  const entryColon = hasPairs ? /(?<=(?:^|\s)t?\d+):(?=\S)/gi : /(?<=(?:^|\s)t?\d+):(?=[\p{L}"'])/giu
+  const [whole = '', ...names] = LABEL.exec(text.replace(entryColon, '/')) ?? []
+  const label = names.find((name) => name !== undefined)
+  return { label: label?.replace(/\s+/g, ' ').trim() ?? null, length: whole.length }
+}
+
+/** Gives arrows and angle brackets one spelling each, and rewrites `{term: 1, index: 2}` as `{T1, I2}`. */
+function normalizeNotation(line: string): string {
+  const groups = /[([{⟨][^()[\]{}⟨⟩]*[)\]}⟩]/g
+  const plain = line
+    .replace(/<-+/g, '←')
+    .replace(/[-=]+>/g, '→')
+    .replace(/(?<=\b\p{L}\d?)\s*←\s*(?=\d)/gu, '←')
+    .replace(/<<?(?=.*>)/g, '⟨')
+    .replace(/>>?/g, '⟩')
+  const hasTerm = (group: string) => /\bterm\b/i.test(group) && !/leader|follower|vote|commit/i.test(group)
+  const isRepeated = (plain.match(groups) ?? []).filter(hasTerm).length > 1
+  return plain.replace(groups, (group) =>
+    hasTerm(group) && (isRepeated || /^\{|\b(?:index|idx|cmd|command)\b/i.test(group))
+      ? group.replace(/"?\b(term|index|idx)\b"?\s*[:=]?\s*/gi, (_, name: string) => name.charAt(0))
+      : group,
+  )
 }
 
 /** Whether two labels name the same server, ignoring case, spaces and parentheses. */

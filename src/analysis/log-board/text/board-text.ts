@@ -1,21 +1,32 @@
 import { MAX_SERVERS, type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { LogBoardServer, LogBoardState } from '../board.ts'
-import { getServerLabel } from '../board.ts'
+import {
+  getLogBoardNumbering,
+  getServerLabel,
+  type LogBoardServer,
+  type LogBoardState,
+  numberLogsFrom,
+} from '../board.ts'
 import { chooseCommitIndexOwner, suggestLeaderTerm } from '../claims.ts'
+import {
+  type BoardTextChoice,
+  type BoardTextContext,
+  BoardTextError,
+  fail,
+  failAtServer,
+} from './board-error.ts'
 import { type BoardLine, isSameLabel, splitBoardLine } from './board-line.ts'
+import { extractIndexRow } from './index-row.ts'
+import { findPairNotation, PAIR_ORDER_LINE } from './pairs.ts'
+import { MAX_LOG_BOARD_ENTRIES, MAX_LOG_BOARD_TERM, parseTerm, readLogs } from './read-logs.ts'
 
-/** The maximum number of entries in each server's log in the log board. */
-export const MAX_LOG_BOARD_ENTRIES = 30
-/** The highest Raft term that the user can enter in the log board. */
-export const MAX_LOG_BOARD_TERM = 99
 /**
  * The maximum length of typed or URL-encoded logs, in characters. The largest valid input needs about 1,000.
  */
 export const MAX_BOARD_TEXT_LENGTH = 10_000
-/** Keeps the patterns that split a line fast. A row of a wide table needs about 300 characters. */
-const MAX_LINE_LENGTH = 500
+/** Keeps the patterns that split a line fast. A log of 30 entries with commands needs about 900 characters. */
+const MAX_LINE_LENGTH = 1000
 
 /** Tells the user which labels `isValidServerLabel` accepts. */
 export const SERVER_LABEL_RULE = t(
@@ -27,41 +38,55 @@ export const isValidServerLabel = (label: string): boolean =>
 
 /** The server logs parsed from the user's text, or an error message to show. */
 export type ClusterLogsParseResult =
-  { readonly ok: true; readonly board: LogBoardState } | { readonly ok: false; readonly sentence: string }
+  | {
+      readonly ok: true
+      readonly board: LogBoardState
+      /** Sentences on what was inferred or left out, if anything was. */
+      readonly notes?: readonly string[]
+    }
+  | {
+      readonly ok: false
+      readonly sentence: string
+      /** The possible readings, if the text is ambiguous. `sentence` then asks which one is meant. */
+      readonly choices?: readonly BoardTextChoice[]
+    }
 
 /**
  * Parses typed or pasted logs, one server per line: `1 1 2`, `1,1,2`, or `-` for an empty log.
  * - A line may start with any label, such as `S3:`, `(a)`, `leader` or `Node 0`.
  * - It may also contain `leader`, `term 4`, `commit 2`, `vote S2`, `vote none` and `down`.
  * - The leader, its term and the commit index may instead be on lines of their own, such as `leader: S1`.
- * - A row of indexes above the logs is skipped.
+ * - A row of indexes above the logs may start at any index.
+ * - An entry may also give its index and its command, as in `(3,2)`, `2.3` or `2:x←1`.
  * - Full-width digits and punctuation are accepted. The keywords are the same in every language.
  *
- * Returns a user-facing error message for invalid input. Whether Raft can produce the logs is not checked here.
+ * No part of the text is dropped or guessed at without a note or an error. Whether Raft can produce the logs is not checked here.
  */
 export function parseClusterLogs(text: string): ClusterLogsParseResult {
   try {
-    return { ok: true, board: parseBoard(toHalfWidth(text)) }
+    const notes = new Set<string>()
+    const board = parseBoard({ text: toHalfWidth(text), notes })
+    return { ok: true, board, ...(notes.size > 0 && { notes: [...notes] }) }
   } catch (error) {
-    if (error instanceof BoardTextError) return { ok: false, sentence: error.message }
-    throw error
+    if (!(error instanceof BoardTextError)) throw error
+    const { message, choices } = error
+    return { ok: false, sentence: message, ...(choices.length > 0 && { choices }) }
   }
 }
 
 /** Replaces the full-width forms that Chinese input methods produce with their ASCII equivalents. */
 const toHalfWidth = (text: string): string =>
-  text.replace(/[\uff01-\uff5e]/g, (char) => char.normalize('NFKC')).replaceAll('、', ',')
-
-class BoardTextError extends Error {}
-
-function fail(sentence: string): never {
-  throw new BoardTextError(sentence)
-}
+  text
+    .replace(/[\uff01-\uff5e]/g, (char) => char.normalize('NFKC'))
+    .replaceAll('、', ',')
+    .replaceAll('【', '[')
+    .replaceAll('】', ']')
 
 /** A line of a table's border, or a heading such as "possible followers" in Figure 7. */
-const DECORATION = /^[\s|+:]*[-=─_]{3,}[-=─_\s|+:]*$|^\s*(?:possible\s+)?followers:?\s*$|^\s*```/i
+const DECORATION =
+  /^[\s|+:]*[-=─_]{3,}[-=─_\s|+:]*$|^\s*\|(?::?-+:?\|)+\s*$|^\s*(?:(?:possible\s+)?followers|logs):?\s*$|^\s*```\w*\s*$/i
 
-function parseBoard(text: string): LogBoardState {
+function splitLines({ text, notes }: BoardTextContext): BoardLine[] {
   if (text.length > MAX_BOARD_TEXT_LENGTH)
     fail(
       t('This text is too long. The board holds at most {servers} logs of {entries} entries each.', {
@@ -76,12 +101,23 @@ function parseBoard(text: string): LogBoardState {
         limit: MAX_LOG_BOARD_ENTRIES,
       }),
     )
-  const all = texts
-    .filter((line) => !DECORATION.test(line))
-    .map((line) => ({ ...splitBoardLine(line), text: line }))
+  if (/;\s*\S.*[\r\n]+\s*\S/.test(text.replace(/;\s*$/gm, '')))
+    notes.add(t('Each semicolon was read as the end of a server’s log.'))
+  const hasPairs = findPairNotation(text) !== null
+  return texts
+    .filter((line) => !DECORATION.test(line) && !PAIR_ORDER_LINE.test(line))
+    .map((line) => splitBoardLine(line, hasPairs))
     .map(resolveNumberedLeader)
-  const notes = all.filter((line) => isNote(line, all))
-  const lines = orderByLabel(withoutIndexRow(all.filter((line) => !notes.includes(line))))
+}
+
+function parseBoard(context: BoardTextContext): LogBoardState {
+  const all = splitLines(context)
+  const remarks = all.filter((line) => isRemark(line, all))
+  const { indexRow, logLines } = extractIndexRow(
+    all.filter((line) => !remarks.includes(line)),
+    context,
+  )
+  const lines = orderByLabel(resolveLabels(logLines))
   if (lines.length === 0) fail(t('Enter one log per line, such as 1 1 2.'))
   if (lines.length > MAX_SERVERS)
     fail(
@@ -95,83 +131,80 @@ function parseBoard(text: string): LogBoardState {
   )
   const repeated = names.find((name, s) => names.findIndex((other) => isSameLabel(other, name)) < s)
   if (repeated !== undefined) fail(t('There are two logs for {server}.', { server: repeated }))
-  const leader = findLeader(lines, notes, names)
-  const term = notes.find((note) => note.term !== null)?.term ?? null
-  if (term !== null && leader < 0)
-    fail(
-      t(
-        'A term on a line by itself is read as the leader’s term. Add a line that names the leader, such as “leader: S1”.',
-      ),
-    )
-  const servers = lines.map((line, s) => {
-    if (s !== leader) return parseServer(line, s, names)
-    if (term !== null && line.term !== null && term !== line.term)
-      fail(
-        t('The leader’s term is given as both {term} and {otherTerm}.', { term: line.term, otherTerm: term }),
-      )
-    return parseServer({ ...line, term: line.term ?? term }, s, names)
-  })
-  const board = leader < 0 ? servers : withLeader(servers, leader)
-  return withCommitIndex(board, lines, notes)
+  const { logs, firstIndex } = readLogs(lines, names, indexRow, context)
+  const earlier = Array<Term>(numberLogsFrom(firstIndex).hidden).fill(term(1))
+  const leader = findLeader(lines, remarks, names)
+  const leaderTerm = findLeaderTerm(lines[leader], remarks)
+  const servers = lines.map((line, s) => ({
+    log: [...earlier, ...(logs[s] ?? [])],
+    ...parseServerState(s === leader ? { ...line, term: leaderTerm } : line, s, names),
+    ...(firstIndex !== 1 && { firstIndex }),
+  }))
+  const board = leader < 0 ? servers : withLeader(servers, leader, context)
+  return withCommitIndex(board, [...lines, ...remarks], context)
 }
 
-type Line = BoardLine & { readonly text: string }
+/** Returns the number that ends a label such as `2`, `S2` or `Node 2`. */
+const getLabelNumber = (label: string | null): string | undefined => /^\D*(\d+)$/.exec(label ?? '')?.[1]
 
 /** Reads `leader: 2` as naming the server labeled `2`, `S2` or `Node 2`, if there is one, and not as a log. */
-function resolveNumberedLeader(line: Line, _index: number, all: readonly Line[]): Line {
+function resolveNumberedLeader(line: BoardLine, _index: number, all: readonly BoardLine[]): BoardLine {
   const [number, ...others] = line.entries
-  if (!line.isLeader || line.label !== null || others.length > 0) return line
-  const named = all.find(({ label }) => label !== null && /^\D*(\d+)$/.exec(label)?.[1] === number)
-  return number === undefined || named === undefined ? line : { ...line, label: named.label, entries: [] }
+  if (!line.isLeader || line.label !== null || number === undefined || others.length > 0) return line
+  const named = all.find(({ label }) => getLabelNumber(label) === number.text)
+  return named === undefined ? line : { ...line, label: named.label, entries: [] }
 }
 
 /** Whether a line gives the leader, its term or the commit index, and no log. */
-function isNote(line: Line, all: readonly Line[]): boolean {
-  const { label, entries, term, commitIndex, isLeader, text } = line
-  // A dash or a pair of brackets is an empty log.
-  if (entries.length > 0 || /(?:^|[\s:])[-–—](?:\s|$)|\[\s*\]/.test(text)) return false
+function isRemark(line: BoardLine, all: readonly BoardLine[]): boolean {
+  const { label, entries, term, vote, commitIndex, isLeader, isDown, text } = line
+  if (entries.some(({ text }) => text !== '') || isDown || vote !== null) return false
   if (!isLeader) return label === null && (term !== null || commitIndex !== null)
-  const namesOtherLine = (other: Line) =>
+  const namesOtherLine = (other: BoardLine) =>
     other !== line && other.label !== null && isSameLabel(other.label, label ?? '')
   return label !== null && (all.some(namesOtherLine) || /^\W*(?:current\s+)?leader|\bis\b/i.test(text))
 }
 
-const isPlain = ({ label, isLeader, isDown, term, vote, commitIndex }: BoardLine): boolean =>
-  !isLeader && !isDown && [label, term, vote, commitIndex].every((part) => part === null)
-
-const countsFromOne = ({ entries }: BoardLine): boolean => entries.every((entry, i) => entry === `${i + 1}`)
-
-/**
- * Drops the row of indexes. An unmarked first line such as `1 2 3 4` could also be a log, so it is dropped only
- * if it spans all the logs and there is other evidence: they all have labels, or it would make the number of
- * servers even while contradicting them.
- */
-function withoutIndexRow(lines: readonly Line[]): readonly Line[] {
-  const marked = lines.filter((line, i) => line.isIndexRow && (i === 0 || /[a-z]/i.test(line.text)))
-  if (!marked.every(countsFromOne))
-    fail(t('The indexes must be consecutive (1 2 3 and so on), as in the Raft paper.'))
-  if (marked.length > 0) return lines.filter((line) => !marked.includes(line))
-  const [first, ...rest] = lines
-  if (first === undefined || rest.length === 0 || !isPlain(first) || !countsFromOne(first)) return lines
-  const { length } = first.entries
-  if (length < 2 || rest.some(({ entries }) => entries.length > length)) return lines
-  // Read as a log, the line has term i at index i, and only there. Any other log with that term must agree.
-  const contradicts = ({ entries }: Line) =>
-    entries.some(
-      (entry, i) =>
-        Number(entry) <= length &&
-        entry !== entries[i - 1] &&
-        (entry !== `${i + 1}` || (i > 0 && entries[i - 1] !== `${i}`)),
+/** Settles what only the other lines can tell: whether a word is a label, and whether a dash sets it apart. */
+function resolveLabels(lines: readonly BoardLine[]): readonly BoardLine[] {
+  const isDashSeparator =
+    lines.length > 1 &&
+    lines.every(
+      ({ label, hasColon, entries }) => label !== null && !hasColon && /^[-–—]$/.test(entries[0]?.text ?? ''),
     )
-  const areLabeled = rest.every(({ label, isLeader }) => label !== null || isLeader)
-  const isS1Missing = rest.every(({ label }, s) => label?.toUpperCase() === `S${s + 2}`)
-  return (areLabeled && !isS1Missing) || (rest.length % 2 === 1 && rest.length > 1 && rest.some(contradicts))
-    ? rest
-    : lines
+  if (isDashSeparator) return lines.map((line) => ({ ...line, entries: line.entries.slice(1) }))
+  const isX = ({ label, hasColon }: BoardLine) => !hasColon && label?.toLowerCase() === 'x'
+  return lines.map((line, s) => {
+    const { label, hasColon, entries, isLeader, text } = line
+    const next = lines[s + 1]
+    if (label === null) {
+      if (entries.length === 0 && !isLeader && !hasColon)
+        fail(t('The line “{line}” has no log. For an empty log, enter a dash.', { line: text.trim() }))
+      return line
+    }
+    if (entries.length === 0 && next?.label === null && !next.isLeader && next.entries[0]?.kind === 'entry')
+      fail(
+        t('Put the log of {server} on the same line as its label. For an empty log, enter a dash.', {
+          server: label,
+        }),
+      )
+    // Among unlabeled logs, a lone word is more likely a typo, and an x a placeholder.
+    const isLoneWord = entries.length === 0 && !hasColon && !isLeader && !/^S\d$/i.test(label)
+    if (
+      !(isLoneWord || isX(line)) ||
+      lines.some((other) => other !== line && other.label !== null && !isX(other))
+    )
+      return line
+    return {
+      ...line,
+      label: null,
+      entries: [{ kind: isX(line) ? 'unknown' : 'invalid', text: label, column: 0 }, ...entries],
+    }
+  })
 }
 
 /** Sorts the lines if their labels are S1 to Sn in some order. */
-function orderByLabel(lines: readonly Line[]): readonly Line[] {
+function orderByLabel(lines: readonly BoardLine[]): readonly BoardLine[] {
   const sorted = lines.map((_, s) =>
     lines.find(({ label }, i) => (label?.toUpperCase() ?? `S${i + 1}`) === `S${s + 1}`),
   )
@@ -181,11 +214,15 @@ function orderByLabel(lines: readonly Line[]): readonly Line[] {
 }
 
 /** Whether the word "leader" serves as a label, because the other servers have labels. */
-const isNamedLeader = (lines: readonly Line[]): boolean => lines.some(({ label }) => label !== null)
+const isNamedLeader = (lines: readonly BoardLine[]): boolean => lines.some(({ label }) => label !== null)
 
 /** Returns the leader's position in `lines`, or -1. */
-function findLeader(lines: readonly Line[], notes: readonly Line[], names: readonly string[]): number {
-  const named = notes.flatMap(({ isLeader, label }) => {
+function findLeader(
+  lines: readonly BoardLine[],
+  remarks: readonly BoardLine[],
+  names: readonly string[],
+): number {
+  const named = remarks.flatMap(({ isLeader, label }) => {
     if (!isLeader || label === null) return []
     const s = names.findIndex((name) => isSameLabel(name, label))
     return s >= 0 ? s : fail(t('The leader is given as {label}, but there is no log for {label}.', { label }))
@@ -201,67 +238,78 @@ function findLeader(lines: readonly Line[], notes: readonly Line[], names: reado
   return first
 }
 
-function withLeader(servers: LogBoardState, leader: number): LogBoardState {
+/** Returns the leader's term, which may be on the leader's line or on one of its own. */
+function findLeaderTerm(leader: BoardLine | undefined, remarks: readonly BoardLine[]): string | null {
+  const [term = null, otherTerm] = new Set([leader, ...remarks].flatMap((line) => line?.term ?? []))
+  if (term !== null && leader === undefined)
+    fail(
+      t(
+        'A term on a line by itself is read as the leader’s term. Add a line that names the leader, such as “leader: S1”.',
+      ),
+    )
+  if (term !== null && otherTerm !== undefined)
+    fail(t('The leader’s term is given as both {term} and {otherTerm}.', { term, otherTerm }))
+  return term
+}
+
+function withLeader(servers: LogBoardState, leader: number, { notes }: BoardTextContext): LogBoardState {
   return servers.map((server, s) => {
     if (s !== leader) return server
     const currentTerm = server.currentTerm ?? suggestLeaderTerm(servers, serverId(s + 1))
     if (currentTerm === 0 || currentTerm > MAX_LOG_BOARD_TERM)
       fail(t('The leader’s term must be between 1 and {limit}.', { limit: MAX_LOG_BOARD_TERM }))
+    if (server.currentTerm === null)
+      notes.add(t('The leader’s term is not given, so it is assumed to be {term}.', { term: currentTerm }))
     return { ...server, currentTerm, isLeader: true }
   })
 }
 
-/** Keeps the highest commit index that is given. One on a line of its own belongs to the leader, if any. */
+/**
+ * Keeps the highest commit index that is given. One on a line of its own belongs to the leader, if any.
+ * @param lines The servers' lines in order, followed by the others.
+ */
 function withCommitIndex(
   board: LogBoardState,
-  lines: readonly Line[],
-  notes: readonly Line[],
+  lines: readonly BoardLine[],
+  { notes }: BoardTextContext,
 ): LogBoardState {
-  const given = [...lines, ...notes].map(({ commitIndex }) => {
-    if (commitIndex !== null && (!/^\d+$/.test(commitIndex) || Number(commitIndex) > MAX_LOG_BOARD_ENTRIES))
-      fail(
-        t('The commit index must be a number from 0 to {limit}, such as “commit 2”.', {
-          limit: MAX_LOG_BOARD_ENTRIES,
-        }),
-      )
+  const { firstIndex, shift } = getLogBoardNumbering(board)
+  const limit = firstIndex - 1 + MAX_LOG_BOARD_ENTRIES
+  const given = lines.map(({ commitIndex }) => {
+    if (commitIndex === null) return -1
+    if (!/^\d+$/.test(commitIndex) || Number(commitIndex) > limit)
+      fail(t('The commit index must be a number from 0 to {limit}, such as “commit 2”.', { limit }))
     return Number(commitIndex)
   })
-  const commitIndex = Math.max(...given)
-  const line = given.indexOf(commitIndex)
-  const owner = line < lines.length ? line : chooseCommitIndexOwner(board) - 1
-  return board.map((server, s) => (s === owner && commitIndex > 0 ? { ...server, commitIndex } : server))
+  const index = Math.max(...given)
+  const commitIndex = index - shift
+  if (index > 0 && commitIndex <= 0)
+    notes.add(
+      t('The commit index, {index}, is not used, because it is far below the indexes shown.', { index }),
+    )
+  if (commitIndex <= 0) return board
+  if (given.filter((other) => other >= 0).length > 1)
+    notes.add(t('Only the highest commit index, {index}, is used. The others are not checked.', { index }))
+  const line = given.indexOf(index)
+  const owner = line < board.length ? line : chooseCommitIndexOwner(board) - 1
+  return board.map((server, s) => (s === owner ? { ...server, commitIndex } : server))
 }
 
-/** Parses one server's label, log, term, vote and status. `s` is its position in `names`. */
-function parseServer(line: BoardLine, s: number, names: readonly string[]): LogBoardServer {
+/** Parses one server's label, term, vote and status. `s` is its position in `names`. */
+function parseServerState(line: BoardLine, s: number, names: readonly string[]): Omit<LogBoardServer, 'log'> {
   const name = names[s] as string
-  const failWith = (problem: string, server = name) => fail(t('{server}: {problem}', { server, problem }))
-  const toTerm = (token: string, min: number): Term => {
-    const found = parseTerm(token, min)
-    return typeof found === 'string' ? failWith(found) : found
-  }
-  // A lone word among unlabeled logs is more likely a typo than the label of an empty log.
-  const isLoneWord = line.entries.length === 0 && !line.hasColon && !line.isLeader
-  if (
-    isLoneWord &&
-    line.label !== null &&
-    !/^S\d$/.test(name) &&
-    names.every((other, i) => i === s || other === `S${i + 1}`)
-  )
-    failWith(`${parseTerm(line.label, 1)}`, `S${s + 1}`)
+  const failWith = (problem: string) => failAtServer(name, problem)
   if (!isValidServerLabel(name))
     fail(
       joinSentences(t('The label “{label}” is not valid.', { label: name.slice(0, 40) }), SERVER_LABEL_RULE),
     )
-  const log = line.entries.map((token) => toTerm(token, 1))
-  if (log.length > MAX_LOG_BOARD_ENTRIES)
+  if (!line.isLeader && /(?<!(?:current|of|in|for)[ _]?)\bterm\s+\d+\s+\d/i.test(line.text))
     failWith(
-      t('The log has {count} entries, but the limit is {limit}.', {
-        count: log.length,
-        limit: MAX_LOG_BOARD_ENTRIES,
-      }),
+      t(
+        'The number after “term” could be the current term or the first entry. Put the current term after the log, or write “terms”.',
+      ),
     )
-  const currentTerm = line.term === null ? null : toTerm(line.term, 0)
+  const currentTerm = line.term === null ? null : parseTerm(line.term, 0, name)
   const vote =
     line.vote === null
       ? null
@@ -270,41 +318,44 @@ function parseServer(line: BoardLine, s: number, names: readonly string[]): LogB
     failWith(t('Each vote is cast in a term. Add the term too, such as “term 4”.'))
   if (currentTerm === 0 && vote !== null && vote !== 'nobody') failWith(t('There are no votes in term 0.'))
   const votedFor = currentTerm === 0 ? null : vote
-  return { log, currentTerm, votedFor, up: !line.isDown, ...(name !== `S${s + 1}` && { label: name }) }
-}
-
-function parseTerm(token: string, min: number): Term | string {
-  if (!/^\d+$/.test(token))
-    return t(/* id: notATerm */ '“{token}” is not a term. Terms are numbers, such as 1 1 2.', { token })
-  if (Number(token) < min) return t('An entry’s term must be at least 1.')
-  if (Number(token) <= MAX_LOG_BOARD_TERM) return term(Number(token))
-  const example = [...token].slice(0, 6).join(' ')
-  return t('Term {term} is too high. Separate the terms with spaces: {example}.', { term: token, example })
+  return { currentTerm, votedFor, up: !line.isDown, ...(name !== `S${s + 1}` && { label: name }) }
 }
 
 function parseVote(token: string, names: readonly string[]): ServerId | 'nobody' | null {
-  if (/^(?:none|nobody|null|nil)$/i.test(token)) return 'nobody'
+  return /^(?:none|nobody|null|nil)$/i.test(token) ? 'nobody' : findServerByName(token, names)
+}
+
+/**
+ * Finds the server that the user means by a label, or by a number such as `2` or `S2`. The number is the one
+ * in a label, or else the position of a server whose label has none. Returns `null` if there is no such server.
+ */
+export function findServerByName(name: string, labels: readonly string[]): ServerId | null {
+  const number = /^s?(\d+)$/i.exec(name)?.[1] ?? null
   const id =
-    names.findIndex((name) => isSameLabel(name, token)) + 1 || Number(/^s?(\d+)$/i.exec(token)?.[1] ?? 0)
-  return id >= 1 && id <= names.length ? serverId(id) : null
+    labels.findIndex((label) => isSameLabel(label, name)) + 1 ||
+    labels.findIndex((label) => getLabelNumber(label) === number) + 1 ||
+    labels.findIndex((label, s) => getLabelNumber(label) === undefined && `${s + 1}` === number) + 1
+  return id === 0 ? null : serverId(id)
 }
 
 /** Formats the log board as editable text, one line per server: `S1: 1 1 2 leader term 4 commit 2`. */
 export function formatClusterLogs(board: LogBoardState): string {
   const nameOf = (id: number) => getServerLabel(board, id)
-  return board
-    .map(({ log, currentTerm, votedFor, up, label, isLeader, commitIndex }, s) =>
-      [
-        `${nameOf(s + 1)}:`,
-        log.length === 0 ? '-' : log.join(' '),
-        ...(isLeader && label !== 'leader' ? ['leader'] : []),
-        ...(currentTerm === null ? [] : [`term ${currentTerm}`]),
-        ...(commitIndex === undefined ? [] : [`commit ${commitIndex}`]),
-        ...(votedFor === null
-          ? []
-          : [`vote ${votedFor === 'nobody' ? 'none' : nameOf(votedFor).replace(/[\s()]/g, '')}`]),
-        ...(up ? [] : ['down']),
-      ].join(' '),
-    )
-    .join('\n')
+  const { firstIndex, hidden, shift } = getLogBoardNumbering(board)
+  const columns = Math.max(1, ...board.map(({ log }) => log.length - hidden))
+  const indexRow = `index ${Array.from({ length: columns }, (_, i) => firstIndex + i).join(' ')}`
+  const lines = board.map(({ log, currentTerm, votedFor, up, label, isLeader, commitIndex }, s) =>
+    [
+      `${nameOf(s + 1)}:`,
+      log.slice(hidden).join(' ') || '-',
+      ...(isLeader && label !== 'leader' ? ['leader'] : []),
+      ...(currentTerm === null ? [] : [`term ${currentTerm}`]),
+      ...(commitIndex === undefined ? [] : [`commit ${commitIndex + shift}`]),
+      ...(votedFor === null
+        ? []
+        : [`vote ${votedFor === 'nobody' ? 'none' : nameOf(votedFor).replace(/[\s()]/g, '')}`]),
+      ...(up ? [] : ['down']),
+    ].join(' '),
+  )
+  return [...(firstIndex === 1 ? [] : [indexRow]), ...lines].join('\n')
 }

@@ -1,5 +1,6 @@
 import { t } from '#core/i18n/translate.ts'
-import type { LogBoardState } from '../board.ts'
+import { getLogBoardNumbering, getServerLabel, type LogBoardState } from '../board.ts'
+import { isSameLabel } from './board-line.ts'
 import {
   type ClusterLogsParseResult,
   isValidServerLabel,
@@ -16,24 +17,27 @@ import {
  *
  * Last come `L` for the leader, `c` and the commit index, and `~` and the label (`124t4Lc1~Node_20_0`). In a
  * label, anything but an ASCII letter or digit is written as its hexadecimal code between underscores.
+ *
+ * If the first index is not 1, it precedes the logs (`i10.1122.112`).
  */
 export function encodeClusterLogsForUrl(board: LogBoardState): string {
-  return board
-    .map(({ log, currentTerm, votedFor, up, isLeader, commitIndex, label }) => {
-      const terms = log.some((term) => term > 9) ? log.map((term) => `-${term}`).join('') : log.join('')
-      return [
-        terms || '0',
-        currentTerm === null ? '' : `t${currentTerm}`,
-        votedFor === null ? '' : `v${votedFor === 'nobody' ? 0 : votedFor}`,
-        up ? '' : 'd',
-        isLeader ? 'L' : '',
-        commitIndex === undefined ? '' : `c${commitIndex}`,
-        label === undefined
-          ? ''
-          : `~${label.replace(/[^a-zA-Z\d]/gu, (char) => `_${char.codePointAt(0)?.toString(16)}_`)}`,
-      ].join('')
-    })
-    .join('.')
+  const { firstIndex, hidden, shift } = getLogBoardNumbering(board)
+  const servers = board.map(({ log: wholeLog, currentTerm, votedFor, up, isLeader, commitIndex, label }) => {
+    const log = wholeLog.slice(hidden)
+    const terms = log.some((term) => term > 9) ? log.map((term) => `-${term}`).join('') : log.join('')
+    return [
+      terms || '0',
+      currentTerm === null ? '' : `t${currentTerm}`,
+      votedFor === null ? '' : `v${votedFor === 'nobody' ? 0 : votedFor}`,
+      up ? '' : 'd',
+      isLeader ? 'L' : '',
+      commitIndex === undefined ? '' : `c${commitIndex + shift}`,
+      label === undefined
+        ? ''
+        : `~${label.replace(/[^a-zA-Z\d]/gu, (char) => `_${char.codePointAt(0)?.toString(16)}_`)}`,
+    ].join('')
+  })
+  return [...(firstIndex === 1 ? [] : [`i${firstIndex}`]), ...servers].join('.')
 }
 
 /**
@@ -43,9 +47,10 @@ export function encodeClusterLogsForUrl(board: LogBoardState): string {
 export function decodeClusterLogsFromUrl(encoded: string): ClusterLogsParseResult {
   if (encoded.length > MAX_BOARD_TEXT_LENGTH)
     return { ok: false, sentence: t('The link to these logs is too long.') }
-  const lines: string[] = []
+  const [prefix = '', firstIndex = '1'] = /^i(\d+)\./.exec(encoded) ?? []
+  const lines = [`index ${firstIndex} …`]
   const labels: (string | undefined)[] = []
-  for (const [s, part] of encoded.split('.').entries()) {
+  for (const [s, part] of encoded.slice(prefix.length).split('.').entries()) {
     const [, terms, currentTerm, vote, down, leader, commit, escaped] = SERVER_PATTERN.exec(part) ?? []
     const label = escaped?.replace(/_([\da-f]{1,5})_/g, (_, code) =>
       String.fromCodePoint(Number.parseInt(code, 16)),
@@ -73,7 +78,10 @@ export function decodeClusterLogsFromUrl(encoded: string): ClusterLogsParseResul
     const label = labels[s]
     return label === undefined ? server : { ...server, label }
   })
-  return { ok: true, board }
+  const names = board.map((_, s) => getServerLabel(board, s + 1))
+  const server = names.find((name, s) => names.findIndex((other) => isSameLabel(other, name)) < s)
+  if (server !== undefined) return { ok: false, sentence: t('There are two logs for {server}.', { server }) }
+  return { ...parsed, board }
 }
 
-const SERVER_PATTERN = /^([\d-]+)(?:t(\d+))?(?:v(\d))?(d)?(L)?(?:c(\d+))?(?:~(\w+))?$/
+const SERVER_PATTERN = /^(-?\d+(?:-\d+)*|-)(?:t(\d+))?(?:v(\d))?(d)?(L)?(?:c(\d+))?(?:~(\w+))?$/

@@ -1,9 +1,7 @@
 import { analyzeLogBoard } from '#analysis/log-board/analyze.ts'
-import type { LogBoardState } from '#analysis/log-board/board.ts'
-import { findLogEntryOverwritePlan } from '#analysis/log-board/entry-loss.ts'
+import { listLogEntryOverwritePlans } from '#analysis/log-board/entry-loss.ts'
 import { buildEntryLossScenario } from '#content/narration/log-board-scenarios.ts'
 import { unreachable } from '#core/base/assert.ts'
-import { serverId } from '#core/base/ids.ts'
 import type { LogAnalysisRequest, LogAnalysisResponse } from './protocol.ts'
 
 self.onmessage = ({ data }: MessageEvent<LogAnalysisRequest>) => self.postMessage(handleRequest(data))
@@ -12,7 +10,7 @@ function handleRequest(request: LogAnalysisRequest): LogAnalysisResponse {
   const { board } = request
   switch (request.kind) {
     case 'analysis':
-      return { kind: 'analysis', result: analyzeLogBoard(board), losses: findAllLosses(board) }
+      return { kind: 'analysis', result: analyzeLogBoard(board), losses: listLogEntryOverwritePlans(board) }
     case 'lossScenario':
       return {
         kind: 'lossScenario',
@@ -22,8 +20,3 @@ function handleRequest(request: LogAnalysisRequest): LogAnalysisResponse {
       return unreachable(request)
   }
 }
-
-const findAllLosses = (board: LogBoardState) =>
-  board.map(({ log }, s) =>
-    log.map((_, i) => findLogEntryOverwritePlan(board, { server: serverId(s + 1), index: i + 1 })),
-  )

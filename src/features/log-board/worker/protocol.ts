@@ -24,7 +24,7 @@ export type LogAnalysisResponse =
 interface LogAnalysisResult {
   readonly result: LogBoardAnalysis
   /**
-   * A way to lose each log entry, or `null` where there is currently none. Has a row per server and a column
+   * A way to lose each log entry, or `null` where the entry is safe. Has a row per server and a column
    * per entry, both zero-based.
    */
   readonly losses: readonly (readonly (LogEntryOverwritePlan | null)[])[]

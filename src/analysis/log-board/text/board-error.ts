@@ -1,0 +1,36 @@
+import { t } from '#core/i18n/translate.ts'
+
+/** One way to read ambiguous logs. */
+export interface BoardTextChoice {
+  /** What the user picks, such as "Index, then term". */
+  readonly label: string
+  /** The user's text, amended so that it can be read only in this way. */
+  readonly text: string
+}
+
+/** Why logs could not be read. The message is for the user, and is a question if there are `choices`. */
+export class BoardTextError extends Error {
+  readonly choices: readonly BoardTextChoice[]
+  constructor(sentence: string, choices: readonly BoardTextChoice[]) {
+    super(sentence)
+    this.choices = choices
+  }
+}
+
+/** Rejects the text that is being parsed. */
+export function fail(sentence: string, choices: readonly BoardTextChoice[] = []): never {
+  throw new BoardTextError(sentence, choices)
+}
+
+/** Rejects the text because of a problem in one server's line. */
+export function failAtServer(server: string, problem: string): never {
+  fail(t('{server}: {problem}', { server, problem }))
+}
+
+/** What the steps of parsing share. */
+export interface BoardTextContext {
+  /** The whole text, with ASCII punctuation. */
+  readonly text: string
+  /** Collects sentences that tell the user what was inferred or left out. */
+  readonly notes: Set<string>
+}

@@ -1,0 +1,119 @@
+// Splits the log in a line of text into tokens. Every character other than a separator ends up in a token, so
+// that nothing is dropped before `read-logs.ts` has judged it.
+
+/** Fills the place of a keyword or label that has been taken out of a line, which keeps the columns intact. */
+export const TAKEN = '\ue000'
+
+/** What stands in one position of a log. */
+export type EntryToken = {
+  /** The text as typed. It is empty for an empty table cell. */
+  readonly text: string
+  /** The position in the line at which the text ends. */
+  readonly column: number
+} & (
+  | WrittenEntry
+  /** `blank` stands for no entry, `omitted` for any number of entries, and `unknown` for an unspecified one. */
+  | { readonly kind: 'blank' | 'omitted' | 'unknown' | 'invalid' }
+)
+
+/** An entry, in any notation. */
+export interface WrittenEntry {
+  readonly kind: 'entry'
+  /** The term alone, or the index and the term in either order. */
+  readonly numbers: readonly string[]
+  /** Whether the text says which of two numbers is the index. If so, the index is first in `numbers`. */
+  readonly isOrdered: boolean
+  readonly command: string | null
+}
+
+const BLANK = /^(?:[-–—_.·∅⊥□]|[-–—_]+|null|nil|none|empty|n\/a|\[\s*\]|\(\s*\)|\{\s*\}|⟨\s*⟩|""|'')?$/i
+const OMITTED = /^(?:\.{2,}|[…⋯]+)$/
+const UNKNOWN = /^(?:\?+|[x×*])$/i
+const GROUP = String.raw`[([{⟨][^()[\]{}⟨⟩]*[)\]}⟩]`
+const TOKEN = new RegExp(String.raw`[,|\t]|${TAKEN}+|${GROUP}|[^\s,|${TAKEN}([{⟨]+(?:${GROUP})?|\S`, 'g')
+const ASSIGNMENT = /^\p{L}\d?[←=]\w+$/u
+
+/**
+ * Splits a log such as `1 1 2`, `[1, null, 2]`, `(1,1) (2,1)` or `T1:x←3` into tokens. A keyword or a divider
+ * between two entries becomes an `invalid` token, because the entries around it may not belong together.
+ * @param line The line as typed, from which the text of such a keyword is taken.
+ * @param log The line, with everything but the log replaced by `TAKEN`.
+ * @param hasPairs Whether other logs are written as pairs, so that a lone `(1,2)` is a pair and not a list.
+ */
+export function tokenizeLog(line: string, log: string, hasPairs: boolean): EntryToken[] {
+  let list = unwrapList(log, hasPairs).replace(/(?<=\d)·(?=\d)|→/g, ' ')
+  // Where spaces separate the entries, tabs only align them.
+  if (/\d +\d/.test(list)) list = list.replaceAll('\t', ' ')
+  const words = list.replaceAll(TAKEN, ' ').trim().split(/\s+/)
+  if ((words.length > 1 || hasPairs) && words.every((word) => /^\d+,\d+$/.test(word)))
+    list = list.replaceAll(',', '/')
+  const tokens: EntryToken[] = []
+  let previous = ''
+  let divider: EntryToken | null = null
+  const hasPipeDividers = /\d[ ,]+\d/.test(list)
+  for (const { 0: text, index } of list.matchAll(TOKEN)) {
+    const column = index + text.length
+    const last = tokens.at(-1)
+    if (text.startsWith(TAKEN) || (text === '|' && hasPipeDividers)) {
+      if (last?.kind === 'entry')
+        divider ??= { kind: 'invalid', text: line.slice(index, column).trim(), column }
+    } else if (/^[,|\t]$/.test(text)) {
+      if (text === previous) tokens.push({ kind: 'blank', text: '', column })
+    } else if (ASSIGNMENT.test(text) && last?.kind === 'entry' && last.command === null)
+      tokens[tokens.length - 1] = { ...last, command: text }
+    else {
+      const token = { ...classify(text), text, column }
+      if (divider !== null && token.kind === 'entry') tokens.push(divider)
+      tokens.push(token)
+    }
+    previous = text
+  }
+  return tokens
+}
+
+/** Removes the brackets around a whole log, as in `[1, 1, 2]` or `[(1,1), (2,1)]`, but not those of its only entry. */
+function unwrapList(log: string, hasPairs: boolean): string {
+  const [, before = '', open = '', inner = '', after = ''] =
+    new RegExp(String.raw`^([\s|,${TAKEN}]*)([([{⟨])(.+)[)\]}⟩]([\s|,${TAKEN}]*)$`).exec(log) ?? []
+  if (inner.trim() === '' || /[()[\]{}⟨⟩]/.test(inner.replace(new RegExp(GROUP, 'g'), ''))) return log
+  const entry = parseEntry(`(${inner})`)
+  const isPair = hasPairs && /^\s*\d+\s*,\s*\d+\s*$/.test(inner)
+  const hasFields = open !== '[' && entry !== null && (entry.isOrdered || entry.command !== null)
+  return isPair || hasFields ? log : `${before} ${inner} ${after}`
+}
+
+function classify(text: string): WrittenEntry | { kind: 'blank' | 'omitted' | 'unknown' | 'invalid' } {
+  if (BLANK.test(text)) return { kind: 'blank' }
+  if (OMITTED.test(text)) return { kind: 'omitted' }
+  if (UNKNOWN.test(text)) return { kind: 'unknown' }
+  return parseEntry(text) ?? { kind: 'invalid' }
+}
+
+/** A number, which `T` marks as a term or `I` as an index, and what separates it from the next field. */
+const FIELD = /^([ti]?)(\d+)(?:\s*[:./@-]\s*(?=\S)|\s+|$|(?=[ti]\d))/i
+
+/** Parses `2`, `T2`, `(3,2)`, `2.3`, `t2i3`, `2:x←1`, `2(add)` and the like. */
+function parseEntry(text: string): WrittenEntry | null {
+  const [, outside = text, inside = ''] = /^([^([{⟨]*)[([{⟨]([^()[\]{}⟨⟩]*)[)\]}⟩]$/.exec(text) ?? []
+  const fields: { mark: string; digits: string }[] = []
+  const commands: string[] = []
+  for (const part of [outside, ...inside.split(',')]) {
+    let rest = part.trim()
+    for (let field = FIELD.exec(rest); field !== null; field = FIELD.exec(rest)) {
+      fields.push({ mark: field[1]?.toLowerCase() ?? '', digits: field[2] ?? '' })
+      rest = rest.slice(field[0].length)
+    }
+    if (rest === '') continue
+    if (!/^[\p{L}"']/u.test(rest) || BLANK.test(rest) || (UNKNOWN.test(rest) && inside !== '')) return null
+    commands.push(rest)
+  }
+  const marks = fields.map(({ mark }) => mark || '-').join('')
+  if (!/^(?:[-t]|--|it|ti|[it]-|-[it])$/.test(marks)) return null
+  const numbers = fields.map(({ digits }) => digits)
+  return {
+    kind: 'entry',
+    numbers: /^t.|.i$/.test(marks) ? numbers.toReversed() : numbers,
+    isOrdered: marks.length === 2 && marks !== '--',
+    command: commands.length === 0 ? null : commands.join(', '),
+  }
+}

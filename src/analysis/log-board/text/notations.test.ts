@@ -1,0 +1,146 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { formatClusterLogs, parseClusterLogs } from './board-text.ts'
+import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from './board-url.ts'
+
+function read(text: string) {
+  const parsed = parseClusterLogs(text)
+  if (!parsed.ok) throw new Error(parsed.sentence)
+  return { ...parsed, logs: formatClusterLogs(parsed.board).replaceAll('\n', '; ') }
+}
+
+function reject(text: string) {
+  const parsed = parseClusterLogs(text)
+  if (parsed.ok) throw new Error(`read as ${formatClusterLogs(parsed.board)}`)
+  return parsed
+}
+
+const LOGS = 'S1: 1 1 2; S2: 1'
+
+test.for([
+  ['S1: (1,1) (2,1) (3,2)\nS2: (1,1)', LOGS, /index followed by a term/],
+  ['S1: (1,1) (1,2) (2,3)\nS2: (1,1)', LOGS, /term followed by an index/],
+  ['S1：（1，1）（2，1）（3，2）\nS2：（1，1）', LOGS, /pair/],
+  ['[(1,1), (2,1), (3,2)]\n[(1,1)]', LOGS, /pair/],
+  ['[[1,1],[2,1],[3,2]]\n[[1,1]]', LOGS, /pair/],
+  ['<1,1> <2,1> <3,2>\n<1,1>', LOGS, /pair/],
+  ['1.1 1.2 2.3\n1.1', LOGS, /pair/],
+  ['1:1 2:1 3:2\n1:1', LOGS, /pair/],
+  ['S1 1:1 2:1 3:2\nS2 1:1', LOGS, /pair/],
+  ['1,1 2,1 3,2\n1,1', LOGS, /pair/],
+  ['1:x←3 1:y←1 2:x<-2\n1:x←3', LOGS, /“x←3”/],
+  ['S1 1 x=3 1 y=1 2 x=2\nS2 1 x=3', LOGS, /“x=3”/],
+  ['(1, x ← 3) (1, y←1) (2, add)\n(1, x←3)', LOGS, /“x←3”/],
+  ['1 1 2\n1 _ _', LOGS, /“_”/],
+  ['[1, 1, 2]\n[1, null, null]', LOGS, /“null”/],
+  ['index 0 1 2 3\n0 1 1 2\n0 1', LOGS, /term 0 at index 0/],
+  ['11\n1', 'S1: 11; S2: 1', /“11”/],
+  ['S1: 1;2\nB: 1', 'S1: 1; S2: 2; B: 1', /semicolon/],
+  ['1 2 3\n1 1\n1', 'S1: 1 2 3; S2: 1 1; S3: 1', /“1 2 3” was read as a log/],
+  ['10 11\nS1: 1 2\nS2: 1', 'index 10 11; S1: 1 2; S2: 1', /“10 11” was read as the indexes/],
+  ['1 2 leader\n1', 'S1: 1 2 leader term 2; S2: 1', /assumed to be 2/],
+  ['1 1 commit 1\n1 1 commit 2', 'S1: 1 1; S2: 1 1 commit 2', /highest commit index, 2/],
+  ['index 1001\n1 commit 5', 'index 1001; S1: 1', /commit index, 5/],
+] as const)('%j is read with a note', ([text, logs, note]) => {
+  expect(read(text)).toMatchObject({ logs, notes: expect.arrayContaining([expect.stringMatching(note)]) })
+})
+
+test.for([
+  ['T1 T1 T2\nT1', LOGS],
+  ['t1i1 t1i2 t2i3\ni1t1', LOGS],
+  ['(1,1,2)\n(1)', LOGS],
+  ['<<1,1,2>>\n<<1>>', LOGS],
+  ['[{term:1, index:1}, {term:1, index:2}, {term:2, index:3}]\n[{"index":1,"term":1}]', LOGS],
+  ['S1 terms 1 1 2\nS2 log: 1', LOGS],
+  ['S1 term: 1 1 2\nS2 -> 1', LOGS],
+  ['S1 - 1 1 2\nS2 - 1', LOGS],
+  ['| Server | 1 | 2 | 3 |\n|--|--|--|--|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | | |', LOGS],
+  ['1) 1 1\n2) 1', '1: 1 1; 2: 1'],
+  ['x 1 1\ny 1', 'x: 1 1; y: 1'],
+  ['S1: term=3, log=[1,1,2]', 'S1: 1 1 2 term 3'],
+  ['S1: 1 2 <- leader, term 2', 'S1: 1 2 leader term 2'],
+  ['N0: 1 term 2 vote 1\nN1: 1', 'N0: 1 term 2 vote N1; N1: 1'],
+  [
+    'index 10 11 12 13\n1 1 2 2 commit 11\n… 1 1\n-',
+    'index 10 11 12 13; S1: 1 1 2 2 commit 11; S2: 1 1; S3: -',
+  ],
+  ['index 0 1\n1 2 commit 0', 'index 0 1; S1: 1 2 commit 0'],
+  ['index 1045\n7 12 commit 1045', 'index 1045 1046; S1: 7 12 commit 1045'],
+  ['(term=1, index=5) (term=1, index=6)', 'index 5 6; S1: 1 1'],
+] as const)('%j needs no note, and survives the text form and a link', ([text, expected]) => {
+  const { logs, board, notes } = read(text)
+  expect([logs, notes]).toEqual([expected, undefined])
+  expect(read(logs).board).toEqual(board)
+  expect(decodeClusterLogsFromUrl(encodeClusterLogsForUrl(board))).toEqual({ ok: true, board })
+})
+
+test.for([
+  ...['_', '-', '–', '?', 'x', '.', '∅', 'null', 'nil', '[]'].flatMap((blank) => [
+    [`1 1 ${blank} 3 3`, 3] as const,
+    [`${blank} 1 1`, 1] as const,
+  ]),
+  ['1,,3', 2],
+  ['[1, null, 2]', 2],
+  ['| A | 1 | | 3 |', 2],
+  ['| A | | 1 |', 1],
+  ['A\t1\t\t3', 2],
+  ['(1,1) (3,1)', 2],
+  ['(5,1) (6,1)\n(4,1) (5,1)', 4],
+  ['index 10 11 12\n1 _ 2', 11],
+  ['index 1 2 3 4\nS1    1   3 3\nS2    1 1', 2],
+  ['index 1 2 3 4\nS1        3 3\nS2    1 1', 1],
+] as const)('%j has a gap at index %i', ([text, index]) => {
+  expect(reject(text).sentence).toContain(`index ${index} is missing`)
+})
+
+test.for([
+  ['1 1 … 3', '“…”'],
+  ['1 1 ...', '“...”'],
+  ['... 3 3', '“...”'],
+  ['1 1 ?', '“?”'],
+  ['1 -1 2', '“-1”'],
+  ['1 1.5 2', '“1.5”'],
+  ['1 1 (2)', '“(2)”'],
+  ['1 1* 2', '“1*”'],
+  ['1 1 | 2', '“|”'],
+  ['1 1 term 2 3', '“term 2”'],
+  ['S1 term 1 1 2', '“term”'],
+  ['S1: 1 up down', '“up”'],
+  ['S1 1 1 nextIndex=3', '“nextIndex=3”'],
+  ['S1: 1 2 index 3', '“S1: 1 2 index 3”'],
+  ['1 1\n1\ndown', '“down”'],
+  ['A:\n1 1\nB:\n1', 'log of A'],
+  ['index 1 2\n1 1 2', 'only 2'],
+  ['1:x←3\n1:x←4', 'Log Matching'],
+  ['1 leader\nterm 2\nterm 3', '2 and 3'],
+] as const)('%j is rejected with a mention of %s', ([text, mention]) => {
+  expect(reject(text).sentence).toContain(mention)
+})
+
+test.for([
+  ['(1,2) (2,3)', ['S1: 2 3', 'index 2 3; S1: 1 2']],
+  ['2.5', ['index 2; S1: 5', 'index 5; S1: 2']],
+  ['S1: (1,2)', ['S1: 2', 'index 2; S1: 1', 'S1: 1 2']],
+  ['5 6\n1 1\n1', ['index 5 6; S1: 1 1; S2: 1', 'S1: 5 6; S2: 1 1; S3: 1']],
+] as const)('%j is ambiguous, and each choice settles it', ([text, readings]) => {
+  expect(reject(text).choices?.map((choice) => read(choice.text).logs)).toEqual(readings)
+})
+
+test.for(['1--3', '1-.1', '1~a.1~a', 'i10', 'i10.1_3'])('the link %s is rejected', (encoded) => {
+  expect(decodeClusterLogsFromUrl(encoded).ok).toBe(false)
+})
+
+test('no symbol between two entries is dropped, unless it is a separator', () => {
+  const symbol = fc.string({
+    unit: fc.constantFrom(...'-_?x….*#()[]{}<>:=/\\~!+&"′a'),
+    minLength: 1,
+    maxLength: 3,
+  })
+  fc.assert(
+    fc.property(symbol, (text) => {
+      fc.pre(!/^[-=]+>$/.test(text))
+      expect(parseClusterLogs(`S1: 1 1 ${text} 3 3`).ok, text).toBe(false)
+    }),
+    { seed: 1, numRuns: 500 },
+  )
+})

@@ -1,0 +1,78 @@
+// Entries that give both their index and their term. Authors disagree on the order: `(3,2)` is usually index 3
+// and term 2, but `2.3` means the same.
+
+import { t } from '#core/i18n/translate.ts'
+import { type BoardTextContext, fail } from './board-error.ts'
+import type { WrittenEntry } from './entry-tokens.ts'
+
+/** A line such as `(index, term)` that says in which order pairs are written. */
+export const PAIR_ORDER_LINE = /^[^\w\n]*(?:(index)[^\w\n]+term|term[^\w\n]+index)[^\w\n]*$/im
+
+/**
+ * Finds out whether a text writes entries as pairs, which decides what `1:2` and `(1,2)` mean. Returns
+ * `'unclear'` if no log is more than one such pair in parentheses, which could also be a list of two terms.
+ */
+export function findPairNotation(text: string): 'pairs' | 'unclear' | null {
+  const twoPairs =
+    /\d\s*,\s*\d+\s*[)\]}>⟩][ \t,|]*[([{<⟨]\s*\d|\b\d+:\d+[ \t,|]+\d+:\d|(?<![\d,])\d+,\d+ +\d+,\d+(?![\d,])/
+  if (findOrderLine(text) !== null || twoPairs.test(text)) return 'pairs'
+  const tuples = text.match(/\([\d\s,]+\)/g) ?? []
+  return tuples.length > 0 && tuples.every((tuple) => /^\(\s*\d+\s*,\s*\d+\s*\)$/.test(tuple))
+    ? 'unclear'
+    : null
+}
+
+const findOrderLine = (text: string) => PAIR_ORDER_LINE.exec(text.replaceAll(';', '\n'))
+
+/** An entry with its index. The term is still text. */
+export interface IndexedEntry {
+  readonly index: number
+  readonly term: string
+}
+
+/**
+ * Decides which number of each pair is the index: the one that counts up, from the same start in every log.
+ * If neither does, picks the one that at least increases, so that the caller can report the gap.
+ * @throws BoardTextError if the order cannot be told.
+ */
+export function orderPairs(
+  logs: readonly (readonly WrittenEntry[])[],
+  { text, notes }: BoardTextContext,
+): IndexedEntry[][] {
+  const read = (isIndexFirst: boolean) =>
+    logs.map((log) =>
+      log.map(({ numbers, isOrdered }) => {
+        const [index, term = ''] = isIndexFirst || isOrdered ? numbers : numbers.toReversed()
+        return { index: Number(index), term }
+      }),
+    )
+  const given = findOrderLine(text)
+  if (given !== null) return read(given[1] !== undefined)
+  if (logs.flat().every(({ isOrdered }) => isOrdered)) return read(true)
+  const choices = [
+    { label: t('Index, then term'), text: `(index, term)\n${text}` },
+    { label: t('Term, then index'), text: `(term, index)\n${text}` },
+  ]
+  if (findPairNotation(text) === 'unclear')
+    fail(t('What do the two numbers in parentheses stand for?'), [
+      ...choices,
+      { label: t('Two terms'), text: text.replace(/\(([\d\s,]+)\)/g, '[$1]') },
+    ])
+  const [indexFirst, termFirst] = [read(true), read(false)]
+  const isSymmetric = logs.flat().every(({ numbers: [a, b], isOrdered }) => isOrdered || a === b)
+  const preference = isSymmetric ? 1 : rateIndexes(indexFirst) - rateIndexes(termFirst)
+  if (preference === 0) fail(t('Each entry has two numbers. Which one is the index?'), choices)
+  notes.add(
+    preference > 0
+      ? t('Each pair was read as an index followed by a term.')
+      : t('Each pair was read as a term followed by an index.'),
+  )
+  return preference > 0 ? indexFirst : termFirst
+}
+
+/** Returns 2 if the indexes are consecutive from a common start, 1 if they only increase, and otherwise 0. */
+function rateIndexes(logs: readonly (readonly IndexedEntry[])[]): number {
+  const first = logs.flat()[0]?.index ?? 1
+  if (logs.every((log) => log.every(({ index }, i) => index === first + i))) return 2
+  return logs.every((log) => log.every(({ index }, i) => index > (log[i - 1]?.index ?? -1))) ? 1 : 0
+}

@@ -1,0 +1,249 @@
+import { type LogBoardCell, type LogBoardState, toShownIndex } from '#analysis/log-board/board.ts'
+import type { ContradictedClaim } from '#analysis/log-board/claims.ts'
+import type { UnreachableLogsReason } from '#analysis/log-board/unreachable.ts'
+import { unreachable } from '#core/base/assert.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { formatList } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { PaperSection } from '#core/raft/model/facts.ts'
+import { formatNodeList } from './sentence.ts'
+
+/** An explanation that cites the Raft paper: `rule` is the section, and `name` the safety property, if any. */
+interface ExplanationWithCitation {
+  readonly sentences: readonly string[]
+  readonly name: string | null
+  readonly rule: PaperSection
+}
+
+const explain = (rule: PaperSection, ...sentences: string[]): ExplanationWithCitation => ({
+  sentences,
+  name: null,
+  rule,
+})
+
+/** Explains why no correct Raft cluster can produce the logs that the user entered, using the user's indexes. */
+export function explainUnreachableLogs(
+  reason: UnreachableLogsReason,
+  board: LogBoardState,
+): ExplanationWithCitation {
+  const [cell, otherCell] = toShownCells(reason, board)
+  const [server, other] = [formatNodeName(cell.server), formatNodeName(otherCell.server)]
+  const { index } = cell
+  switch (reason.kind) {
+    case 'TermsFall': {
+      const [before, after] = reason.terms
+      return explain(
+        '§5.3',
+        t('In {server}’s log, term {after} follows term {before}.', { server, before, after }),
+        t('Terms in a log never decrease from one entry to the next.'),
+      )
+    }
+    case 'TermAhead': {
+      const { term, currentTerm } = reason
+      return explain(
+        '§5.1',
+        t('{server} has an entry from term {term}, but its current term is only {currentTerm}.', {
+          server,
+          term,
+          currentTerm,
+        }),
+        t('A server must enter a term before it can store entries from that term.'),
+      )
+    }
+    case 'EntriesBefore': {
+      const { term } = reason
+      const sentences = [
+        t('{server} and {other} both have an entry from term {term} at index {index}.', {
+          server,
+          other,
+          term,
+          index,
+        }),
+        t('Their logs must therefore be identical up to that index, but they differ.'),
+      ]
+      return { sentences, name: t('Log Matching'), rule: '§5.3' }
+    }
+    case 'TwoLeaders': {
+      const values = { term: reason.term, server, index, other, otherIndex: otherCell.index }
+      const sentences = [
+        t('Term {term} begins at index {index} on {server}, but at index {otherIndex} on {other}.', values),
+        t('That would require two leaders in one term, but a term has at most one.'),
+      ]
+      return { sentences, name: t('Election Safety'), rule: '§5.2' }
+    }
+    case 'NoCandidate': {
+      const values = { server, candidate: other, term: reason.term }
+      if (reason.votedFor === null)
+        return explain(
+          '§5.2',
+          t(
+            '{server} voted for {candidate} in term {term}, but {candidate} never reached that term.',
+            values,
+          ),
+        )
+      return explain(
+        '§5.2',
+        t('{server} voted for {candidate} in term {term}, but {candidate} did not vote for itself.', values),
+        t('A candidate always votes for itself.'),
+      )
+    }
+    case 'WrongVote':
+      return explainWrongVote(reason)
+    case 'NoMajority':
+      return explainNoMajority(reason, board)
+    default:
+      return explainContradictedClaim(reason, board)
+  }
+}
+
+function toShownCells({ cells: [first, second] }: UnreachableLogsReason, board: LogBoardState) {
+  const toShown = ({ server, index }: LogBoardCell) => ({ server, index: toShownIndex(board, index) })
+  return [toShown(first), toShown(second)] as const
+}
+
+function explainContradictedClaim(claim: ContradictedClaim, board: LogBoardState): ExplanationWithCitation {
+  const [cell, evidence] = toShownCells(claim, board)
+  const [server, other] = [formatNodeName(cell.server), formatNodeName(evidence.server)]
+  const { index } = cell
+  switch (claim.kind) {
+    case 'LeaderDown':
+      return explain(
+        '§5.1',
+        t('{server} is down, so it cannot be the current leader.', { server }),
+        t('Mark it as up, or leave the leader unspecified.'),
+      )
+    case 'LeaderVote':
+      return explain(
+        '§5.2',
+        t('{server} cannot be the leader of term {term} without having voted for itself in that term.', {
+          server,
+          term: claim.term,
+        }),
+      )
+    case 'LaterTerm': {
+      const values = { server, other, term: claim.term, laterTerm: claim.later }
+      return explain(
+        '§5.1',
+        t(
+          '{server} cannot be the current leader in term {term}, because {other} has reached term {laterTerm}.',
+          values,
+        ),
+      )
+    }
+    case 'LeaderLacksEntry': {
+      const values = { server, other, term: claim.term, index: evidence.index }
+      return explain(
+        '§5.3',
+        t('{other} has an entry from term {term} at index {index} that {server} lacks.', values),
+        t('The leader of a term has every entry from that term.'),
+      )
+    }
+    case 'LeaderLacksVotes':
+      return explain(
+        '§5.4.1',
+        t(/* id: cannotHaveWon */ '{server} cannot have won the election in term {term}.', {
+          server,
+          term: claim.term,
+        }),
+        t(
+          'The logs, terms or votes shown rule out a vote from {servers}, and the remaining servers are not a majority.',
+          {
+            servers: formatList(claim.refusing.map(formatNodeName), 'disjunction'),
+          },
+        ),
+      )
+    case 'LeaderImpossible':
+      return explain(
+        '§5.4.1',
+        t('These logs can occur, but not with {server} as the leader of term {term}.', {
+          server,
+          term: claim.term,
+        }),
+        t('Try a later term or another leader.'),
+      )
+    case 'CommitBeyondLog':
+      return explain(
+        '§5.3',
+        t('The commit index is {index}, but {server} has no entry at that index.', { index, server }),
+      )
+    case 'CommitOnMinority': {
+      const values = { index, server, count: claim.holders, total: claim.servers }
+      return explain(
+        '§5.3',
+        t(
+          /* id: commitIndexOnMinority */ 'The commit index is {index}, but {server}’s entry at that index is on only {count} of {total} servers.',
+          values,
+        ),
+        t('A committed entry is always stored on a majority of the servers.'),
+      )
+    }
+    case 'CommitImpossible':
+      return explain(
+        '§5.4.2',
+        t('Entry {index} is stored on a majority, but it cannot have been committed yet.', { index }),
+        t(
+          'Neither this entry nor any later one can have been replicated to a majority in the term in which it was created.',
+        ),
+      )
+    default:
+      return unreachable(claim)
+  }
+}
+
+function explainWrongVote({
+  cells: [cell],
+  term,
+  votedFor,
+  hasEntries,
+}: UnreachableLogsReason & { kind: 'WrongVote' }): ExplanationWithCitation {
+  const server = formatNodeName(cell.server)
+  if (votedFor === 'nobody')
+    return explain(
+      '§5.2',
+      t('{server} cannot be in term {term} without having voted in that term.', { server, term }),
+    )
+  if (votedFor === cell.server)
+    return explain(
+      '§5.2',
+      t('{server} cannot have voted for itself in term {term}.', { server, term }),
+      t('The leader of that term needed this server’s vote to win.'),
+    )
+  const candidate = formatNodeName(votedFor)
+  return explain(
+    '§5.4.1',
+    t('{server} cannot have voted for {candidate} in term {term}.', { server, candidate, term }),
+    hasEntries
+      ? t('Either the voter’s log was more up-to-date, or another candidate needed that vote to win.')
+      : t('Another candidate needed that vote to win.'),
+  )
+}
+
+function explainNoMajority(
+  { leader, term, from, newer, absent }: UnreachableLogsReason & { kind: 'NoMajority' },
+  board: LogBoardState,
+): ExplanationWithCitation {
+  const sentences = [
+    t('{server} cannot have won the election in term {term}.', { server: formatNodeName(leader), term }),
+  ]
+  if (newer.length > 0) {
+    const values = {
+      index: toShownIndex(board, from),
+      servers: formatNodeList(newer.map(({ server }) => server)),
+      count: newer.length,
+    }
+    sentences.push(
+      from === 0
+        ? t(
+            'At the time, its log was empty, and {servers} had {count, plural, one {a more up-to-date log} other {more up-to-date logs}}.',
+            values,
+          )
+        : t(
+            'At the time, its log ended at index {index}, and {servers} had {count, plural, one {a more up-to-date log} other {more up-to-date logs}}.',
+            values,
+          ),
+    )
+  }
+  if (absent.length > 0)
+    sentences.push(t('{servers} never reached that term.', { servers: formatNodeList(absent) }))
+  return explain(newer.length > 0 ? '§5.4.1' : '§5.2', ...sentences)
+}

@@ -1,0 +1,79 @@
+// @vitest-environment jsdom
+import { cleanup, render, screen, within } from '@testing-library/react'
+import { userEvent } from '@testing-library/user-event'
+import type { ReactNode } from 'react'
+import { afterEach, expect, test, vi } from 'vitest'
+import { analyzeLogBoard } from '#analysis/log-board/analyze.ts'
+import { listLogEntryOverwritePlans } from '#analysis/log-board/entry-loss.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
+import { RunContext } from '#ui/hooks/run-context.ts'
+import { LogBoardPage } from './LogBoardPage.tsx'
+import type { LogAnalysisRequest, LogAnalysisResponse } from './worker/protocol.ts'
+
+type ResponseHandler = (response: LogAnalysisResponse, request: LogAnalysisRequest) => void
+
+vi.mock('#ui/course/CourseLayout.tsx', () => ({
+  CourseLayout: ({ children }: { children: ReactNode }) => children,
+}))
+vi.mock('#ui/components/CommandButton.tsx', () => ({ CommandButton: () => null }))
+vi.mock('./worker-client.ts', () => ({
+  LogAnalysisWorkerClient: class {
+    readonly onResponse: ResponseHandler
+    constructor({ onResponse }: { onResponse: ResponseHandler }) {
+      this.onResponse = onResponse
+    }
+    request(request: LogAnalysisRequest): void {
+      const { board } = request
+      this.onResponse(
+        { kind: 'analysis', result: analyzeLogBoard(board), losses: listLogEntryOverwritePlans(board) },
+        request,
+      )
+    }
+    close(): void {}
+  },
+}))
+
+afterEach(cleanup)
+
+function open(logs: string): void {
+  render(
+    <RunContext value={new Run()}>
+      <LogBoardPage route={{ kind: 'board', logs }} />
+    </RunContext>,
+  )
+}
+
+const answers = () => screen.getByRole('complementary', { name: 'Answers' })
+
+async function enter(text: string): Promise<void> {
+  await userEvent.tripleClick(screen.getByRole('textbox', { name: 'Edit as text' }))
+  await userEvent.keyboard('{Control>}a{/Control}')
+  await userEvent.paste(text)
+}
+
+test('no answer stays beside text that cannot be read', async () => {
+  open('11.11.1')
+  expect(answers().textContent).toContain(sourceText('boardReachable'))
+  await enter('1 1 _ 3 3')
+  expect(answers().textContent).toBe(sourceText('boardUnread'))
+  expect(screen.queryAllByRole('button', { name: /committed/ })).toEqual([])
+  await enter('1 1 3 3')
+  expect(answers().textContent).toContain(sourceText('boardReachable'))
+})
+
+test('a damaged link gets no answer about the example', () => {
+  open('11_3')
+  expect(answers().textContent).toBe(sourceText('boardUnread'))
+})
+
+test('pasted pairs are asked about, and then shown at their indexes', async () => {
+  open('1')
+  await userEvent.paste('(4,10) (5,11)')
+  expect(answers().textContent).toBe(sourceText('boardUnread'))
+  await userEvent.click(screen.getByRole('button', { name: 'Term, then index' }))
+  const headers = screen.getAllByRole('columnheader').slice(2)
+  expect(headers.map(({ textContent }) => textContent)).toEqual(['10', '11', '12'])
+  expect(within(answers()).getByRole('heading', { name: /entry 11 / })).toBeDefined()
+  expect(location.hash).toBe('#/board/i10.45')
+})
