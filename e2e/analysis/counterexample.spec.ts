@@ -161,7 +161,12 @@ test('without sessions, the dialog warns about duplicate commands and can search
   await expect(tourBar(page)).toBeVisible(SEARCH_TIMEOUT)
   await expect(page).toHaveTitle(/^A command applied twice/)
   await clickLastTourStep(page)
-  await expect(page.getByRole('status').filter({ hasText: 'twice' }).first()).toBeVisible()
+  await expect(
+    page
+      .getByRole('status')
+      .filter({ hasText: sourceText('appliedTwiceWithoutSession') })
+      .first(),
+  ).toBeVisible()
 })
 
 test('a counterexample survives a reload, and an edit closes its tour', async ({ page }) => {

@@ -121,7 +121,7 @@ async function rename(page: Page, name: string): Promise<void> {
 }
 
 /** Locates the open scenario's name in the header. */
-const scenarioName = (page: Page, name: string) => page.locator('.scenario-name', { hasText: name })
+const scenarioName = (page: Page, name: string) => page.getByRole('button', { name: `Scenarios: ${name}` })
 
 test.describe('a reload', () => {
   test('restores presentation mode and the position in an unedited scenario', async ({ page }) => {

@@ -70,7 +70,10 @@ test('saved work that arrives late does not replace new edits', async ({ page, c
   await committed(other)
   await expect(serverButton(other, 2, 'crashed')).toBeVisible()
   await other.getByRole('button', { name: /^Scenarios/ }).click()
-  await other.locator('.saved-open').click()
+  await other
+    .getByRole('region', { name: 'Your earlier work' })
+    .getByRole('button', { name: /^Fresh cluster/ })
+    .click()
   await expect(serverButton(other, 1, 'crashed')).toBeVisible()
 })
 

@@ -91,7 +91,7 @@ test('a client next to an isolated server loses its requests to the others', asy
   await page.getByRole('combobox', { name: 'Location of C1' }).selectOption('next to S2')
   await expect(page.getByRole('button', { name: /^Client C1 next to S2/ })).toBeVisible()
   await page.getByRole('combobox', { name: 'Send to' }).selectOption('S4')
-  await page.locator('#command-box').fill('put x 1')
+  await page.getByLabel('Command for the cluster').fill('put x 1')
   await page.keyboard.press('Enter')
   await setSlowdown(page, 10)
   await clickPlay(page)

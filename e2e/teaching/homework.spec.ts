@@ -14,6 +14,7 @@ import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { clickPlay, serverButton, waitForCluster } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
+import { stepPanel } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 const LESSON = COURSE_LESSONS.find((lesson) =>
@@ -97,11 +98,11 @@ test('an assigned lesson cannot be presented or printed, which would show its so
   const link = `#/assignment/${await lessonAssignment()}/${LESSON.id}`
   await page.goto(`/#/learn/${LESSON.id}`)
   await page.getByRole('button', { name: 'Present', exact: true }).click()
-  await expect(page.locator('.step-panel')).toBeHidden()
+  await expect(stepPanel(page)).toBeHidden()
   await page.goto(`/${link}`)
   await page.getByLabel('Your full name').fill(ADA)
   await page.keyboard.press('Enter')
-  await expect(page.locator('.step-panel')).toBeVisible()
+  await expect(stepPanel(page)).toBeVisible()
   await expect(button(page, /^(Present|Print as a handout)$/)).toHaveCount(0)
 })
 

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { encodeExperimentLink } from '#analysis/experiments/experiment-file.ts'
 import { DEFAULT_EXPERIMENT } from '#content/experiments/built-in.ts'
 import { encodeLectureLink } from '#core/scenario/lecture.ts'
-import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { tourBar } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
@@ -83,7 +83,9 @@ test('a shared lecture skips an unknown experiment and reports a damaged one', a
   const parts = sources.map((source) => ({ kind: 'experiment', source, title: '', notes: '' }) as const)
   await page.goto(`/#/talk/${await encodeLectureLink({ name: '', about: '', parts })}`)
   await page.getByRole('button', { name: 'Start lecture' }).click()
-  await expect(page.getByRole('main').getByRole('alert')).toContainText(/link|address/)
+  await expect(page.getByRole('main').getByRole('alert')).toContainText(
+    anyOf(sourceText('experimentLinkIncomplete'), sourceText('noSuchExperiment')),
+  )
   await page.getByRole('button', { name: 'Next' }).click()
   await page
     .getByRole('button', { name: /^Worst run/ })

@@ -65,9 +65,7 @@ test('an election question accepts answers on the stage and in the panel, and sh
   )
   await stepPanel(page).getByRole('button', { name: 'S4', exact: true }).click()
   await stepPanel(page).getByRole('button', { name: 'Check answer' }).click()
-  const results = stepPanel(page)
-    .getByRole('listitem')
-    .filter({ hasText: /wins|loses/ })
+  const results = stepPanel(page).getByRole('listitem').filter({ hasText: /^S\d/ })
   await expect(results).toHaveCount(4)
   await expect(results.filter({ hasText: /^S5/ })).toContainText(
     sourceText('winsWithVotes', { voters: 'S3 and S4' }),

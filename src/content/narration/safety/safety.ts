@@ -264,7 +264,7 @@ export function describeSafetyViolation(violation: SafetyViolation): readonly [s
               'The client has a session, so servers must recognize the repeated command and not apply it again.',
             )
           : t(
-              'The command was sent or delivered twice. Without a session, no server can tell that it is the same command.',
+              /* id: appliedTwiceWithoutSession */ 'The command was sent or delivered twice. Without a session, no server can tell that it is the same command.',
             ),
       ]
     }
