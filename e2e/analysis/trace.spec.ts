@@ -9,7 +9,7 @@ import { expect, test } from '../support/test.ts'
 import { holdWorkerMessages } from '../support/worker-faults.ts'
 
 const now = (page: Page) => page.getByRole('region', { name: 'Now' })
-const votedTwice = (server = 'S2') => sourcePattern('traceVotedTwice', { server, candidate: 'S3', term: 1 })
+const VOTED_TWICE = sourcePattern('traceVotedTwice', { server: 'S2', candidate: 'S3', term: 1 })
 const VOTED_FOR_STALE_LOG = sourceText('traceVotedForStaleLog', { server: 'S1', candidate: 'S3' })
 const lineHeading = (line: number) => sourcePattern('traceLine', { line })
 const lines = (page: Page) => page.getByRole('list', { name: 'Lines of the trace' })
@@ -75,7 +75,7 @@ test('a trace can be opened, pasted, or dropped onto the sandbox', async ({ page
   await openApp(page)
   await drop(page, 'mine.ndjson', TWO_VOTES)
   await expect(page).toHaveURL(/#\/trace$/)
-  await expect(now(page)).toContainText(votedTwice())
+  await expect(now(page)).toContainText(VOTED_TWICE)
   await expect(page.getByText(lineHeading(2))).toBeVisible()
   await page.getByLabel('Trace', { exact: true }).setInputFiles({
     name: 'allowed.log',
@@ -90,7 +90,7 @@ test('a trace can be opened, pasted, or dropped onto the sandbox', async ({ page
     clipboardData.setData('text', text)
     document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
   }, TWO_VOTES)
-  await expect(now(page)).toContainText(votedTwice())
+  await expect(now(page)).toContainText(VOTED_TWICE)
 })
 
 test('the standalone report escapes HTML from the trace', async ({ page }, info) => {
@@ -107,7 +107,7 @@ test('the standalone report escapes HTML from the trace', async ({ page }, info)
   const file = info.outputPath('report.html')
   await (await download).saveAs(file)
   await page.goto(pathToFileURL(file).href)
-  await expect(page.getByRole('heading', { level: 1 })).toContainText(inOrder('Line 3: ', votedTwice()))
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(inOrder('Line 3: ', VOTED_TWICE))
   await expect(page.getByText(hostile).first()).toBeVisible()
   await expect(page.locator('img, script')).toHaveCount(0)
   await expect(page).toHaveTitle('Raft trace report')
@@ -204,9 +204,7 @@ test('several files, plain or gzipped, are checked as one trace', async ({ page 
   await openFiles(page, { 'a.log': first, 'b.gz': gzipSync(second) })
   await expect(page.getByText('Line 1 of b.gz')).toBeVisible()
   await expect(lines(page)).toContainText(second)
-  await expect(page.getByRole('region', { name: 'Problems' })).toContainText(
-    inOrder('b.gz:1: ', votedTwice()),
-  )
+  await expect(page.getByRole('region', { name: 'Problems' })).toContainText(inOrder('b.gz:1: ', VOTED_TWICE))
 })
 
 test('a problem’s causes use the trace’s server names, and its line is visible in a short window', async ({
@@ -216,7 +214,9 @@ test('a problem’s causes use the trace’s server names, and its line is visib
   await page.goto('/#/trace')
   await openFiles(page, { 'from-zero.log': TWO_VOTES.replaceAll('"node":2', '"node":0') })
   await expect(lines(page).locator('mark')).toBeInViewport()
-  await expect(page.getByRole('list', { name: 'How it happened' })).toContainText(votedTwice('S0'))
+  await expect(page.getByRole('list', { name: 'How it happened' })).toContainText(
+    sourceText('votedStatement', { server: 'S0', candidate: 'S3', term: 1 }),
+  )
 })
 
 test('a trace with too many servers says why it is neither replayed nor read in full', async ({ page }) => {
