@@ -31,7 +31,7 @@ test('the estimate finds when a stale read became almost certain and links to th
   await openPanelTab(page, 'Safety')
   await start(page)
   await expect(section(page)).toContainText(
-    sourcePattern('futuresSimulated', { count: /\d/, seconds: /[\d.]+/, time: /2.000.0/ }),
+    sourcePattern('estimateStatistics', { count: /\d/, seconds: /[\d.]+/, time: /2.000.0/ }),
   )
   await waitForEstimate(page)
   await expect(section(page)).toContainText(
@@ -102,7 +102,7 @@ test('the estimate can be stopped, and an edit discards its results', async ({ p
   await start(page)
   await expect(curve(page).getByRole('button')).not.toHaveCount(0)
   const stats = section(page).locator('.likelihood-stats')
-  await expect(stats).toContainText(sourcePattern('futuresSimulated'))
+  await expect(stats).toContainText(sourcePattern('estimateStatistics'))
   await button(page, 'Stop').click()
   const stopped = await stats.textContent()
   await releaseResults()

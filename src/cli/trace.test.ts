@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { runCli } from './testing/run-cli.ts'
 
 const START = [1, 2, 3].map(
@@ -40,12 +41,12 @@ test('describes a problem, its repetitions and its consequences', () => {
     '3 servers, 7 events.',
     '',
     'Problems:',
-    'Line 4: S2 voted for S3, though S2’s log is more up-to-date. §5.4.1',
+    `Line 4: ${sourceText('traceVotedForStaleLog', { server: 'S2', candidate: 'S3' })} §5.4.1`,
     '  S2’s log ends with entry 2 from term 1. S3’s log ends with entry 1 from term 1.',
     expect.stringMatching(/^ {2}In the RequestVote handler, compare lastLogTerm first/),
     '  Later occurrences: Line 6.',
     '  This led to:',
-    '    Line 8: S1 and S3 both acted as leader in term 2. Fig. 3',
+    `    Line 8: ${sourceText('traceTwoLeaders', { server: 'S1', other: 'S3', term: 2 })} Fig. 3`,
   ])
   expect(lines).toContain('Line 5: The line is neither a JSON object nor in a known log format.')
   expect(lines.at(-1)).toBe('This trace violates a Raft safety rule.')
@@ -76,7 +77,7 @@ test('--json prints an object for each file', () => {
         line: 4,
         node: '2',
         section: '§5.4.1',
-        sentence: 'S2 voted for S3, though S2’s log is more up-to-date.',
+        sentence: sourceText('traceVotedForStaleLog', { server: 'S2', candidate: 'S3' }),
       },
     ],
     unreadable: [{ line: 5 }],

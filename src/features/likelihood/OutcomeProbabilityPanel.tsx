@@ -135,7 +135,7 @@ function EstimationProgress() {
   if (trialCount === 0) return null
   return (
     <span className="likelihood-stats">
-      {t(/* id: futuresSimulated */ '{count} futures in {seconds} s, each simulated up to {time} ms', {
+      {t(/* id: estimateStatistics */ '{count} futures in {seconds} s, each simulated up to {time} ms', {
         count: formatInteger(trialCount),
         seconds: seconds.toFixed(1),
         time: formatMillisWithoutUnit(horizon),

@@ -160,7 +160,9 @@ describe('without linesLost', () => {
 
   test('no line is assumed to be missing', () => {
     const lines = [...COMMITTED, applyLine(2, 1), applyLine(2, 2), applyLine(2, 2)]
-    expect(listTraceFindings(lines)).toEqual(['6 problem: S2 applied entry 2 twice.'])
+    expect(listTraceFindings(lines)).toEqual([
+      `6 problem: ${sourceText('traceAppliedTwice', { server: 'S2', index: 2 })}`,
+    ])
     expect(reportOnTrace(lines, LINES_LOST)).toMatchObject({
       problems: [],
       notChecked: expect.arrayContaining([expect.objectContaining({ missing: 'previousLine' })]),
@@ -176,7 +178,7 @@ describe('without linesLost', () => {
     const check = (node: number) =>
       listTraceProblems([...COMMITTED, applyLine(2, 2), `{"node":${node},"ev`, applyLine(2, 2)])
     expect(check(2)).toEqual([])
-    expect(check(3)).toEqual(['6 problem: S2 applied entry 2 twice.'])
+    expect(check(3)).toEqual([`6 problem: ${sourceText('traceAppliedTwice', { server: 'S2', index: 2 })}`])
   })
 
   test('a missing line does not excuse a second vote', () => {

@@ -10,6 +10,7 @@ import {
   RecordingTestSimulation,
   scriptItemAt,
 } from '#core/simulation/testing/observed-run.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   type ClusterQuestionAnswerText,
   explainHowEntryCanCommit,
@@ -116,7 +117,7 @@ test('counts the running and required servers when there is no majority', () => 
     tried: 2,
   }
   expect(text(explainWhetherClusterCanProgress(progress))).toBe(
-    'Not now. 2 of 5 servers are up; a quorum requires 3. One way to recover: restart S1. A new command is then committed after 48.2 ms. Alternatively, restart S2, or restart S3. §5.2',
+    `Not now. ${sourceText('tooFewUp', { members: '2 of 5 servers', count: 2, needed: 3 })} One way to recover: restart S1. A new command is then committed after 48.2 ms. Alternatively, restart S2, or restart S3. §5.2`,
   )
 })
 

@@ -125,7 +125,7 @@ export const SERVER_STATE_FINDINGS = {
       const values = { server, index: f.index(index), previous: f.index(lastIndex) }
       return [
         index === lastIndex
-          ? t('{server} applied entry {index} twice.', values)
+          ? t(/* id: traceAppliedTwice */ '{server} applied entry {index} twice.', values)
           : t('{server} applied entry {index} right after entry {previous}.', values),
         t('State machines stay identical only if each applies every entry once, in log order.'),
       ]
