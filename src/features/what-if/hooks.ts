@@ -1,5 +1,6 @@
 import { createContext, useContext, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
+import { useShallow } from 'zustand/react/shallow'
 import { findScriptItemsOnlyInFirstRun } from '#analysis/compare/script-diff.ts'
 import {
   describeMinorRunDifference,
@@ -37,11 +38,11 @@ export function useRunDifferences<T>(selector: (differences: RunDifferencesSoFar
   return useStore(useRunComparison().differences, selector)
 }
 
-/** Returns a string computed from the two compared runs, and re-renders at a limited rate when it changes. */
-export function useComparedRunsSelector(selector: () => string): string {
+/** Returns a value computed from the two compared runs. Re-renders at a limited rate when it changes (shallowly). */
+export function useComparedRunsSelector<T>(selector: () => T): T {
   const { original, variant } = useRunComparison()
-  useStore(getThrottledRunStores(original).throttled, selector)
-  return useStore(getThrottledRunStores(variant).throttled, selector)
+  useStore(getThrottledRunStores(original).throttled, useShallow(selector))
+  return useStore(getThrottledRunStores(variant).throttled, useShallow(selector))
 }
 
 /**
@@ -72,15 +73,13 @@ export function useComparedRunOutcomeText(side: 0 | 1): readonly [string, string
   const lags = useRunDifferences((differences) => differences.lags)
   const divergedAt = useRunDifferences(({ times }) => times[0])
   const minorDifference = useRunDifferences(({ now }) => describeMinorRunDifference(now))
-  const text = useComparedRunsSelector(() => {
+  return useComparedRunsSelector(() => {
     const both = describeComparisonOutcomes(original, variant, divergedAt, lags)
     const [headline, detail] = both[side]
     const hasSameOutcome =
       divergedAt !== undefined && divergedAt <= original.player.now && both[0].join() === both[1].join()
-    return [headline, hasSameOutcome && detail === '' ? minorDifference : detail].join('|')
+    return [headline, hasSameOutcome && detail === '' ? minorDifference : detail] as const
   })
-  const [headline = '', detail = ''] = text.split('|')
-  return [headline, detail]
 }
 
 interface DiffDescription {

@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
-import { type Micros, serverId, term } from '#core/base/ids.ts'
+import { type Micros, serverId, setServerNames, term } from '#core/base/ids.ts'
 import { WORKLOAD_CLIENT_ID } from '#core/simulation/clients.ts'
 import type { Fact } from '#core/simulation/facts.ts'
 import type { FactRecord, ServerStatusChange } from '#core/simulation/records.ts'
@@ -138,4 +138,19 @@ test('a server counts as leader from its election until its next status change',
   const terms = [4, 5, 8, 9].map((event) => findServerLeadershipTermAtEvent(conditions, serverId(1), event))
   expect(terms).toEqual([null, 3, 3, null])
   expect(findServerLeadershipTermAtEvent(conditions, serverId(3), 9)).toBeNull()
+})
+
+test.for([
+  ['S0', 'S1', 'S2'],
+  ['S3', 'S1', 'S2'],
+  ['a', 'b', 'c'],
+  ['Sam', 'C1', 'S10'],
+])('a row belongs to its server, whatever a trace calls it: %s %s %s', (names) => {
+  setServerNames(names)
+  onTestFinished(() => setServerNames([]))
+  const records = [1, 2, 3].map((server, i) => record(i, crashed(server)))
+  const { rows } = buildEventListSlice(records, 2, at(2, [crashed(2)]), 'all', true, null)
+  expect(rows.map(({ server, sentence }) => [server, sentence.subject])).toEqual(
+    names.map((name, i) => [i + 1, name]),
+  )
 })

@@ -1,7 +1,11 @@
-import { describeEventWithoutFacts, describeFact } from '#content/narration/facts/describe-fact.ts'
+import {
+  describeEventWithoutFacts,
+  describeFact,
+  findFactSubject,
+} from '#content/narration/facts/describe-fact.ts'
 import type { EventSentence } from '#content/narration/sentence.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import { type Micros, type ServerId, serverId } from '#core/base/ids.ts'
+import { isServer, type Micros, type ServerId } from '#core/base/ids.ts'
 import type { Fact } from '#core/simulation/facts.ts'
 import type { FactRecord, ServerStatusChange } from '#core/simulation/records.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -127,7 +131,7 @@ function rowOf(
   tense: EventListRow['tense'],
 ): EventListRow {
   const sentence = describeFactCached(fact)
-  return { key: `f${i}`, event, at, cause, sentence, server: subjectOf(sentence), tense }
+  return { key: `f${i}`, event, at, cause, sentence, server: getFactServer(fact), tense }
 }
 
 /**
@@ -137,11 +141,11 @@ function rowOf(
 function currentEventRows({ lastEvent }: Pick<Frame, 'lastEvent'>): EventListRow[] {
   if (lastEvent === null) return []
   const { event, at, cause, facts, what } = lastEvent
-  const sentences =
-    facts.length > 0 || what === undefined ? facts.map(describeFactCached) : [describeEventWithoutFacts(what)]
-  return sentences.map((sentence, i) => {
-    return { key: `e${event}.${i}`, event, at, cause, sentence, server: subjectOf(sentence), tense: 'now' }
-  })
+  const contents =
+    facts.length > 0 || what === undefined
+      ? facts.map((fact) => ({ sentence: describeFactCached(fact), server: getFactServer(fact) }))
+      : [{ sentence: describeEventWithoutFacts(what), server: 'server' in what ? what.server : null }]
+  return contents.map((content, i) => ({ key: `e${event}.${i}`, event, at, cause, ...content, tense: 'now' }))
 }
 
 const sentenceCache = new WeakMap<Fact, EventSentence>()
@@ -156,8 +160,9 @@ export function describeFactCached(fact: Fact): EventSentence {
   return sentence
 }
 
-function subjectOf({ subject }: EventSentence): ServerId | null {
-  return subject.startsWith('S') ? serverId(Number(subject.slice(1))) : null
+function getFactServer(fact: Fact): ServerId | null {
+  const id = findFactSubject(fact)
+  return id !== null && isServer(id) ? id : null
 }
 
 /**

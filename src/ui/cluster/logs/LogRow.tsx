@@ -71,6 +71,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
           term={entry.term}
           text={payloadText(entry.command)}
           kind={entry.command.kind}
+          isJoint={entry.command.kind === 'Configuration' && entry.command.configuration.next !== null}
           isWritten={entry.index <= durable}
           isRetained={isCoveredBySnapshot(server, entry.index)}
           status={
@@ -177,9 +178,9 @@ const MAX_UNCLIPPED_CHARS = 3
 const MAX_CONFIGURATION_CHARS = { below: 7, beside: 6 } as const
 
 /** Replaces a cluster configuration's text with "joint" or "members" if it is too long for a log cell. */
-function abbreviateConfiguration(text: string, isSingleLine: boolean): string {
+function abbreviateConfiguration({ text, isJoint, isSingleLine }: CellProps): string {
   if (text.length <= MAX_CONFIGURATION_CHARS[isSingleLine ? 'beside' : 'below']) return text
-  if (text.includes('+')) return t('joint')
+  if (isJoint) return t('joint')
   return isSingleLine ? text : t('members')
 }
 
@@ -209,6 +210,8 @@ interface CellProps extends Pick<LogRowProps, 'highlightLabel' | 'idPrefix'> {
   readonly term: number
   readonly text: string
   readonly kind: EntryPayload['kind']
+  /** Whether the entry is a joint configuration (§6). */
+  readonly isJoint: boolean
   readonly status: CellStatus
   /** Whether the entry is on this server's disk. */
   readonly isWritten: boolean
@@ -231,11 +234,10 @@ const Cell = memo(function Cell(props: CellProps) {
     isWritten,
     isRetained,
     columnWidth,
-    isSingleLine,
     isActive,
     isHighlighted,
   } = props
-  const shown = kind === 'Configuration' ? abbreviateConfiguration(text, isSingleLine) : text
+  const shown = kind === 'Configuration' ? abbreviateConfiguration(props) : text
   const label = describeCell(props)
   return (
     <td
