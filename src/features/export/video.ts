@@ -128,6 +128,9 @@ async function createVideoEncoder(canvas: HTMLCanvasElement): Promise<VideoFileE
     WebMOutputFormat,
   } = await import('mediabunny')
   const { width, height } = canvas
+  // WebKitGTK 2.50 crashes if WebCodecs is the first thing on a page to use GStreamer, because it registers its
+  // encoder before GStreamer is initialized. Asking about a media type initializes it.
+  document.createElement('video').canPlayType('video/mp4')
   const codec = await getFirstEncodableVideoCodec(['avc', 'vp9', 'vp8'], { width, height })
   if (codec === null) throw new Error('this browser cannot make a video')
   const isMp4 = codec === 'avc'
