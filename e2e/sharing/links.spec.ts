@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { millis, serverId } from '#core/base/ids.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
+import { describeMissingStep, UNKNOWN_ADDRESS_MESSAGE } from '#services/sharing/link-notices.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickPause,
@@ -171,4 +172,16 @@ test('the event history exports as text and as a Mermaid diagram', async ({ page
     await page.getByRole('button', { name }).click()
     expect(await readFile(await (await saved).path(), 'utf8')).toMatch(text)
   }
+})
+
+test('a link opens despite appended text, and a wrong one says so', async ({ page }) => {
+  const steps = page.locator('.lesson-count')
+  await page.goto('/#/learn/is-a-majority-enough/2）。?utm_source=chat')
+  await expect(steps).toHaveText('2 / 8')
+  await page.goto('/#/learn/is-a-majority-enough/100')
+  await expect(page.getByRole('status').getByText(describeMissingStep(100, 8))).toBeVisible()
+  await page.goto('/#/lern/two-leaders')
+  await expect(page.getByText(UNKNOWN_ADDRESS_MESSAGE)).toBeVisible()
+  await page.getByRole('button', { name: 'Open the simulator' }).click()
+  await expect(serverButton(page, 1)).toBeVisible()
 })

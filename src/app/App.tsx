@@ -1,14 +1,17 @@
 import { lazy, type ReactElement, StrictMode, Suspense, useLayoutEffect, useState } from 'react'
 import { setServerNames } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { StandaloneQrCodeDialog } from '#features/join/QrCodeDialog.tsx'
 import { currentRoute, onNavigation } from '#services/routing/navigation.ts'
-import type { Route } from '#services/routing/routes.ts'
+import { type Route, SIMULATOR_URL_FRAGMENT } from '#services/routing/routes.ts'
+import { UNKNOWN_ADDRESS_MESSAGE } from '#services/sharing/link-notices.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { closeDialog, stopPresenting } from '#services/ui-state/ui-store.ts'
 import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
 import { RunErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { FatalErrorScreen } from '#ui/errors/FatalErrorScreen.tsx'
+import { NotFoundPage } from '#ui/errors/NotFoundPage.tsx'
 import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { RunContext, useRun } from '#ui/hooks/run-context.ts'
 import { FileOpenerContext } from '#ui/hooks/use-file-picker.ts'
@@ -148,5 +151,13 @@ function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number)
       return <QrCodeLandingPage to={route.to} />
     case 'handout':
       return <HandoutPage key={route.source} fragment={route.source} />
+    case 'unknown':
+      return (
+        <NotFoundPage
+          title={t('Page not found')}
+          reason={UNKNOWN_ADDRESS_MESSAGE}
+          home={{ label: t('Open the simulator'), fragment: SIMULATOR_URL_FRAGMENT }}
+        />
+      )
   }
 }

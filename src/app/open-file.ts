@@ -9,7 +9,6 @@ import { pausePlayback } from '#services/actions/playback.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { TRACE_CHECKER_URL_FRAGMENT } from '#services/routing/routes.ts'
-import { describeFileReplayMismatch, setReplayMismatchWarning } from '#services/sharing/share.ts'
 import { notifyChunkLoadError, showToast } from '#services/ui-state/ui-store.ts'
 
 /**
@@ -49,9 +48,7 @@ export async function openUserFile(run: Run, file: File, ...others: File[]): Pro
   if (checked?.ok === true) {
     // Stay at the position at which the file was saved.
     if (checked.scenario.view.at > 0) pausePlayback(run)
-    const warning = await describeFileReplayMismatch(checked.scenario)
     void openScenario(run, checked.scenario)
-    setReplayMismatchWarning(run, warning)
   } else showToast(checked?.sentence ?? t('This file could not be read.'), 'bad')
   return checked?.ok === true
 }

@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { COURSE_CHALLENGES, type CourseChallenge } from '#content/challenges/challenges.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO, describeOlderEngine } from '#core/scenario/scenario.ts'
 import { listAbandonedScenarioVersions } from '#engine/client/run/edit-history.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
@@ -28,6 +28,7 @@ import {
 import { type SavedScenario, scenarioRepository } from '#services/persistence/scenario-repository.ts'
 import { migrateLegacyScenarios } from '#services/persistence/startup.ts'
 import { loadScenarioFromSessionStorage } from '#services/persistence/tab-state.ts'
+import { setReplayMismatchWarning } from '#services/sharing/share.ts'
 import { createSafeStorage, safeLocalStorage } from '#services/storage/safe-storage.ts'
 import { uiStore } from '#services/ui-state/ui-store.ts'
 import { openInitialScenarioWithAutosave } from './session.ts'
@@ -284,4 +285,38 @@ test('an attempt at a homework challenge keeps its assignment wherever it is reo
   expect(getChallengeAssignment(run)).toBeNull()
   await openSavedScenarioById(run, id)
   expect(getChallengeAssignment(run)).toEqual(assignment)
+})
+
+describe('work from an older engine', () => {
+  const warning = () => run.state.getState().replayMismatchWarning
+  const notice = describeOlderEngine({ engine: 3 })
+
+  async function editOlderScenario(): Promise<void> {
+    void openScenario(run, { ...named('Old'), engine: 3 })
+    await port.respondToAll()
+    expect(warning()).toBe(notice)
+    crash(1)
+    await port.respondToAll()
+  }
+
+  test('has no notice once it was edited with this engine', async () => {
+    await editOlderScenario()
+    await loadPage('new')
+    expect([script(), warning()]).toEqual([[1], null])
+  })
+
+  test('has the notice until the user dismisses it', async () => {
+    await editOlderScenario()
+    const { engine: _, ...legacy } = (await readSaved()) as SavedScenario
+    await scenarioRepository.save({ ...legacy, savedAt: legacy.savedAt + 1 }, 'copy')
+    for (let visit = 0; visit < 2; visit++) {
+      await loadPage('new')
+      expect([script(), warning()]).toEqual([[1], notice])
+      saveOpenScenario(run)
+    }
+    setReplayMismatchWarning(run, null)
+    saveOpenScenario(run)
+    await loadPage('new')
+    expect([script(), warning()]).toEqual([[1], null])
+  })
 })

@@ -15,8 +15,10 @@ import { findPaperResult, isFigure16Setup } from '#content/experiments/figure-16
 import { getWorstQuantile, METRIC_TEXT } from '#content/experiments/metric-text.ts'
 import { buildRunTour } from '#content/experiments/run-tour.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
-import { printOutput, runCliCommand, UsageError } from './command.ts'
+import { describeOlderEngine } from '#core/scenario/scenario.ts'
+import { printError, printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: experiment NAME|FILE|LINK [--json]
   NAME    one of: ${BUILT_IN_EXPERIMENTS.map(({ id }) => id).join(', ')}
@@ -30,6 +32,8 @@ async function main(args: readonly string[]): Promise<void> {
   const [source, ...extra] = args.filter((arg) => arg !== '--json')
   if (source === undefined || source.startsWith('-') || extra.length > 0) throw new UsageError(USAGE)
   const { definition, experiment, trials } = await runExperiment(source)
+  const notice = describeOlderEngine(definition.scenario)
+  if (notice !== '') printError(notice)
   const results = experiment.series.map((series, i, { length }) => {
     const measurements = trials.filter((_, trial) => trial % length === i)
     const run = findRunAtQuantile(measurements, getWorstQuantile(experiment.metric))
@@ -84,7 +88,7 @@ async function runExperiment(source: string) {
 }
 
 function loadDefinition(source: string): ExperimentDefinition | Promise<ExperimentDefinition> {
-  const linked = /#\/experiments\/(.+)$/.exec(source)?.[1]
+  const linked = /^#\/experiments\/(.+)$/.exec(cleanUrlFragment(source.replace(/^[^#]*/, '')))?.[1]
   if (linked !== undefined) return findBuiltInExperiment(linked) ?? decodeExperimentLink(linked)
   const findScenario = (name: string) => SCENARIO_LIBRARY.find(({ id }) => id === name)?.scenario
   return findBuiltInExperiment(source) ?? parseExperimentFile(readExperimentFile(source), findScenario)

@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { READ_AFTER_POWER_CUT } from '#analysis/causes/testing/cases.ts'
 import { serializeScenario } from '#core/scenario/file.ts'
-import { encodeScenarioLink } from '#core/scenario/link.ts'
-import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
+import { DEFAULT_SCENARIO, describeOlderEngine, ENGINE_VERSION } from '#core/scenario/scenario.ts'
 import type { RunVerdict } from './run-verdict.ts'
 import { runCli } from './testing/run-cli.ts'
 
@@ -115,4 +115,14 @@ test.each([
 
 test('an option that --link would ignore is rejected', () => {
   expect(sim(file, '--link', '--until', '5')).toMatchObject({ status: 2, stdout: '' })
+})
+
+test('a link from an older engine gets a notice, even with text appended, and --link renews it', async () => {
+  const older = { ...DEFAULT_SCENARIO, engine: 3 }
+  const { status, stdout, stderr } = sim(
+    `${await encodeScenarioLink(older, null)}%29?utm_source=chat`,
+    '--link',
+  )
+  expect([status, stderr]).toEqual([0, describeOlderEngine(older)])
+  expect(await decodeScenarioLink(stdout)).toMatchObject({ scenario: { engine: ENGINE_VERSION } })
 })

@@ -9,9 +9,10 @@ import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { formatSentenceParts, splitLeadingName } from '#content/narration/sentence.ts'
 import type { Micros } from '#core/base/ids.ts'
+import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
 import { parseScenarioFile } from '#core/scenario/file.ts'
 import { decodeScenarioLink, describeSharedReplayMismatch, encodeScenarioLink } from '#core/scenario/link.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
+import { describeOlderEngine, ENGINE_VERSION, type Scenario } from '#core/scenario/scenario.ts'
 import type { SimulationEventTrigger } from '#core/simulation/event-context.ts'
 import type { ExecutedEvent } from '#core/simulation/notable-events.ts'
 import { advanceWorldTo } from '#core/simulation/position.ts'
@@ -51,7 +52,9 @@ async function main(args: readonly string[]): Promise<void> {
   const hash = expectedHash !== null || values.link ? hashAtView(scenario) : null
   if (expectedHash !== null && expectedHash !== hash)
     printError(describeSharedReplayMismatch(scenario.view.at))
-  if (values.link) return printOutput(await encodeScenarioLink(scenario, hash))
+  const notice = describeOlderEngine(scenario)
+  if (notice !== '') printError(notice)
+  if (values.link) return printOutput(await encodeScenarioLink({ ...scenario, engine: ENGINE_VERSION }, hash))
   const until = parseEndTime(values.until, scenario)
   const history = createSafetyCheckedHistory(scenario)
   const { world } = history
@@ -106,7 +109,7 @@ async function loadScenario(source: string): Promise<LoadedScenario> {
   if (builtIn !== undefined) return { scenario: builtIn.scenario, expectedHash: null }
   const fragment = /#w.*$/s.exec(source)?.[0] ?? (/^w\d+\./.test(source) ? source : null)
   if (fragment !== null && !existsSync(source)) {
-    const decoded = await decodeScenarioLink(fragment)
+    const decoded = await decodeScenarioLink(cleanUrlFragment(fragment.replace(/\s/g, '')))
     if (!decoded.ok) throw new UsageError(decoded.sentence)
     return { scenario: decoded.scenario, expectedHash: decoded.stateHash }
   }

@@ -17,7 +17,7 @@ import {
 } from '#core/scenario/encoding/codec.ts'
 import { decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { MAX_SCENARIO_FILE_LENGTH, scenarioFromJson, serializeScenario } from '#core/scenario/file.ts'
-import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
+import { ENGINE_VERSION, MAX_SCENARIO_NAME_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
 import { SCENARIO_FIELD_CODECS } from '#core/scenario/scenario-codec.ts'
 import {
   type ExperimentDefinition,
@@ -138,7 +138,9 @@ function readVariation(value: unknown, position: number, base: Scenario): Variat
 /** Formats an experiment as a self-contained file. The scenario's tour is left out, since no run uses it. */
 export function serializeExperiment(definition: ExperimentDefinition, indent = 2): string {
   const { title, metric, plot, runs, limit, randomizeLastIntervention, vary, originalSettings } = definition
-  const scenario: unknown = JSON.parse(serializeScenario({ ...definition.scenario, stops: [] }))
+  const scenario: unknown = JSON.parse(
+    serializeScenario({ ...definition.scenario, engine: ENGINE_VERSION, stops: [] }),
+  )
   const limitMs = limit / 1000
   return JSON.stringify(
     { title, metric, plot, runs, limitMs, randomizeLastIntervention, vary, originalSettings, scenario },

@@ -1,14 +1,23 @@
 import { type Micros, millis, type ServerId } from '../base/ids.ts'
-import { msg } from '../i18n/translate.ts'
+import { msg, t } from '../i18n/translate.ts'
 import { listServersAddedBy, type MessageId, type SimulationConfig } from '../simulation/script.ts'
 import { BASIC_CLUSTER_SETTINGS, DEFAULT_SETTINGS } from '../simulation/settings.ts'
 import type { TourStep } from './tour-step.ts'
 
 /**
  * The version of the simulator's behavior. Increment it when a change alters the history of existing
- * scenarios. Links from older versions still open, with a warning.
+ * scenarios. Links, files and saved work from older versions still open, with a notice.
  */
 export const ENGINE_VERSION = 5
+
+/**
+ * Returns a notice if any of the scenarios is from an older engine version, and otherwise an empty string. The old
+ * engine is not available for comparison, so the notice does not say whether the history has in fact changed.
+ */
+export const describeOlderEngine = (...scenarios: readonly Pick<Scenario, 'engine'>[]): string =>
+  scenarios.some(({ engine }) => engine < ENGINE_VERSION)
+    ? t('This was made with an older version of Whitewater, so the simulation may run differently now.')
+    : ''
 
 /** The maximum number of interventions in a scenario's script. */
 export const MAX_SCRIPT_LENGTH = 2000

@@ -53,8 +53,6 @@ interface DiskWriteState {
   latency: Micros | null
   /** The index of the event that started the write. */
   cause: number
-  /** The index of the last event that made several changes with one write, or -1 if there has been none. */
-  combinedAt: number
   /** The unsynced log, or `null` if the page cache holds no changes. */
   cache: CachedLog | null
   /** When the stall in progress ends and the index of the event that began it, or `null` if there is none. */
@@ -70,7 +68,6 @@ const idleDiskWriteState = (latency: Micros | null = null): DiskWriteState => ({
   heldMessages: [],
   latency,
   cause: -1,
-  combinedAt: -1,
   cache: null,
   stall: null,
 })
@@ -260,10 +257,7 @@ export function persistServerState(
     return true
   }
   writing.requestedWrites++
-  if (writing.content !== null) {
-    if (writing.cause !== cause) return true
-    writing.combinedAt = cause
-  }
+  if (writing.content !== null && writing.cause !== cause) return true
   beginWrite(host, server, latency, now, cause)
   return true
 }

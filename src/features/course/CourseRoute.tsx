@@ -14,7 +14,7 @@ import {
   OUTAGES_URL_FRAGMENT,
   type RouteOfKind,
 } from '#services/routing/routes.ts'
-import { Button } from '#ui/components/Button.tsx'
+import { NotFoundPage } from '#ui/errors/NotFoundPage.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { TourPage } from '#ui/tour/TourPage.tsx'
 import { CoursePage } from './CoursePage.tsx'
@@ -93,14 +93,10 @@ function LessonTour({ lesson, step }: { lesson: Lesson; step: number }) {
   )
 }
 
-function LessonNotFound() {
-  return (
-    <main className="lesson-missing">
-      <h1>{t('Lesson not found')}</h1>
-      <p>{t('The link may be incomplete or out of date. You can find every lesson on the course page.')}</p>
-      <Button variant="primary" onClick={() => navigate(COURSE_URL_FRAGMENT)}>
-        {t('All lessons')}
-      </Button>
-    </main>
-  )
-}
+const LessonNotFound = () => (
+  <NotFoundPage
+    title={t('Lesson not found')}
+    reason={t('The link may be incomplete or out of date. You can find every lesson on the course page.')}
+    home={{ label: t('All lessons'), fragment: COURSE_URL_FRAGMENT }}
+  />
+)

@@ -8,10 +8,12 @@ import { practiceUrlFragment, type RouteOfKind } from '#services/routing/routes.
 import { Button } from '#ui/components/Button.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { usePageTitle } from '#ui/hooks/browser.ts'
+import { useNotice } from '#ui/hooks/use-notice.ts'
 import { PracticeQuestionView } from '#ui/practice/PracticeQuestionView.tsx'
 import { CourseTabs } from './CourseTabs.tsx'
 import {
   getSessionQuestion,
+  isKnownPracticeRoute,
   openPracticeSession,
   PRACTICE_TOPICS,
   savePracticeSession,
@@ -28,6 +30,9 @@ export function PracticePage({ route }: { route: RouteOfKind<'practice'> }) {
   const question = useMemo(() => getSessionQuestion({ topic, seed }), [topic, seed])
   const container = useRef<HTMLDivElement>(null)
   usePageTitle(t('Practice'))
+  useNotice(
+    isKnownPracticeRoute(route) ? '' : t('There is no question at this address, so another one is shown.'),
+  )
   useEffect(() => {
     savePracticeSession(session)
     replaceUrlFragment(practiceUrlFragment(session.topic, session.seed))

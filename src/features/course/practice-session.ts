@@ -107,3 +107,7 @@ export function openPracticeSession(route: RouteOfKind<'practice'>, newSeed: num
   const draft = isSameQuestion && isAnswer ? (saved.draft as PracticeAnswer) : null
   return { topic, seed, draft, isSubmitted: draft !== null && saved.isSubmitted === true, ...readTally() }
 }
+
+/** Whether the topic and seed that a route names, if any, exist. If not, `openPracticeSession` picks others. */
+export const isKnownPracticeRoute = ({ topic, seed }: RouteOfKind<'practice'>): boolean =>
+  (topic === null || findTopic(topic) !== undefined) && (seed === null || isSeed(seed))

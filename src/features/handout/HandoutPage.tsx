@@ -6,15 +6,19 @@ import { navigate } from '#services/routing/navigation.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { ReloadButton } from '#ui/errors/FatalErrorScreen.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
+import { useNotice } from '#ui/hooks/use-notice.ts'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import { type Handout, HandoutSheets } from './HandoutSheets.tsx'
 import { captureHandoutSteps, type HandoutStep, loadTourForHandout } from './handout-content.ts'
 import './handout.css'
 
+type LoadedHandout = Handout & { readonly notice?: string }
+
 /** Shows a printable handout for the lesson, lecture or scenario at a URL fragment. */
 export function HandoutPage({ fragment }: { fragment: string }) {
   const handout = useHandout(fragment)
   const isReady = handout !== null && typeof handout !== 'string'
+  useNotice((isReady && handout.notice) || '')
   const [settled, setSettled] = useState<readonly number[]>([])
   const canPrint =
     isReady && handout.parts.every((part, i) => part.experiment === undefined || settled.includes(i))
@@ -50,9 +54,9 @@ export function HandoutPage({ fragment }: { fragment: string }) {
  * Builds the printable handout for a URL fragment. Returns `null` while loading and an error message on
  * failure.
  */
-function useHandout(fragment: string): Handout | string | null {
+function useHandout(fragment: string): LoadedHandout | string | null {
   const mainRun = useRun()
-  const [handout, setHandout] = useState<Handout | string | null>(null)
+  const [handout, setHandout] = useState<LoadedHandout | string | null>(null)
   useEffect(() => {
     let isCanceled = false
     void buildHandout(fragment, mainRun)
@@ -67,7 +71,7 @@ function useHandout(fragment: string): Handout | string | null {
   return handout
 }
 
-async function buildHandout(fragment: string, mainRun: Run): Promise<Handout | string> {
+async function buildHandout(fragment: string, mainRun: Run): Promise<LoadedHandout | string> {
   const source = await loadTourForHandout(fragment, mainRun)
   if (typeof source === 'string') return source
   const parts: Handout['parts'][number][] = []

@@ -20,6 +20,8 @@ interface HandoutSource {
   readonly parts: readonly TourPartWithScenarios[]
   /** URL fragment that opens the tour in the app. */
   readonly fragment: string
+  /** How the tour may differ from what the link's author saw. */
+  readonly notice?: string
 }
 
 /**
@@ -34,10 +36,12 @@ export async function loadTourForHandout(fragment: string, mainRun: Run): Promis
   const parts = content.kind === 'scenario' ? toTourParts(content.scenario) : content.parts
   if (typeof parts === 'string') return parts
   if (parts.length === 0) return t('There is nothing in this lecture yet.')
-  if (content.kind !== 'lecture') return { parts, fragment }
+  const { notice } = content
+  if (content.kind !== 'lecture') return { parts, fragment, notice }
   return {
     parts,
     fragment,
+    notice,
     lecture: { title: formatLectureTitle(content.lecture), about: content.lecture.about },
   }
 }

@@ -6,8 +6,10 @@ import { t } from '#core/i18n/translate.ts'
 import { lessonToTourPart } from '#services/lectures/lecture-parts.ts'
 import { navigate, replaceUrlFragment } from '#services/routing/navigation.ts'
 import { assignmentUrlFragment, type RouteOfKind } from '#services/routing/routes.ts'
+import { clampStepNumber, describeMissingStep } from '#services/sharing/link-notices.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
+import { useNotice } from '#ui/hooks/use-notice.ts'
 import { PracticeQuestionView } from '#ui/practice/PracticeQuestionView.tsx'
 import { TourPage } from '#ui/tour/TourPage.tsx'
 import type { Assignment } from './model/assignment.ts'
@@ -63,7 +65,8 @@ export function AssignedPractice({
   const slots = getAssignmentVariant(assignment, submission.student).practice.filter(
     (slot) => slot.kind === kind,
   )
-  const number = Math.min(route.stepNumber, slots.length)
+  const number = clampStepNumber(route.stepNumber, slots.length)
+  useNotice(describeMissingStep(route.stepNumber, slots.length))
   const { id, seed } = slots[number - 1] as PracticeSlot
   const question = useMemo(
     () => generatePracticeQuestion(kind, seed, assignment.version),

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { RouteOfKind } from '#services/routing/routes.ts'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
+import { useNotice } from '#ui/hooks/use-notice.ts'
 import { AssignmentEditor } from './AssignmentEditor.tsx'
 import { AssignmentLinkForm, GradingPage } from './GradingPage.tsx'
 import { type Assignment, type AssignmentLinkProblem, decodeAssignmentLink } from './model/assignment.ts'
@@ -21,6 +22,10 @@ const LINK_PROBLEMS: Readonly<Record<AssignmentLinkProblem, string>> = {
 export function HomeworkRoute({ route }: { route: RouteOfKind<'homework' | 'assignment' | 'grading'> }) {
   const source = route.kind === 'homework' ? null : route.source
   const assignment = useAssignment(source)
+  const item = route.kind === 'assignment' ? route.item : null
+  const isItemUnknown =
+    item !== null && assignment !== null && typeof assignment !== 'string' && !hasPage(assignment, item)
+  useNotice(isItemUnknown ? t('This link names a lesson or topic that is not part of the assignment.') : '')
   if (route.kind === 'homework') return <AssignmentEditor />
   if (source === null) return <AssignmentLinkForm />
   if (assignment === null) return <div aria-busy="true" />
@@ -33,6 +38,9 @@ export function HomeworkRoute({ route }: { route: RouteOfKind<'homework' | 'assi
   if (route.kind === 'grading') return <GradingPage assignment={assignment} />
   return <StudentAssignment assignment={assignment} route={route} />
 }
+
+const hasPage = ({ lessons, practice }: Assignment, item: string): boolean =>
+  lessons.some(({ id }) => id === item) || practice.some(({ kind }) => kind === item)
 
 /** Decodes an assignment link. Returns `null` until that is done, or if there is no link. */
 function useAssignment(source: string | null): Assignment | AssignmentLinkProblem | null {

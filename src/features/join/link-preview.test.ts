@@ -56,7 +56,7 @@ test('keeps descriptions short and free of markup and citations', async () => {
 
 test.for([
   ['#/', /is incomplete/],
-  ['#/elsewhere/3', /is incomplete/],
+  ['#/elsewhere/3', /no page/],
   ['#/learn/no-such-lesson/2', /no lesson/],
   ['#/scenario/no-such-one', /no scenario/],
   ['#w1.abc', sourcePattern('linkIncomplete')],

@@ -7,6 +7,7 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import { translateStepText, translateStoredName } from '#core/scenario/stored-text.ts'
 import { formatLectureTitle } from '#services/lectures/lectures.ts'
 import { type LinkedScenarioSource, parseRoute, scenarioUrlFragment } from '#services/routing/routes.ts'
+import { clampStepNumber } from '#services/sharing/link-notices.ts'
 import { loadRouteContent } from '#services/sharing/route-content.ts'
 
 /** A summary of a link's content, written for people who are new to Raft. */
@@ -40,7 +41,7 @@ export async function loadLinkPreview(fragment: string): Promise<LinkPreview | s
   const { stepNumber, stepCount, start } = content
   const summary =
     content.kind === 'lesson' ? describeLesson(content.lesson) : describeLecture(content.lecture)
-  return { ...summary, step: { at: Math.min(stepNumber, stepCount), of: stepCount }, start }
+  return { ...summary, step: { at: clampStepNumber(stepNumber, stepCount), of: stepCount }, start }
 }
 
 const LOG_BOARD_PREVIEW: LinkPreview = {

@@ -2,16 +2,20 @@ import { useCallback, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import type { Lecture } from '#core/scenario/lecture.ts'
-import { countTourSteps, resolveLectureParts } from '#services/lectures/lecture-parts.ts'
+import {
+  countTourSteps,
+  describeMissingLectureParts,
+  resolveLectureParts,
+} from '#services/lectures/lecture-parts.ts'
 import { lectureStore, loadLectureByIdOrLink } from '#services/lectures/lectures.ts'
-import { navigate, replaceUrlFragment } from '#services/routing/navigation.ts'
+import { replaceUrlFragment } from '#services/routing/navigation.ts'
 import {
   LECTURES_URL_FRAGMENT,
   lectureEditorUrlFragment,
   lecturePlaybackUrlFragment,
   type RouteOfKind,
 } from '#services/routing/routes.ts'
-import { Button } from '#ui/components/Button.tsx'
+import { NotFoundPage } from '#ui/errors/NotFoundPage.tsx'
 import { TourPage } from '#ui/tour/TourPage.tsx'
 import { LectureEditor } from './LectureEditor.tsx'
 import { LectureListPage } from './LectureListPage.tsx'
@@ -49,25 +53,32 @@ function LectureTour({ source, lecture, step }: LecturePlayerProps & { lecture: 
   const isOwn = useStore(lectureStore, ({ all }) => all?.some(({ id }) => id === source) === true)
   // A link holds the encoded lecture, which has a period where a saved lecture's ID has none.
   const [showsTitle, setShowsTitle] = useState(step === 1 && source.includes('.'))
-  if (parts.length === 0) return <LectureUnavailable reason={t('There is nothing in this lecture yet.')} />
+  const notice = describeMissingLectureParts(lecture)
+  if (parts.length === 0)
+    return <LectureUnavailable reason={notice || t('There is nothing in this lecture yet.')} />
   if (showsTitle)
     return <LectureTitlePage lecture={lecture} parts={parts} onStart={() => setShowsTitle(false)} />
   const home = isOwn
     ? { label: t('Back to your lecture'), fragment: lectureEditorUrlFragment(source) }
     : { label: t('All lectures'), fragment: LECTURES_URL_FRAGMENT }
   return (
-    <TourPage parts={parts} initialStep={step} onStepChange={onStepChange} home={home} endAction={null} />
+    <TourPage
+      parts={parts}
+      initialStep={step}
+      onStepChange={onStepChange}
+      home={home}
+      notice={notice}
+      endAction={null}
+    />
   )
 }
 
 const LectureUnavailable = ({ reason }: { reason: string }) => (
-  <main className="lesson-missing">
-    <h1>{t('This lecture cannot be shown')}</h1>
-    <p>{reason}</p>
-    <Button variant="primary" onClick={() => navigate(LECTURES_URL_FRAGMENT)}>
-      {t('All lectures')}
-    </Button>
-  </main>
+  <NotFoundPage
+    title={t('This lecture cannot be shown')}
+    reason={reason}
+    home={{ label: t('All lectures'), fragment: LECTURES_URL_FRAGMENT }}
+  />
 )
 
 /**

@@ -1,4 +1,5 @@
 import { parseLectureFile } from '#core/scenario/lecture.ts'
+import { describeOlderEngine } from '#core/scenario/scenario.ts'
 import { addLecture } from '#services/lectures/lectures.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { lectureEditorUrlFragment } from '#services/routing/routes.ts'
@@ -10,7 +11,15 @@ import { showToast } from '#services/ui-state/ui-store.ts'
  */
 export function importLectureFile(text: string): boolean {
   const parsed = parseLectureFile(text)
-  if (parsed.ok) navigate(lectureEditorUrlFragment(addLecture(parsed.lecture)))
-  else showToast(parsed.sentence, 'bad')
-  return parsed.ok
+  if (!parsed.ok) {
+    showToast(parsed.sentence, 'bad')
+    return false
+  }
+  const { lecture } = parsed
+  navigate(lectureEditorUrlFragment(addLecture(lecture)))
+  const notice = describeOlderEngine(
+    ...lecture.parts.flatMap((part) => (part.kind === 'own' ? part.scenario : [])),
+  )
+  if (notice !== '') showToast(notice)
+  return true
 }

@@ -86,6 +86,16 @@ export const findLesson = (id: string): Lesson | undefined =>
 export const resolveLectureParts = ({ parts }: Lecture): readonly ResolvedLecturePart[] =>
   parts.map(resolveLecturePart).filter((part) => part !== null)
 
+/** Says how many parts `resolveLectureParts` skips. Returns an empty string if there are none. */
+export function describeMissingLectureParts(lecture: Lecture): string {
+  const count = lecture.parts.length - resolveLectureParts(lecture).length
+  if (count === 0) return ''
+  return t(
+    '{count, plural, one {# part of this lecture is} other {# parts of this lecture are}} not available in this version of Whitewater.',
+    { count },
+  )
+}
+
 /** Counts the steps in all scenarios of a tour part. */
 export const countTourSteps = ({ scenes }: Pick<ResolvedLecturePart, 'scenes'>): number =>
   scenes.reduce((sum, { stops }) => sum + stops.length, 0)

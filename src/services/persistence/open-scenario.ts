@@ -1,7 +1,7 @@
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO, describeOlderEngine, ENGINE_VERSION } from '#core/scenario/scenario.ts'
 import type { EditHistory } from '#engine/client/run/edit-history.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
@@ -94,7 +94,9 @@ function replaceScenario(
   saveState.conflictCopyId = createRandomId()
   saveState.savedJournal = null
   pushScenarioHistoryEntry(identity.id, edits === null ? identity.link : null)
-  return run.open(scenario, edits)
+  const shown = run.open(scenario, edits)
+  run.state.setState({ replayMismatchWarning: describeOlderEngine(scenario) || null })
+  return shown
 }
 
 /**
@@ -113,15 +115,12 @@ export function openSavedScenario(run: Run, saved: SavedScenario | SessionStorag
     )
     return false
   }
-  const {
-    edited,
-    playing,
-    strayed: replayMismatchWarning,
-  } = { edited: true, playing: false, strayed: null, ...saved }
+  const { edited, playing, strayed } = { edited: true, playing: false, strayed: null, ...saved }
   const { id, link, assignment = null, journal } = saved
   const [opened = ''] = journal.split('\n', 1)
   void replaceScenario(run, read.edits.scenario, edited ? read.edits : null, { id, link, assignment, opened })
-  run.state.setState({ playing, replayMismatchWarning })
+  const engine = saved.engine ?? read.edits.scenario.engine
+  run.state.setState({ playing, replayMismatchWarning: strayed ?? (describeOlderEngine({ engine }) || null) })
   return true
 }
 
@@ -145,6 +144,8 @@ export function saveOpenScenario(run: Run, left = false): void {
     left,
     view: getViewStateToSave(run),
     journal: serializeEditJournal(opened, steps),
+    // Until the user dismisses the notice of an older engine or makes an edit, it returns with the scenario.
+    engine: replayMismatchWarning === null ? ENGINE_VERSION : scenario.engine,
   }
   saveScenarioToSessionStorage({ ...record, edited, playing, strayed: replayMismatchWarning })
   if (!edited) return

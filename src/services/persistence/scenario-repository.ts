@@ -23,6 +23,8 @@ export interface SavedScenario {
   readonly view: ScenarioViewState
   /** The original scenario and its edit history, as JSON lines (see `serializeEditJournal`). */
   readonly journal: string
+  /** The engine version with which the user last worked on it. If missing, that of the journal's scenario. */
+  readonly engine?: number
 }
 
 /** The assignment from which a challenge was opened. */

@@ -6,10 +6,10 @@ test.for([
   ['#/', { kind: 'cluster', link: null }],
   ['#/lectures', { kind: 'lectures', id: null }],
   ['#/lectures/a-1', { kind: 'lectures', id: 'a-1' }],
-  ['#/talk/l1.abc/0', { kind: 'talk', source: 'l1.abc', stepNumber: 1 }],
+  ['#/talk/l1.abc/0', { kind: 'talk', source: 'l1.abc', stepNumber: 0 }],
   ['#/speaker/a-1', { kind: 'speaker', presentationId: 'a-1' }],
   ['#/handout/', { kind: 'handout', source: '#/' }],
-  ['#/joinery', { kind: 'cluster', link: null }],
+  ['#/joinery', { kind: 'unknown' }],
   ['#/learn', { kind: 'course', part: 'lessons' }],
   ['#/learn/outages', { kind: 'course', part: 'outages' }],
   ['#/learn/challenges', { kind: 'course', part: 'challenges' }],
@@ -17,10 +17,11 @@ test.for([
   ['#/learn/practice/vote/12', { kind: 'practice', topic: 'vote', seed: 12 }],
   ['#/learn/two-leaders', { kind: 'lesson', id: 'two-leaders', stepNumber: 1 }],
   ['#/learn/two-leaders/4', { kind: 'lesson', id: 'two-leaders', stepNumber: 4 }],
+  ['#/learn/two-leaders/100', { kind: 'lesson', id: 'two-leaders', stepNumber: 100 }],
   ['#/board', { kind: 'board', logs: null }],
   ['#/board/112.11.0d', { kind: 'board', logs: '112.11.0d' }],
   ['#/trace', { kind: 'trace' }],
-  ['#/boarding', { kind: 'cluster', link: null }],
+  ['#/boarding', { kind: 'unknown' }],
   ['#/join', { kind: 'join', to: '#/' }],
   ['#/join/learn/two-leaders/4', { kind: 'join', to: '#/learn/two-leaders/4' }],
 ] as const)('%s', ([fragment, route]) => {
@@ -43,4 +44,108 @@ test.for([
   '#/talk/w1.x/3',
 ])('a join link leads to %s', (to) => {
   expect(parseRoute(qrLandingUrlFragment(to))).toEqual({ kind: 'join', to })
+})
+
+const APPENDED = [
+  ...[
+    '.',
+    '/',
+    '/.',
+    ')',
+    ').',
+    ',',
+    '!',
+    '?',
+    ';',
+    ':',
+    '...',
+    '…',
+    '>',
+    '"',
+    "'",
+    '**',
+    '`',
+    ']',
+    '~',
+    '#',
+  ],
+  ...[
+    '。',
+    '，',
+    '）',
+    '！',
+    '？',
+    '、',
+    '」',
+    '”',
+    '，请看第 3 步',
+    '请看',
+    ' and more',
+    '\u200b',
+    '\n',
+    '👍',
+  ],
+  ...[
+    '?utm_source=chat&utm_medium=1',
+    '&fbclid=Ab_1',
+    '/?from=timeline',
+    '?s=1).',
+    '|label',
+    '](https://a.b/#/c)',
+  ],
+]
+
+test.for([
+  '#/',
+  '#/learn',
+  '#/learn/outages',
+  '#/learn/practice/vote/12',
+  '#/learn/two-leaders',
+  '#/learn/two-leaders/3',
+  '#/scenario/figure-8/3',
+  '#w1.aB-_9_',
+  '#w1.a-~w1.b-',
+  '#/lectures/a-1',
+  '#/talk/l1.aB-',
+  '#/talk/l1.aB-/12',
+  '#/speaker/a-1',
+  '#/board/112.11.0d~Node_20_',
+  '#/experiments/back-off',
+  '#/homework',
+  '#/assignment/h1.abc/two-leaders/2',
+  '#/grade/h1.abc',
+  '#/trace',
+  '#/join/learn/two-leaders/4',
+  '#/handout/w1.abc',
+])('%s survives what chat apps do to it', (fragment) => {
+  const route = parseRoute(fragment)
+  expect(route.kind).not.toBe('unknown')
+  // Words directly after a slash could be the name of a page.
+  for (const text of APPENDED.filter((text) => fragment !== '#/' || text !== '请看'))
+    for (const appended of [text, encodeURIComponent(text), encodeURIComponent(encodeURIComponent(text))])
+      expect(parseRoute(fragment + appended), appended).toEqual(route)
+  expect(parseRoute(`#${encodeURIComponent(fragment.slice(1))}`)).toEqual(route)
+  expect(parseRoute(fragment.replace('~', '%7E').replace(/.$/, '%0D%0A$&'))).toEqual(route)
+})
+
+test.for([
+  '#/lern/two-leaders',
+  '#/learn/two-leaders/three',
+  '#/learn/two-leaders/3/4',
+  '#/learn/two-leaders/-1',
+  '#/learn/two-leaders,3',
+  '#/learn:two-leaders',
+  `#/learn/${encodeURIComponent('两个领导者')}`,
+  '#/trace/1',
+  '#/talk',
+])('%s is unknown', (fragment) => {
+  expect(parseRoute(fragment)).toEqual({ kind: 'unknown' })
+})
+
+test('ignores percent escapes that were cut off', () => {
+  expect(parseRoute('#/learn/two-leaders%E3%80')).toEqual(parseRoute('#/learn/two-leaders'))
+})
+
+test.for(['112,11', '112 11', '112、11'])('the mistyped logs %s are not cut short', (logs) => {
+  expect(parseRoute(`#/board/${encodeURIComponent(logs)}`)).toEqual({ kind: 'board', logs })
 })

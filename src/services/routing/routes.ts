@@ -1,4 +1,5 @@
 import { t } from '#core/i18n/translate.ts'
+import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
 
 /** Where a linked scenario comes from: the built-in library, or the link itself (`#w1.…`). */
 export type LinkedScenarioSource =
@@ -7,13 +8,13 @@ export type LinkedScenarioSource =
 
 /** A URL fragment that names a scenario, and optionally a second one to compare it with. */
 export interface ScenarioLink {
-  /** The full URL hash, which is saved with a scenario to identify the link it came from. */
+  /** The cleaned URL hash, which is saved with a scenario to identify the link it came from. */
   readonly fragment: string
   readonly source: LinkedScenarioSource
   readonly comparison: LinkedScenarioSource | null
 }
 
-/** A parsed URL fragment. `stepNumber` is a 1-based tour step. */
+/** A parsed URL fragment. `stepNumber` is a 1-based tour step, which may not exist. */
 export type Route =
   /** The simulator. Without a link it shows the user's current scenario. */
   | { readonly kind: 'cluster'; readonly link: ScenarioLink | null }
@@ -46,17 +47,20 @@ export type Route =
   | { readonly kind: 'join'; readonly to: string }
   /** A printable handout of the lesson, lecture or scenario at the given URL fragment. */
   | { readonly kind: 'handout'; readonly source: string }
+  /** A fragment that names no page. */
+  | { readonly kind: 'unknown' }
 
 /** Narrows the `Route` union to the given kinds. */
 export type RouteOfKind<Kind extends Route['kind']> = Extract<Route, { kind: Kind }>
 
 /** URL fragment patterns, each with a function from its capture groups to a route. The first match wins. */
 const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) => Route])[] = [
+  [/^#?$/, () => ({ kind: 'cluster', link: null })],
   [/^#\/learn$/, () => ({ kind: 'course', part: 'lessons' })],
   [/^#\/learn\/outages$/, () => ({ kind: 'course', part: 'outages' })],
   [/^#\/learn\/challenges(?:\/\d{1,2})?$/, () => ({ kind: 'course', part: 'challenges' })],
   [
-    /^#\/learn\/practice(?:\/([\w-]+)(?:\/(\d+))?)?\W*$/,
+    /^#\/learn\/practice(?:\/([\w-]+)(?:\/(\d+))?)?$/,
     (topic, seed) => ({
       kind: 'practice',
       topic: topic ?? null,
@@ -64,12 +68,12 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
     }),
   ],
   [
-    /^#\/learn\/([\w-]+)(?:\/(\d{1,2}))?$/,
+    /^#\/learn\/([\w-]+)(?:\/(\d{1,9}))?$/,
     (id = '', stepNumber) => ({ kind: 'lesson', id, stepNumber: parseStepNumber(stepNumber) }),
   ],
   [/^#\/lectures(?:\/([\w-]+))?$/, (id) => ({ kind: 'lectures', id: id ?? null })],
   [
-    /^#\/talk\/([\w.-]+)(?:\/(\d{1,4}))?$/,
+    /^#\/talk\/([\w.-]+)(?:\/(\d{1,9}))?$/,
     (source = '', stepNumber) => ({ kind: 'talk', source, stepNumber: parseStepNumber(stepNumber) }),
   ],
   [/^#\/speaker\/([\w-]+)$/, (presentationId = '') => ({ kind: 'speaker', presentationId })],
@@ -77,7 +81,7 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
   [/^#\/experiments(?:\/(.*))?$/s, (source) => ({ kind: 'experiments', source: source || null })],
   [/^#\/homework$/, () => ({ kind: 'homework' })],
   [
-    /^#\/assignment\/([^/]*)(?:\/([\w-]+)(?:\/(\d{1,2}))?)?\/?$/,
+    /^#\/assignment\/([^/]*)(?:\/([\w-]+)(?:\/(\d{1,9}))?)?$/,
     (source = '', item, stepNumber) => ({
       kind: 'assignment',
       source,
@@ -88,20 +92,21 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
   [/^#\/grade(?:\/(.*))?$/s, (source) => ({ kind: 'grading', source: source || null })],
   [/^#\/trace$/, () => ({ kind: 'trace' })],
   [/^#\/join(?:\/(.*))?$/s, (path) => ({ kind: 'join', to: nestedFragment(path) })],
-  [/^#\/handout\/(.*)$/s, (path) => ({ kind: 'handout', source: nestedFragment(path) })],
+  [/^#\/handout(?:\/(.*))?$/s, (path) => ({ kind: 'handout', source: nestedFragment(path) })],
   [
     /^(#(?:\/scenario\/|[^/]).*)$/s,
     (fragment = '') => ({ kind: 'cluster', link: parseScenarioLink(fragment) }),
   ],
 ]
 
-/** Parses a URL fragment, including its `#`. Never fails: an unknown fragment leads to the simulator. */
+/** Parses a URL fragment, including its `#`. Ignores what chat apps append to a link (see `cleanUrlFragment`). */
 export function parseRoute(fragment: string): Route {
+  const cleaned = cleanUrlFragment(fragment)
   for (const [pattern, toRoute] of ROUTES) {
-    const match = pattern.exec(fragment)
+    const match = pattern.exec(cleaned)
     if (match !== null) return toRoute(...match.slice(1))
   }
-  return { kind: 'cluster', link: null }
+  return { kind: 'unknown' }
 }
 
 /** Returns the scenario link of a route, or null if it has none. */
@@ -124,13 +129,12 @@ export function parseScenarioLink(fragment: string): ScenarioLink {
 
 function parseSource(fragment: string): LinkedScenarioSource {
   if (!fragment.startsWith(LIBRARY_PREFIX)) return { kind: 'encoded', fragment }
-  // Links copied from prose often end in punctuation. The lookahead prevents backtracking on long input.
   const [, id = '', stepNumber] =
-    /^([\w-]{1,100})(?![\w-])(?:\/(\d{1,3}))?\W*$/.exec(fragment.slice(LIBRARY_PREFIX.length)) ?? []
+    /^([\w-]+)(?:\/(\d{1,9}))?$/.exec(fragment.slice(LIBRARY_PREFIX.length)) ?? []
   return { kind: 'library', id, stepNumber: parseStepNumber(stepNumber) }
 }
 
-const parseStepNumber = (digits = '1'): number => Math.max(1, Number(digits))
+const parseStepNumber = (digits = '1'): number => Number(digits)
 const withStepNumber = (fragment: string, stepNumber: number): string =>
   stepNumber === 1 ? fragment : `${fragment}/${stepNumber}`
 

@@ -59,7 +59,6 @@ test('a modified scenario has no library fragment, but its original does', async
 test.for([
   ['#/scenario/leader-crash/99', 'a step after the last', crash.stops.at(-1)?.at],
   ['#/scenario/leader-crash/0', 'a step before the first', crash.stops[0]?.at],
-  ['#/scenario/leader-crash/3.', 'the end of a sentence', crash.stops[2]?.at],
   ['#/scenario/fresh/2', 'a scenario without a tour', 0],
 ] as const)('%s: %s', async ([fragment, , at]) => {
   expect((await scenarioAt(fragment)).view.at).toBe(at)

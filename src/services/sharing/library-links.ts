@@ -3,6 +3,7 @@ import { t } from '#core/i18n/translate.ts'
 import { decodeScenarioLink, encodeScenarioLink, type ScenarioLinkDecodeResult } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { type LinkedScenarioSource, scenarioUrlFragment } from '../routing/routes.ts'
+import { clampStepNumber } from './link-notices.ts'
 
 /** Loads the scenario that a link names. A damaged link or an unknown id gives `ok: false` and a message. */
 export async function loadLinkedScenario(source: LinkedScenarioSource): Promise<ScenarioLinkDecodeResult> {
@@ -19,7 +20,7 @@ const NOT_FOUND_MESSAGE = t(
 
 function openingAtStep(scenario: Scenario, stepNumber: number): Scenario {
   const { stops, view } = scenario
-  const step = stops[Math.min(stepNumber, stops.length) - 1]
+  const step = stops[clampStepNumber(stepNumber, stops.length) - 1]
   return step === undefined ? scenario : { ...scenario, view: { ...view, at: step.at, skip: step.skip } }
 }
 

@@ -1,4 +1,5 @@
 import type { Lesson } from '#content/lessons/lesson.ts'
+import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Lecture } from '#core/scenario/lecture.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -12,11 +13,16 @@ import {
 } from '../routing/routes.ts'
 import type { TourPartWithScenarios } from '../tour/tour.ts'
 import { loadLinkedScenario } from './library-links.ts'
+import {
+  describeScenarioLinkChanges,
+  describeTourLinkChanges,
+  UNKNOWN_ADDRESS_MESSAGE,
+} from './link-notices.ts'
 
 interface TourContent {
   /** The sections of the lesson or lecture, omitting those without tour steps. */
   readonly parts: readonly TourPartWithScenarios[]
-  /** The step number in the URL (1-based). It may be past the last step. */
+  /** The step number in the URL (1-based). There may be no such step. */
   readonly stepNumber: number
   readonly stepCount: number
   /** The URL fragment of the first step. */
@@ -24,10 +30,14 @@ interface TourContent {
 }
 
 /** The lesson, lecture or scenario that a route names. */
-export type RouteContent =
+export type RouteContent = {
+  /** How the content may differ from what the link's author saw. Empty if nothing suggests that it does. */
+  readonly notice: string
+} & (
   | ({ readonly kind: 'lesson'; readonly lesson: Lesson } & TourContent)
   | ({ readonly kind: 'lecture'; readonly lecture: Lecture } & TourContent)
   | { readonly kind: 'scenario'; readonly scenario: Scenario; readonly link: ScenarioLink }
+)
 
 /** Imports the lecture-parts module on demand, because it bundles every lesson and library scenario. */
 const importLectureParts = () => import('../lectures/lecture-parts.ts')
@@ -37,6 +47,7 @@ const importLectureParts = () => import('../lectures/lecture-parts.ts')
  * user if the content is missing or damaged. Rejects if the lessons cannot be downloaded.
  */
 export async function loadRouteContent(route: Route): Promise<RouteContent | string> {
+  if (route.kind === 'unknown') return UNKNOWN_ADDRESS_MESSAGE
   if (route.kind === 'lesson') {
     const { findLesson, lessonToTourPart, countTourSteps } = await importLectureParts()
     const lesson = findLesson(route.id)
@@ -50,12 +61,13 @@ export async function loadRouteContent(route: Route): Promise<RouteContent | str
       stepNumber: route.stepNumber,
       stepCount: countTourSteps(part),
       start,
+      notice: describeTourLinkChanges([part], route.stepNumber),
     }
   }
   if (route.kind === 'talk') {
     const lecture = await loadLectureByIdOrLink(route.source)
     if (typeof lecture === 'string') return lecture
-    const { resolveLectureParts, countTourSteps } = await importLectureParts()
+    const { resolveLectureParts, countTourSteps, describeMissingLectureParts } = await importLectureParts()
     const parts = resolveLectureParts(lecture).filter((part) => countTourSteps(part) > 0)
     const stepCount = parts.reduce((sum, part) => sum + countTourSteps(part), 0)
     return {
@@ -65,10 +77,16 @@ export async function loadRouteContent(route: Route): Promise<RouteContent | str
       stepNumber: route.stepNumber,
       stepCount,
       start: lecturePlaybackUrlFragment(route.source),
+      notice: joinSentences(
+        describeMissingLectureParts(lecture),
+        describeTourLinkChanges(parts, route.stepNumber),
+      ),
     }
   }
   const link = getScenarioLink(route)
   if (link === null) return t(/* id: addressIncomplete */ 'This address is incomplete.')
   const decoded = await loadLinkedScenario(link.source)
-  return decoded.ok ? { kind: 'scenario', scenario: decoded.scenario, link } : decoded.sentence
+  if (!decoded.ok) return decoded.sentence
+  const { scenario } = decoded
+  return { kind: 'scenario', scenario, link, notice: describeScenarioLinkChanges(link.source, scenario) }
 }

@@ -1,13 +1,14 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import { millis } from '#core/base/ids.ts'
-import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
+import { decodeScenarioLink, describeSharedReplayMismatch, encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO, describeOlderEngine, ENGINE_VERSION } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { sourcePattern } from '#tooling/testing/source-text.ts'
 import { resumePlayback, seekToStart, seekToTime } from '../actions/playback.ts'
 import { parseScenarioLink } from '../routing/routes.ts'
+import { describeMissingStep } from './link-notices.ts'
 import { createShareLink, openScenarioLink } from './share.ts'
 
 let run: Run
@@ -88,4 +89,38 @@ test('seeking away from a loading link cancels its seek and its replay check', a
   resumePlayback(run)
   await port.respondToAll()
   expect(run.player.now).toBe(40_000)
+})
+
+const warning = () => run.state.getState().replayMismatchWarning
+const OLDER_ENGINES = Array.from({ length: ENGINE_VERSION - 1 }, (_, i) => i + 1)
+
+test.for(OLDER_ENGINES)('a link from engine %i gets the notice although its hash matches', async (engine) => {
+  const shared = await decodeScenarioLink(new URL((await respondUntil(createShareLink(run))).url).hash)
+  if (!shared.ok) throw new Error(shared.sentence)
+  expect(shared.scenario).toMatchObject({ engine: ENGINE_VERSION, view: { at: 0 } })
+  const link = await encodeScenarioLink({ ...shared.scenario, engine }, shared.stateHash)
+  await respondUntil(openScenarioLink(run, parseScenarioLink(link)))
+  const again = await respondUntil(createShareLink(run))
+  expect(warning()).toBe(describeOlderEngine({ engine }))
+  // The new link stands for what this engine shows.
+  await respondUntil(openScenarioLink(run, parseScenarioLink(new URL(again.url).hash)))
+  expect(warning()).toBeNull()
+})
+
+test('a mismatch in a link from an older engine mentions both', async () => {
+  await openScenarioLink(
+    run,
+    parseScenarioLink(await encodeScenarioLink({ ...DEFAULT_SCENARIO, engine: 3 }, 1)),
+  )
+  await expect
+    .poll(async () => {
+      await port.respondToAll()
+      return warning()
+    })
+    .toBe(`${describeSharedReplayMismatch(millis(0))} ${describeOlderEngine({ engine: 3 })}`)
+})
+
+test('a link to a step that does not exist says so', async () => {
+  await respondUntil(openScenarioLink(run, parseScenarioLink('#/scenario/leader-crash/99')))
+  expect(warning()).toBe(describeMissingStep(99, 6))
 })

@@ -6,7 +6,7 @@ import {
   fitsShareUrlLimit,
   MAX_SHARE_URL_LENGTH,
 } from '#core/scenario/link.ts'
-import { ENGINE_VERSION, type Scenario } from '#core/scenario/scenario.ts'
+import { describeOlderEngine, type Scenario } from '#core/scenario/scenario.ts'
 import { type Run, viewStateToSeekPosition } from '#engine/client/run/run.ts'
 import { waitForScenarioToExport } from '#engine/client/run/view-state.ts'
 import { pausePlayback } from '../actions/playback.ts'
@@ -16,6 +16,7 @@ import type { ScenarioLink } from '../routing/routes.ts'
 import { reloadPage } from '../ui-state/reload.ts'
 import { openDialog, showToast, startComparison } from '../ui-state/ui-store.ts'
 import { loadLinkedScenario } from './library-links.ts'
+import { describeMissingComparison, describeScenarioLinkChanges } from './link-notices.ts'
 
 /** A shareable URL that encodes a scenario, and whether it is within the recommended length. */
 export interface ShareLink {
@@ -108,7 +109,8 @@ export async function openScenarioLink(run: Run, link: ScenarioLink, signal?: Ab
   // Stay at the shared position or tour step.
   if (scenario.view.at > 0 || scenario.stops.length > 0) pausePlayback(run)
   const shown = openScenario(run, scenario, link.fragment)
-  void shown.then(() => checkReplay(run, scenario, stateHash))
+  setReplayMismatchWarning(run, describeScenarioLinkChanges(link.source, scenario) || null)
+  if (stateHash !== null) void shown.then(() => checkReplay(run, scenario, stateHash))
   await openLinkedComparison(link, currentBrowserNavigation().signal)
   return true
 }
@@ -119,75 +121,27 @@ export async function openLinkedComparison(link: ScenarioLink | null, signal: Ab
   if (!source) return
   const decoded = await loadLinkedScenario(source)
   if (signal.aborted) return
-  if (decoded.ok) startComparison({ scenario: decoded.scenario })
-  else showToast(joinSentences(t('Only one of the two scenarios could be opened.'), decoded.sentence), 'bad')
+  if (!decoded.ok) return showToast(describeMissingComparison(decoded.sentence), 'bad')
+  startComparison({ scenario: decoded.scenario })
+  // A comparison does not show the run's own warning.
+  const notice = describeScenarioLinkChanges(source, decoded.scenario)
+  if (notice !== '') showToast(notice)
 }
 
 /** Shows a warning if the replayed state does not match the hash in the link. */
-async function checkReplay(run: Run, scenario: Scenario, stateHash: number | null): Promise<void> {
+async function checkReplay(run: Run, scenario: Scenario, stateHash: number): Promise<void> {
   const { frame, scenario: current } = run.state.getState()
   // Skip the check if the user has moved on.
   if (current !== scenario || frame === null || (frame.end === null && frame.time < scenario.view.at)) return
-  const hash = stateHash === null ? null : await fetchStateHash(run, scenario)
-  const warning = await describeLinkReplayMismatch(scenario, stateHash, hash)
-  if (run.state.getState().scenario === scenario) setReplayMismatchWarning(run, warning)
+  const hash = await fetchStateHash(run, scenario)
+  if (hash === null || hash === stateHash || run.state.getState().scenario !== scenario) return
+  setReplayMismatchWarning(
+    run,
+    joinSentences(describeSharedReplayMismatch(scenario.view.at), describeOlderEngine(scenario)),
+  )
 }
 
-/** The last engine version whose changes to histories cannot be detected by replaying a scenario. */
-const LAST_UNDETECTABLE_ENGINE_CHANGE = 4
-
-/**
- * Returns a warning if a link's state hash differs from the locally replayed one, or if a change to the engine
- * may affect the scenario. Otherwise, returns `null`. An unknown hash is `null`.
- */
-export async function describeLinkReplayMismatch(
-  scenario: Scenario,
-  expectedHash: number | null,
-  actualHash: number | null,
-): Promise<string | null> {
-  const { engine, view } = scenario
-  const known = expectedHash !== null && actualHash !== null
-  if (known && expectedHash !== actualHash) {
-    const reason = engine < ENGINE_VERSION ? describeOlderEngine('link', engine) : ''
-    return joinSentences(describeSharedReplayMismatch(view.at), reason)
-  }
-  // Equal hashes say nothing about what happens after the shared time.
-  const mayDiffer =
-    (!known && engine < LAST_UNDETECTABLE_ENGINE_CHANGE) || (await isAffectedByCombinedWrites(scenario))
-  return mayDiffer ? describePossibleMismatch('link', engine) : null
-}
-
-/** Returns a warning if a change to the engine affects a scenario from a file, otherwise `null`. */
-export const describeFileReplayMismatch = async (scenario: Scenario): Promise<string | null> =>
-  (await isAffectedByCombinedWrites(scenario)) ? describePossibleMismatch('file', scenario.engine) : null
-
-/** Whether the scenario predates engine 5 and its history depends on how many writes a slow disk makes. */
-async function isAffectedByCombinedWrites(scenario: Scenario): Promise<boolean> {
-  const { engine, settings, script } = scenario
-  const hasDiskLatency =
-    settings.diskLatency > 0 ||
-    script.some(({ act }) => act.kind === 'SetDisk' || (act.kind === 'Change' && act.settings.diskLatency))
-  if (engine >= 5 || !hasDiskLatency) return false
-  // Loaded on demand, because the page otherwise runs the simulator only in workers.
-  const check = await import('#core/scenario/combined-writes.ts').catch(() => null)
-  return check?.combinesDiskWrites(scenario) ?? true
-}
-
-const describePossibleMismatch = (source: 'link' | 'file', engine: number): string =>
-  joinSentences(t('This scenario may replay differently here.'), describeOlderEngine(source, engine))
-
-const describeOlderEngine = (source: 'link' | 'file', engine: number): string =>
-  source === 'link'
-    ? t('The link was made with an older engine (version {engine}; this is version {current}).', {
-        engine,
-        current: ENGINE_VERSION,
-      })
-    : t('The file was made with an older engine (version {engine}; this is version {current}).', {
-        engine,
-        current: ENGINE_VERSION,
-      })
-
-/** Shows the warning that a link replayed differently than for its author; null dismisses it. */
+/** Shows a warning that the run may differ from what its author saw; null dismisses it. */
 export function setReplayMismatchWarning(run: Run, warning: string | null): void {
   run.state.setState({ replayMismatchWarning: warning })
 }

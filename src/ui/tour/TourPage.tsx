@@ -1,5 +1,6 @@
 import { ChevronLeft, Image, Printer } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
+import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
@@ -9,6 +10,7 @@ import type { ViewCommandHandler } from '#services/commands/command.ts'
 import { type LessonAnswers, listGradedQuestions } from '#services/lessons/grading.ts'
 import { currentUrlFragment, navigate } from '#services/routing/navigation.ts'
 import { experimentUrlFragment, handoutUrlFragment } from '#services/routing/routes.ts'
+import { describeTourLinkChanges } from '#services/sharing/link-notices.ts'
 import { isAwaitingAnswer, revealAnswerOrAdvanceTour } from '#services/tour/questions.ts'
 import {
   endTourDetour,
@@ -39,6 +41,7 @@ import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { getShortcutHint } from '../extensions/command-table.ts'
 import { FeatureSlot, restoreFeatureViewAfterReload } from '../extensions/registry.ts'
 import { RunContext, useRun } from '../hooks/run-context.ts'
+import { useNotice } from '../hooks/use-notice.ts'
 import { useIsAtTourStep, useIsTourSuspended, useTour, useTourExperiment } from '../hooks/use-tour.ts'
 import { useFocusRecovery } from '../keyboard/focus.ts'
 import {
@@ -80,6 +83,8 @@ interface Props {
   readonly onRetry?: () => void
   /** Determines the order in which a lesson's multiple-choice options are shown. Defaults to 0. */
   readonly shuffleSeed?: number
+  /** A sentence to show when the tour opens, along with those of `describeTourLinkChanges`. */
+  readonly notice?: string
 }
 
 /** Whether the answers are scored and cannot be discarded, as in an assignment. */
@@ -97,6 +102,7 @@ interface ActiveTourProps extends Props {
 export function TourPage(props: Props) {
   const run = useTourRun(props.parts, props.initialStep)
   const explore = useOpenInSimulator()
+  useNotice(joinSentences(props.notice ?? '', describeTourLinkChanges(props.parts, props.initialStep)))
   if (run === null) return <div className="lesson" aria-busy="true" />
   return (
     <RunContext value={run}>

@@ -48,8 +48,8 @@ export interface RunState extends EditHistory {
    */
   readonly draftPartition: readonly number[]
   /**
-   * A warning that a shared scenario replays differently in this browser than it did for its author, or
-   * `null`.
+   * A warning that the run may differ from what its author saw, or `null`: its engine version is older, its
+   * state hash differs, or its link names a tour step that does not exist.
    */
   readonly replayMismatchWarning: string | null
   /** Whether the probability curve is shown above the timeline. */

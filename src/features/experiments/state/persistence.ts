@@ -15,6 +15,7 @@ import {
 } from '#content/experiments/built-in.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { t } from '#core/i18n/translate.ts'
+import { describeOlderEngine } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { downloadFile } from '#services/persistence/files.ts'
 import { getOpenScenarioId } from '#services/persistence/open-scenario.ts'
@@ -30,6 +31,7 @@ import { loadExperimentSource } from '#services/sharing/experiment-source.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
+import { useNotice } from '#ui/hooks/use-notice.ts'
 import { createExperiment, withScenario } from './edits.ts'
 import {
   isSameExperiment,
@@ -102,6 +104,7 @@ function saveForReload(definition: ExperimentDefinition): void {
 export function useRoutedExperiment(route: RouteOfKind<'experiments'>): void {
   const run = useRun()
   const definition = useExperimentState((state) => state.definition)
+  useNotice(definition === null ? '' : describeOlderEngine(definition.scenario))
   useEffect(() => {
     const left = new AbortController()
     void openSourceOrLast(run, route.source, left.signal)
@@ -160,7 +163,9 @@ export function useExperimentFromSource(source: string): {
       suspendRuns()
     }
   }, [source])
-  return { definition: status?.error === null ? definition : null, error: status?.error ?? null }
+  const loaded = status?.error === null ? definition : null
+  useNotice(loaded === null ? '' : describeOlderEngine(loaded.scenario))
+  return { definition: loaded, error: status?.error ?? null }
 }
 
 async function openSourceOrLast(run: Run, source: string | null, signal: AbortSignal): Promise<void> {

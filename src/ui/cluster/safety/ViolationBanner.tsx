@@ -26,8 +26,8 @@ import { logIndexesInViolation, serversInViolation } from '../selectors/violatio
 import '../../errors/failure.css'
 
 /**
- * Banner that explains a violation or halt at the current event and offers to go back or continue. Otherwise
- * it shows the replay mismatch warning, if any.
+ * Banner that explains a violation or halt at the current event and offers to go back or continue. It also
+ * shows the replay mismatch warning, if any.
  */
 export function ViolationBanner() {
   const run = useRun()
@@ -37,22 +37,20 @@ export function ViolationBanner() {
   const replayMismatch = useRunState((state) => state.replayMismatchWarning)
   const presenting = useUiState(isPresenting)
   const playing = useRunState((state) => state.playing)
-  if (frame === null || (frame.end === null && frame.violation === null)) {
-    if (replayMismatch === null) return null
-    return (
-      <div className="run-end replay-mismatch" role="status">
-        <p>{replayMismatch}</p>
-        <Button small onClick={() => setReplayMismatchWarning(run, null)}>
-          {t('Got it')}
-        </Button>
-      </div>
-    )
-  }
-  if (!shouldShowViolation(frame, tour)) return null
+  const warning = replayMismatch !== null && (
+    <div className="run-end replay-mismatch" role="status">
+      <p>{replayMismatch}</p>
+      <Button small onClick={() => setReplayMismatchWarning(run, null)}>
+        {t('Got it')}
+      </Button>
+    </div>
+  )
+  if (frame === null || (frame.end === null && frame.violation === null)) return warning
+  if (!shouldShowViolation(frame, tour)) return warning
   const stopsPlayback = isHaltOrGuaranteeViolation(frame)
   // Playback can pass a violation: the settings may allow it, the user may have continued, or a worse one may
   // follow.
-  if (frame.end === null && playing) return null
+  if (frame.end === null && playing) return warning
   return (
     <div
       className={stopsPlayback ? 'run-end' : 'run-end replay-mismatch'}
@@ -67,7 +65,7 @@ export function ViolationBanner() {
               : t(/* id: runStops */ 'The run stops here.')}
           </b>
         )}{' '}
-        {joinSentences(...bannerSentences(run, frame))}
+        {joinSentences(...bannerSentences(run, frame), replayMismatch ?? '')}
       </p>
       <div className="failure-actions">
         <Button small onClick={() => seekToEvent(run, frame.events - 1)}>

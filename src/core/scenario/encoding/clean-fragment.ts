@@ -1,0 +1,36 @@
+// Chat apps, mail clients and the sentence around a link all add to it. Our own URL fragments consist of ASCII
+// letters, digits and `_-./~`, so most additions can be told apart from the address.
+
+/** Line breaks from wrapping, and invisible characters such as the zero-width space. */
+const INSERTED = /[\r\n\p{Default_Ignorable_Code_Point}]/gu
+const ADDRESS = /^#?[\w./~-]*/
+/** Text that looks like more of a mistyped address, as in `#/board/112,11` or `#/learn:two-leaders`. */
+const CONTINUATION = /^(?:[^\p{L}\p{N}?&#]*\p{N}|[,;:+=@\\]\w)/u
+
+/**
+ * Returns a URL fragment without what was added to it on the way: percent-encoding, a tracking query, a trailing
+ * slash, punctuation in any script, and the words after it. Keeps text that may be part of the address, so that a
+ * mistyped link is rejected instead of being read as another one.
+ * @example cleanUrlFragment('#/learn/two-leaders/).') === '#/learn/two-leaders'
+ */
+export function cleanUrlFragment(fragment: string): string {
+  // A link that passes through two redirects is encoded twice.
+  const text = decodePercentEscapes(decodePercentEscapes(fragment)).replace(INSERTED, '')
+  const address = ADDRESS.exec(text)?.[0] ?? ''
+  const rest = text.slice(address.length)
+  const isUnknownName = /[#/]$/.test(address) && /^\p{L}/u.test(rest)
+  if (isUnknownName || CONTINUATION.test(rest)) return text
+  let end = address.length
+  while (/[./~]/.test(address.charAt(end - 1))) end--
+  return address.slice(0, end)
+}
+
+/** Decodes each run of `%XX` escapes, except those that are not valid UTF-8. */
+const decodePercentEscapes = (text: string): string =>
+  text.replace(/(?:%[\da-f]{2})+/gi, (escapes) => {
+    try {
+      return decodeURIComponent(escapes)
+    } catch {
+      return escapes
+    }
+  })

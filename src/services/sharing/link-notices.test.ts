@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest'
+import { encodeLectureLink, type LecturePart } from '#core/scenario/lecture.ts'
+import { describeOlderEngine, ENGINE_VERSION } from '#core/scenario/scenario.ts'
+import { findLibraryEntry } from '../persistence/library.ts'
+import { lecturePlaybackUrlFragment, parseRoute } from '../routing/routes.ts'
+import { describeMissingStep } from './link-notices.ts'
+import { loadRouteContent } from './route-content.ts'
+
+async function loadNotice(fragment: string): Promise<string> {
+  const content = await loadRouteContent(parseRoute(fragment))
+  if (typeof content === 'string') throw new Error(content)
+  return content.notice
+}
+
+const loadLectureNotice = async (...parts: LecturePart[]): Promise<string> =>
+  loadNotice(`${lecturePlaybackUrlFragment(await encodeLectureLink({ name: '', about: '', parts }))})`)
+
+test.for([
+  [1, 0, ''],
+  [1, 6, ''],
+  [6, 6, ''],
+  [7, 6, 'There is no step 7, so this link opens step 6 of 6.'],
+  [0, 6, 'There is no step 0, so this link opens step 1 of 6.'],
+  [2, 0, 'This scenario has no tour, so there is no step 2.'],
+] as const)('step %i of %i', ([stepNumber, stepCount, notice]) => {
+  expect(describeMissingStep(stepNumber, stepCount)).toBe(notice)
+})
+
+test('a lesson has a notice only for a step that it lacks', async () => {
+  expect(await loadNotice('#/learn/is-a-majority-enough/8')).toBe('')
+  expect(await loadNotice('#/learn/is-a-majority-enough/100')).toBe(describeMissingStep(100, 8))
+})
+
+test('a lecture has one notice for all its scenarios from older engines', async () => {
+  const scenario = findLibraryEntry('leader-crash')?.scenario
+  if (scenario === undefined) throw new Error('the scenario is missing')
+  const own = (engine: number): LecturePart => ({ kind: 'own', scenario: { ...scenario, engine }, notes: '' })
+  expect(await loadLectureNotice(own(ENGINE_VERSION))).toBe('')
+  const notice = await loadLectureNotice(own(ENGINE_VERSION), own(1), own(ENGINE_VERSION - 1))
+  expect(notice).toBe(describeOlderEngine({ engine: 1 }))
+  expect(notice).toContain('older version')
+})
+
+test('a lecture says how many of its parts are unknown', async () => {
+  const lesson = (id: string): LecturePart => ({ kind: 'lesson', id, notes: '' })
+  expect(await loadLectureNotice(lesson('two-leaders'), lesson('gone'), lesson('also-gone'))).toMatch(
+    /^2 parts /,
+  )
+})

@@ -1,0 +1,48 @@
+// What to say when a link opens something other than what its author saw. Each function returns an empty string if
+// there is nothing to say, so that the results can be passed to `joinSentences`.
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { describeOlderEngine, type Scenario } from '#core/scenario/scenario.ts'
+import type { LinkedScenarioSource } from '../routing/routes.ts'
+
+/** The error message for a URL fragment that names no page. */
+export const UNKNOWN_ADDRESS_MESSAGE = t(
+  'There is no page at this address. Check that the address was typed or copied correctly.',
+)
+
+/** Returns the step that is shown for a link to `stepNumber`: the nearest of steps 1 to `stepCount`. */
+export const clampStepNumber = (stepNumber: number, stepCount: number): number =>
+  Math.max(1, Math.min(stepNumber, stepCount))
+
+/** Says that a link's step (1-based) does not exist. Step 1 always does, because it is the default. */
+export function describeMissingStep(stepNumber: number, stepCount: number): string {
+  const shown = clampStepNumber(stepNumber, stepCount)
+  if (shown === stepNumber) return ''
+  return stepCount === 0
+    ? t('This scenario has no tour, so there is no step {stepNumber}.', { stepNumber })
+    : t('There is no step {stepNumber}, so this link opens step {shown} of {stepCount}.', {
+        stepNumber,
+        shown,
+        stepCount,
+      })
+}
+
+/** Returns the notice for a link to a scenario: its step does not exist, or its engine is older. */
+export const describeScenarioLinkChanges = (source: LinkedScenarioSource, scenario: Scenario): string =>
+  source.kind === 'library'
+    ? describeMissingStep(source.stepNumber, scenario.stops.length)
+    : describeOlderEngine(scenario)
+
+/** Returns the notice for a link to a step (1-based) of the lesson or lecture that has these parts. */
+export function describeTourLinkChanges(
+  parts: readonly { readonly scenes: readonly Scenario[] }[],
+  stepNumber: number,
+): string {
+  const scenes = parts.flatMap((part) => part.scenes)
+  const stepCount = scenes.flatMap(({ stops }) => stops).length
+  return joinSentences(describeMissingStep(stepNumber, stepCount), describeOlderEngine(...scenes))
+}
+
+/** Says that the second scenario of a comparison link cannot be opened. `reason` is a sentence. */
+export const describeMissingComparison = (reason: string): string =>
+  joinSentences(t('Only one of the two scenarios could be opened.'), reason)

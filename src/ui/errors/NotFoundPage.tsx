@@ -1,0 +1,25 @@
+import { navigate } from '#services/routing/navigation.ts'
+import { Button } from '../components/Button.tsx'
+import { usePageTitle } from '../hooks/browser.ts'
+import './failure.css'
+
+interface Props {
+  readonly title: string
+  readonly reason: string
+  /** The label and URL fragment of the page to offer instead. */
+  readonly home: { readonly label: string; readonly fragment: string }
+}
+
+/** Takes the place of a page that a link names but that cannot be shown. */
+export function NotFoundPage({ title, reason, home }: Props) {
+  usePageTitle(title)
+  return (
+    <main className="not-found">
+      <h1>{title}</h1>
+      <p>{reason}</p>
+      <Button variant="primary" onClick={() => navigate(home.fragment)}>
+        {home.label}
+      </Button>
+    </main>
+  )
+}
