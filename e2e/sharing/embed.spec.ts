@@ -85,6 +85,8 @@ test('a host page with a strict CSP can show and control an embed', async ({ pag
   await expect
     .poll(() => readEmbedEvents(page))
     .toContainEqual(expect.stringMatching(/^error .*“seek”.*“ms”/))
+  await callEmbed(page, "load('#/scenario/no-such-one')")
+  expect(await callEmbed(page, 'state()')).toMatchObject({ servers: Array(5).fill({}) })
   await callEmbed(page, "load('#/learn/two-leaders/2')")
   await expect(frame.getByText(getStepText('two-leaders', 2))).toBeVisible()
   expect(page.url()).toBe(hostUrl)
@@ -184,6 +186,13 @@ test('in a reveal.js deck the cluster plays while its slide is shown', async ({
 test('an invalid fragment shows an error', async ({ page }) => {
   await page.goto('/embed.html#nonsense')
   await expect(page.getByText(sourceText('linkInvalid'))).toBeVisible()
+})
+
+test('an embed with an invalid link still answers', async ({ page, baseURL, visitHost }) => {
+  await visitHost(
+    `<script src="${baseURL}raft-scenario.js"></script><raft-scenario src="#w1.abc"></raft-scenario>`,
+  )
+  expect(await callEmbed(page, 'state()')).toMatchObject({ servers: [] })
 })
 
 test('the Share dialog provides working embed code and a preview', async ({ page, visitHost }) => {

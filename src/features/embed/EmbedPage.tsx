@@ -1,9 +1,10 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
+import { useStore } from 'zustand'
 import type { Micros } from '#core/base/ids.ts'
 import { activeCatalog } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback, resumePlayback } from '#services/actions/playback.ts'
-import { currentUrlFragment } from '#services/routing/navigation.ts'
+import { currentUrlFragment, onNavigation } from '#services/routing/navigation.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { LANGUAGE_PARAMETER } from '#services/ui-state/language.ts'
 import { preferencesStore } from '#services/ui-state/preferences.ts'
@@ -12,9 +13,9 @@ import { RunErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { FatalErrorScreen, ReloadButton } from '#ui/errors/FatalErrorScreen.tsx'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { EmbeddedPlayer } from './EmbeddedPlayer.tsx'
-import { connectToHostPage, executeHostPageCommand, forwardEventsToHostPage } from './host-page.ts'
+import { EmbedSession } from './embed-session.ts'
+import { connectToHostPage } from './host-page.ts'
 import { type EmbedOptions, parseEmbedOptions } from './options.ts'
-import { useEmbeddedRun } from './use-embedded-run.ts'
 import './embed.css'
 
 /** Root component of the embed iframe. The simulation starts only when the iframe first becomes visible. */
@@ -32,44 +33,47 @@ export function EmbedPage() {
 }
 
 function ActiveEmbed({ options, isVisible }: { options: EmbedOptions; isVisible: boolean }) {
-  const [fragment, setFragment] = useState(() => currentUrlFragment())
-  const loaded = useEmbeddedRun(fragment, options)
-  const run = loaded === null || typeof loaded === 'string' ? null : loaded.run
-  const loadError = typeof loaded === 'string' ? loaded : null
-  usePlayWhileVisible(run, isVisible, options)
+  const [session, setSession] = useState<EmbedSession | null>(null)
   useEffect(() => {
     const host = connectToHostPage(options.host)
-    if (host === null) return
-    const cleanups = [
-      host.onCommand((command) => {
-        const { src } = command
-        const isLoading = command.whitewater === 'load'
-        if (isLoading && typeof src === 'string') return setFragment(src.replace(/^[^#]*/, ''))
-        const commandError = isLoading
-          ? '“load” needs “src”: the address of a scenario.'
-          : run && executeHostPageCommand(run, command, host.post)
-        if (commandError !== null) host.post('error', { sentence: commandError })
-      }),
-    ]
-    if (run !== null) cleanups.push(forwardEventsToHostPage(run, host.post))
-    if (loadError !== null) host.post('error', { sentence: loadError })
+    const started = new EmbedSession(options, host?.post ?? (() => {}))
+    const loadFromUrl = () => void started.execute({ whitewater: 'load', src: currentUrlFragment() })
+    // Changing only the fragment of an iframe's `src` does not reload it.
+    const cleanups = [onNavigation(loadFromUrl), host?.onCommand((command) => void started.execute(command))]
+    loadFromUrl()
+    setSession(started)
     return () => {
-      for (const cleanup of cleanups) cleanup()
+      for (const cleanup of cleanups) cleanup?.()
+      started.close()
     }
-  }, [options, run, loadError])
-  if (loadError !== null)
+  }, [options])
+  return session && <SessionView session={session} options={options} isVisible={isVisible} />
+}
+
+function SessionView({
+  session,
+  options,
+  isVisible,
+}: {
+  session: EmbedSession
+  options: EmbedOptions
+  isVisible: boolean
+}) {
+  const { shown, error } = useStore(session.state)
+  usePlayWhileVisible(shown?.run ?? null, isVisible, options)
+  if (error !== null)
     return (
       <p className="embed-error">
-        {loadError} <ReloadButton />
+        {error} <ReloadButton />
       </p>
     )
-  if (run === null || loaded === null || typeof loaded === 'string')
-    return <div className="embed" aria-busy="true" />
+  if (shown === null) return <div className="embed" aria-busy="true" />
+  const { run, content, fragment, key } = shown
   return (
-    <RunContext value={run}>
+    <RunContext key={key} value={run}>
       <RunErrorBoundary fallback={(error) => <FatalErrorScreen message={getErrorMessage(error)} />}>
         <WithServerNames>
-          <EmbeddedPlayer content={loaded.content} options={options} fullAppUrl={buildFullAppUrl(fragment)} />
+          <EmbeddedPlayer content={content} options={options} fullAppUrl={buildFullAppUrl(fragment)} />
         </WithServerNames>
       </RunErrorBoundary>
     </RunContext>

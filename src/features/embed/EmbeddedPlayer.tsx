@@ -13,8 +13,8 @@ import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useIsAtTourStep, useTour } from '#ui/hooks/use-tour.ts'
 import { TourNavigation } from '#ui/tour/TourNavigation.tsx'
 import { TourStepContent } from '#ui/tour/TourStepContent.tsx'
+import type { EmbedContent } from './embed-content.ts'
 import type { EmbedOptions } from './options.ts'
-import type { EmbedContent } from './use-embedded-run.ts'
 
 interface Props {
   readonly content: EmbedContent
@@ -36,6 +36,7 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
     return (
       <div className="embed-comparison">
         <FeatureSlot name="comparisonView" whatIf={content.comparison} onExplore={null} />
+        <ToastRegion />
       </div>
     )
   return (

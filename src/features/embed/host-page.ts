@@ -4,14 +4,16 @@ import { describeSafetyViolation } from '#content/narration/safety/safety.ts'
 import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
+import { timestampCodec } from '#core/scenario/intervention-codec.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { pausePlayback, resumePlayback, stepPlaybackByEvent } from '#services/actions/playback.ts'
 import { getTourStore, isAtTourStep } from '#services/tour/tour.ts'
+import { OPAQUE_ORIGIN } from './options.ts'
 
 /** A command from the embedding page, such as `{ whitewater: 'play' }`. */
-type HostCommand = Readonly<Record<string, unknown>> & { readonly whitewater: string }
+export type HostCommand = Readonly<Record<string, unknown>> & { readonly whitewater: unknown }
 
 /** A `postMessage` connection from the iframe to the page that embeds it. */
 interface HostPageConnection {
@@ -19,15 +21,12 @@ interface HostPageConnection {
   readonly onCommand: (listener: (command: HostCommand) => void) => () => void
 }
 
-/** The origin of a page opened from disk. It is not a valid `postMessage` target. */
-const OPAQUE_ORIGIN = 'null'
-
 /**
  * Connects to the parent window, exchanging messages only with `origin`. Returns `null` outside an iframe or
- * if the origin is missing or invalid.
+ * if the origin is missing.
  */
 export function connectToHostPage(origin: string | null): HostPageConnection | null {
-  if (window.parent === window || origin === null || !isOrigin(origin)) return null
+  if (window.parent === window || origin === null) return null
   const { parent } = window
   return {
     post: (type, payload = {}) =>
@@ -42,19 +41,11 @@ export function connectToHostPage(origin: string | null): HostPageConnection | n
   }
 }
 
-function isOrigin(text: string): boolean {
-  try {
-    return text === OPAQUE_ORIGIN || new URL(text).origin === text
-  } catch {
-    return false
-  }
-}
-
 const isHostCommand = (data: unknown): data is HostCommand =>
-  typeof data === 'object' && data !== null && typeof (data as Partial<HostCommand>).whitewater === 'string'
+  typeof data === 'object' && data !== null && 'whitewater' in data
 
 /** Posts a message to the embedding page. docs/embed.md lists the message types. */
-type PostToHost = (type: string, payload?: Readonly<Record<string, unknown>>) => void
+export type PostToHost = (type: string, payload?: Readonly<Record<string, unknown>>) => void
 
 /** The maximum number of events posted to the embedding page per update. Older ones are skipped. */
 const MAX_POSTED_EVENTS = 200
@@ -109,13 +100,25 @@ function postEvents({ records }: Run, frame: Frame, before: Frame | null, post: 
   if (frame.end !== null && before.end === null) post('ended', { ms: frame.end.at / 1000 })
 }
 
-/** Executes a command from the embedding page. Returns an error message, or `null` on success. */
+/**
+ * Executes any command from the embedding page but `load`. `run` is `null` if nothing could be loaded. Returns an error
+ * message, or `null` on success.
+ */
 export function executeHostPageCommand(
-  run: Run,
-  command: Readonly<Record<string, unknown>>,
+  run: Run | null,
+  command: HostCommand,
   post: PostToHost,
 ): string | null {
-  switch (command['whitewater']) {
+  const { whitewater: name, id, by, ms } = command
+  if (name === 'state') {
+    post('state', {
+      ...(run === null ? { ms: 0, playing: false, servers: [], violations: [] } : summarizeState(run)),
+      id,
+    })
+    return null
+  }
+  if (run === null) return 'No scenario is loaded. Ask for load or state.'
+  switch (name) {
     case 'play':
       resumePlayback(run)
       return null
@@ -123,21 +126,18 @@ export function executeHostPageCommand(
       pausePlayback(run)
       return null
     case 'step':
-      if (command['by'] !== 1 && command['by'] !== -1) return '“step” needs “by”: 1 or -1.'
-      stepPlaybackByEvent(run, command['by'])
+      if (by !== 1 && by !== -1) return '“step” needs “by”: 1 or -1.'
+      stepPlaybackByEvent(run, by)
       return null
     case 'seek': {
-      const { ms } = command
-      if (typeof ms !== 'number' || !(ms >= 0 && ms < Infinity)) return '“seek” needs “ms”: a time from 0 on.'
+      const at = typeof ms === 'number' ? Math.floor(ms * 1000) : null
+      if (timestampCodec.validate(at) !== null) return '“seek” needs “ms”: a time from 0 to 1,000,000,000.'
       pausePlayback(run)
-      void run.player.seek({ kind: 'time', at: Math.floor(ms * 1000) as Micros, skip: null })
+      void run.player.seek({ kind: 'time', at: at as Micros, skip: null })
       return null
     }
-    case 'state':
-      post('state', { ...summarizeState(run), id: command['id'] })
-      return null
     default:
-      return `There is no “${command['whitewater']}”. Ask for load, play, pause, step, seek or state.`
+      return `There is no “${name}”. Ask for load, play, pause, step, seek or state.`
   }
 }
 

@@ -13,6 +13,7 @@ describe('parseEmbedOptions', () => {
       to: null,
       host: null,
       isOnSlide: false,
+      problems: [],
     })
   })
 
@@ -29,14 +30,36 @@ describe('parseEmbedOptions', () => {
       to: 250.5,
       host: 'https://example.org',
       isOnSlide: true,
+      problems: [],
     })
   })
 
-  test.each(['?from=-1&to=x', '?from=&to=', '?from=1e99&to=Infinity', '?from=20&to=10', '?theme=pink'])(
-    'ignores invalid values: %s',
-    (query) => {
-      const { theme, to } = parseEmbedOptions(query)
-      expect({ theme, to }).toEqual({ theme: null, to: null })
-    },
-  )
+  test.for([
+    'from=-1',
+    'from=',
+    'from=1e99',
+    'to=x',
+    'to=Infinity',
+    'to=0',
+    'theme=pink',
+    'controls=false',
+    'logs=0',
+    'autoplay=true',
+    'panel=rules',
+    'host=https://example.org/slides',
+  ])('ignores and reports %s', (option) => {
+    const [name = ''] = option.split('=')
+    expect(parseEmbedOptions(`?${option}`)).toEqual({
+      ...parseEmbedOptions(''),
+      problems: [expect.stringContaining(` ${name} `)],
+    })
+  })
+
+  test('ignores and reports an end that is before the start', () => {
+    expect(parseEmbedOptions('?from=20&to=10')).toMatchObject({ from: 20, to: null, problems: { length: 1 } })
+  })
+
+  test('does not report parameters that are not its own', () => {
+    expect(parseEmbedOptions('?lang=zh-CN&utm_source=chat').problems).toEqual([])
+  })
 })

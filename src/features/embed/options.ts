@@ -1,3 +1,4 @@
+import { t } from '#core/i18n/translate.ts'
 import { PERSISTENT_DEBUGGER_TABS } from '#ui/debugger/debugger-state.ts'
 
 /** Appearance and behavior of an embedded player, set in the query string of its iframe. */
@@ -19,31 +20,66 @@ export interface EmbedOptions {
   readonly host: string | null
   /** Whether the iframe is on a reveal.js slide and must wait for `slide:start`. */
   readonly isOnSlide: boolean
+  /** One sentence for each option that was ignored because its value is invalid. */
+  readonly problems: readonly string[]
 }
 
 /** Parses the query string of an embed URL. Missing or invalid values get their defaults. */
 export function parseEmbedOptions(query: string): EmbedOptions {
   const params = new URLSearchParams(query)
-  const theme = params.get('theme')
-  const [from, to] = [parseMillis(params, 'from'), parseMillis(params, 'to')]
+  const problems: string[] = []
+  const read = <T>(name: string, parse: (text: string) => T | undefined): T | null => {
+    const value = params.get(name)
+    const parsed = value === null ? null : parse(value)
+    if (parsed === undefined)
+      problems.push(
+        t('The embed option {name} was ignored because “{value}” is not a valid value.', {
+          name,
+          value: value?.slice(0, MAX_QUOTED_LENGTH) ?? '',
+        }),
+      )
+    return parsed ?? null
+  }
+  const from = read('from', parseMillis)
   return {
-    theme: theme === 'light' || theme === 'dark' ? theme : null,
-    hasControls: params.get('controls') !== 'no',
-    hasLogs: params.get('logs') !== 'no',
-    panel: PERSISTENT_DEBUGGER_TABS.find((tab) => tab === params.get('panel')) ?? null,
-    autoplay: params.get('autoplay') === 'yes',
+    theme: read('theme', oneOf(['light', 'dark'])),
+    hasControls: read('controls', yesOrNo) !== 'no',
+    hasLogs: read('logs', yesOrNo) !== 'no',
+    panel: read('panel', oneOf(PERSISTENT_DEBUGGER_TABS)),
+    autoplay: read('autoplay', yesOrNo) === 'yes',
     from,
-    to: to !== null && to > (from ?? 0) ? to : null,
-    host: params.get('host'),
+    to: read('to', (text) => (Number(text) > (from ?? 0) ? parseMillis(text) : undefined)),
+    host: read('host', (text) => (isOrigin(text) ? text : undefined)),
     isOnSlide: params.get('slide') === 'yes',
+    problems,
   }
 }
 
-function parseMillis(params: URLSearchParams, name: string): number | null {
-  const text = params.get(name)
-  const ms = text === null || text.trim() === '' ? Number.NaN : Number(text)
-  return ms >= 0 && ms <= MAX_TIME_MS ? ms : null
+const oneOf =
+  <const T extends string>(values: readonly T[]) =>
+  (text: string): T | undefined =>
+    values.find((value) => value === text)
+
+const yesOrNo = oneOf(['yes', 'no'])
+
+function parseMillis(text: string): number | undefined {
+  const ms = text.trim() === '' ? Number.NaN : Number(text)
+  return ms >= 0 && ms <= MAX_TIME_MS ? ms : undefined
 }
+
+/** The origin of a page opened from disk. It is not a valid `postMessage` target. */
+export const OPAQUE_ORIGIN = 'null'
+
+function isOrigin(text: string): boolean {
+  try {
+    return text === OPAQUE_ORIGIN || new URL(text).origin === text
+  } catch {
+    return false
+  }
+}
+
+/** How much of an invalid value a message quotes. */
+const MAX_QUOTED_LENGTH = 60
 
 /** Upper limit for `from` and `to`: one hour of simulated time. */
 const MAX_TIME_MS = 3_600_000

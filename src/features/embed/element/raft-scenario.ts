@@ -6,6 +6,9 @@ const SCRIPT_URL = new URL(
 /** The attributes that are passed to the iframe as query parameters. */
 const OPTIONS = ['theme', 'lang', 'controls', 'logs', 'panel', 'autoplay', 'from', 'to']
 
+/** The events with which the iframe reports that loading has succeeded or failed. */
+const LOAD_EVENTS = ['ready', 'error']
+
 /** CSS selector for the reveal.js slides that are not currently shown, including nested ones. */
 const HIDDEN_SLIDE = ['.slides > section', '.slides > section > section']
   .map((slide) => `.reveal ${slide}:not(.present)`)
@@ -59,7 +62,7 @@ class RaftScenario extends HTMLElement {
     this.sendCommand('load', { src })
   }
 
-  /** Resolves to the current time, playback status, server states and violations, once a scenario has loaded. */
+  /** Resolves to the current time, playback status, server states and violations, once loading has ended. */
   state(): Promise<unknown> {
     const id = ++this.lastId
     return new Promise((resolve) => {
@@ -67,12 +70,12 @@ class RaftScenario extends HTMLElement {
       const onState = (event: Event) => {
         if (!(event instanceof CustomEvent) || event.detail.id !== id) return
         this.removeEventListener('state', onState)
-        this.removeEventListener('ready', request)
+        for (const type of LOAD_EVENTS) this.removeEventListener(type, request)
         resolve(event.detail)
       }
       this.addEventListener('state', onState)
-      // The iframe drops commands while it is loading, so repeat the request when it becomes ready.
-      this.addEventListener('ready', request)
+      // The iframe drops commands until it has started, so repeat the request once it has.
+      for (const type of LOAD_EVENTS) this.addEventListener(type, request)
       request()
     })
   }
@@ -98,8 +101,8 @@ class RaftScenario extends HTMLElement {
     const url = new URL('embed.html', SCRIPT_URL)
     for (const name of OPTIONS) {
       const value = this.getAttribute(name)
-      // An attribute without a value means yes, like `autoplay` on a video.
-      if (value !== null) url.searchParams.set(name, value || 'yes')
+      // An attribute whose value is empty or its own name means yes, like `autoplay` on a video.
+      if (value !== null) url.searchParams.set(name, value === '' || value === name ? 'yes' : value)
     }
     url.searchParams.set('host', location.origin)
     if (this.closest('.reveal') !== null) url.searchParams.set('slide', 'yes')

@@ -1,0 +1,55 @@
+import { millis } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { getScenarioLink, parseRoute } from '#services/routing/routes.ts'
+import { loadLinkedScenario } from '#services/sharing/library-links.ts'
+import { describeMissingComparison } from '#services/sharing/link-notices.ts'
+import { loadRouteContent } from '#services/sharing/route-content.ts'
+import type { TourPartWithScenarios } from '#services/tour/tour.ts'
+import type { ComparisonOptions } from '#services/ui-state/ui-store.ts'
+import type { EmbedOptions } from './options.ts'
+
+/** The scenario, lesson or comparison shown in an embed iframe. */
+export interface EmbedContent {
+  readonly scenario: Scenario
+  /** The lesson and its 0-based initial step, or `null` for a plain scenario. */
+  readonly lesson: { readonly parts: readonly TourPartWithScenarios[]; readonly stepIndex: number } | null
+  /** A second scenario to show side by side, if any. */
+  readonly comparison: ComparisonOptions | null
+  /** How the content may differ from what the link's author saw, or an empty string. */
+  readonly notice: string
+}
+
+const NO_SCENARIO = t('This embed has no scenario. Copy the embed code again from the Share dialog.')
+
+/**
+ * Loads the content for a URL fragment. Resolves to a user-facing error message if the fragment is invalid. Rejects if
+ * the lessons cannot be downloaded.
+ */
+export async function loadEmbedContent(
+  fragment: string,
+  { from }: EmbedOptions,
+): Promise<EmbedContent | string> {
+  const route = parseRoute(fragment)
+  if (route.kind !== 'lesson' && route.kind !== 'unknown' && getScenarioLink(route) === null)
+    return NO_SCENARIO
+  const content = await loadRouteContent(route)
+  if (typeof content === 'string') return content
+  if (content.kind !== 'scenario') {
+    const { parts, stepNumber, notice } = content
+    const scenario = parts[0]?.scenes[0]
+    return scenario === undefined
+      ? NO_SCENARIO
+      : { scenario, lesson: { parts, stepIndex: stepNumber - 1 }, comparison: null, notice }
+  }
+  const { scenario, link, notice } = content
+  const other = link.comparison && (await loadLinkedScenario(link.comparison))
+  const view = from === null ? scenario.view : { ...scenario.view, at: millis(from), skip: null }
+  return {
+    scenario: { ...scenario, view },
+    lesson: null,
+    comparison: other?.ok === true ? { scenario: other.scenario } : null,
+    notice: joinSentences(notice, other?.ok === false ? describeMissingComparison(other.sentence) : ''),
+  }
+}
