@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { ALL_FORMATS, BufferSource, Input } from 'mediabunny'
 import { By, Key, type WebDriver } from 'selenium-webdriver'
 import { afterEach, beforeAll, expect, inject, test, vi } from 'vitest'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
@@ -206,6 +207,35 @@ test('runs an experiment and opens one of its runs', async () => {
   await expect.poll(pageText).toMatch(sourcePattern('measurementStarts'))
   await driver.navigate().back()
   await expectShown('.plot-area')
+})
+
+test('exports a video with every frame', async () => {
+  await open(`${site}#/scenario/figure-8/3`)
+  await expectShown(SERVERS)
+  // Keeps the file in the page instead of downloading it.
+  await driver.executeScript(`
+    HTMLAnchorElement.prototype.click = () => {}
+    URL.createObjectURL = (blob) => {
+      const reader = new FileReader()
+      reader.onload = () => { window.savedFile = reader.result }
+      reader.readAsDataURL(blob)
+      return ''
+    }`)
+  await click('Export')
+  await expectShown('.export-preview img')
+  await driver.findElement(By.xpath('//label[normalize-space()="Video"]')).click()
+  // At full speed, the video is little more than the second for which it holds the last frame.
+  await find('.export-range option[value="1"]').click()
+  await click('Save')
+  const savedFile = () => driver.executeScript<string | null>('return window.savedFile')
+  await expect.poll(savedFile, { timeout: 120_000 }).toMatch(/^data:video\//)
+  const bytes = Buffer.from((await savedFile())?.split(',')[1] ?? '', 'base64')
+  const track = await new Input({
+    source: new BufferSource(bytes),
+    formats: ALL_FORMATS,
+  }).getPrimaryVideoTrack()
+  expect(track?.displayWidth).toBe(1440)
+  expect((await track?.computePacketStats())?.packetCount).toBeGreaterThanOrEqual(30)
 })
 
 test('plays in an embed and reports to the host page', async () => {
