@@ -36,7 +36,8 @@ for (const [what, fragment, sentence] of [
   ['with a corrupt character', corruptLink, INVALID_ERROR],
   ['from a newer version', '#w9.AAAA', VERSION_ERROR],
   ['with an unrelated fragment', '#hello', INVALID_ERROR],
-  ['with invalid characters', '#w1.%20%3Cscript%3E!!', INVALID_ERROR],
+  ['with markup in place of its data', '#w1.%20%3Cscript%3E!!', TRUNCATED_ERROR],
+  ['with invalid characters', '#w1.AAAA=script%3E!!', INVALID_ERROR],
   ['of 100 kB', `#w1.${'QUJD'.repeat(25_000)}`, `${INVALID_ERROR} ${sourceText('linkTooLong')}`],
 ] as const) {
   test(`a link ${what} shows an error and falls back to a fresh cluster`, async ({ page }) => {
