@@ -2,7 +2,7 @@ import { listViolations } from '#analysis/queries/safety.ts'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { describeSafetyViolation } from '#content/narration/safety/safety.ts'
 import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
-import type { Micros } from '#core/base/ids.ts'
+import { formatNodeName, type Micros } from '#core/base/ids.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
 import { timestampCodec } from '#core/scenario/intervention-codec.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -150,7 +150,7 @@ const summarizeViolation = (violation: SafetyViolation) => ({
 function summarizeState(run: Run) {
   const { frame, playing } = run.state.getState()
   const servers = (frame?.servers ?? []).map(({ id, state, role, currentTerm, commitIndex, lastIndex }) => ({
-    name: `S${id}`,
+    name: formatNodeName(id),
     state,
     role,
     term: currentTerm,
