@@ -155,7 +155,7 @@ function estimateBytes({ hosts, network, acked, staleReads }: WorldState, before
   const isNew = ({ cause }: InFlightMessage) => cause >= before
   const flights = [...network.inFlight.all(), ...hosts.flatMap(({ inbox }) => inbox)]
   let bytes =
-    6000 + 60 * (acked.size + staleReads.size) + 8 * flights.length + 500 * flights.filter(isNew).length
+    6000 + 60 * acked.size + 120 * staleReads.size + 8 * flights.length + 500 * flights.filter(isNew).length
   for (const { server } of hosts) {
     const { log, store, sessions, peers } = server
     bytes += 1000 + 250 * peers.length + 60 * store.size

@@ -12,58 +12,55 @@ interface KnownValue {
   /** The value, or `null` for an absent key. */
   readonly value: string | null
   /** How many writes of this value may still take effect. An abandoned write always may. */
-  readonly pending: number
+  pending: number
   /** The time by which the other writes of this value had taken effect. */
-  readonly settledAt: number
+  settledAt: number
   /** The time of the last read that showed that all writes of this value so far had taken effect. */
-  readonly readAt: number
+  readAt: number
   /** When a write of another value, sent after `settledAt`, was first acknowledged. */
-  readonly overwrittenAt: number
+  overwrittenAt: number
   /** When a read, sent after `settledAt`, first returned another value. */
-  readonly outdatedAt: number
+  outdatedAt: number
 }
-
-const CURRENT = { overwrittenAt: Infinity, outdatedAt: Infinity }
-const ABSENT_KEY: readonly KnownValue[] = [{ value: null, pending: 0, settledAt: -1, readAt: -1, ...CURRENT }]
 
 /**
  * Tracks which values each key can still have. A read that it calls stale always violates linearizability (§8).
  * Unlike `LinearizabilityChecker`, it judges every read, but does not search for an order of concurrent writes.
  */
 export class StaleReadDetector {
-  /** The lists are shared with copies, so never mutated. */
-  private readonly keys: Map<string, readonly KnownValue[]>
-
-  private constructor(keys: Map<string, readonly KnownValue[]>) {
-    this.keys = keys
-  }
+  private readonly keys = new Map<string, KnownValue[]>()
 
   /** Creates the detector for a new run. Commands in the initial logs count as writes that get no reply. */
   static create(initial: readonly InitialServerState[] | null): StaleReadDetector {
-    const detector = new StaleReadDetector(new Map())
+    const detector = new StaleReadDetector()
     for (const { log } of initial ?? [])
       for (const { command } of log) if (isKeyValueCommand(command)) detector.onRequest(command)
     return detector
   }
 
-  /** The number of keys that have been used. */
+  /** The number of values that are tracked, over all keys. */
   get size(): number {
-    return this.keys.size
+    return [...this.keys.values()].reduce((sum, { length }) => sum + length, 0)
   }
 
   copy(): StaleReadDetector {
-    return new StaleReadDetector(new Map(this.keys))
+    const copy = new StaleReadDetector()
+    for (const [key, values] of this.keys)
+      copy.keys.set(
+        key,
+        values.map((known) => ({ ...known })),
+      )
+    return copy
   }
 
   /** Records that a client has issued a command. Retries do not count. */
   onRequest(command: KeyValueCommand): void {
     if (command.kind === 'Get') return
     const value = valueWrittenBy(command)
-    const known = this.keys.get(command.key) ?? ABSENT_KEY
-    const old = known.find((other) => other.value === value)
-    const never = { value, settledAt: -1, readAt: -1, overwrittenAt: -1, outdatedAt: -1 }
-    const next = { ...(old ?? never), pending: (old?.pending ?? 0) + 1 }
-    this.keys.set(command.key, [...known.filter((other) => other !== old), next])
+    const values = this.valuesOf(command.key)
+    const known = values.find((other) => other.value === value)
+    if (known !== undefined) known.pending++
+    else values.push({ value, pending: 1, settledAt: -1, readAt: -1, overwrittenAt: -1, outdatedAt: -1 })
   }
 
   /**
@@ -76,28 +73,42 @@ export class StaleReadDetector {
     sent: number,
     now: number,
   ): StaleReadEvidence | null {
-    let known = this.keys.get(command.key) ?? ABSENT_KEY
+    const values = this.valuesOf(command.key)
     let evidence: StaleReadEvidence | null = null
     if (result.kind === 'Found' || result.kind === 'Mismatch') {
-      const read = known.find(({ value }) => value === result.value)
+      const read = values.find(({ value }) => value === result.value)
       evidence = read === undefined ? null : findEvidence(read, sent)
-      if (read !== undefined && evidence === null) known = afterRead(known, read, sent, now)
+      if (read !== undefined && evidence === null) recordRead(values, read, sent, now)
     }
-    if (command.kind !== 'Get') {
-      const value = valueWrittenBy(command)
-      const isDone = result.kind === 'Done'
-      known = known.map((old) => {
-        if (old.value !== value)
-          return isDone && old.settledAt < sent && old.overwrittenAt > now
-            ? { ...old, overwrittenAt: now }
-            : old
-        // A read has already accounted for this write.
-        if (sent <= old.readAt) return old
-        return { ...old, pending: old.pending - 1, ...(isDone && { settledAt: now, ...CURRENT }) }
-      })
+    if (command.kind === 'Get') return evidence
+    const value = valueWrittenBy(command)
+    const isDone = result.kind === 'Done'
+    for (const known of values) {
+      if (known.value !== value) {
+        if (isDone && known.settledAt < sent && known.overwrittenAt > now) known.overwrittenAt = now
+      } else if (sent > known.readAt) {
+        // No read has accounted for this write yet.
+        known.pending--
+        if (isDone) settle(known, now)
+      }
     }
-    this.keys.set(command.key, known)
     return evidence
+  }
+
+  private valuesOf(key: string): KnownValue[] {
+    const found = this.keys.get(key)
+    if (found !== undefined) return found
+    const absent = {
+      value: null,
+      pending: 0,
+      settledAt: -1,
+      readAt: -1,
+      overwrittenAt: Infinity,
+      outdatedAt: Infinity,
+    }
+    const values: KnownValue[] = [absent]
+    this.keys.set(key, values)
+    return values
   }
 }
 
@@ -114,15 +125,19 @@ function findEvidence(
   return outdatedAt < sent ? 'EarlierRead' : null
 }
 
-function afterRead(
-  known: readonly KnownValue[],
-  read: KnownValue,
-  sent: number,
-  now: number,
-): readonly KnownValue[] {
+function recordRead(values: readonly KnownValue[], read: KnownValue, sent: number, now: number): void {
+  for (const known of values)
+    if (known !== read && known.settledAt < sent && known.outdatedAt > now) known.outdatedAt = now
   const hasOneSource = read.pending === 1 && Math.min(read.overwrittenAt, read.outdatedAt) < sent
-  return known.map((old) => {
-    if (old !== read) return old.settledAt < sent && old.outdatedAt > now ? { ...old, outdatedAt: now } : old
-    return hasOneSource ? { ...old, pending: 0, settledAt: now, readAt: now, ...CURRENT } : old
-  })
+  if (!hasOneSource) return
+  read.pending = 0
+  read.readAt = now
+  settle(read, now)
+}
+
+/** Records that a write of this value has taken effect by `now`, and may be the latest. */
+function settle(known: KnownValue, now: number): void {
+  known.settledAt = now
+  known.overwrittenAt = Infinity
+  known.outdatedAt = Infinity
 }
