@@ -1,6 +1,4 @@
 import { expect, it } from 'vitest'
-import { BREAKABLE_RULES } from '#core/raft/model/settings.ts'
-import type { Fact } from '#core/simulation/facts.ts'
 import { importInChinese } from '../../locales/testing/chinese.ts'
 import {
   type EventSentence,
@@ -8,26 +6,30 @@ import {
   formatSentenceParts,
   splitLeadingName,
 } from '../sentence.ts'
-import { describeFact } from './describe-fact.ts'
-import { FACT_SAMPLES } from './testing/fact-samples.ts'
+import { formatClaim } from './claim.ts'
+import { describeEventWithoutFacts, describeFact } from './describe-fact.ts'
+import { SAMPLE_FACTS, SAMPLE_TRIGGERS, SAMPLE_UPDATES } from './testing/claim-samples.ts'
 
-/*
- * testing/sentences.txt lists the summary and technical text of every sample fact, for proofreading.
- * Regenerate it with `npx vitest run describe-fact --update`.
- */
 /** The number of characters that fit on one line below the stage. */
 const MAX_SUMMARY_LENGTH = 70
 
-const RuleBroken = BREAKABLE_RULES.map((broken) => ({ server: 2, rule: '§5.2', broken }))
-const all = Object.entries({ ...FACT_SAMPLES, RuleBroken }).map(([kind, samples]) => ({
-  kind,
-  sentences: samples.map((fields) => describeFact({ kind, ...fields } as unknown as Fact)),
-}))
-
+// testing/sentences.txt is the one place that pins the English of captions. Regenerate it with
+// `npx vitest run describe-fact --update`.
 it('every sentence matches the reviewed snapshot', async () => {
-  const blocks = all.map(({ kind, sentences }) => [kind, ...sentences.map(formatSample)].join('\n'))
-  const text = `${blocks.join('\n\n')}\n`
-  await expect(text).toMatchFileSnapshot('testing/sentences.txt')
+  const kinds = [...new Set(SAMPLE_FACTS.map(({ kind }) => kind))]
+  const blocks = [
+    ...kinds.map((kind) => [
+      kind,
+      ...SAMPLE_FACTS.filter((fact) => fact.kind === kind)
+        .map(describeFact)
+        .map(formatSample),
+    ]),
+    ['Events without facts', ...SAMPLE_TRIGGERS.map(describeEventWithoutFacts).map(formatSample)],
+    ['Updates to a summary', ...SAMPLE_UPDATES.map((update) => `  ${formatClaim(update)}`)],
+  ]
+  await expect(`${blocks.map((lines) => lines.join('\n')).join('\n\n')}\n`).toMatchFileSnapshot(
+    'testing/sentences.txt',
+  )
 })
 
 function formatSample(sentence: EventSentence): string {
@@ -36,7 +38,7 @@ function formatSample(sentence: EventSentence): string {
 }
 
 it('each summary has at most two statements and fits on one line', () => {
-  const summaries = all.flatMap(({ sentences }) => sentences.map(({ summary }) => summary))
+  const summaries = SAMPLE_FACTS.map((fact) => describeFact(fact).summary)
   expect(summaries.filter((meaning) => meaning.length > 2)).toEqual([])
   const statements = summaries.flat()
   expect(statements.length).toBeGreaterThan(100)
@@ -46,21 +48,25 @@ it('each summary has at most two statements and fits on one line', () => {
 })
 
 it('each broken rule has a distinct description', () => {
-  const texts = RuleBroken.map((fields) =>
-    formatEventSentenceAsText(describeFact({ kind: 'RuleBroken', ...fields } as unknown as Fact)),
-  )
+  const texts = SAMPLE_FACTS.filter(({ kind }) => kind === 'RuleBroken')
+    .map(describeFact)
+    .map(formatEventSentenceAsText)
   expect(new Set(texts).size).toBe(texts.length)
+})
+
+it('every description begins with its subject', () => {
+  const sentences = SAMPLE_FACTS.map(describeFact)
+  expect(sentences.filter((sentence) => splitLeadingName(sentence).name !== sentence.subject)).toEqual([])
 })
 
 it('every fact is described in Chinese, beginning with its subject', async () => {
   const chinese = await importInChinese(() => import('./describe-fact.ts'))
-  for (const [kind, samples] of Object.entries({ ...FACT_SAMPLES, RuleBroken }))
-    for (const fields of samples) {
-      const sentence = chinese.describeFact({ kind, ...fields } as unknown as Fact)
-      expect(splitLeadingName(sentence).name).toBe(sentence.subject)
-      for (const text of [...sentence.summary, formatSentenceParts(sentence.parts)]) {
-        expect(text).toMatch(/\p{Script=Han}.*。$/u)
-        expect(text).not.toMatch(/。 |\p{Script=Han} \p{Script=Han}|\p{Script=Han}\w|\w\p{Script=Han}/u)
-      }
+  for (const fact of SAMPLE_FACTS) {
+    const sentence = chinese.describeFact(fact)
+    expect(splitLeadingName(sentence).name).toBe(sentence.subject)
+    for (const text of [...sentence.summary, formatSentenceParts(sentence.parts)]) {
+      expect(text).toMatch(/\p{Script=Han}.*。$/u)
+      expect(text).not.toMatch(/。 |\p{Script=Han} \p{Script=Han}|\p{Script=Han}\w|\w\p{Script=Han}/u)
     }
+  }
 })

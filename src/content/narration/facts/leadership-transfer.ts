@@ -85,7 +85,7 @@ export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<LeadershipTransferFa
 function explainTransferRefusal({ why, to }: FactOfKind<'TransferRefused'>): Claim {
   switch (why) {
     case 'NotLeader':
-      return claim('isNotLeader', 'It is not the leader.')
+      return claim('transferNeedsLeader', 'It is not the leader.')
     case 'NotAVoter':
       return claim('targetIsNotVoter', '{server} is not a voter.', { server: to })
     case 'Itself':
@@ -99,6 +99,6 @@ function explainTransferRefusal({ why, to }: FactOfKind<'TransferRefused'>): Cla
 
 const IGNORED_TIMEOUT_NOW_REASONS: Readonly<Record<FactOfKind<'TimeoutNowIgnored'>['why'], Claim>> = {
   StaleTerm: claim('requestTermIsOver', 'The request is from an earlier term.'),
-  Leader: claim('leadsTerm', 'It is the leader itself.'),
+  Leader: claim('timeoutNowReachedLeader', 'It is the leader itself.'),
   NotAMember: claim('isNotMember', 'It is not a member.'),
 }

@@ -21,15 +21,20 @@ const ELECTION_FACT_SAMPLES = {
     { ...candidacy, why: 'FewPreVotes' },
     { ...candidacy, why: 'Transfer' },
     { ...candidacy, waited: null, why: 'TimedOut' },
+    { ...candidacy, waited: null, again: true, why: 'TimedOut' },
+    { ...candidacy, why: 'TimedOut', heldFor: [1, 2] },
   ],
   LeaderHasNoElectionTimer: [s5],
   VoteRetried: [
     { ...s5, to: 2 },
+    { ...s5, to: 2, heldFor: [2] },
     { ...s5, rule: 'Thesis §9.6', to: 2 },
   ],
   VoteGranted: [
     { ...s5, candidate: 1, again: false },
     { ...s5, candidate: 1, again: true },
+    { ...s5, candidate: 1, again: false, mayHaveVoted: true },
+    { ...s5, candidate: 1, again: false, mayHaveVoted: true, broke: ['voteWithoutComparing'] },
     { ...s5, candidate: 1, again: false, broke: ['voteTwice'] },
     { ...s5, candidate: 1, again: false, broke: ['voteWithoutComparing'] },
     { ...s5, candidate: 1, again: false, broke: ['voteTwice', 'ignoreSnapshotBoundary'] },
@@ -73,6 +78,7 @@ const ELECTION_FACT_SAMPLES = {
     { ...candidacy, rule: 'Thesis §9.6', forced: false },
     { ...candidacy, rule: 'Thesis §9.6', forced: false, again: true },
     { ...candidacy, rule: 'Thesis §9.6', forced: true },
+    { ...candidacy, rule: 'Thesis §9.6', forced: false, again: true, waited: null },
   ],
   PreVoteGranted: [
     { ...s5, rule: 'Thesis §9.6', candidate: 1 },
@@ -94,6 +100,7 @@ const ELECTION_FACT_SAMPLES = {
     { ...s5, rule: 'Thesis §4.2.2', why: 'NotAMember' },
     { ...s5, rule: 'Thesis §4.2.2', why: 'NoConfiguration' },
     { ...s5, rule: 'Thesis §6.4.1', why: 'Lends' },
+    { ...s5, rule: 'Thesis §4.2.1', why: 'Learner' },
   ],
 } satisfies Partial<FactSamples>
 
@@ -166,6 +173,7 @@ const REPLICATION_FACT_SAMPLES = {
     { ...commit, first: 5, earlier: 2 },
     { ...commit, first: 6, earlier: 2 },
     { ...commit, storedOn: [1, 3], onMinority: true },
+    { ...commit, first: 5, storedOn: [1, 3], onMinority: true },
     { ...commit, lostBy: [2] },
   ],
   CommitHeld: [
@@ -175,7 +183,7 @@ const REPLICATION_FACT_SAMPLES = {
     { ...held, alreadyCommitted: true },
     { ...held, lostBy: [2] },
   ],
-  CommitLearned: [fromS3],
+  CommitLearned: [fromS3, { ...fromS3, first: 7 }],
   Applied: [fromS3],
 } satisfies Partial<FactSamples>
 
@@ -281,7 +289,10 @@ const MEMBERSHIP_FACT_SAMPLES = {
     { ...changed, configuration: { ...three, learners: [4] } },
     { ...changed, was: { ...three, learners: [4, 5] }, configuration: { ...four, learners: [5] } },
   ],
-  ConfigurationAdopted: [{ ...changed, server: 2, configuration: one }],
+  ConfigurationAdopted: [
+    { ...changed, server: 2, configuration: one },
+    { ...changed, server: 4, configuration: { ...three, learners: [4] } },
+  ],
   ConfigurationRolledBack: [
     { ...changed, was: four, configuration: three },
     { ...changed, server: 4, configuration: { voters: [], next: null } },
@@ -403,6 +414,7 @@ const WORLD_FACT_SAMPLES = {
     { server: 4, lastIndex: 1, unwritten: 1 },
     { server: 4, lastIndex: 0, unwritten: 2 },
     { server: 4, lastIndex: 0, unwritten: 2, diskIncomplete: true, unsynced: true },
+    { server: 4, lastIndex: 2, unwritten: 0, diskIncomplete: true, unsynced: true },
   ],
   ServerRestarted: [
     { server: 4, lastIndex: 5 },
@@ -423,6 +435,8 @@ const WORLD_FACT_SAMPLES = {
     { why: { kind: 'ServerUp', server: 4 } },
     { why: { kind: 'ServerNotPaused', server: 4 } },
     { why: { kind: 'ServerPaused', server: 4 } },
+    { why: { kind: 'DiskNotStalled', server: 4 } },
+    { why: { kind: 'NoEntriesOnDisk', server: 4 } },
     { why: { kind: 'NotLeader', server: 4 } },
     { why: { kind: 'NothingUnanswered', server: 4, peer: 2 } },
     { why: { kind: 'NoSuchServer', server: 9 } },
@@ -438,6 +452,8 @@ const WORLD_FACT_SAMPLES = {
   TooManyMessages: [{ most: 20_000 }],
   TooLong: [
     { what: 'events', most: 250_000_000 },
+    { what: 'entries', most: 300_000 },
+    { what: 'commands', most: 300_000 },
     { what: 'terms', most: 300_000 },
   ],
   StorageLost: [

@@ -1,0 +1,43 @@
+import { clientId, micros, serverId } from '#core/base/ids.ts'
+import { BREAKABLE_RULES } from '#core/raft/model/settings.ts'
+import type { SimulationEventTrigger } from '#core/simulation/event-context.ts'
+import type { Fact, FactKind } from '#core/simulation/facts.ts'
+import { CAPTION_UPDATES } from '../caption-updates.ts'
+import type { Claim } from '../claim.ts'
+import { listClaimsWithoutFacts, listFactClaims } from '../describe-fact.ts'
+import type { FactDescription } from '../fact-description.ts'
+import { FACT_SAMPLES } from './fact-samples.ts'
+
+const RuleBroken = BREAKABLE_RULES.map((broken) => ({ server: 2, rule: '§5.2', broken }))
+
+/** The sample facts as one list, in which those of a kind are adjacent. */
+export const SAMPLE_FACTS: readonly Fact[] = Object.entries({ ...FACT_SAMPLES, RuleBroken }).flatMap(
+  ([kind, samples]) => samples.map((fields) => ({ kind, ...fields }) as unknown as Fact),
+)
+
+/** One trigger for each way to describe an event that has no facts. */
+export const SAMPLE_TRIGGERS: readonly SimulationEventTrigger[] = [
+  { kind: 'Client', client: clientId(12) },
+  { kind: 'Disk', server: serverId(1) },
+  { kind: 'Timer', server: serverId(1) },
+  { kind: 'Act', item: { at: micros(0), skip: 0, act: { kind: 'Heal' } } },
+]
+
+export const SAMPLE_UPDATES: readonly Claim[] = Object.values(CAPTION_UPDATES).map((update) =>
+  typeof update === 'function' ? update(serverId(1)) : update,
+)
+
+const listSentences = ({ summary = [], statement, explanation = [] }: FactDescription) =>
+  [...summary, statement, ...explanation].filter((sentence) => sentence !== null)
+
+/**
+ * Every sentence that a caption can have, at least once, with the kind of fact that it describes, if any.
+ * `caption-coverage.test.ts` compares this with the source.
+ */
+export const SAMPLE_CLAIMS: readonly (Claim & { readonly kind?: FactKind })[] = [
+  ...SAMPLE_FACTS.flatMap((fact) =>
+    listSentences(listFactClaims(fact)).map((sentence) => ({ ...sentence, kind: fact.kind })),
+  ),
+  ...SAMPLE_TRIGGERS.map(listClaimsWithoutFacts).flatMap(listSentences),
+  ...SAMPLE_UPDATES,
+]

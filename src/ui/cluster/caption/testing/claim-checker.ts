@@ -1,0 +1,225 @@
+import { dequal } from 'dequal'
+import { type Claim, type ClaimValues, formatClaim } from '#content/narration/facts/claim.ts'
+import {
+  findFactSubject,
+  listClaimsWithoutFacts,
+  listFactClaims,
+} from '#content/narration/facts/describe-fact.ts'
+import { isServer, logIndex, type NodeId, serverId } from '#core/base/ids.ts'
+import type { NonFatalCheckerFinding, SafetyViolation } from '#core/check/properties.ts'
+import { RunChecker } from '#core/check/run-checker.ts'
+import { isKeyValueCommand } from '#core/raft/model/commands.ts'
+import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
+import { termAt } from '#core/raft/model/log.ts'
+import type { Fact, FactKind } from '#core/simulation/facts.ts'
+import { SimulationHistory } from '#core/simulation/history.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
+import { factImportance } from '#core/simulation/notable-events.ts'
+import type { FactRecord } from '#core/simulation/records.ts'
+import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { WorldState } from '#core/simulation/world-state.ts'
+import type { RunRecordsDelta } from '#engine/protocol/protocol.ts'
+import { buildFrame } from '#engine/worker/frame.ts'
+import { listCurrentClaims } from '../describe-caption.ts'
+import { Evidence, type ObservedEvent, type Oracle } from './evidence.ts'
+import { ORACLES } from './oracles/oracles.ts'
+import { REPORT_ORACLES } from './oracles/reports.ts'
+
+/** During playback, a caption stays on screen although newer notable events have happened. */
+const LINGERING_CAPTIONS = 3
+
+/** Checks every sentence that runs produce, and remembers which it has seen. */
+export class ClaimChecker {
+  /** The first counterexample for each sentence that was false. */
+  readonly failures = new Map<string, string>()
+  /** For each sentence that was checked, the kinds of fact that it described. */
+  private readonly reached = new Map<string, Set<FactKind | undefined>>()
+  private where = ''
+
+  /** Whether a sentence has been checked, as part of the description of a `kind` of fact if that is given. */
+  hasReached({ kind, ...claim }: Claim & { readonly kind?: FactKind }): boolean {
+    const kinds = this.reached.get(keyOfClaim(claim))
+    return kinds !== undefined && (kind === undefined || kinds.has(kind))
+  }
+
+  /**
+   * Checks the event list's rows against the event that they describe, and captions against each state in which
+   * they may be on screen. Returns the number of events checked.
+   */
+  checkRun(name: string, setup: SimulationConfig, limit: { events: number } | { time: number }): number {
+    const history = new ObservedHistory(setup, (world) => new RunChecker(world))
+    let captions: { record: FactRecord; event: ObservedEvent }[] = []
+    for (const event of history.observe(limit)) {
+      const { after, what } = event
+      const { facts = [], cause = -1 } = history.lastEvent ?? {}
+      this.where = `${name}, event ${after.events - 1} at ${after.now / 1000} ms`
+      if (facts.length === 0) {
+        const { statement, explanation = [] } = listClaimsWithoutFacts(what)
+        this.check(
+          [statement, ...explanation],
+          event,
+          { subject: statement.values.server ?? statement.values.client ?? null },
+          after,
+        )
+      }
+      for (const fact of facts.flatMap(addTraceVariants)) {
+        const { summary, statement, explanation = [] } = listFactClaims(fact)
+        this.check([statement, ...explanation], event, sourceOf(fact), after)
+        if (summary !== undefined)
+          captions.push({ record: { event: after.events - 1, at: after.now, cause, fact }, event })
+      }
+      if (captions.length === 0) continue
+      const frame = buildFrame(
+        history,
+        0,
+        after.now,
+        true,
+        { first: 'head', columns: 1 },
+        {} as RunRecordsDelta,
+      )
+      for (const caption of captions)
+        this.check(
+          listCurrentClaims(caption.record, frame),
+          caption.event,
+          sourceOf(caption.record.fact),
+          after,
+        )
+      captions = captions
+        .filter(({ record }) => factImportance(record.fact) === 'notable')
+        .slice(-LINGERING_CAPTIONS)
+    }
+    return history.world.events
+  }
+
+  /** Checks the sentences about a fact that only `REPORT_ORACLES` can check. */
+  checkReport(fact: Fact): void {
+    const { summary = [], statement, explanation = [] } = listFactClaims(fact)
+    this.where = JSON.stringify(fact)
+    for (const claim of [...summary, statement, ...explanation]) {
+      const oracle = REPORT_ORACLES[claim?.id ?? '']
+      if (claim && oracle) this.judge(claim, oracle(fact), sourceOf(fact))
+    }
+  }
+
+  private check(
+    claims: readonly (Claim | null)[],
+    event: ObservedEvent,
+    source: ClaimSource,
+    now: WorldState,
+  ): void {
+    const evidence = new Evidence(event, source.subject ?? serverId(1), now)
+    for (const claim of claims) {
+      if (claim === null || claim.id === null || claim.id in REPORT_ORACLES) continue
+      const oracle = ORACLES[claim.id]
+      if (oracle === undefined) throw new Error(`The claim ${claim.id} has no oracle.`)
+      this.judge(claim, oracle(evidence), source)
+    }
+  }
+
+  /** A sentence is true if the oracle gives the very value of every placeholder in it. */
+  private judge(claim: Claim, result: ReturnType<Oracle>, { subject, kind }: ClaimSource): void {
+    const key = keyOfClaim(claim)
+    this.reached.set(key, (this.reached.get(key) ?? new Set<FactKind | undefined>()).add(kind))
+    const own = subject === null ? {} : isServer(subject) ? { server: subject } : { client: subject }
+    const candidates = [result]
+      .flat()
+      .flatMap((values): ClaimValues[] => (values ? [{ ...own, ...(values !== true && values) }] : []))
+    const names = listPlaceholders(claim)
+    const isTrue = candidates.some((values) =>
+      names.every((name) => isSameValue(claim.values[name], values[name])),
+    )
+    if (isTrue || this.failures.has(key)) return
+    const expected =
+      candidates.length === 0 ? 'it does not hold' : `the values are ${JSON.stringify(candidates)}`
+    this.failures.set(key, `${claim.id}: “${formatClaim(claim)}” (${this.where}), but ${expected}`)
+  }
+}
+
+interface ClaimSource {
+  readonly subject: NodeId | null
+  readonly kind?: FactKind
+}
+
+const sourceOf = (fact: Fact): ClaimSource => ({ subject: findFactSubject(fact), kind: fact.kind })
+
+/** Identifies one wording of a claim. */
+const keyOfClaim = ({ id, message }: Claim): string => `${id}: ${message}`
+
+const listPlaceholders = ({ message, values }: Claim) =>
+  (Object.keys(values) as (keyof ClaimValues)[]).filter(
+    (name) => message.includes(`{${name}}`) || message.includes(`{${name},`),
+  )
+
+/** Lists of servers are compared as sets. */
+function isSameValue(stated: unknown, actual: unknown): boolean {
+  const normalize = (value: unknown) =>
+    Array.isArray(value) && typeof value[0] === 'number' ? value.toSorted() : value
+  return stated === actual || dequal(normalize(stated), normalize(actual))
+}
+
+/** Adds the facts that an imported trace would have for the same event. They lack details, so they read differently. */
+function addTraceVariants(fact: Fact): Fact[] {
+  switch (fact.kind) {
+    case 'BecameCandidate':
+    case 'PreVoteStarted':
+      return [{ ...fact, waited: null }, fact]
+    case 'BecameLeader':
+      return [{ ...fact, voters: [] }, fact]
+    case 'CommandAppended': {
+      const texts = isKeyValueCommand(fact.command) ? ['', formatCommandAsInLog(fact.command)] : []
+      return [...texts.map((text): Fact => ({ ...fact, kind: 'EntryAdded', text })), fact]
+    }
+    default:
+      return [fact]
+  }
+}
+
+/** A history that also collects the evidence for each event. */
+class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalCheckerFinding> {
+  private flights: InFlightMessage[] = []
+  private lost: InFlightMessage[] = []
+
+  override sent(flight: InFlightMessage): void {
+    super.sent(flight)
+    this.flights.push(flight)
+  }
+
+  override ended(flight: InFlightMessage, outcome: 'arrived' | 'lost'): void {
+    super.ended(flight, outcome)
+    if (outcome === 'lost') this.lost.push(flight)
+  }
+
+  /** Runs one event at a time. Stops once a committed entry is lost, because the oracles assume that none is. */
+  *observe(limit: { events: number } | { time: number }): Generator<ObservedEvent> {
+    const { world } = this
+    const committedTerms: number[] = []
+    let before = world.snapshot()
+    while ('time' in limit ? this.nextEventTime() <= limit.time : world.events < limit.events) {
+      this.flights = []
+      this.lost = []
+      // A run that halts does so in the middle of an event.
+      if (this.seek(before.events + 1) === before.events || world.halted !== null || this.lastEvent === null)
+        return
+      const committedBefore = committedTerms.length
+      for (const { server } of world.hosts)
+        while (committedTerms.length < server.commitIndex)
+          committedTerms.push(termAt(server.log, logIndex(committedTerms.length + 1)))
+      const { what, steps } = this.lastEvent
+      const after = world.snapshot()
+      const { flights, lost } = this
+      yield {
+        before,
+        after,
+        what,
+        steps,
+        flights,
+        lost,
+        committedTerms,
+        committedBefore,
+        committedAfter: committedTerms.length,
+      }
+      if (this.notes.some(({ kind }) => kind === 'LeaderCompleteness')) return
+      before = after
+    }
+  }
+}

@@ -1,0 +1,280 @@
+import type { ClientId } from '#core/base/ids.ts'
+import { isKeyValueCommand } from '#core/raft/model/commands.ts'
+import type { LogEntry } from '#core/raft/model/log.ts'
+import { currentConfiguration } from '#core/raft/model/server.ts'
+import type { Client, ClientOperation } from '#core/simulation/clients.ts'
+import type { WorldState } from '#core/simulation/world-state.ts'
+import { type Evidence, isMajority, type Oracles, peerOf, votersOf } from '../evidence.ts'
+
+/** Oracles for a server that handles commands and sessions. */
+export const COMMAND_ORACLES: Oracles = {
+  rejectedRequest: (e) => listRejections(e).map(({ to, leader }) => leader === null && { client: to }),
+  redirected: (e) =>
+    listRejections(e).map(({ to, leader }) => leader !== null && leader !== e.id && { client: to, leader }),
+  askedToRetry: (e) => listRejections(e).map(({ to, leader }) => leader === e.id && { client: to }),
+  knowsNoLeader: ({ current }) => current.role !== 'leader' && current.leaderId === null,
+  answeredCommand: (e) =>
+    e.sent('ClientReply').map(({ to: client, upTo, result }) => {
+      const command = listApplied(e).find(({ index }) => index === upTo)?.command
+      return (
+        result && command && isKeyValueCommand(command) && { client, command, result: { command, result } }
+      )
+    }),
+  entryWasApplied: (e) =>
+    listApplied(e).map(
+      (entry) =>
+        findSkipReason(e, entry) === null &&
+        e.sent('ClientReply').some(({ upTo }) => upTo === entry.index) && { index: entry.index },
+    ),
+  skippedEntry: (e) =>
+    listApplied(e).map((entry) => findSkipReason(e, entry) !== null && { index: entry.index }),
+  commandIsRepeated: (e) =>
+    listApplied(e).map(
+      (entry) =>
+        findSkipReason(e, entry) === 'repeated' &&
+        entry.request && { client: entry.request.client, serial: entry.request.serial },
+    ),
+  commandHasNoSession: (e) =>
+    listApplied(e).map(
+      (entry) =>
+        findSkipReason(e, entry) === 'expired' &&
+        entry.request && { client: entry.request.client, serial: entry.request.serial },
+    ),
+  openedSession: (e) => listOpenedSessions(e).map(([index, client]) => ({ client, index })),
+  endedSession: (e) =>
+    [
+      ...[...e.was.sessions].map(([session, { client }]) => [session, client] as const),
+      ...listOpenedSessions(e),
+    ].map(([session, client]) => !e.is.sessions.has(session) && { client, session }),
+}
+
+/** Oracles for a client. */
+export const CLIENT_ORACLES: Oracles = {
+  clientSent: (e) => e.sent('ClientRequest').map(({ to, command }) => ({ server: to, command })),
+  clientResent: (e) =>
+    e.sent('ClientRequest').map(({ to, command, serial }) => {
+      const attempts = findOperation(e, e.event.before, serial)?.attempt ?? 0
+      return attempts > 0 && { server: to, command, attempt: attempts + 1 }
+    }),
+  wasRedirected(e) {
+    const reply = e.got('ClientReply')
+    return reply?.result === null && reply.leader !== null && { server: reply.from, leader: reply.leader }
+  },
+  ignoredRedirect(e) {
+    const leader = e.got('ClientReply')?.leader
+    return leader && findAnswered(e)?.tried.filter((id) => id === leader).length === 2 && { server: leader }
+  },
+  willRetry: (e) => listChanged(e, 'backing off').map(({ command }) => ({ command })),
+  serverKnewNoLeader(e) {
+    const reply = e.got('ClientReply')
+    return reply?.leader === null && { server: reply.from }
+  },
+  serverWasBusy(e) {
+    const reply = e.got('ClientReply')
+    return reply?.result === null && reply.leader === reply.from && { server: reply.from }
+  },
+  needsSession: (e) => listChanged(e, 'no session').map(({ command }) => ({ command })),
+  clientTimedOut: (e) =>
+    clientIn(e, e.event.before).open.map(
+      ({ state, serial, server, command, sentAt }) =>
+        state === 'waiting' &&
+        e.sent('ClientRequest').some((request) => request.serial === serial) && {
+          server,
+          command,
+          duration: e.event.after.now - sentAt,
+        },
+    ),
+  clientGaveUp: (e) => listChanged(e, 'given up').map(({ command }) => ({ command })),
+  sessionExpired: (e) => e.got('ClientReply')?.result?.kind === 'SessionExpired',
+  ranOutOfPatience: (e) =>
+    e.got() === undefined &&
+    listChanged(e, 'given up').map(({ issuedAt }) => ({ duration: e.event.after.now - issuedAt })),
+  gotReply(e) {
+    const [reply, operation] = [e.got('ClientReply'), findAnswered(e)]
+    if (!reply?.result || operation === undefined) return false
+    const { command, issuedAt } = operation
+    return {
+      server: reply.from,
+      command,
+      result: { command, result: reply.result },
+      duration: e.event.after.now - issuedAt,
+    }
+  },
+  commandSucceeded(e) {
+    const command = findAnswered(e)?.command
+    return e.got('ClientReply')?.result?.kind === 'Done' && command && { command }
+  },
+  changeWasRefused: (e) => e.got('ClientReply')?.result?.kind === 'ChangeRefused',
+  readIsStale: (e) => (e.got('ClientReply')?.upTo ?? Infinity) < (findAnswered(e)?.floor ?? 0),
+  ignoredLateReply(e) {
+    const reply = e.got('ClientReply')
+    return (
+      reply && findAnswered(e) === findOperation(e, e.event.after, reply.serial) && { server: reply.from }
+    )
+  },
+  sentNoCommand: (e) => e.sent().length === 0 && clientIn(e, e.now).open.length > 0,
+}
+
+/** Oracles for reads that bypass the log. */
+export const READ_ORACLES: Oracles = {
+  holdsRead: (e) => [...listReads(e), ...e.current.followerReads].map(({ client, key }) => ({ client, key })),
+  holdsReadIndexRequest: (e) => listReads(e).map(({ follower }) => follower && { follower }),
+  hasNoOwnCommit: (e) =>
+    e.termIn(e.current, e.current.commitIndex) < e.current.currentTerm && { term: e.is.currentTerm },
+  hasNoLease: (e) => findLeaseLeft(e) <= 0 && listReads(e).map(({ client, key }) => ({ client, key })),
+  hasLease: (e) => e.settings.reads === 'lease' && findLeaseLeft(e) > 0 && { duration: findLeaseLeft(e) },
+  majorityMustConfirm: (e) =>
+    !countsMinority(e) && currentConfiguration(e.is).next === null && { index: e.is.commitIndex },
+  majoritiesMustConfirm: (e) =>
+    !countsMinority(e) && currentConfiguration(e.is).next !== null && { index: e.is.commitIndex },
+  minorityMustConfirm: (e) => countsMinority(e) && { index: e.is.commitIndex },
+  answeredRead: (e) =>
+    e.sent('ClientReply').map(({ to: client, serial, result }) => {
+      const key = [...listReads(e), ...e.was.followerReads].find(
+        (read) => read.client === client && read.serial === serial,
+      )?.key
+      if (key === undefined || result?.kind !== 'Found' || result.value !== (e.is.store.get(key) ?? null))
+        return false
+      return { client, result: { command: { kind: 'Get', key }, result }, index: e.is.lastApplied }
+    }),
+  needsNoConfirmation: (e) => listConfirmations(e).some(({ length }) => length === 0),
+  othersConfirmed: (e) =>
+    !e.settings.ignoreTermsInReplies &&
+    listConfirmations(e).map((servers) => servers.length > 0 && { servers }),
+  didNotCheckReplies: (e) =>
+    e.settings.ignoreTermsInReplies && listConfirmations(e).map((servers) => ({ servers })),
+  confirmedLeadership: (e) =>
+    listConfirmations(e).some(
+      (servers) => countsMinority(e) || isMajority(e.is, (id) => id === e.id || servers.includes(id)),
+    ),
+  readWithoutConfirming: (e) => e.settings.reads === 'local' && e.is.role === 'leader',
+  readWithoutLeader: (e) => e.settings.followerReads === 'stale' && e.is.role !== 'leader',
+  droppedReads: ({ was, is }) => is.reads.length === 0 && { count: was.reads.length },
+
+  askedForReadIndex: (e) => e.sent('ReadIndex').map(({ to, client, key }) => ({ leader: to, client, key })),
+  sentReadIndex: (e) =>
+    e
+      .sent('ReadIndexReply')
+      .map(
+        ({ to, readIndex }) =>
+          readIndex !== null && readIndex <= e.event.committedAfter && { follower: to, index: readIndex },
+      ),
+  refusedReadIndex: (e) =>
+    e.sent('ReadIndexReply').map(({ to, readIndex }) => readIndex === null && { follower: to }),
+  ignoredReadIndexReply(e) {
+    const reply = e.got('ReadIndexReply')
+    const isAwaited = e.was.followerReads.some(
+      ({ client, serial, leader, index }) =>
+        client === reply?.client && serial === reply.serial && leader === reply.from && index === null,
+    )
+    return reply && !isAwaited && { leader: reply.from }
+  },
+  mustApplyReadIndex(e) {
+    const index = e.got('ReadIndexReply')?.readIndex ?? 0
+    return index > e.current.lastApplied && { index, lastApplied: e.is.lastApplied }
+  },
+  appliedReadIndex: (e) =>
+    e.was.followerReads.map(({ index, leader }) => {
+      const readIndex = index ?? e.got('ReadIndexReply')?.readIndex ?? Infinity
+      return readIndex <= e.is.lastApplied && { index: readIndex, leader }
+    }),
+  failedFollowerRead: (e) =>
+    e.was.followerReads.map(
+      ({ client, serial, key, leader, index }) =>
+        index === null &&
+        listRejections(e).some((reply) => reply.to === client && reply.serial === serial) && {
+          client,
+          key,
+          leader,
+        },
+    ),
+}
+
+const listRejections = (e: Evidence) => e.sent('ClientReply').filter(({ result }) => result === null)
+const listApplied = ({ was, is }: Evidence) =>
+  is.log.buffer.filter(({ index }) => index > was.lastApplied && index <= is.lastApplied)
+const listOpenedSessions = (e: Evidence) =>
+  listApplied(e).flatMap(({ index, command, request }) =>
+    command.kind === 'OpenSession' && request ? [[index, request.client] as const] : [],
+  )
+
+/** Says why the state machine had to skip an entry that it reached in this event, or returns `null` (Thesis §6.3). */
+function findSkipReason(e: Evidence, { index, command, request }: LogEntry): 'repeated' | 'expired' | null {
+  if (!isKeyValueCommand(command) || request === null || request.session === null) return null
+  const { client, serial, session } = request
+  const reply = e.sent('ClientReply').find(({ upTo }) => upTo === index)
+  if (reply === undefined ? !e.is.sessions.has(session) : reply.result?.kind === 'SessionExpired')
+    return 'expired'
+  const known = e.was.sessions.get(session)
+  const isRepeated =
+    (known !== undefined && (serial < known.firstOpen || known.answers.has(serial))) ||
+    listApplied(e).some(
+      ({ index: earlier, request: other }) =>
+        earlier < index &&
+        other?.client === client &&
+        other.session === session &&
+        (other.serial === serial || other.firstOpen > serial),
+    )
+  return isRepeated ? 'repeated' : null
+}
+
+const clientIn = (e: Evidence, { clients }: WorldState) =>
+  clients.find(({ id }) => id === e.subject) as Client
+const findOperation = (e: Evidence, state: WorldState, serial: number | undefined) =>
+  clientIn(e, state).open.find((operation) => operation.serial === serial)
+const findAnswered = (e: Evidence) => findOperation(e, e.event.before, e.got('ClientReply')?.serial)
+
+/** Lists the client's operations that entered a state in this event. */
+function listChanged(e: Evidence, state: ClientOperation['state']): ClientOperation[] {
+  const [before, after] = [clientIn(e, e.event.before), clientIn(e, e.event.after)]
+  const old = [...before.open, ...before.done]
+  return [...after.open, ...after.done].filter(
+    (operation) => operation.state === state && !old.includes(operation),
+  )
+}
+
+interface Read {
+  readonly client: ClientId
+  readonly serial: number
+  readonly key: string
+  readonly follower?: Evidence['id']
+}
+
+/** Lists the reads that the leader had, and the one that has just arrived. */
+function listReads(e: Evidence): readonly Read[] {
+  const request = e.got('ClientRequest', 'ReadIndex')
+  if (request?.kind === 'ReadIndex') return [...e.was.reads, { ...request, follower: request.from }]
+  if (request?.command.kind !== 'Get') return e.was.reads
+  return [...e.was.reads, { client: request.from, serial: request.serial, key: request.command.key }]
+}
+
+const countsMinority = (e: Evidence) =>
+  e.settings.countMinority && currentConfiguration(e.is).voters.length > 1
+
+/** Lists, for each read that the leader answered, the other voters that had replied since the read began. */
+const listConfirmations = (e: Evidence) =>
+  listReads(e)
+    .filter(
+      ({ client, serial }) =>
+        !e.is.reads.some(
+          (read) => read.client === client && read.serial === serial && e.was.reads.includes(read),
+        ),
+    )
+    .map((read) => e.was.reads.find((old) => old === read && old.index !== null)?.after ?? e.was.lastRpcId)
+    .map((after) =>
+      votersOf(currentConfiguration(e.is)).filter((id) => (peerOf(e.is, id)?.ackedRpc ?? 0) > after),
+    )
+
+/** Returns how much longer a quorum will refuse to vote, going by the requests that it has answered (Thesis §6.4.1). */
+function findLeaseLeft(e: Evidence): number {
+  const { is, clock, settings } = e
+  const sentAt = (id: number) => (id === e.id ? clock : (peerOf(is, id)?.ackedSentAt ?? 0))
+  const { voters, next } = currentConfiguration(is)
+  const since = Math.min(
+    ...[voters, next ?? voters].map((set) => {
+      const quorum = Math.max(1, Math.floor(set.length / 2) + (settings.countMinority ? 0 : 1))
+      return set.map(sentAt).sort((a, b) => b - a)[quorum - 1] ?? 0
+    }),
+  )
+  return is.isLeaseDisabled || since <= 0 ? 0 : since + settings.electionTimeoutMin - clock
+}

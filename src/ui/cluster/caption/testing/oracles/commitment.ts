@@ -1,0 +1,183 @@
+import type { ServerId } from '#core/base/ids.ts'
+import { lastTerm } from '#core/raft/model/log.ts'
+import { currentConfiguration } from '#core/raft/model/server.ts'
+import { getStoredLog, type Host } from '#core/simulation/host.ts'
+import type { WorldState } from '#core/simulation/world-state.ts'
+import {
+  type Evidence,
+  hostIn,
+  isCurrentLeader,
+  isMajority,
+  isRunning,
+  isUpToDate,
+  type Oracles,
+  peerOf,
+  range,
+  serverIn,
+  votersOf,
+} from '../evidence.ts'
+
+/** Oracles for advancing commitIndex and applying entries. */
+export const COMMIT_ORACLES: Oracles = {
+  committed: (e) =>
+    e.was.role === 'leader' || e.is.role === 'leader'
+      ? listCommitSteps(e).map((entries) => ({ entries }))
+      : false,
+  isCommitted: (e) =>
+    [
+      ...listCommitSteps(e)
+        .filter(({ first, last }) => first === last)
+        .map(({ last }) => last),
+      heldIndex(e),
+    ].map((index) => index <= e.event.committedTerms.length && { index }),
+  areCommitted: (e) => listCommitSteps(e).filter(({ first, last }) => first < last),
+  learnedCommit(e) {
+    const leader = e.got('AppendEntries')?.from
+    return (
+      leader &&
+      e.is.commitIndex > e.was.commitIndex && { leader, first: e.was.commitIndex + 1, last: e.is.commitIndex }
+    )
+  },
+  applied: (e) => listSteps(e, e.was.lastApplied, e.is.lastApplied).map((entries) => ({ entries })),
+  replicas: (e) =>
+    listCommitSteps(e).map(({ last }) => listLosers(e, last).length === 0 && describeReplicas(e, last)),
+  replicasOfOwnEntry: (e) =>
+    listCommitSteps(e).map(
+      ({ last }) => !isOld(e, last) && listLosers(e, last).length === 0 && describeReplicas(e, last),
+    ),
+  countedLostReplica: (e) =>
+    listCommitSteps(e).map(
+      ({ last }) =>
+        listLosers(e, last).length > 0 && {
+          ...describeReplicas(e, last),
+          faultyServers: listLosers(e, last),
+        },
+    ),
+  committedOlderEntries(e) {
+    const older = range(e.was.commitIndex + 1, e.is.commitIndex).filter((index) => isOld(e, index))
+    return older.length > 0 && { entries: { first: Math.min(...older), last: Math.max(...older) } }
+  },
+  committedOnMinority: (e) => !isAcknowledgedByMajority(e, e.is.commitIndex),
+  committedOldTerm: (e) => isOld(e, e.is.commitIndex),
+  neverLost: (e) =>
+    !isOld(e, e.is.commitIndex) &&
+    listCommitSteps(e).some(({ last }) =>
+      isMajority(e.was, (id) => stores(e, hostIn(e.event.after, id), last)),
+    ) &&
+    e.now.hosts.every(({ diskFailureCount, writing }) => diskFailureCount === 0 && writing.cache === null),
+  guaranteeExcludesForcing: (e) =>
+    e.now.hosts.some(
+      ({ server: { log, snapshot } }) =>
+        snapshot !== null ||
+        log.buffer.some(({ command, request }) => command.kind === 'Configuration' && request === null),
+    ),
+  guaranteeAssumesFsync: ({ now }) =>
+    now.settings.replyBeforeFsync || now.hosts.some(({ writing }) => writing.cache !== null),
+  guaranteeAssumesDisks: ({ now }) =>
+    now.hosts.some(({ diskFailureCount, hasLostLogTail }) => diskFailureCount > 0 || hasLostLogTail),
+}
+
+/** Oracles for an entry from an earlier term, which a leader must not commit by counting replicas (Figure 8). */
+export const OLD_ENTRY_ORACLES: Oracles = {
+  entryIsFromEarlierTerm: (e) =>
+    isOld(e, heldIndex(e)) &&
+    e.current.commitIndex < heldIndex(e) && {
+      entryTerm: e.termIn(e.is, heldIndex(e)),
+      term: e.is.currentTerm,
+    },
+  oldEntryIsUncommitted: (e) => heldIndex(e) > e.event.committedTerms.length && { index: heldIndex(e) },
+  couldNotTellCommit: (e) =>
+    heldIndex(e) <= e.event.committedAfter && e.is.commitIndex < heldIndex(e) && { index: heldIndex(e) },
+  doesNotKnowCommit: (e) => e.current.commitIndex < heldIndex(e),
+  nobodyKnowsCommit: (e) =>
+    e.now.hosts.filter(isRunning).every(({ server }) => server.commitIndex < heldIndex(e)),
+  majorityHasOldEntry: (e) =>
+    isOnMajority(e, e.now) && heldIndex(e) > e.event.committedTerms.length && { index: heldIndex(e) },
+  majorityHadOldEntry: (e) => isOnMajority(e, e.event.after) && currentConfiguration(e.is).next === null,
+  majoritiesHadOldEntry: (e) => isOnMajority(e, e.event.after) && currentConfiguration(e.is).next !== null,
+  minorityHadOldEntry: (e) => !isAcknowledgedByMajority(e, heldIndex(e)),
+  oldEntryWasAcknowledged: (e) => listLosers(e, heldIndex(e)).length > 0,
+}
+
+/** Oracles for how far the entry that a leader has just appended has come. */
+export const NEW_ENTRY_ORACLES: Oracles = {
+  entryIsUncommitted: (e) => !isNewEntryCommitted(e),
+  entryIsCommitted: isNewEntryCommitted,
+  entryIsOnMajority: (e) => isMajority(e.current, (id) => stores(e, hostIn(e.now, id), newIndex(e))),
+  entryCanBeLost: (e) =>
+    !isNewEntryCommitted(e) &&
+    e.now.hosts.some(
+      ({ server: rival }) =>
+        !e.agree(rival, e.is, newIndex(e)) &&
+        isMajority(rival, (id) => isUpToDate(lastTerm(rival.log), rival.log.length, serverIn(e.now, id).log)),
+    ),
+  entryAwaitsDisk: (e) => !stores(e, e.hostNow, newIndex(e)) && e.hostNow.writing.stall === null,
+  entryAwaitsStalledDisk: (e) => !stores(e, e.hostNow, newIndex(e)) && e.hostNow.writing.stall !== null,
+  leaderWasSuperseded: (e) =>
+    !isCurrentLeader(e.now, e.id) ||
+    e.now.hosts.some(({ server }) => lastTerm(server.log) > e.is.currentTerm),
+}
+
+/**
+ * Lists the ranges by which an index moved in the event. That is a single range unless the server appended a
+ * configuration, which a lone server commits at once.
+ */
+function listSteps({ was, is }: Evidence, from: number, to: number) {
+  const stops =
+    is.configurations.at(-1) === was.configurations.at(-1) ||
+    (is.role === 'follower' && was.role === 'follower')
+      ? [from, to]
+      : range(from, to)
+  return stops.flatMap((start) =>
+    stops.filter((last) => last > start).map((last) => ({ first: start + 1, last })),
+  )
+}
+
+const listCommitSteps = (e: Evidence) => listSteps(e, e.was.commitIndex, e.is.commitIndex)
+const isOld = (e: Evidence, index: number) => e.termIn(e.is, index) < e.is.currentTerm
+const stores = (e: Evidence, host: Host, index: number) => e.agree({ log: getStoredLog(host) }, e.is, index)
+
+/** Returns the last index that a server has acknowledged to the leader, or that the leader has on its own disk. */
+function acknowledgedBy(e: Evidence, id: ServerId): number {
+  if (id === e.id) return e.is.durableIndex
+  const reply = e.got('AppendEntriesReply')
+  // A follower that this event removes is no longer among the peers.
+  const last = reply?.from === id && reply.success ? reply.lastVouchedIndex : 0
+  return peerOf(e.is, id)?.matchIndex ?? Math.max(last, peerOf(e.was, id)?.matchIndex ?? 0)
+}
+
+const isAcknowledgedByMajority = (e: Evidence, index: number) =>
+  isMajority(e.was, (id) => acknowledgedBy(e, id) >= index)
+
+function describeReplicas(e: Evidence, index: number) {
+  // The leader counts by its latest configuration, which is the one that it appended if that is what it commits.
+  const { voters, next } =
+    e.is.configurations.findLast((own) => own.index <= Math.max(index, e.was.log.length))?.configuration ??
+    currentConfiguration(e.is)
+  const servers = votersOf({ voters, next }).filter((id) => acknowledgedBy(e, id) >= index)
+  return { servers, count: servers.length, index }
+}
+
+const listLosers = (e: Evidence, index: number) =>
+  describeReplicas(e, index).servers.filter((id) => !e.agree(serverIn(e.event.after, id), e.is, index))
+
+/** Returns the last index that as many servers have acknowledged as the leader takes for a quorum. */
+function heldIndex(e: Evidence): number {
+  const { voters, next } = currentConfiguration(e.is)
+  const hasQuorum = (set: readonly ServerId[], index: number) =>
+    set.filter((id) => acknowledgedBy(e, id) >= index).length >=
+    Math.max(1, Math.floor(set.length / 2) + (e.settings.countMinority ? 0 : 1))
+  return (
+    range(1, e.is.log.length).findLast(
+      (index) => hasQuorum(voters, index) && hasQuorum(next ?? voters, index),
+    ) ?? 0
+  )
+}
+
+const isOnMajority = (e: Evidence, state: WorldState) =>
+  isMajority(e.is, (id) => e.agree(serverIn(state, id), e.is, heldIndex(e)))
+
+const newIndex = (e: Evidence) => e.was.log.length + 1
+function isNewEntryCommitted(e: Evidence) {
+  return e.event.committedTerms[newIndex(e) - 1] === e.is.currentTerm
+}

@@ -1,0 +1,130 @@
+import type { MembershipRefusalReason } from '#core/raft/model/commands.ts'
+import type { Configuration } from '#core/raft/model/configuration.ts'
+import { currentConfiguration } from '#core/raft/model/server.ts'
+import { type Evidence, type Oracle, type OracleResult, type Oracles, peerOf, votersOf } from '../evidence.ts'
+
+/** Oracles for the configuration that a server uses. */
+export const CONFIGURATION_ORACLES: Oracles = {
+  memberCount: inHeadline(
+    ({ voters, next, learners }) => !next && !learners && voters.length > 0 && { count: voters.length },
+  ),
+  voterCount: inHeadline(({ voters, next }) => !next && { count: voters.length }),
+  needsTwoMajorities: inHeadline(({ next }) => next !== null),
+  becameLearner: (e) => currentConfiguration(e.current).learners?.includes(e.id),
+  addedLearner: (e) =>
+    currentConfiguration(e.current).learners?.map((learner) => learner !== e.id && { learner }),
+  lostConfiguration: inStatement(({ voters }) => voters.length === 0),
+  members: inStatement(({ voters, next, learners }) => !next && !learners && voters.length > 1 && { voters }),
+  onlyMember: inStatement(
+    ({ voters, next, learners }) => !next && !learners && voters.length === 1 && { voters },
+  ),
+  onlyMemberIsItself: (e) =>
+    listConfigurations(e).some((own) => `${votersOf(own)}` === `${e.id}` && !own.learners),
+  jointMembers: inStatement(({ voters, next }) => next && { voters, newVoters: next }),
+  votersAndLearners: inStatement(
+    ({ voters, next, learners }) =>
+      !next && learners && { voters, voterCount: voters.length, learners, learnerCount: learners.length },
+  ),
+  hasConfigurationEntry: ({ was, is }) =>
+    is.configurations.map((own) => !was.configurations.includes(own) && { index: own.index }),
+  rolledBack({ was, is }) {
+    const latest = was.configurations.at(-1)
+    return latest && !is.configurations.includes(latest) && { index: latest.index }
+  },
+}
+
+/** Oracles for a leader that is asked to change the members, and for the reply. */
+export const MEMBERSHIP_CHANGE_ORACLES: Oracles = {
+  postponedChange: (e) => findReply(e)?.result === null && e.is.log.length === e.was.log.length,
+  changeIsUnderWay: ({ was }) =>
+    was.change !== null || was.configurations.some(({ index }) => index > was.commitIndex),
+  refusedChange: (e) => findReply(e)?.result?.kind === 'ChangeRefused',
+  changeWasNeedless: (e) => findReply(e)?.result?.kind === 'Done' && e.is.log.length === e.was.log.length,
+  changeIsTooLarge: isRefusal('NotOneAtATime'),
+  changeLeavesNobody: isRefusal('NobodyLeft'),
+  isAlreadyVoter: isRefusal('AlreadyVoter'),
+  isNotLearner: isRefusal('NotALearner'),
+  learnerIsSilent: isRefusal('LearnerUnresponsive'),
+  learnerIsBehind: isRefusal('LearnerBehind'),
+  didNotCatchUp: isRefusal('NotCaughtUp'),
+  startedCatchUp: ({ was, is }) =>
+    was.change === null && is.change && { learners: is.change.learners, index: was.log.length },
+  newServersHaveNoVote: ({ current }) =>
+    current.change?.learners.every((id) => !votersOf(currentConfiguration(current)).includes(id)) && {
+      count: current.change.learners.length,
+    },
+  finishedCatchUpRound: ({ was: { change }, is }) =>
+    change?.learners.every((id) => (peerOf(is, id)?.matchIndex ?? Infinity) >= change.upTo) && {
+      learners: change.learners,
+    },
+  roundWasFast: (e) => listRounds(e).filter(({ duration }) => duration < e.settings.electionTimeoutMin),
+  roundWasSlow: (e) => listRounds(e).filter(({ duration }) => duration >= e.settings.electionTimeoutMin),
+  gaveUpCatchUp: (e) =>
+    isRefusal('NotCaughtUp')(e) &&
+    e.was.change && { learners: e.was.change.learners, count: e.was.change.round },
+}
+
+/** Oracles for leadership transfer. */
+export const TRANSFER_ORACLES: Oracles = {
+  startedTransfer: ({ was, is }) => was.transfer === null && is.transfer && { target: is.transfer.to },
+  isTransferring: ({ current: { transfer } }) => transfer && { target: transfer.to },
+  transferIsUnderWay: ({ was: { transfer } }) => transfer && { target: transfer.to },
+  targetIsBehind: ({ is }) =>
+    is.transfer &&
+    (peerOf(is, is.transfer.to)?.matchIndex ?? 0) < is.log.length && { target: is.transfer.to },
+  targetIsCaughtUp: ({ is }) =>
+    is.transfer && peerOf(is, is.transfer.to)?.matchIndex === is.log.length && { target: is.transfer.to },
+  sentTimeoutNow: (e) => e.sent('TimeoutNow').map(({ to }) => ({ target: to })),
+  refusedTransfer: ({ input, was, is }) =>
+    input?.kind === 'Transfer' && is.transfer === was.transfer && { target: input.to },
+  refusedTransferToItself: ({ input, id }) => input?.kind === 'Transfer' && input.to === id,
+  targetIsNotVoter: ({ input, is }) =>
+    input?.kind === 'Transfer' &&
+    !votersOf(currentConfiguration(is)).includes(input.to) && { server: input.to },
+  abandonedTransfer: ({ was: { transfer }, is, clock }) =>
+    transfer && transfer.due <= clock && is.transfer === null && { target: transfer.to },
+  wasToldToTakeOver(e) {
+    const request = e.got('TimeoutNow')
+    return request && e.is.currentTerm === request.term + 1 && { leader: request.from }
+  },
+  ignoredTimeoutNow(e) {
+    const request = e.got('TimeoutNow')
+    return (
+      request && e.is.currentTerm === Math.max(e.was.currentTerm, request.term) && { leader: request.from }
+    )
+  },
+}
+
+/** Lists the configurations that the server used in the event: any that it rolled back to, and any new ones. */
+function listConfigurations({ was, is }: Evidence): Configuration[] {
+  const kept = is.configurations.filter((own) => was.configurations.includes(own)).length
+  const hasRolledBack = kept < was.configurations.length
+  return is.configurations.slice(hasRolledBack ? kept - 1 : kept).map(({ configuration }) => configuration)
+}
+
+function inStatement(check: (configuration: Configuration) => OracleResult): Oracle {
+  return (e) => listConfigurations(e).map(check)
+}
+
+function inHeadline(check: (configuration: Configuration) => OracleResult): Oracle {
+  return (e) => check(currentConfiguration(e.current))
+}
+
+/** Returns the reply that a server sent or that a client got. */
+const findReply = (e: Evidence) => e.got('ClientReply') ?? e.sent('ClientReply')[0]
+
+function isRefusal(why: MembershipRefusalReason | 'NotCaughtUp'): (e: Evidence) => boolean {
+  return (e) =>
+    [e.got('ClientReply'), ...e.sent('ClientReply')].some(
+      (reply) => reply?.result?.kind === 'ChangeRefused' && reply.result.why === why,
+    )
+}
+
+/** Lists the round that ended, and the next one, which ends at once if there are no new entries. */
+const listRounds = ({ was: { change }, is, clock }: Evidence) =>
+  change === null
+    ? []
+    : [
+        { round: change.round, duration: clock - change.startedAt },
+        ...(is.change === null ? [{ round: change.round + 1, duration: 0 }] : []),
+      ]

@@ -1,0 +1,257 @@
+import { isKeyValueCommand } from '#core/raft/model/commands.ts'
+import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
+import type { AppendEntries } from '#core/raft/model/messages.ts'
+import type { Server } from '#core/raft/model/server.ts'
+import { type Evidence, type Oracles, peerOf, range, serverIn } from '../evidence.ts'
+
+/** Oracles for a leader that appends entries, sends them and handles the replies. */
+export const LEADER_ORACLES: Oracles = {
+  appendedNoOp: (e) => listAppended(e).map(({ index, command }) => command.kind === 'NoOp' && { index }),
+  appendedCommand(e) {
+    const request = e.got('ClientRequest')
+    if (request === undefined) return false
+    const { from: client, command } = request
+    // An imported trace has only the text of a command.
+    const forms = isKeyValueCommand(command) ? [command, formatCommandAsInLog(command)] : [command]
+    return listAppended(e)
+      .filter((entry) => entry.request?.serial === request.serial)
+      .flatMap(({ index, term }) => forms.map((form) => ({ client, command: form, index, term })))
+  },
+
+  sentHeartbeats: (e) => e.held('AppendEntries').length === 0 && listHeartbeatRounds(e),
+  sentHeartbeatsWithEntries: (e) => e.held('AppendEntries').length === 0 && listHeartbeatRounds(e),
+  sentOtherHeartbeats: (e) => listHeartbeatRounds(e),
+  queuedHeartbeats: (e) =>
+    listTails(e.held('AppendEntries')).map((round) => ({ followers: round.map(({ to }) => to) })),
+  queuedEntries: (e) => e.held('AppendEntries').map(describeEntries),
+  sentNewEntries: (e) =>
+    e
+      .sent('AppendEntries')
+      .map((request) => request.entries.at(-1)?.index === e.is.log.length && describeEntries(request)),
+  sentEntriesToLaggard: (e) =>
+    e
+      .sent('AppendEntries')
+      .map(
+        (request) =>
+          (peerOf(e.is, request.to)?.matchIndex ?? 0) < e.is.log.length && describeEntries(request),
+      ),
+  sentEntriesAfterRejection: (e) =>
+    e.got('AppendEntriesReply')?.success === false && e.sent('AppendEntries').map(describeEntries),
+  sentEntriesAfterSnapshot: (e) =>
+    e.got('InstallSnapshotReply')?.done && e.sent('AppendEntries').map(describeEntries),
+  resentEntries: (e) =>
+    e.sent('AppendEntries').map((request) => isRetryDue(e, request.to) && describeEntries(request)),
+  noReplyYet: (e) => e.made().some(({ to }) => isRetryDue(e, to)),
+  messageHeld: (e) => e.held().length > 0,
+
+  matchAdvanced: (e) => !wasAcknowledgmentLost(e) && matchAdvanced(e),
+  matchAdvancedOverLostEntry: (e) => wasAcknowledgmentLost(e) && matchAdvanced(e),
+  backtracked: (e) => findBacktrack(e) !== undefined,
+  backtrackedByOne(e) {
+    const step = findBacktrack(e)
+    return step && step.to === step.from - 1 && step
+  },
+  backtrackedToLogEnd(e) {
+    const step = findBacktrack(e)
+    return step?.conflict.conflictTerm === null && step.to === step.conflict.conflictIndex && step
+  },
+  backtrackedPastTerm(e) {
+    const step = findBacktrack(e)
+    return step && step.term > 0 && step.to === step.conflict.conflictIndex && step
+  },
+  backtrackedToOwnEntry(e) {
+    const step = findBacktrack(e)
+    return step && e.termIn(e.is, step.to - 1) === step.term && e.termIn(e.is, step.to) !== step.term && step
+  },
+  backtrackedToLostEntries(e) {
+    const step = findBacktrack(e)
+    return step && findLostMatchIndex(e, e.is, serverIn(e.now, step.follower)) === step.to - 1 && step
+  },
+  ignoredRejection: (e) => e.got('AppendEntriesReply')?.success === false && ignoredReply(e),
+  ignoredAcknowledgment: (e) => e.got('AppendEntriesReply')?.success && ignoredReply(e),
+  replyHadNothingNew: (e) =>
+    e.got('AppendEntriesReply')?.success && e.is.role === 'leader' && ignoredReply(e),
+  ownMatchCountsLostEntries(e) {
+    const follower = e.got('AppendEntriesReply')?.from
+    const index = follower && findLostMatchIndex(e, e.is, serverIn(e.now, follower))
+    return follower && index !== undefined && { follower, index }
+  },
+  rejectionContradictsMatch(e) {
+    const reply = e.got('AppendEntriesReply')
+    return reply && reply.prevLogIndex <= (peerOf(e.was, reply.from)?.matchIndex ?? -1)
+  },
+  rejectionIsOutdated(e) {
+    const reply = e.got('AppendEntriesReply')
+    const peer = peerOf(e.was, reply?.from)
+    return reply && peer && reply.prevLogIndex !== peer.nextIndex - 1
+  },
+  snapshotIsUnderWay: (e) => peerOf(e.was, e.got()?.from)?.mode === 'snapshot',
+}
+
+/** Oracles for a server that handles AppendEntries. */
+export const FOLLOWER_ORACLES: Oracles = {
+  gotHeartbeat(e) {
+    const request = findAccepted(e)
+    return request?.entries.length === 0 && { leader: request.from, index: request.prevLogIndex }
+  },
+  appendedEntries(e) {
+    const request = findAccepted(e)
+    const first = request?.entries.find(
+      ({ index, term }) => index >= e.was.log.base && e.termIn(e.was, index) !== term,
+    )
+    return (
+      request && first && { leader: request.from, entries: { first: first.index, last: e.is.log.length } }
+    )
+  },
+  hadEntries,
+  hadEntriesAndKeptLog: (e) => e.is.log.length === e.was.log.length && hadEntries(e),
+  deletedEntries(e) {
+    const first = findFirstDeleted(e)
+    return first !== undefined && { entries: { first, last: e.was.log.length } }
+  },
+  entryConflicted(e) {
+    const request = findAccepted(e)
+    const entry = request?.entries.find(({ index }) => index === findFirstDeleted(e))
+    return (
+      request &&
+      entry && {
+        leader: request.from,
+        index: entry.index,
+        term: e.termIn(e.was, entry.index),
+        leaderTerm: entry.term,
+      }
+    )
+  },
+  requestEndsEarlier(e) {
+    const [request, index] = [findAccepted(e), findFirstDeleted(e) ?? 0]
+    return request && request.prevLogIndex + request.entries.length < index && { leader: request.from, index }
+  },
+  rejectedAppend: (e) =>
+    e
+      .made('AppendEntriesReply')
+      .map(({ success, to, prevLogIndex }) => !success && { leader: to, index: prevLogIndex }),
+  isMissingEntries: (e) =>
+    e.current.log.length < (e.got('AppendEntries')?.prevLogIndex ?? 0) && { index: e.is.log.length },
+  logDiffers(e) {
+    const request = e.got('AppendEntries')
+    const own = request ? e.termIn(e.current, request.prevLogIndex) : -1
+    return request && own !== -1 && own !== request.prevLogTerm && { leader: request.from }
+  },
+  previousEntryDiffers(e) {
+    const request = e.got('AppendEntries')
+    if (request === undefined) return false
+    const { prevLogIndex: index, prevLogTerm: leaderTerm } = request
+    return e.termIn(e.was, index) !== leaderTerm && { index, term: e.termIn(e.was, index), leaderTerm }
+  },
+  leaderCountsLostEntries(e) {
+    const leader = e.got('AppendEntries')?.from
+    const index = leader && findLostMatchIndex(e, serverIn(e.now, leader), e.current)
+    return leader && index !== undefined && { leader, index }
+  },
+  replyHeld: (e) => e.held().some(({ to }) => to === e.got()?.from),
+}
+
+/** Oracles for batching, pipelining and disk writes. */
+export const PERFORMANCE_ORACLES: Oracles = {
+  startedBatch: ({ was, is }) => was.batchDue === Infinity && is.batchDue < Infinity,
+  finishedBatch: ({ was, is, clock }) =>
+    was.batchDue <= clock &&
+    is.batchDue === Infinity && { entries: { first: was.batchFrom, last: was.log.length } },
+  pipelineIsFull: ({ is, settings }) =>
+    is.peers.map(({ id, mode, inFlight }) => {
+      const count = inFlight.filter(({ last }) => last > 0).length
+      return count >= (mode === 'replicate' ? settings.pipeline : 1) && { follower: id, count }
+    }),
+  startedPipelining: (e) =>
+    e.was.peers.map(
+      ({ id, mode }) => mode !== 'replicate' && peerOf(e.is, id)?.mode !== mode && { follower: id },
+    ),
+  stoppedPipelining: (e) =>
+    e.was.peers.map(
+      ({ id, mode }) => mode === 'replicate' && peerOf(e.is, id)?.mode !== mode && { follower: id },
+    ),
+  logsMatch: (e) => e.got('AppendEntriesReply')?.success,
+  wasRejected: (e) => e.got('AppendEntriesReply')?.success === false,
+  wasUnanswered: (e) => e.was.peers.some(({ id }) => isRetryDue(e, id)),
+  pipeliningIsOff: (e) => e.settings.pipeline === 0,
+  finishedWriting: ({ hostBefore, input }) =>
+    hostBefore.writing.content !== null && input?.kind === 'Written',
+  logIsOnDisk: ({ hostBefore: { writing } }) => writing.content && { index: writing.content.disk.log.length },
+}
+
+const listAppended = ({ was, is }: Evidence) =>
+  is.log.buffer.slice(0, is.log.length - is.log.base).filter(({ index }) => index > was.log.length)
+
+const describeEntries = ({ to, prevLogIndex, entries }: AppendEntries) =>
+  entries.length > 0 && {
+    follower: to,
+    entries: { first: prevLogIndex + 1, last: prevLogIndex + entries.length },
+  }
+
+const listTails = <Item>(items: readonly Item[]) => items.map((_, i) => items.slice(i))
+
+/** Heartbeats are the last messages of an event, but nothing marks the first of them. */
+const listHeartbeatRounds = (e: Evidence) =>
+  listTails(e.sent('AppendEntries', 'InstallSnapshot')).map((round) => ({
+    followers: round.map(({ to }) => to),
+    laggingFollowers: round
+      .filter((request) => 'entries' in request && request.entries.length > 0)
+      .map(({ to }) => to),
+  }))
+
+/** Whether the server gave up waiting for a reply from `peer`, by itself or because it was told to. */
+function isRetryDue(e: Evidence, peer: number): boolean {
+  const due = peerOf(e.was, peer)?.retryDue ?? Infinity
+  return due <= e.clock || (due < Infinity && e.act('Retry')?.peer === peer)
+}
+
+function matchAdvanced(e: Evidence) {
+  const reply = e.got('AppendEntriesReply')
+  const from = peerOf(e.was, reply?.from)?.matchIndex ?? Infinity
+  return (
+    reply?.success &&
+    reply.lastVouchedIndex > from && { follower: reply.from, from, to: reply.lastVouchedIndex }
+  )
+}
+
+function wasAcknowledgmentLost(e: Evidence) {
+  const reply = e.got('AppendEntriesReply')
+  return reply && !e.agree(e.is, serverIn(e.now, reply.from), reply.lastVouchedIndex)
+}
+
+function findBacktrack(e: Evidence) {
+  const reply = e.got('AppendEntriesReply')
+  const to = peerOf(e.is, reply?.from)?.nextIndex ?? Infinity
+  if (!reply?.conflict || to > reply.prevLogIndex) return undefined
+  const { from: follower, prevLogIndex, conflict } = reply
+  return { follower, from: prevLogIndex + 1, to, term: conflict.conflictTerm ?? 0, conflict }
+}
+
+function ignoredReply(e: Evidence) {
+  const follower = e.got('AppendEntriesReply')?.from
+  const [was, is] = [peerOf(e.was, follower), peerOf(e.is, follower)]
+  const isUnchanged = was?.matchIndex === is?.matchIndex && (is?.nextIndex ?? 0) >= (was?.nextIndex ?? 0)
+  return follower && (isUnchanged || e.is.role !== 'leader') && { follower }
+}
+
+/** Returns the leader's matchIndex for a follower, if the follower does not have that entry. */
+function findLostMatchIndex(e: Evidence, leader: Server, follower: Server): number | undefined {
+  const index = peerOf(leader, follower.id)?.matchIndex
+  return leader.role === 'leader' && index !== undefined && !e.agree(leader, follower, index)
+    ? index
+    : undefined
+}
+
+const findAccepted = (e: Evidence) =>
+  e.made('AppendEntriesReply')[0]?.success ? e.got('AppendEntries') : undefined
+
+function hadEntries(e: Evidence) {
+  const request = findAccepted(e)
+  if (!request?.entries.every(({ index, term }) => index < e.was.log.base || e.termIn(e.was, index) === term))
+    return false
+  const described = describeEntries(request)
+  return described && { leader: request.from, entries: described.entries }
+}
+
+const findFirstDeleted = (e: Evidence) =>
+  range(e.was.log.base + 1, e.was.log.length).find((index) => !e.agree(e.was, e.is, index))

@@ -1,0 +1,49 @@
+import type { InvariantViolation } from '#core/raft/model/facts.ts'
+import { BREAKABLE_RULES } from '#core/raft/model/settings.ts'
+import type { Fact } from '#core/simulation/facts.ts'
+import type { Oracle, OracleResult, Oracles } from '../evidence.ts'
+
+/**
+ * Oracles that compare a sentence with the fact itself, because a run offers no evidence for it: a server says which
+ * rule it broke or what it would have done, the simulator stops short of the case, or the run reaches a limit that no
+ * quick test can. That these facts are true is tested where they are emitted.
+ */
+export const REPORT_ORACLES: Oracles<Fact> = {
+  ...Object.fromEntries(
+    BREAKABLE_RULES.map((rule) => [rule, (fact: Fact) => fact.kind === 'RuleBroken' && fact.broken === rule]),
+  ),
+  twoLeaders: violation('TwoLeaders', ({ term, other }) => ({ term, other })),
+  leaderOverwrites: violation('LeaderOverwrites', ({ term, index }) => ({ term, index })),
+  commitMovesBack: violation('CommitMovesBack', ({ from, to }) => ({ from, to })),
+  vouchesForMore: violation('VouchesForMore', ({ follower, vouched, lastIndex }) => ({
+    follower,
+    index: vouched,
+    lastIndex,
+  })),
+  erasesCommitted: violation('ErasesCommitted', ({ index, leader }) => ({ index, leader })),
+  erasedCommitIndex: violation('ErasesCommitted', ({ commitIndex }) => ({ index: commitIndex })),
+  contradiction: violation('Contradiction', ({ assumed }) => ({ assertion: assumed })),
+  transferNeedsLeader: (fact) => fact.kind === 'TransferRefused' && fact.why === 'NotLeader',
+  timeoutNowReachedLeader: (fact) => fact.kind === 'TimeoutNowIgnored' && fact.why === 'Leader',
+  runStopped: ({ kind }) => kind === 'TooManyMessages' || kind === 'TooLong',
+  tooManyMessages: (fact) => fact.kind === 'TooManyMessages' && { limit: fact.most },
+  runIsTooLong: ({ kind }) => kind === 'TooLong',
+  tooManyEvents: limit('events'),
+  tooManyEntries: limit('entries'),
+  tooManyCommands: limit('commands'),
+  tooManyTerms: limit('terms'),
+}
+
+function violation<Kind extends InvariantViolation['kind']>(
+  kind: Kind,
+  describe: (what: Extract<InvariantViolation, { kind: Kind }>) => OracleResult,
+): Oracle<Fact> {
+  return (fact) =>
+    fact.kind === 'Impossible' &&
+    fact.what.kind === kind &&
+    describe(fact.what as Extract<InvariantViolation, { kind: Kind }>)
+}
+
+function limit(what: Extract<Fact, { kind: 'TooLong' }>['what']): Oracle<Fact> {
+  return (fact) => fact.kind === 'TooLong' && fact.what === what && { limit: fact.most }
+}

@@ -1,0 +1,96 @@
+import type { InstallSnapshot } from '#core/raft/model/messages.ts'
+import { type Evidence, type Oracles, peerOf } from '../evidence.ts'
+
+/** Oracles for taking, sending and installing snapshots. */
+export const SNAPSHOT_ORACLES: Oracles = {
+  tookSnapshot: ({ was, is }) =>
+    is.snapshot !== was.snapshot && is.snapshot && { index: is.snapshot.lastIncludedIndex },
+  compactedLog: ({ was, is: { snapshot, log } }) =>
+    snapshot?.lastIncludedIndex === log.base &&
+    log.base > was.log.base && {
+      bytes: snapshot.bytes,
+      entries: { first: (was.snapshot?.lastIncludedIndex ?? 0) + 1, last: log.base },
+    },
+  retainedEntries: ({ current: { snapshot, log } }) =>
+    snapshot &&
+    log.base < snapshot.lastIncludedIndex && {
+      entries: { first: log.base + 1, last: snapshot.lastIncludedIndex },
+    },
+
+  sentSnapshot: (e) => e.sent('InstallSnapshot').map(describeChunk),
+  sentWholeSnapshot: (e) =>
+    e
+      .sent('InstallSnapshot')
+      .filter(({ offset, done }) => offset === 0 && done)
+      .map(describeChunk),
+  sentNextChunk: (e) =>
+    e.got('InstallSnapshotReply')?.done === false && e.sent('InstallSnapshot').map(describeChunk),
+  sentAnotherSnapshot(e) {
+    const reply = e.got('InstallSnapshotReply')
+    return (
+      reply?.done &&
+      e
+        .sent('InstallSnapshot')
+        .filter(({ lastIncludedIndex }) => lastIncludedIndex > reply.lastIncludedIndex)
+        .map(describeChunk)
+    )
+  },
+  nextEntryIsCompacted: (e) =>
+    e
+      .sent('InstallSnapshot')
+      .map(({ to }) => (peerOf(e.is, to)?.nextIndex ?? Infinity) <= e.is.log.base && { follower: to }),
+  snapshotWasAcknowledged(e) {
+    const reply = e.got('InstallSnapshotReply')
+    return reply?.done && { follower: reply.from, index: reply.lastIncludedIndex }
+  },
+  ignoredSnapshotReply(e) {
+    const follower = e.got('InstallSnapshotReply')?.from
+    return follower && peerOf(e.was, follower)?.sending === peerOf(e.is, follower)?.sending && { follower }
+  },
+  snapshotReplyIsOutdated(e) {
+    const reply = e.got('InstallSnapshotReply')
+    const peer = peerOf(e.was, reply?.from)
+    return (
+      reply &&
+      !(e.is.role === 'leader' && reply.requestTerm === e.is.currentTerm && reply.rpcId === peer?.unanswered)
+    )
+  },
+
+  receivedChunk: ({ is: { incoming } }) =>
+    incoming && { leader: incoming.leader, received: incoming.received, total: incoming.snapshot.bytes },
+  rejectedSnapshot(e) {
+    const request = e.got('InstallSnapshot')
+    const [reply] = e.made('InstallSnapshotReply')
+    return request && reply && reply.received < request.offset + request.bytes && { leader: request.from }
+  },
+  chunkIsMissing(e) {
+    const offset = e.got('InstallSnapshot')?.offset ?? 0
+    return e
+      .made('InstallSnapshotReply')
+      .map(({ received }) => received < offset && { received, first: offset + 1 })
+  },
+  ignoredSnapshot: (e) => e.is.snapshot === e.was.snapshot && describeReceived(e),
+  snapshotIsObsolete: (e) =>
+    (e.got('InstallSnapshot')?.lastIncludedIndex ?? Infinity) <= e.was.commitIndex && {
+      index: e.was.commitIndex,
+    },
+  installedSnapshot: (e) => e.is.snapshot === e.got('InstallSnapshot')?.snapshot && describeReceived(e),
+  hasSnapshotState: (e) => e.current.lastApplied >= e.is.log.base && { index: e.is.log.base },
+  discardedLog: (e) => e.was.log.length > e.was.log.base && !e.agree(e.was, e.is, e.is.log.base),
+  keptLogTail: ({ was, is }) => is.log.length > is.log.base && is.log.length === was.log.length,
+}
+
+function describeChunk({ to, lastIncludedIndex, offset, bytes, snapshot }: InstallSnapshot) {
+  return {
+    follower: to,
+    index: lastIncludedIndex,
+    first: offset + 1,
+    last: offset + bytes,
+    total: snapshot.bytes,
+  }
+}
+
+function describeReceived(e: Evidence) {
+  const request = e.got('InstallSnapshot')
+  return request && { leader: request.from, index: request.lastIncludedIndex }
+}
