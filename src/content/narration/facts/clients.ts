@@ -228,7 +228,7 @@ function summarizeReply(
   client: ClientId,
 ): readonly Claim[] {
   const detail = stale
-    ? claim('readIsStale', 'That value is stale.')
+    ? claim('valueIsStale', 'That value is stale.')
     : claim('gotReply', 'It took {duration}.', { duration: took })
   switch (result.kind) {
     case 'Done':

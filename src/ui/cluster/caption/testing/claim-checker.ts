@@ -193,6 +193,7 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
   *observe(limit: { events: number } | { time: number }): Generator<ObservedEvent> {
     const { world } = this
     const committedTerms: number[] = []
+    let answered: ObservedEvent['answered'] = []
     let before = world.snapshot()
     while ('time' in limit ? this.nextEventTime() <= limit.time : world.events < limit.events) {
       this.flights = []
@@ -214,11 +215,16 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
         steps,
         flights,
         lost,
+        answered,
         committedTerms,
         committedBefore,
         committedAfter: committedTerms.length,
       }
       if (this.notes.some(({ kind }) => kind === 'LeaderCompleteness')) return
+      const old = before.clients.flatMap(({ done }) => done)
+      for (const operation of after.clients.flatMap(({ done }) => done))
+        if (operation.state === 'answered' && !old.includes(operation))
+          answered = [...answered, { ...operation, answeredIn: world.event }]
       before = after
     }
   }

@@ -8,6 +8,7 @@ import { type Log, lastTerm, termAt } from '#core/raft/model/log.ts'
 import type { Message, MessageKind } from '#core/raft/model/messages.ts'
 import { currentConfiguration, type Server } from '#core/raft/model/server.ts'
 import type { ServerInput } from '#core/raft/step.ts'
+import type { ClientOperation } from '#core/simulation/clients.ts'
 import { type Host, simulationTimeToHostClock } from '#core/simulation/host.ts'
 import type { InFlightMessage } from '#core/simulation/network.ts'
 import type { ExecutedEvent } from '#core/simulation/notable-events.ts'
@@ -31,6 +32,8 @@ export interface ObservedEvent extends Pick<ExecutedEvent, 'what' | 'steps'> {
   /** The messages that entered the network, including duplicates. */
   readonly flights: readonly InFlightMessage[]
   readonly lost: readonly InFlightMessage[]
+  /** The commands that had been answered before the event, with the index of the event that answered each. */
+  readonly answered: readonly (ClientOperation & { readonly answeredIn: number })[]
   /** The term of each entry that any server has committed, starting at index 1. Grows as the run goes on. */
   readonly committedTerms: readonly number[]
   /** How many entries had been committed before and after the event. */

@@ -187,6 +187,14 @@ const CLIENTS = {
     [65, crash(1), restart(1)],
     [75, timeOut(1)],
   ),
+  'a read returns an older value than an earlier read': shortRun(
+    { settings: { followerReads: 'stale' } },
+    ELECT_S1,
+    [30, cut(1, 3), put()],
+    [61, { kind: 'Drop', message: { from: 1, to: 11, n: 1, copy: 0 } }],
+    [110, get(2)],
+    [140, get(3)],
+  ),
   'a stale follower read': shortRun({ settings: { followerReads: 'stale' } }, [1, get(2)]),
 }
 

@@ -105,7 +105,9 @@ export const CLIENT_ORACLES: Oracles = {
     return e.got('ClientReply')?.result?.kind === 'Done' && command && { command }
   },
   changeWasRefused: (e) => e.got('ClientReply')?.result?.kind === 'ChangeRefused',
-  readIsStale: (e) => (e.got('ClientReply')?.upTo ?? Infinity) < (findAnswered(e)?.floor ?? 0),
+  readIsStale: (e) => listNewerValues(e).some(({ result }) => result?.kind === 'Done'),
+  newerValueWasRead: (e) => listNewerValues(e).some(({ result }) => result?.kind !== 'Done'),
+  valueIsStale: (e) => listNewerValues(e).length > 0,
   ignoredLateReply(e) {
     const reply = e.got('ClientReply')
     return (
@@ -223,6 +225,27 @@ const clientIn = (e: Evidence, { clients }: WorldState) =>
 const findOperation = (e: Evidence, state: WorldState, serial: number | undefined) =>
   clientIn(e, state).open.find((operation) => operation.serial === serial)
 const findAnswered = (e: Evidence) => findOperation(e, e.event.before, e.got('ClientReply')?.serial)
+
+/**
+ * Lists the commands that showed another value than the reply does, after the last write of the reply's value was
+ * sent and before the command was.
+ */
+function listNewerValues(e: Evidence) {
+  const [read, result] = [findAnswered(e), e.got('ClientReply')?.result]
+  if (read === undefined || !('key' in read.command) || !result || !('value' in result)) return []
+  const { key } = read.command
+  const earlier = e.event.answered.filter(
+    ({ command, answeredIn }) => 'key' in command && command.key === key && answeredIn < read.issuedIn,
+  )
+  const valueShownBy = ({ command, result }: ClientOperation) =>
+    result && 'value' in result ? result.value : 'value' in command ? command.value : null
+  const write = earlier.findLast(
+    (operation) => operation.result?.kind === 'Done' && valueShownBy(operation) === result.value,
+  )
+  return earlier.filter(
+    (operation) => valueShownBy(operation) !== result.value && operation.answeredIn > (write?.issuedIn ?? -1),
+  )
+}
 
 /** Lists the client's operations that entered a state in this event. */
 function listChanged(e: Evidence, state: ClientOperation['state']): ClientOperation[] {

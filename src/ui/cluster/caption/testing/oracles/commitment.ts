@@ -62,7 +62,7 @@ export const COMMIT_ORACLES: Oracles = {
   neverLost: (e) =>
     !isOld(e, e.is.commitIndex) &&
     listCommitSteps(e).some(({ last }) =>
-      isMajority(e.was, (id) => stores(e, hostIn(e.event.after, id), last)),
+      [e.was, e.is].some((leader) => isMajority(leader, (id) => stores(e, hostIn(e.event.after, id), last))),
     ) &&
     e.now.hosts.every(({ diskFailureCount, writing }) => diskFailureCount === 0 && writing.cache === null),
   guaranteeExcludesForcing: (e) =>
