@@ -121,7 +121,7 @@ function summarizeNewConfiguration(
     ]
   return [
     added === id
-      ? claim('becameLearner', '{server} now counts itself as a learner.', { server })
+      ? claim('becameLearner', '{server} now acts as a learner.', { server })
       : claim('addedLearner', '{server} now counts {learner} as a learner.', { server, learner: added }),
     remark('Learners get the log but do not vote.'),
   ]
