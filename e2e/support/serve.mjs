@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { extname, join, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { gzipSync } from 'node:zlib'
 
 /** @type {Readonly<Record<string, string>>} */
 const MIME_TYPES = {
@@ -35,8 +36,8 @@ const STRICT_CSP = [
 ].join('; ')
 
 /**
- * A served file and the time of the request, from `Date.now()`.
- * @typedef {{ readonly file: string, readonly at: number }} ServedRequest
+ * A served file, its size as sent, and the time of the request, from `Date.now()`.
+ * @typedef {{ readonly file: string, readonly bytes: number, readonly at: number }} ServedRequest
  */
 
 /**
@@ -44,12 +45,19 @@ const STRICT_CSP = [
  * HTML pages get it only if `strict` is set.
  * @param {string} folder
  * @param {number} [port] defaults to an unused port
- * @param {{ readonly strict?: boolean, readonly headers?: Record<string, string> }} [options] `headers` are sent with every file
+ * @param {{ readonly strict?: boolean, readonly gzip?: boolean, readonly headers?: Record<string, string> }} [options]
+ *   `headers` are sent with every file. With `gzip`, each file is compressed once, so it must not change.
  * @returns {Promise<{ url: string, requests: ServedRequest[], close: () => void }>} `requests` is a live log of the files served
  */
-export async function startStaticServer(folder, port = 0, { strict = false, headers = {} } = {}) {
+export async function startStaticServer(
+  folder,
+  port = 0,
+  { strict = false, gzip = false, headers = {} } = {},
+) {
   /** @type {ServedRequest[]} */
   const requests = []
+  /** @type {Map<string, Buffer>} */
+  const compressed = new Map()
   const server = createServer(async ({ url = '/' }, response) => {
     // Normalizing prevents path traversal.
     const path = posix.normalize(new URL(url, 'http://localhost').pathname)
@@ -60,10 +68,13 @@ export async function startStaticServer(folder, port = 0, { strict = false, head
       return
     }
     try {
-      const body = await readFile(join(folder, file))
-      requests.push({ file: file.slice(1), at })
+      const content = await readFile(join(folder, file))
+      if (gzip && !compressed.has(file)) compressed.set(file, gzipSync(content))
+      const body = compressed.get(file) ?? content
+      requests.push({ file: file.slice(1), bytes: body.length, at })
       response.writeHead(200, {
         ...headers,
+        ...(gzip ? { 'content-encoding': 'gzip' } : {}),
         'content-type': MIME_TYPES[extname(file)] ?? 'application/octet-stream',
         ...(strict || extname(file) !== '.html' ? { 'content-security-policy': STRICT_CSP } : {}),
       })

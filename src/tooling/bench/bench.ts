@@ -1,12 +1,10 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { cpus, loadavg } from 'node:os'
 import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { gzipSync } from 'node:zlib'
 import { chromium, type Page } from '@playwright/test'
-import { median } from 'd3'
+import { median, sum } from 'd3'
 import { rolldown } from 'rolldown'
-import { preview } from 'vite'
 import { DEFAULT_EXPERIMENT } from '#content/experiments/built-in.ts'
 import { type Micros, millis } from '#core/base/ids.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
@@ -15,21 +13,23 @@ import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/settings.ts'
 import { World } from '#core/simulation/world.ts'
 import { chromiumLaunchOptions } from '../../../e2e/support/chromium.mjs'
+import { type ServedRequest, startStaticServer } from '../../../e2e/support/serve.mjs'
 import {
   countIdleAnimationFrames,
   measureCpuPercent,
   measureFrameRate,
-  measureStartupMs,
+  measureSlowStartupMs,
   measureTabMemoryMb,
   openUrlAndStartPlayback,
   sampleMemoryMb,
+  throttleCpu,
   withFreshBrowserPage,
 } from './browser-metrics.ts'
 import { measureHeapBytes, runExperimentHeadless, runExperimentOnPage } from './experiment-metrics.ts'
 import { gradeClassOnPage } from './grading-metrics.ts'
 
-/** The baseline's default speed. It has no Auto speed, so every build is measured at this fixed one. */
-const BASELINE_SLOWDOWN = 10
+/** Auto speed may differ between builds, so the benchmark's scenarios play at this fraction of real time. */
+const FIXED_SLOWDOWN = 10
 const SECTIONS = { startup, frames, cpu, idle, memory, headless, experiments, grading }
 const USAGE = `Usage: npm run bench -- [SECTION…] [--baseline FOLDER]
   SECTION     ${Object.keys(SECTIONS).join(', ')}; all by default
@@ -63,7 +63,8 @@ interface Checkout {
   readonly folder: string
   /** The URL at which the checkout's `dist` folder is served. */
   readonly url: string
-  close(): Promise<void>
+  readonly requests: readonly ServedRequest[]
+  close(): void
 }
 
 /** A limit on the measured value or, if `relative`, on its ratio to the baseline. */
@@ -92,25 +93,42 @@ try {
 }
 
 async function startup(): Promise<void> {
-  report('first screen works, ms', await alternatePages(9, (page, { url }) => measureStartupMs(page, url)), {
-    max: 1.25,
-    relative: true,
-  })
-  report('scripts linked from the HTML, kB gzipped', checkouts.map(linkedScriptSize))
+  const fragments = {
+    'home page': async () => '',
+    'shared link': (checkout: Checkout) => encodeLinkFor(checkout, STEADY, millis(1000)),
+    lesson: async () => '#/learn/two-leaders',
+  }
+  for (const [name, fragmentFor] of Object.entries(fragments)) {
+    const kilobytes = new Map<Checkout, number>()
+    const times = await alternatePages(5, async (page, checkout) => {
+      const firstRequest = checkout.requests.length
+      const ms = await measureSlowStartupMs(page, checkout.url + (await fragmentFor(checkout)))
+      kilobytes.set(checkout, sum(checkout.requests.slice(firstRequest), ({ bytes }) => bytes) / 1000)
+      return ms
+    })
+    report(`${name} is running, slow, ms`, times, { max: 0.55, relative: true })
+    report('  requested by then, kB', [...kilobytes.values()])
+  }
 }
 
 async function frames(): Promise<void> {
-  for (const scenario of [STEADY, CROWDED])
-    for (const throttling of [1, 4]) {
-      const rates = await alternatePages(2, async (page, checkout) => {
-        await playFrom(page, checkout, scenario, millis(5000))
-        return measureFrameRate(page, throttling)
-      })
-      report(`frames/s, ${scenario.servers} servers, ${throttling}× throttling`, rates, {
-        min: 0.9,
-        relative: true,
-      })
-    }
+  const measureSlow = async (page: Page) => {
+    await throttleCpu(page)
+    return measureFrameRate(page)
+  }
+  const inDefaultView = await alternatePages(3, async (page, { url }) => {
+    await openUrlAndStartPlayback(page, url)
+    return measureSlow(page)
+  })
+  report('frames/s, default view, slow', inDefaultView, { min: 1.2, relative: true })
+  for (const scenario of [STEADY, CROWDED]) {
+    const rates = await alternatePages(3, async (page, checkout) => {
+      await playFrom(page, checkout, scenario, millis(5000))
+      await page.getByRole('tabpanel', { name: 'Algorithm' }).waitFor()
+      return measureSlow(page)
+    })
+    report(`frames/s, debugger, ${scenario.servers} servers, slow`, rates, { min: 0.9, relative: true })
+  }
 }
 
 async function cpu(): Promise<void> {
@@ -156,7 +174,7 @@ async function headless(): Promise<void> {
     simulate(core.World)
     return Math.round((1000 * EVENT_COUNT) / (performance.now() - start))
   })
-  report('headless events/s', rates, { min: 0.8, relative: true })
+  report('headless events/s', rates, { min: 0.9, relative: true })
 }
 
 async function experiments(): Promise<void> {
@@ -196,48 +214,33 @@ function simulate(WorldClass: typeof World): World {
   return world
 }
 
-/** Bundles and imports a module of a checkout's core. Older commits have no `core` folder. */
+/** Bundles and imports a module of a checkout's core. */
 async function importCore<Module>(folder: string, file: string): Promise<Module> {
-  const input = ['src/core', 'src'].map((root) => resolve(folder, root, file)).find(existsSync)
-  if (input === undefined) throw new Error(`${folder} has no ${file}`)
+  const input = resolve(folder, 'src/core', file)
   const build = await rolldown({ input })
   const { output } = await build.generate({ format: 'esm' })
   await build.close()
   return import(`data:text/javascript,${encodeURIComponent(output[0].code)}`)
 }
 
-async function playFrom(
-  page: Page,
-  { folder, url }: Checkout,
-  scenario: Scenario,
-  at: Micros,
-): Promise<void> {
-  // A build refuses links from a newer engine and warns about older ones, so use its own version.
-  const core = await importCore<Record<string, number>>(folder, 'scenario/scenario.ts')
-  const engine = core['ENGINE_VERSION'] ?? core['ENGINE'] // Its name in older commits.
-  if (engine === undefined) throw new Error(`${folder} exports no engine version`)
-  const fragment = await encodeScenarioLink(
-    { ...scenario, engine, view: { ...scenario.view, at, skip: null, slowdown: BASELINE_SLOWDOWN } },
-    null,
-  )
-  await openUrlAndStartPlayback(page, url + fragment, at / 1000)
+async function playFrom(page: Page, checkout: Checkout, scenario: Scenario, at: Micros): Promise<void> {
+  await openUrlAndStartPlayback(page, checkout.url + (await encodeLinkFor(checkout, scenario, at)), at / 1000)
 }
 
-function linkedScriptSize({ folder }: Checkout): number {
-  const read = (file: string) => readFileSync(resolve(folder, 'dist', file))
-  const scripts = new Set(`${read('index.html')}`.match(/assets\/[\w.-]+\.js/g))
-  return [...scripts].reduce((kilobytes, file) => kilobytes + gzipSync(read(file)).length / 1000, 0)
+/** A build refuses links from a newer engine and warns about older ones, so the link has the build's own version. */
+async function encodeLinkFor({ folder }: Checkout, scenario: Scenario, at: Micros): Promise<string> {
+  const { ENGINE_VERSION: engine } = await importCore<{ ENGINE_VERSION: number }>(
+    folder,
+    'scenario/scenario.ts',
+  )
+  const view = { ...scenario.view, at, skip: null, slowdown: FIXED_SLOWDOWN }
+  return encodeScenarioLink({ ...scenario, engine, view }, null)
 }
 
 async function serve(folder: string): Promise<Checkout> {
-  if (!existsSync(resolve(folder, 'dist/index.html')))
-    throw new Error(`Run "npm run build" in ${folder} first.`)
-  const server = await preview({
-    root: resolve(folder),
-    configFile: false,
-    preview: { host: '127.0.0.1', port: 0 },
-  })
-  return { folder, url: server.resolvedUrls?.local[0] ?? '', close: () => server.close() }
+  const dist = resolve(folder, 'dist')
+  if (!existsSync(resolve(dist, 'index.html'))) throw new Error(`Run "npm run build" in ${folder} first.`)
+  return { folder, ...(await startStaticServer(dist, 0, { gzip: true })) }
 }
 
 /**

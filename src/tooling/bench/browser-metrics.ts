@@ -6,6 +6,8 @@ import type { Browser, Page } from '@playwright/test'
 const WARM_UP_MS = 1000
 const SAMPLE_MS = 4000
 const MEMORY_SECONDS = 45
+/** A phone in a lecture hall. The benchmark's server compresses with gzip, and a fresh profile has an empty cache. */
+const SLOW_PROFILE = { cpuThrottling: 4, bytesPerSecond: 4e6 / 8, latencyMs: 80 }
 
 /** Runs `measure` on a page in a new browser profile, then closes the page. */
 export async function withFreshBrowserPage<T>(
@@ -20,8 +22,14 @@ export async function withFreshBrowserPage<T>(
   }
 }
 
-/** Milliseconds from navigation until the worker's first frame, the stage and the timeline are all on screen. */
-export async function measureStartupMs(page: Page, url: string): Promise<number> {
+/** Slows the page's main thread to that of the slow profile. */
+export async function throttleCpu(page: Page): Promise<void> {
+  const session = await page.context().newCDPSession(page)
+  await session.send('Emulation.setCPUThrottlingRate', { rate: SLOW_PROFILE.cpuThrottling })
+}
+
+/** Opens `url` with the slow profile. Returns the milliseconds until the cluster shows the worker's first frame. */
+export async function measureSlowStartupMs(page: Page, url: string): Promise<number> {
   await page.addInitScript(() => {
     let replies = 0
     window.Worker = class extends Worker {
@@ -31,18 +39,30 @@ export async function measureStartupMs(page: Page, url: string): Promise<number>
       }
     }
     const check = () => {
-      const canvases = [...document.querySelectorAll('canvas')].filter((canvas) => canvas.checkVisibility())
+      const hasServer = document.querySelector('[aria-label^="S1,"]') !== null
       // The first reply only acknowledges the scenario. The timeout fires after this frame is painted.
-      if (replies >= 2 && canvases.length >= 2 && document.querySelector('[aria-busy=true]') === null)
+      if (replies >= 2 && hasServer && document.querySelector('[aria-busy=true]') === null)
         setTimeout(() => console.info(performance.now()))
       else requestAnimationFrame(check)
     }
     requestAnimationFrame(check)
   })
+  const session = await page.context().newCDPSession(page)
+  await session.send('Network.enable')
+  await session.send('Network.emulateNetworkConditions', {
+    offline: false,
+    latency: SLOW_PROFILE.latencyMs,
+    downloadThroughput: SLOW_PROFILE.bytesPerSecond,
+    uploadThroughput: SLOW_PROFILE.bytesPerSecond,
+  })
+  await throttleCpu(page)
   // The browser is still busy setting up the new tab.
   await sleep(300)
-  const ready = page.waitForEvent('console', (message) => message.type() === 'info')
-  const [message] = await Promise.all([ready, page.goto(url)])
+  const ready = page.waitForEvent('console', {
+    predicate: (message) => message.type() === 'info',
+    timeout: 120_000,
+  })
+  const [message] = await Promise.all([ready, page.goto(url, { waitUntil: 'commit' })])
   return Number(message.text())
 }
 
@@ -60,10 +80,8 @@ export async function openUrlAndStartPlayback(page: Page, url: string, atMs = 0)
   await sleep(WARM_UP_MS)
 }
 
-/** Frames per second, with the main thread slowed down by the factor `throttling`. */
-export async function measureFrameRate(page: Page, throttling: number): Promise<number> {
-  const session = await page.context().newCDPSession(page)
-  await session.send('Emulation.setCPUThrottlingRate', { rate: throttling })
+/** Animation frames per second on the main thread. */
+export function measureFrameRate(page: Page): Promise<number> {
   return page.evaluate(async (durationMs) => {
     const start = await new Promise(requestAnimationFrame)
     for (let frames = 1; ; frames++) {
