@@ -21,7 +21,7 @@ const testSize =
 export default defineConfig({
   base: './', // Relative URLs let the build work from any directory.
   plugins: [
-    react(),
+    react({ jsxImportSource: '#jsx' }),
     markdownPlugin(),
     catalogPlugin(),
     embedScriptPlugin(),

@@ -61,6 +61,18 @@ const readTexts = (page: Page): Promise<string[]> =>
     ])
   })
 
+/** Returns the start of each element in which a browser's page translator could break React. See `jsx-runtime.ts`. */
+const findUnsafeText = (page: Page): Promise<string[]> =>
+  page.evaluate(() =>
+    [...document.querySelectorAll('body *')]
+      .filter(
+        (element) =>
+          element.matches(':is(svg, option) plain-text') ||
+          (element.childNodes.length > 1 && [...element.childNodes].some((node) => node instanceof Text)),
+      )
+      .map((element) => element.outerHTML.slice(0, 100)),
+  )
+
 /** The glossary gives each term in English too, on purpose. */
 const ENGLISH_TERMS = new Set(GLOSSARY.map(({ word }) => `(${word})`))
 
@@ -71,7 +83,7 @@ const hasHardCodedWord = (text: string): boolean =>
   )
 
 for (const [name, walk] of Object.entries(WALKS))
-  test(`no hard-coded text: ${name}`, async ({ page, context }) => {
+  test(`no text is hard-coded or unsafe to translate: ${name}`, async ({ page, context }) => {
     await context.route('**/assets/zh-CN-*.js', (route) =>
       route.fulfill({
         contentType: 'text/javascript',
@@ -81,6 +93,7 @@ for (const [name, walk] of Object.entries(WALKS))
     const screenByText = new Map<string, string>()
     await walk(
       new ScreenWalker(page, messages, async (screen, shown) => {
+        expect.soft(await findUnsafeText(shown), screen).toEqual([])
         for (const text of new Set(await readTexts(shown)))
           if (hasHardCodedWord(text) && !screenByText.has(text)) screenByText.set(text, screen)
       }),

@@ -14,7 +14,6 @@ import { ignoreKeysDuringComposition } from '#ui/keyboard/composition.ts'
 import { App } from './App.tsx'
 import { enableOfflineSupport } from './offline.ts'
 import { openInitialScenarioWithAutosave } from './session.ts'
-import { supportPageTranslation } from './translation.ts'
 import './tokens.css'
 // Last, so that the style sheets of features override those of the shared UI.
 import { APP_FEATURE_MODULES } from './features.ts'
@@ -30,7 +29,6 @@ export function mountApp(initialWorker: FrameSourcePort): void {
   if (root === null) return
   document.title = t('Whitewater — watch Raft think')
   ignoreKeysDuringComposition()
-  supportPageTranslation()
   enableWorkerRendering(startRenderWorker)
   const run = new Run()
   installGlobalErrorHandlers(run)
@@ -53,7 +51,6 @@ export async function mountEmbed(): Promise<void> {
   if (root === null) return
   document.title = `${t('A Raft cluster')} — Whitewater`
   ignoreKeysDuringComposition()
-  supportPageTranslation()
   enableWorkerRendering(startRenderWorker)
   createRoot(root).render(
     <StrictMode>

@@ -82,7 +82,7 @@ export default defineConfig({
   base: './',
   publicDir: false,
   plugins: [
-    react(),
+    react({ jsxImportSource: '#jsx' }),
     markdownPlugin(),
     catalogPlugin(),
     browserSupportPlugin(),

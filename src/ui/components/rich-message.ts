@@ -1,12 +1,16 @@
-import { Children, createElement, Fragment, type ReactNode } from 'react'
+import { Children, Fragment, type ReactNode } from 'react'
 import { tParts } from '#core/i18n/translate.ts'
+import { createElement } from './jsx-runtime.ts'
 
 /** Values for a message's placeholders, and a function for each of its tags that renders the tag's content. */
 type Values = Readonly<Record<string, ReactNode | ((content: ReactNode) => ReactNode)>>
 
 /** Tags that every message may use. Each becomes the HTML element of the same name. */
 const HTML_TAGS = Object.fromEntries(
-  ['b', 'i', 'code', 'kbd'].map((tag) => [tag, (content: ReactNode) => createElement(tag, null, content)]),
+  (['b', 'i', 'code', 'kbd'] as const).map((tag) => [
+    tag,
+    (content: ReactNode) => createElement(tag, null, content),
+  ]),
 )
 
 /**

@@ -9,13 +9,14 @@ import {
 import type { SentencePart } from '#content/narration/sentence.ts'
 import { ATTACHED_SUFFIX } from '#content/narration/terms.ts'
 import { t } from '#core/i18n/translate.ts'
+import { wrapTextRuns } from './jsx-runtime.ts'
 import './glossary.css'
 
 const SUFFIX_PATTERN = new RegExp(`^${ATTACHED_SUFFIX}`, 'u')
 
 /** Renders text in which the first occurrence of each glossary term shows its definition on click. */
 export function GlossaryText({ text }: { text: string }) {
-  return linkGlossaryTerms(text, new Set())
+  return wrapTextRuns(linkGlossaryTerms(text, new Set()))
 }
 
 /**
@@ -118,5 +119,5 @@ export function PaperSectionLink({ rule, className = '', tabIndex }: PaperSectio
 /** Renders a narration sentence with its emphasized parts in bold. */
 export function NarrationSentenceText({ parts }: { parts: readonly SentencePart[] }) {
   // Parts are never reordered, so the index is a stable key.
-  return parts.map((part, i) => (part.strong === true ? <b key={i}>{part.text}</b> : part.text))
+  return wrapTextRuns(parts.map((part, i) => (part.strong === true ? <b key={i}>{part.text}</b> : part.text)))
 }
