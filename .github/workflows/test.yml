@@ -20,3 +20,6 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
+      # The runner already has Chrome, Firefox and geckodriver.
+      - run: sudo apt-get update && sudo apt-get install -y webkit2gtk-driver xvfb
+      - run: npm run test:all

@@ -21,7 +21,7 @@ import { injectSafetyViolation, injectWorkerError } from '../support/worker-faul
 const PANELS = ['Events', 'Queue', 'Details', 'Safety', 'State machines', 'Clients'] as const
 
 test.describe('no axe violations in either theme', () => {
-  test('on the main screen and in presentation mode', async ({ page }) => {
+  test('on the main screen and in presentation mode @journey', async ({ page }) => {
     await openApp(page)
     await page.keyboard.press('Space')
     await page.keyboard.press('Home')

@@ -49,7 +49,7 @@ async function openWithLeader(page: Page): Promise<number> {
   return readLeaderId(page)
 }
 
-test('the main workflow needs only a keyboard', async ({ page }) => {
+test('the main workflow needs only a keyboard @journey', async ({ page }) => {
   const first = await openWithLeader(page)
   const follower = (first % 5) + 1
   await runCommand(page, 'Events')

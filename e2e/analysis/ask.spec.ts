@@ -12,7 +12,7 @@ import { expect, test } from '../support/test.ts'
 
 // The Ask panel, which answers questions about the current state by simulating possible futures.
 
-test('an entry on a majority can still be lost, and the page shows how', async ({ page }) => {
+test('an entry on a majority can still be lost, and the page shows how @journey', async ({ page }) => {
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('figure-8'), 350))
   await expectPaused(page)
   await page.getByRole('tab', { name: 'Ask' }).click()

@@ -40,7 +40,7 @@ async function findCounterexample(page: Page): Promise<void> {
   await expect(tourBar(page)).toBeVisible(SEARCH_TIMEOUT)
 }
 
-test('a counterexample for an unsafe rule can be found, stepped through and shared', async ({
+test('a counterexample for an unsafe rule can be found, stepped through and shared @journey', async ({
   page,
   newIsolatedPage,
 }) => {

@@ -175,7 +175,7 @@ test('the Ask tab and the Scenarios dialog both lead to an experiment', async ({
   await expect(page.getByRole('dialog')).toHaveCount(0)
 })
 
-test('measuring failover where nothing fails offers a scenario with a crash', async ({ page }) => {
+test('measuring failover where nothing fails offers a scenario with a crash @journey', async ({ page }) => {
   await page.goto('/#/experiments/cluster-size')
   await page.getByRole('combobox', { name: 'Measure' }).selectOption('time-without-leader')
   await expect(page.getByText(sourceText('allRunsZero'))).toBeVisible()

@@ -21,7 +21,7 @@ async function openBoard(page: Page, logs = ''): Promise<void> {
   await expect(answers(page)).toContainText(anyOf(REACHABLE, UNREACHABLE), WORKER_STARTUP)
 }
 
-test('logs can be analyzed, replayed and edited', async ({ page }) => {
+test('logs can be analyzed, replayed and edited @journey', async ({ page }) => {
   await page.goto('/#/learn')
   await page.getByRole('link', { name: 'Log board' }).click()
   await expect(answers(page)).toContainText(REACHABLE, WORKER_STARTUP)

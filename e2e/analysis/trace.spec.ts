@@ -53,7 +53,7 @@ async function drop(page: Page, name: string, text: string): Promise<void> {
   await page.dispatchEvent('body', 'drop', { dataTransfer: data })
 }
 
-test('the example trace shows its first violation, the offending line and the server states', async ({
+test('the example trace shows its first violation, the offending line and the server states @journey', async ({
   page,
 }) => {
   await page.goto('/#/learn')

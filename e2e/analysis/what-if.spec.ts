@@ -35,7 +35,7 @@ const openWithLeader = async (page: Page) => {
   await expectPaused(page)
 }
 
-test('a what-if crash can be added, moved, applied and undone without affecting the original run', async ({
+test('a what-if crash can be added, moved, applied and undone without affecting the original run @journey', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 })

@@ -38,7 +38,7 @@ test('an English page downloads no catalog', async ({ page }) => {
 test.describe('in a Chinese browser', () => {
   test.use({ locale: 'zh-CN' })
 
-  test('the page is in Chinese, unless the URL or the user asks for English', async ({ page }) => {
+  test('the page is in Chinese, unless the URL or the user asks for English @journey', async ({ page }) => {
     await page.goto(`/${partitioned}`)
     await expect(chineseLeader(page)).toBeVisible()
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')

@@ -282,7 +282,7 @@ test('an edit survives killing the browser 500 ms later', async ({
 })
 
 test.describe('an edited scenario', () => {
-  test('survives a reload with its position and script', async ({ page }) => {
+  test('survives a reload with its position and script @journey', async ({ page }) => {
     await openApp(page)
     const state = await crashFirstServer(page)
     await page.reload()

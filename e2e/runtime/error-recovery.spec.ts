@@ -38,7 +38,9 @@ async function readPausedTimeMs(page: Page): Promise<number> {
 test.describe('a simulation worker failure', () => {
   test.use({ expectedErrors: /injected fault|404/ })
 
-  test('is reported, with options to save the scenario and restart at the same time', async ({ page }) => {
+  test('is reported, with options to save the scenario and restart at the same time @journey', async ({
+    page,
+  }) => {
     await injectWorkerError(page)
     await openApp(page)
     const panel = failurePanel(page)

@@ -57,7 +57,7 @@ test('the panel shows the deciding rule with its values, and highlights what it 
   await expect(variables.locator('[data-highlighted]')).toHaveCount(2)
 })
 
-test('a breakpoint pauses at each truncation, and Previous time goes back', async ({ page }) => {
+test('a breakpoint pauses at each truncation, and Previous time goes back @journey', async ({ page }) => {
   await openApp(page, await scenarioLinkAt(FIGURE_7, 54.4, { slowdown: 1 }))
   await breakpoint(page, TRUNCATE).click()
   await expect(panel(page)).toContainText('1 breakpoint')

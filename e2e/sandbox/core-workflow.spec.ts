@@ -72,14 +72,14 @@ async function termsInLogs(page: Page): Promise<readonly string[]> {
   return [...new Set([1, 2, 3, 4, 5].map((id) => ofServer(id).map(termIn).join(' ')))]
 }
 
-test('five servers elect a leader without any input', async ({ page }) => {
+test('five servers elect a leader without any input @journey', async ({ page }) => {
   await openApp(page)
   await expect(clusterStage(page).getByRole('button', { name: /^S\d,/ })).toHaveCount(5)
   await expect(leaderButton(page)).toBeVisible()
   await expect(page.getByText('Term 1 · Leader S3', { exact: true })).toBeVisible()
 })
 
-test('playback can be paused, stepped in both directions, and scrubbed', async ({ page }) => {
+test('playback can be paused, stepped in both directions, and scrubbed @journey', async ({ page }) => {
   await openWithLeader(page)
   await expectPaused(page)
   // Two events can show the same time and servers, but not the same row in this list.
@@ -108,7 +108,9 @@ test('playback can be paused, stepped in both directions, and scrubbed', async (
   expect(await readDisplayedState(page)).not.toEqual(back)
 })
 
-test('a crashed leader is replaced, and undo and redo restore identical states', async ({ page }) => {
+test('a crashed leader is replaced, and undo and redo restore identical states @journey', async ({
+  page,
+}) => {
   const first = await openAfterFirstCommit(page)
   const before = await readDisplayedState(page)
   const linkBefore = await readShareLink(page)
@@ -142,7 +144,7 @@ async function hashOf(link: string): Promise<number | null> {
   return decoded.ok ? decoded.stateHash : null
 }
 
-test('a minority leader’s log is repaired after a partition heals', async ({ page }) => {
+test('a minority leader’s log is repaired after a partition heals @journey', async ({ page }) => {
   const old = await openAfterFirstCommit(page)
   await page.getByRole('tab', { name: 'Events' }).click()
   const follower = (old % 5) + 1
@@ -216,7 +218,7 @@ test('an empty command box sends the command that it suggests', async ({ page })
   )
 })
 
-test('a copied link reproduces the same state in another browser profile', async ({
+test('a copied link reproduces the same state in another browser profile @journey', async ({
   page,
   context,
   newIsolatedPage,

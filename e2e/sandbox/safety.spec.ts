@@ -20,7 +20,7 @@ const row = (page: Page, name: string) => panel(page).getByRole('listitem').filt
 const chip = (page: Page) => page.getByRole('button', { name: /safety properties hold/ })
 const STALE_VALUE = sourceText('onlyPossibleValues', { key: 'x', values: '2' })
 
-test('a stale read pauses playback and shows evidence, causes and an option to continue', async ({
+test('a stale read pauses playback and shows evidence, causes and an option to continue @journey', async ({
   page,
 }) => {
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('stale-read'), 600))

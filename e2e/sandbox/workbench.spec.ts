@@ -67,7 +67,7 @@ test.describe('on a phone', () => {
       for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 })
     })
 
-  test('the menu leads to the other pages', async ({ page }) => {
+  test('the menu leads to the other pages @journey', async ({ page }) => {
     await openApp(page)
     await page.getByRole('button', { name: 'Menu' }).tap()
     await page.getByRole('link', { name: 'Log board' }).tap()

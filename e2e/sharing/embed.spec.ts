@@ -59,7 +59,11 @@ const callEmbed = (page: Page, call: string): Promise<unknown> =>
 const next = (frame: FrameLocator) => frame.getByRole('button', { name: 'Next', exact: true })
 const pauseIn = (frame: FrameLocator) => frame.getByRole('button', { name: 'Pause', exact: true })
 
-test('a host page with a strict CSP can show and control an embed', async ({ page, baseURL, visitHost }) => {
+test('a host page with a strict CSP can show and control an embed @journey', async ({
+  page,
+  baseURL,
+  visitHost,
+}) => {
   const { origin } = new URL(baseURL ?? '')
   const hostUrl = await visitHost(
     `<meta http-equiv="content-security-policy" content="default-src 'none'; script-src ${origin}; frame-src ${origin}; img-src data:">

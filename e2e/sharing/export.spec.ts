@@ -32,7 +32,7 @@ const measureImage = (page: Page, type: string, file: Buffer) =>
     [type, file.toString('base64')] as const,
   )
 
-test('the current view exports as self-contained images', async ({ page }) => {
+test('the current view exports as self-contained images @journey', async ({ page }) => {
   // Video encoding is slow on a busy machine.
   test.slow()
   // A candidate has asked for votes, and there is a partition.

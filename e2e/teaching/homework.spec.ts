@@ -120,7 +120,9 @@ test('switching the language asks before it discards graded files', async ({ pag
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')
 })
 
-test('two students complete an assignment, and grading ignores a tampered score', async ({ page }) => {
+test('two students complete an assignment, and grading ignores a tampered score @journey', async ({
+  page,
+}) => {
   test.slow()
   await page.goto('/#/lectures')
   await button(page, 'Assign homework').click()

@@ -25,7 +25,7 @@ const waitForStepText = (page: Page) => expect(tourBar(page).locator('[aria-live
 const readStepText = async (page: Page): Promise<string> =>
   `${await heading(page).textContent()} ${await tourBar(page).textContent()}`
 
-test('a lesson takes one press per step and answer, each with a visible effect, and stops at its end', async ({
+test('a lesson takes one press per step and answer, each with a visible effect, and stops at its end @journey', async ({
   page,
 }) => {
   test.slow()

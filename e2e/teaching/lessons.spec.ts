@@ -21,7 +21,9 @@ async function openLesson(page: Page, id: string, at = 1): Promise<void> {
   await expect(stepPanel(page)).toContainText(/\w/)
 }
 
-test('a first-time user is offered a lesson, completes it, and is not asked again', async ({ page }) => {
+test('a first-time user is offered a lesson, completes it, and is not asked again @journey', async ({
+  page,
+}) => {
   test.slow()
   await openApp(page)
   await page.getByRole('button', { name: 'Take the 3-minute tour' }).click()

@@ -16,7 +16,9 @@ function findSeed(kind: PracticeKind, situation: string): number {
   return seed
 }
 
-test('a wrong answer is explained, can be watched, and is still there afterward', async ({ page }) => {
+test('a wrong answer is explained, can be watched, and is still there afterward @journey', async ({
+  page,
+}) => {
   const seed = findSeed('vote', 'longerButOlder')
   const { outcome } = explainPracticeSolution(generatePracticeQuestion('vote', seed))
   await page.goto(`/#/learn/practice/vote/${seed}`)
