@@ -115,9 +115,13 @@ function LessonStatus({ lesson, isDone }: { lesson: Lesson; isDone: boolean }) {
   const { score, total, questions } = gradeLesson(lesson, loadLessonAnswers(lesson.id))
   const answered = questions.filter(({ isAnswered }) => isAnswered).length
   if (!isDone)
-    return answered === 0
-      ? t('{minutes} min', { minutes: lesson.minutes })
-      : t('{answered} of {total} answered', { answered, total })
+    return (
+      <span>
+        {answered === 0
+          ? t('{minutes} min', { minutes: lesson.minutes })
+          : t('{answered} of {total} answered', { answered, total })}
+      </span>
+    )
   return (
     <>
       <Check aria-hidden="true" />{' '}

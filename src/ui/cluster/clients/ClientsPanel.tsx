@@ -5,6 +5,7 @@ import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog, formatCommandResult } from '#core/raft/model/format-command.ts'
 import type { ClientOperation } from '#core/simulation/clients.ts'
+import type { Run } from '#engine/client/run/run.ts'
 import type { ClientViewModel, Frame } from '#engine/protocol/protocol.ts'
 import { addIntervention } from '#services/actions/edit.ts'
 import { seekToEvent } from '#services/actions/playback.ts'
@@ -144,9 +145,7 @@ export const ClientOperationRow = memo(function ClientOperationRow({ client, ope
         {STATUS_SYMBOLS[state]}
       </span>
       <span className="mono operation-command">{formatCommandAsInLog(command)}</span>
-      <span className="operation-state">
-        <OperationStatus client={client} operation={operation} />
-      </span>
+      <span className="operation-state">{describeOperationStatus(run, { client, operation })}</span>
       {open ? (
         <Button
           small
@@ -189,8 +188,7 @@ const STATUS_SYMBOLS: Readonly<Record<ClientOperation['state'], string>> = {
   'given up': '✗',
 }
 
-function OperationStatus({ client, operation }: OperationRowProps) {
-  const run = useRun()
+function describeOperationStatus(run: Run, { client, operation }: OperationRowProps): ReactNode {
   const { state, server, attempt, issuedAt, dueAt, result, command } = operation
   const name = formatNodeName(server)
   const duration = formatDurationMs(dueAt - issuedAt)

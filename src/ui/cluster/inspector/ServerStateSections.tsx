@@ -99,9 +99,9 @@ export function VolatileStateSection({ frame, server }: { frame: Frame; server: 
 }
 
 function ElectionTimer({ server: { state, role, electionDue } }: { server: ServerViewModel }) {
-  if (state === 'down') return t('off')
-  if (state === 'paused') return t('stopped')
-  if (role === 'leader' || electionDue === Infinity) return t('none')
+  if (state === 'down') return <span>{t('off')}</span>
+  if (state === 'paused') return <span>{t('stopped')}</span>
+  if (role === 'leader' || electionDue === Infinity) return <span>{t('none')}</span>
   return (
     <>
       <Countdown at={electionDue} />
@@ -135,7 +135,7 @@ export function KeyValueStoreSection({ server: { store, lastApplied } }: { serve
 }
 
 function TermValue({ term }: { term: number }) {
-  return term === 0 ? '0' : <b style={{ color: termColor(term) }}>{term}</b>
+  return term === 0 ? <span>0</span> : <b style={{ color: termColor(term) }}>{term}</b>
 }
 
 const nameOrNone = (id: ServerId | null): string => (id === null ? t('none') : formatNodeName(id))
