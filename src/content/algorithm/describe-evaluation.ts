@@ -95,6 +95,7 @@ const TRANSFER_REFUSALS = {
   UnderWay: t('refuse: a transfer is in progress'),
   StaleTerm: t('ignore: the request is from an older term'),
   Leader: t('ignore: already the leader'),
+  Learner: t('ignore: this server is a learner'),
   NotAMember: t('ignore: not a member'),
 }
 
@@ -368,8 +369,10 @@ const DESCRIPTIONS: { readonly [Id in RuleId]: (values: RuleValues[Id]) => Descr
         })
       : t('open session {index} for {client}', { index, client: name(client) }),
   ],
-  'session.duplicate': ({ client, serial, index }) => [
-    t('{client}’s request {serial} is a duplicate', { client: name(client), serial }),
+  'session.duplicate': ({ client, serial, index, isClosed }) => [
+    isClosed
+      ? t('{client} no longer waits for request {serial}', { client: name(client), serial })
+      : t('{client}’s request {serial} is a duplicate', { client: name(client), serial }),
     t('skip entry {index}', { index }),
   ],
   'session.expired': ({ client, serial, index }) => [
@@ -416,8 +419,10 @@ const DESCRIPTIONS: { readonly [Id in RuleId]: (values: RuleValues[Id]) => Descr
     t('wait for a reply'),
   ],
 
-  'membership.oneChange': ({ configurationIndex, commitIndex }) => [
-    compare(CONFIGURATION_INDEX, configurationIndex, 'commitIndex', commitIndex),
+  'membership.oneChange': ({ configurationIndex, commitIndex, isCatchingUp }) => [
+    isCatchingUp
+      ? t('new servers are catching up')
+      : compare(CONFIGURATION_INDEX, configurationIndex, 'commitIndex', commitIndex),
     { effect: t('a change is in progress: retry later') },
   ],
   'membership.ownEntry': (terms) => [

@@ -283,7 +283,7 @@ export const noOpEntryExamples = defineExampleScenarioVariants(
       [
         1144,
         msg(
-          'A client has written again. The new entry is from term 2, and committing it commits the old one too. §5.4.2',
+          'A client has written again. The new entry is from term 2, and by committing it, S2 learns that the old one is committed too. §5.4.2',
         ),
         highlightEntry(2),
       ],
@@ -291,9 +291,9 @@ export const noOpEntryExamples = defineExampleScenarioVariants(
   },
   {
     id: 'old-tail-no-op',
-    title: msg('A no-op commits the old entry'),
+    title: msg('A no-op ends the wait'),
     description: msg(
-      'After the same crash, the next leader appends a no-op entry. Committing the no-op also commits the old entry (§8, Thesis §6.4).',
+      'After the same crash, the next leader appends a no-op entry. By committing the no-op, it learns that the old entry is committed (§8, Thesis §6.4).',
     ),
     watchFor: msg('Watch the no-op entry that S2 appends.'),
     steps: [
@@ -305,7 +305,7 @@ export const noOpEntryExamples = defineExampleScenarioVariants(
       [
         339,
         msg(
-          'Three servers have the no-op. It is from term 2, so **committing it commits the old entry too**. §8',
+          'Three servers have the no-op. It is from term 2, so S2 commits it and **learns that the old entry is committed too**. §8',
         ),
         highlightEntry(3),
       ],

@@ -71,10 +71,11 @@ const MAX_HIGHLIGHTED_ENTRIES = 12
 export function findHighlightTargetsForFact(fact: Fact): readonly HighlightTarget[] {
   const fields: Readonly<Record<string, unknown>> = { ...fact }
   const idFields = fact.kind in INDEX_CHANGE_KINDS ? SERVER_FIELDS : [...SERVER_FIELDS, 'from', 'to']
+  const listed = 'servers' in fact && typeof fact.servers !== 'number' ? fact.servers : []
   const servers = new Set(
-    idFields
-      .map((field) => fields[field])
-      .filter((id): id is ServerId => typeof id === 'number' && isServer(id as ServerId)),
+    [...idFields.map((field) => fields[field]), ...listed].filter(
+      (id): id is ServerId => typeof id === 'number' && isServer(id as ServerId),
+    ),
   )
   const holders = 'storedOn' in fact ? fact.storedOn : [...servers].slice(0, 1)
   const entries = entriesIn(fields).flatMap((index) =>

@@ -41,6 +41,7 @@ export type SimulatorFact =
   | SiteFact
   | MessageFact
   | ClientSideFact
+  | CombinedFact
   /** An intervention had no effect, for example because an earlier part of the script was edited. */
   | { readonly kind: 'NothingToDo'; readonly why: InterventionNoEffectReason }
   /** The run halted because too many messages were in flight. `most` is the limit. */
@@ -50,6 +51,28 @@ export type SimulatorFact =
       readonly kind: 'TooLong'
       readonly what: 'events' | 'entries' | 'commands' | 'terms'
       readonly most: number
+    }
+
+/**
+ * Sums up several facts of one instant, so that a caption names all of an action such as *Crash all servers*. The
+ * simulator emits only the individual facts.
+ */
+export type CombinedFact =
+  /** `unwritten` lost entries that were on their way to disk, and `unsynced` lost changes in the page cache. */
+  | {
+      readonly kind: 'ServersCrashed'
+      readonly servers: readonly ServerId[]
+      readonly unwritten: readonly ServerId[]
+      readonly unsynced: readonly ServerId[]
+    }
+  | { readonly kind: 'ServersRestarted'; readonly servers: readonly ServerId[] }
+  | { readonly kind: 'ServersAdded'; readonly servers: readonly ServerId[] }
+  /** Both directions of a link were set. `forward` means cut from `from` to `to`, and repaired the other way. */
+  | {
+      readonly kind: 'LinkSetBothWays'
+      readonly from: ServerId
+      readonly to: ServerId
+      readonly cut: 'both' | 'forward' | 'none'
     }
 
 /** Reports a change to the cluster's environment: its settings, links, clocks, disks or number of servers. */
@@ -197,7 +220,7 @@ type ClientCommandFact =
 
 /**
  * Details that the simulator adds to a server's report because the server cannot know them, such as whether
- * another server has lost data. Absent in imported traces.
+ * another server has lost data. Imported traces have only `committedBefore`.
  */
 export interface FactAnnotations {
   /** The recipients whose messages are held until the sender's disk write finishes. Never empty. */
@@ -208,8 +231,13 @@ export interface FactAnnotations {
   readonly staleMatchIndex?: LogIndex
   /** The servers that acknowledged the log entry but have since lost it. Never empty. */
   readonly lostBy?: readonly ServerId[]
-  /** Set if the entry that this leader cannot commit yet was already committed by another leader. */
+  /**
+   * Set if this leader is waiting to commit something that is committed already: the entry that it holds back, the
+   * entries before its no-op, or the previous membership change.
+   */
   readonly alreadyCommitted?: true
+  /** The last of the entries in a `Committed` fact that had been committed before, which this leader only learns now. */
+  readonly committedBefore?: LogIndex
   /** Set if the server that grants a vote may have forgotten an earlier vote in the same term. */
   readonly mayHaveVoted?: true
 }
@@ -218,6 +246,10 @@ export interface FactAnnotations {
 export type Fact = (RaftFact & FactAnnotations) | SimulatorFact
 /** The name of a fact type, such as `'BecameLeader'`. */
 export type FactKind = Fact['kind']
+
+/** Whether a fact reports that an entry was committed for the first time. */
+export const isNewCommit = (fact: Fact): boolean =>
+  fact.kind === 'Committed' && fact.committedBefore !== fact.last
 
 /** Whether a fact reports that a server lost the end of a log that it had treated as durable. */
 export const isLogTailLoss = (fact: Fact): boolean =>

@@ -2,7 +2,7 @@ import type { Micros, ServerId } from '../base/ids.ts'
 import type { RuleEvaluation, RuleId, RuleReporter, RuleValues } from '../raft/model/rules.ts'
 import type { ServerInput } from '../raft/step.ts'
 import type { SimulationEventTrigger, SimulationObserver } from './event-context.ts'
-import type { Fact } from './facts.ts'
+import { type Fact, isNewCommit } from './facts.ts'
 import type { Host } from './host.ts'
 import { KEYFRAME_BUDGET_BYTES, type Keyframe, KeyframeStore } from './keyframes.ts'
 import type { InFlightMessage } from './network.ts'
@@ -281,7 +281,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     if (importance === 'quiet' || lastEvent === null) return
     if (importance === 'notable') this.markLandmarks('notable')
     if (fact.kind === 'BecameLeader') this.markLandmarks('election')
-    if (fact.kind === 'Committed') this.markLandmarks('commit')
+    if (isNewCommit(fact)) this.markLandmarks('commit')
     const { event, at, cause } = lastEvent
     if (this.isRecording) this.recording.facts.push({ event, at, cause, fact })
   }

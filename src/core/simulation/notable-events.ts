@@ -86,7 +86,7 @@ export function factImportance(fact: Fact): FactImportance {
       return fact.why === 'Unanswered' ? 'quiet' : 'minor'
     case 'SnapshotSent':
       if (fact.why === 'Unanswered') return 'quiet'
-      return fact.why === 'NextChunk' ? 'minor' : 'notable'
+      return fact.why === 'NextChunk' || fact.why === 'ChunkMissing' ? 'minor' : 'notable'
     case 'MessageDuplicated':
       return fact.byHand ? 'notable' : 'minor'
     case 'MessageLost':

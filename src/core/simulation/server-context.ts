@@ -1,4 +1,4 @@
-import type { LogIndex, Micros, ServerId } from '../base/ids.ts'
+import { type LogIndex, logIndex, type Micros, type ServerId } from '../base/ids.ts'
 import { RandomPurpose, randomIntBetween } from '../base/random.ts'
 import type { RaftContext, RaftEffects } from '../raft/model/effects.ts'
 import type { RaftFact } from '../raft/model/facts.ts'
@@ -9,6 +9,7 @@ import type { SimulationEventContext } from './event-context.ts'
 import type { Fact, FactAnnotations } from './facts.ts'
 import { type Host, persistServerState, simulationTimeToHostClock } from './host.ts'
 import type { Settings } from './settings.ts'
+import { lastCommittedIndexIn } from './world-state.ts'
 
 /** Connects the Raft core to the simulated network, disk and clock. One instance is reused for all servers. */
 export class SimulatedRaftContext implements RaftContext {
@@ -110,6 +111,8 @@ function heldRecipients(
   }
 }
 
+const ALREADY_COMMITTED = { alreadyCommitted: true } as const
+
 function correctBelief(
   fact: RaftFact,
   { server, diskFailureCount }: Host,
@@ -130,10 +133,20 @@ function correctBelief(
     }
     case 'MatchAdvanced':
       return lostCopies(server, [fact.follower], fact.to, world)
-    case 'Committed':
-      return lostCopies(server, fact.storedOn, fact.last, world)
+    case 'Committed': {
+      const lost = lostCopies(server, fact.storedOn, fact.last, world)
+      const committedBefore = logIndex(Math.min(fact.last, lastCommittedIndexIn(server.log, world)))
+      return committedBefore < fact.first ? lost : { ...lost, committedBefore }
+    }
+    case 'NoOpAppended':
+      return fact.index - 1 <= lastCommittedIndexIn(server.log, world) ? ALREADY_COMMITTED : null
+    case 'ChangeHeld': {
+      const latest = server.configurations.at(-1)
+      const isFinal = fact.why === 'AnotherChange' && latest?.configuration.next === null
+      return isFinal && latest.index <= lastCommittedIndexIn(server.log, world) ? ALREADY_COMMITTED : null
+    }
     case 'CommitHeld': {
-      if (fact.index <= world.committed) return { alreadyCommitted: true }
+      if (fact.index <= lastCommittedIndexIn(server.log, world)) return ALREADY_COMMITTED
       const counted = server.peers.flatMap(({ id, matchIndex }) => (matchIndex >= fact.index ? [id] : []))
       return lostCopies(server, counted, fact.index, world)
     }

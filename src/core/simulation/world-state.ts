@@ -1,4 +1,5 @@
-import type { LogIndex, Micros, Term } from '../base/ids.ts'
+import { type LogIndex, logIndex, type Micros, type Term } from '../base/ids.ts'
+import { type Log, termAt } from '../raft/model/log.ts'
 import type { Client } from './clients.ts'
 import type { RunHalt } from './event-context.ts'
 import type { Fact } from './facts.ts'
@@ -70,3 +71,14 @@ const tooLong = (what: keyof RunLimits, limits: RunLimits): Fact => ({
   what,
   most: limits[what],
 })
+
+/** Returns the index of the last entry in `log` that has been committed, whether or not the log's server knows it. */
+export function lastCommittedIndexIn(
+  log: Log,
+  { committed, committedTerms }: Pick<WorldState, 'committed' | 'committedTerms'>,
+): LogIndex {
+  const committedTermAt = (at: number) => committedTerms.findLast(({ index }) => index <= at)?.term ?? 0
+  let index = logIndex(Math.min(committed, log.length))
+  while (index > log.base && termAt(log, index) !== committedTermAt(index)) index = logIndex(index - 1)
+  return index
+}

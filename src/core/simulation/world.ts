@@ -11,7 +11,7 @@ import {
 } from '../base/ids.ts'
 import { NO_CONFIGURATION } from '../raft/model/configuration.ts'
 import { InvariantViolationError } from '../raft/model/effects.ts'
-import { entriesBetween, termAt } from '../raft/model/log.ts'
+import { entriesBetween } from '../raft/model/log.ts'
 import type { Message } from '../raft/model/messages.ts'
 import { initialConfiguration, type Server } from '../raft/model/server.ts'
 import { type ServerInput, stepServer } from '../raft/step.ts'
@@ -51,7 +51,12 @@ import type { Settings } from './settings.ts'
 import { placeNewServer } from './site-interventions.ts'
 import { StaleReadDetector } from './stale-reads.ts'
 import type { WorldState } from './world-state.ts'
-import { DEFAULT_RUN_LIMITS, findExceededRunLimit, type RunLimits } from './world-state.ts'
+import {
+  DEFAULT_RUN_LIMITS,
+  findExceededRunLimit,
+  lastCommittedIndexIn,
+  type RunLimits,
+} from './world-state.ts'
 
 /** The number of undelivered messages above which the run halts, so that a flood cannot exhaust memory. */
 const MAX_IN_FLIGHT_MESSAGES = 20_000
@@ -242,12 +247,9 @@ export class World {
   /** Stops counting entries as committed once a new leader lacks them because log tails were lost. */
   private forgetLostCommits({ log, currentTerm }: Server): void {
     if (!this.hosts.some(({ hasLostLogTail }) => hasLostLogTail)) return
-    const committedTermAt = (at: number) =>
-      this.committedTerms.findLast(({ index }) => index <= at)?.term ?? 0
     // A leader that was elected late need not have what a later term has committed.
-    if (committedTermAt(this.committed) >= currentTerm) return
-    let kept = logIndex(Math.min(this.committed, log.length))
-    while (kept > log.base && termAt(log, kept) !== committedTermAt(kept)) kept = logIndex(kept - 1)
+    if ((this.committedTerms.at(-1)?.term ?? 0) >= currentTerm) return
+    const kept = lastCommittedIndexIn(log, this)
     this.committed = kept
     this.committedTerms = this.committedTerms.filter(({ index }) => index <= kept)
   }

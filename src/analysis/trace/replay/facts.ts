@@ -1,5 +1,5 @@
 import { AssertionFailedError } from '#core/base/assert.ts'
-import { logIndex, type Micros, type ServerId, term as toTerm } from '#core/base/ids.ts'
+import { type LogIndex, logIndex, type Micros, type ServerId, term as toTerm } from '#core/base/ids.ts'
 import { InvariantViolationError, type RaftContext } from '#core/raft/model/effects.ts'
 import type { RaftFact } from '#core/raft/model/facts.ts'
 import { type Log, termAt } from '#core/raft/model/log.ts'
@@ -185,7 +185,7 @@ function snapshotFacts({ message, peer, server }: ReplayStep, old: Log, log: Log
 }
 
 /** Facts about an advance of commitIndex (Raft §5.3, §5.4.2). */
-function commitFacts({ before, after, server, replay, step }: ReplayStep): RaftFact[] {
+function commitFacts({ before, after, server, replay, step }: ReplayStep): Fact[] {
   const { commit: last, log, term, role } = after
   if (before.commit === null || last === null || log === null || term === null || role === null) return []
   if (last <= before.commit || last > log.length) return []
@@ -199,8 +199,19 @@ function commitFacts({ before, after, server, replay, step }: ReplayStep): RaftF
   for (let index = Math.max(first, log.base + 1); index <= last; index++)
     if (termAt(log, logIndex(index)) < term) earlier++
   const storedOn = replay.holdersOf(log, last, step + 1)
-  return [{ kind: 'Committed', rule: '§5.4.2', server, first, last, storedOn, earlier }]
+  const fact = { kind: 'Committed', rule: '§5.4.2', server, first, last, storedOn, earlier } as const
+  const highest = replay.findHighestCommit(step)
+  const committedBefore = logIndex(Math.min(last, highest?.commit ?? 0))
+  // A faulty program may have committed a different entry at that index.
+  const isRepeated =
+    committedBefore >= first && highest?.log != null && haveSameEntry(highest.log, log, committedBefore)
+  return [isRepeated ? { ...fact, committedBefore } : fact]
 }
+
+/** Whether two logs have an entry of the same term at `index`. A compacted entry counts as the same. */
+const haveSameEntry = (a: Log, b: Log, index: LogIndex): boolean =>
+  index <= Math.min(a.length, b.length) &&
+  (index < Math.max(a.base, b.base) || termAt(a, index) === termAt(b, index))
 
 /** Returns the last index of the common prefix of two logs with the same base, relying on Log Matching. */
 function lastInCommon(a: Log, b: Log): number {

@@ -8,6 +8,7 @@ import {
   ELECT_S1_SCRIPT,
   scriptItemAt,
 } from '#core/simulation/testing/observed-run.ts'
+import { RARE_RUNS } from '#core/simulation/testing/rare-runs.ts'
 import { World } from '#core/simulation/world.ts'
 import { TraceParser } from '../parsing/parser.ts'
 import { TraceWriter } from '../writing/trace-writer.ts'
@@ -33,8 +34,8 @@ function replayOf(lines: readonly string[]): TraceReplay {
   return new TraceReplay(parser.end())
 }
 
-function traceOf(until: number): string[] {
-  const world = new World(setup)
+function traceOf(until: number, config = setup): string[] {
+  const world = new World(config)
   const lines: string[] = []
   const writer = new TraceWriter(world, (line) => lines.push(JSON.stringify(line)))
   world.observer = writer
@@ -124,4 +125,13 @@ test('spaces events 1 ms apart without a clock, and keeps sends before receives 
   expect(timeline.hasClock).toBe(true)
   expect(timeline.times).toEqual([...timeline.times].sort((a, b) => a - b))
   expect(messages.every(({ sentAt, endsAt }) => sentAt <= endsAt)).toBe(true)
+})
+
+test('an entry stays committed after the only server that knew it has restarted', () => {
+  const twice = RARE_RUNS.committedTwice
+  const script = [...twice.script, scriptItemAt(140, { kind: 'Restart', server: 1 })]
+  const replay = replayOf(traceOf(600, { ...twice, script }))
+  const facts = Array.from({ length: replay.length }, (_, step) => deriveReplayFacts(replay, step)).flat()
+  expect(facts.findLast(({ kind }) => kind === 'Committed')).toMatchObject({ last: 3, committedBefore: 2 })
+  expect(replay.committedBy(replay.stepsBy(millis(150)))).toBe(2)
 })

@@ -25,6 +25,8 @@ export class TraceReplay {
   private readonly steps: readonly (readonly number[])[]
   /** For each line number, the step count through its event, or 0 if the line has no event. */
   private readonly byLine: Int32Array
+  /** For each step, the step of its run after which a server had the highest commitIndex so far. */
+  private readonly highestCommitSteps: Int32Array
   /** The leader of each term, keyed by run and term. */
   private readonly leaders = new Map<string, ServerId>()
 
@@ -45,6 +47,7 @@ export class TraceReplay {
     this.timeline.events.forEach(({ line }, step) => {
       this.byLine[line] = step + 1
     })
+    this.highestCommitSteps = this.listHighestCommitSteps()
     this.statusChanges = this.listStatusChanges()
   }
 
@@ -159,10 +162,25 @@ export class TraceReplay {
     return 2 * counted.length > configuration.length ? counted : []
   }
 
-  /** Returns the highest commitIndex of any server after `over` steps. */
+  /** Returns the highest commitIndex that any server has had after `over` steps. */
   committedBy(over: number): LogIndex {
     const commits = this.ids.map((_, node) => this.serverAt(node, over).state.commit ?? 0)
-    return logIndex(Math.max(0, ...commits))
+    return logIndex(Math.max(this.findHighestCommit(over)?.commit ?? 0, ...commits))
+  }
+
+  /** Returns the state with the highest commitIndex that any server had in the first `over` steps, within the last one's run. */
+  findHighestCommit(over: number): TraceServerState | undefined {
+    return this.timeline.events[this.highestCommitSteps[over - 1] ?? -1]?.after
+  }
+
+  private listHighestCommitSteps(): Int32Array {
+    const { events } = this.timeline
+    let highest = 0
+    return Int32Array.from(events, ({ after }, step) => {
+      const isHigher = (after.commit ?? 0) > (events[highest]?.after.commit ?? 0)
+      if (isHigher || this.runOf(step) !== this.runOf(highest)) highest = step
+      return highest
+    })
   }
 
   private listStatusChanges(): ServerStatusChange[] {

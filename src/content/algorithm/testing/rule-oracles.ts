@@ -299,7 +299,11 @@ export const RULE_ORACLES: { readonly [Id in RuleId]: Oracle<RuleValues[Id]> } =
     entryOf(step.after, index)?.command.kind === 'OpenSession' &&
       entryOf(step.after, index)?.request?.client === client,
   ],
-  'session.duplicate': ({ serial, index }, step) => [
+  'session.duplicate': ({ serial, index, isClosed }, step) => [
+    !isClosed ||
+      serial <
+        (step.after.sessions.get(entryOf(step.after, index)?.request?.session ?? index)?.firstOpen ??
+          Infinity),
     wasApplied(index, step),
     entryOf(step.after, index)?.request?.serial === serial,
   ],
@@ -351,7 +355,8 @@ export const RULE_ORACLES: { readonly [Id in RuleId]: Oracle<RuleValues[Id]> } =
     inFlight === peerOf(after, peer)?.inFlight.filter(({ last }) => last > 0).length,
   ],
 
-  'membership.oneChange': ({ configurationIndex, commitIndex }, { before }, outcome) => [
+  'membership.oneChange': ({ configurationIndex, commitIndex, isCatchingUp }, { before }, outcome) => [
+    isCatchingUp === (before.change !== null),
     configurationIndex === latestOf(before)?.index && commitIndex === before.commitIndex,
     outcome === expected(configurationIndex > commitIndex || before.change !== null),
   ],

@@ -43,9 +43,13 @@ const BROKEN_RULE_CLAIMS: Readonly<Record<BreakableRule, (server: ServerId) => C
   countMinority: (server) =>
     claim('countMinority', '{server} breaks a rule: it <b>counts a minority as a majority</b>.', { server }),
   applyUncommitted: (server) =>
-    claim('applyUncommitted', '{server} breaks a rule: it <b>applies entries that are not committed</b>.', {
-      server,
-    }),
+    claim(
+      'applyUncommitted',
+      '{server} breaks a rule: it <b>applies entries that it does not know to be committed</b>.',
+      {
+        server,
+      },
+    ),
   readBeforeOwnEntry: (server) =>
     claim(
       'readBeforeOwnEntry',

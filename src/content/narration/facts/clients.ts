@@ -63,16 +63,21 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
   }),
   CommandSkipped: ({ client, index, serial, why }, server) => {
     const values = { server, client, index, serial }
-    const [summary, reason] =
-      why === 'Repeated'
-        ? [
-            claim('commandIsRepeated', 'It has already applied that command.'),
-            claim('commandIsRepeated', '{client}’s request {serial} has already been applied.', values),
-          ]
-        : [
-            claim('commandHasNoSession', '{client}’s session has expired.', values),
-            claim('commandHasNoSession', 'The session for {client}’s request {serial} has expired.', values),
-          ]
+    const reasons: Record<typeof why, Reason> = {
+      Repeated: [
+        claim('commandIsRepeated', 'It has already applied that command.'),
+        claim('commandIsRepeated', '{client}’s request {serial} has already been applied.', values),
+      ],
+      Closed: [
+        claim('commandIsClosed', '{client} is no longer waiting for that command.', values),
+        claim('commandIsClosed', '{client} is no longer waiting for request {serial}.', values),
+      ],
+      SessionExpired: [
+        claim('commandHasNoSession', '{client}’s session has expired.', values),
+        claim('commandHasNoSession', 'The session for {client}’s request {serial} has expired.', values),
+      ],
+    }
+    const [summary, reason] = reasons[why]
     return {
       summary: [claim('skippedEntry', '{server} skips entry {index}.', values), summary],
       statement: claim('skippedEntry', '{server} <b>did not apply entry {index}</b>.', values),

@@ -79,7 +79,10 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
 }
 
 function describeCommit(fact: FactOfKind<'Committed'>, server: ServerId): FactDescription {
-  const { first, last, storedOn, earlier, lostBy } = fact
+  const { last, storedOn, lostBy, committedBefore = fact.first - 1 } = fact
+  if (committedBefore === last) return describeLateCommit(fact, server)
+  const first = committedBefore + 1
+  const lastOlder = fact.first + fact.earlier - 1
   const entries = { first, last }
   const statement = claim('committed', /* id: committedEntries */ '{server} <b>committed {entries}</b>.', {
     server,
@@ -101,13 +104,13 @@ function describeCommit(fact: FactOfKind<'Committed'>, server: ServerId): FactDe
         ),
       ],
     }
-  const isCurrentTerm = first + earlier <= last
+  const isCurrentTerm = lastOlder < last
   return {
     summary: [
       first === last
         ? claim('isCommitted', 'Entry {index} is committed.', { index: last })
         : claim('areCommitted', 'Entries {first}–{last} are committed.', { first, last }),
-      describeCommitSafety(fact, isCurrentTerm),
+      describeCommitSafety({ ...fact, first: logIndex(first) }, isCurrentTerm),
     ],
     statement,
     explanation: [
@@ -118,12 +121,34 @@ function describeCommit(fact: FactOfKind<'Committed'>, server: ServerId): FactDe
             replicas,
           )
         : claim('replicas', '{servers} {count, plural, one {has} other {have}} entry {index}.', replicas),
-      isCurrentTerm && earlier > 0
+      isCurrentTerm && lastOlder >= first
         ? claim('committedOlderEntries', 'This also commits the older {entries}.', {
-            entries: { first, last: logIndex(first + earlier - 1) },
+            entries: { first, last: lastOlder },
           })
         : null,
+      first > fact.first
+        ? claim(
+            'learnedEarlierCommit',
+            '{server} only now learns that {entries} had already been committed.',
+            {
+              server,
+              entries: { first: fact.first, last: committedBefore },
+            },
+          )
+        : null,
     ],
+  }
+}
+
+/** Describes a leader that advances its commitIndex only over entries that had been committed before. */
+function describeLateCommit({ first, last }: FactOfKind<'Committed'>, server: ServerId): FactDescription {
+  const values = { server, entries: { first, last } }
+  return {
+    statement: claim(
+      'learnedEarlierCommit',
+      '{server} <b>advanced its commitIndex</b> over {entries}, which had already been committed.',
+      values,
+    ),
   }
 }
 

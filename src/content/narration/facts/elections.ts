@@ -160,7 +160,7 @@ function describeNewLeader(fact: FactOfKind<'BecameLeader'>, server: ServerId): 
     summary: [
       headline,
       servers === 1
-        ? claim('isOnlyMember', 'It is the only member.')
+        ? claim('isOnlyMember', 'It is the only voter.')
         : claim('wasElected', 'It got {votes} of {total} votes.', values),
     ],
     statement:
@@ -360,8 +360,9 @@ function describeVoteTally({ votes, needed, joint }: VoteTally): Claim {
 
 const IGNORED_VOTE_REASONS: Readonly<Record<FactOfKind<'VoteReplyIgnored'>['why'], Claim>> = {
   OldElection: claim('replyIsFromEarlierTerm', 'The reply is from an earlier term.'),
-  NotCandidate: claim('electionIsOver', 'The election is over.'),
-  CountedBefore: claim('voteIsDuplicate', 'The reply is a duplicate.'),
+  NotCandidate: claim('electionIsOver', 'It is no longer a candidate.'),
+  PreVoteOver: claim('preVoteIsOver', 'That pre-vote is over.'),
+  CountedBefore: claim('voteIsDuplicate', 'It already has that server’s answer.'),
 }
 
 function describeTermChange(
@@ -507,10 +508,14 @@ function explainStepDown(reason: FactOfKind<'SteppedDown'>['why']): Reason {
       return [
         claim('heardTooFew', 'It heard from too few servers.'),
         reason.heard.length === 0
-          ? claim('heardNobody', 'It did not hear from any server within an election timeout.')
-          : claim('heardOnly', 'It heard only from {servers} within an election timeout.', {
-              servers: reason.heard,
-            }),
+          ? claim('heardNobody', 'It did not hear from any other voter within an election timeout.')
+          : claim(
+              'heardOnly',
+              'Of the other voters, it heard only from {servers} within an election timeout.',
+              {
+                servers: reason.heard,
+              },
+            ),
       ]
     case 'Removed':
       return [

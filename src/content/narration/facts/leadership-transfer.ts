@@ -100,5 +100,6 @@ function explainTransferRefusal({ why, to }: FactOfKind<'TransferRefused'>): Cla
 const IGNORED_TIMEOUT_NOW_REASONS: Readonly<Record<FactOfKind<'TimeoutNowIgnored'>['why'], Claim>> = {
   StaleTerm: claim('requestTermIsOver', 'The request is from an earlier term.'),
   Leader: claim('timeoutNowReachedLeader', 'It is the leader itself.'),
+  Learner: claim('isLearner', 'It is a learner.'),
   NotAMember: claim('isNotMember', 'It is not a member.'),
 }

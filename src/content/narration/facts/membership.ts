@@ -23,8 +23,8 @@ export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> 
       }),
     ],
   }),
-  ChangeHeld: ({ why }, server) => {
-    const [summary, reason] = POSTPONED_CHANGE_REASONS[why]
+  ChangeHeld: ({ why, alreadyCommitted }, server) => {
+    const [summary, reason] = alreadyCommitted ? UNKNOWN_COMMIT_REASON : POSTPONED_CHANGE_REASONS[why]
     return {
       summary: [claim('postponedChange', '{server} postpones the change.', { server }), summary],
       statement: claim('postponedChange', '{server} <b>postponed the membership change</b>.', { server }),
@@ -173,7 +173,16 @@ function describeMembers({ voters, next, learners }: Configuration, id: ServerId
     : claim('onlyMember', '{server} <b>now counts {voters} as the only member</b>.', values)
 }
 
+const UNKNOWN_COMMIT_REASON: Reason = [
+  claim('doesNotKnowChangeIsCommitted', 'It cannot tell that the last one is done.'),
+  claim('doesNotKnowChangeIsCommitted', 'The previous change is committed, but it does not know that yet.'),
+]
+
 const POSTPONED_CHANGE_REASONS: Readonly<Record<FactOfKind<'ChangeHeld'>['why'], Reason>> = {
+  CatchingUp: [
+    claim('changeAwaitsCatchUp', 'The previous change is still in progress.'),
+    claim('changeAwaitsCatchUp', 'The previous change is waiting for new servers to catch up.'),
+  ],
   AnotherChange: simpleReason(claim('changeIsUnderWay', 'The previous change is not committed yet.')),
   NoOwnEntry: [
     claim('hasNoOwnCommit', 'It must commit an entry first.'),

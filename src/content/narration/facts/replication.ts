@@ -12,10 +12,12 @@ import {
 
 /** Formatters for heartbeats, AppendEntries, the consistency check and nextIndex backtracking (Raft §5.3). */
 export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']> = {
-  NoOpAppended: ({ index }, server) => ({
+  NoOpAppended: ({ index, alreadyCommitted }, server) => ({
     summary: [
       claim('appendedNoOp', '{server} appends a no-op entry.', { server }),
-      remark('The no-op helps commit older entries.'),
+      alreadyCommitted
+        ? remark('The no-op helps it learn what is committed.')
+        : remark('The no-op helps commit older entries.'),
     ],
     statement: claim(
       'appendedNoOp',
@@ -158,7 +160,7 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
       statement: success
         ? claim('ignoredAcknowledgment', '{server} ignored {follower}’s acknowledgment.', values)
         : claim('ignoredRejection', '{server} ignored {follower}’s rejection.', values),
-      explanation: [IGNORED_REPLY_REASONS[why]],
+      explanation: [explainIgnoredReply(why, follower)],
     }
   },
 }
@@ -349,6 +351,12 @@ function describeNextIndexChange(fact: FactOfKind<'NextBackedUp'>, server: Serve
         '{server} moved {follower}’s nextIndex back (<b>{from} → {to}</b>), to where {follower}’s log ends.',
         values,
       )
+    case 'ToMatchIndex':
+      return claim(
+        'backtrackedToMatch',
+        '{server} moved {follower}’s nextIndex back (<b>{from} → {to}</b>), to just after its matchIndex.',
+        values,
+      )
     case 'OneByOne':
       return claim(
         'backtrackedByOne',
@@ -360,19 +368,26 @@ function describeNextIndexChange(fact: FactOfKind<'NextBackedUp'>, server: Serve
   }
 }
 
-const IGNORED_REPLY_REASONS: Readonly<
-  Record<Exclude<FactOfKind<'AppendReplyIgnored'>['why'], 'NothingNew'>, Claim>
-> = {
-  OldTerm: claim('replyIsFromEarlierTerm', 'The request was sent in an earlier term.'),
-  LaterTerm: claim('replyIsFromLaterTerm', 'The reply is from a later term.'),
-  NotLeader: claim('isNoLongerLeader', 'It is no longer the leader.'),
-  KnownToMatch: claim(
-    'rejectionContradictsMatch',
-    'According to matchIndex, the logs already match at the rejected request’s prevLogIndex.',
-  ),
-  AlreadyBackedUp: claim('rejectionIsOutdated', 'The reply does not refer to the current nextIndex.'),
-  SnapshotUnderWay: claim('snapshotIsUnderWay', 'A snapshot transfer has already begun.'),
+type IgnoredReplyReason = Exclude<FactOfKind<'AppendReplyIgnored'>['why'], 'NothingNew'>
+
+function explainIgnoredReply(why: IgnoredReplyReason, follower: ServerId): Claim {
+  if (why === 'Removed') return claim('followerWasRemoved', '{follower} is no longer a member.', { follower })
+  if (why === 'NotAMember') return claim('followerIsNotMember', '{follower} is not a member.', { follower })
+  return IGNORED_REPLY_REASONS[why]
 }
+
+const IGNORED_REPLY_REASONS: Readonly<Record<Exclude<IgnoredReplyReason, 'Removed' | 'NotAMember'>, Claim>> =
+  {
+    OldTerm: claim('replyIsFromEarlierTerm', 'The request was sent in an earlier term.'),
+    LaterTerm: claim('replyIsFromLaterTerm', 'The reply is from a later term.'),
+    NotLeader: claim('isNoLongerLeader', 'It is no longer the leader.'),
+    KnownToMatch: claim(
+      'rejectionContradictsMatch',
+      'According to matchIndex, the logs already match at the rejected request’s prevLogIndex.',
+    ),
+    AlreadyBackedUp: claim('rejectionIsOutdated', 'The reply does not refer to the current nextIndex.'),
+    SnapshotUnderWay: claim('snapshotIsUnderWay', 'A snapshot transfer has already begun.'),
+  }
 
 /** Formatters for batching, pipelining and disk writes (Thesis §10.2). */
 export const PERFORMANCE_FACT_FORMATTERS: FactFormatters<ReplicationOptimizationFact['kind']> = {

@@ -64,7 +64,7 @@ export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
       index: lastIncludedIndex,
     }),
     explanation: [
-      claim('snapshotIsObsolete', 'It has already committed everything up to entry {index}.', {
+      claim('snapshotIsObsolete', 'It already knows that everything up to entry {index} is committed.', {
         index: commitIndex,
       }),
     ],
@@ -165,6 +165,11 @@ function describeSnapshotSent(fact: FactOfKind<'SnapshotSent'>, server: ServerId
           '{server} <b>sent {follower} the next chunk of its snapshot</b> (bytes {first}–{last} of {total}).',
           values,
         ),
+      }
+    case 'ChunkMissing':
+      return {
+        statement,
+        explanation: [claim('followerLacksChunk', '{follower} reported that it lacks this chunk.', values)],
       }
     case 'Unanswered':
       return {

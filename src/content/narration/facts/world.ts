@@ -2,6 +2,7 @@ import { unreachable } from '#core/base/assert.ts'
 import { isServer, type ServerId } from '#core/base/ids.ts'
 import type {
   ClientSideFact,
+  CombinedFact,
   EnvironmentChangeFact,
   InterventionNoEffectReason,
   MessageFact,
@@ -11,7 +12,7 @@ import type {
 import { type Claim, claim, remark } from './claim.ts'
 import type { FactDescription, FactFormatters, FactOfKind } from './fact-description.ts'
 
-type ServersAndLinks = Exclude<SimulatorFact, MessageFact | ClientSideFact | SiteFact>
+type ServersAndLinks = Exclude<SimulatorFact, MessageFact | ClientSideFact | SiteFact | CombinedFact>
 
 const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChangeFact>['kind']> = {
   ServerCrashed: describeCrash,
@@ -325,11 +326,10 @@ function describeNoEffect(reason: InterventionNoEffectReason): Claim {
         server: reason.server,
       })
     case 'NothingUnanswered':
-      return claim(
-        'noEffectAnswered',
-        '<b>No effect</b>: {peer} has replied to every request from {server}.',
-        { peer: reason.peer, server: reason.server },
-      )
+      return claim('noEffectAnswered', '<b>No effect</b>: {server} has no request to resend to {peer}.', {
+        peer: reason.peer,
+        server: reason.server,
+      })
     case 'NoSuchServer':
       return claim('noEffectNoServer', '<b>No effect</b>: there is no {server}.', { server: reason.server })
     case 'NoSuchSite':

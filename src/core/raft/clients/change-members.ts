@@ -140,13 +140,14 @@ function reasonToRefusePromotion(
 function reasonToHold(
   server: Server,
   { settings, rules }: RaftContext,
-): 'AnotherChange' | 'NoOwnEntry' | null {
+): (MembershipFact & { kind: 'ChangeHeld' })['why'] | null {
   const { commitIndex, change } = server
   const configurationIndex = server.configurations.at(-1)?.index ?? logIndex(0)
+  const isCatchingUp = change !== null
   const isBusy =
-    change !== null || configurationIndex > commitIndex || currentConfiguration(server).next !== null
-  rules?.report('membership.oneChange', isBusy, { configurationIndex, commitIndex })
-  if (isBusy) return 'AnotherChange'
+    isCatchingUp || configurationIndex > commitIndex || currentConfiguration(server).next !== null
+  rules?.report('membership.oneChange', isBusy, { configurationIndex, commitIndex, isCatchingUp })
+  if (isBusy) return isCatchingUp ? 'CatchingUp' : 'AnotherChange'
   const isEarly = !hasCommittedInCurrentTerm(server)
   const mustWait = isEarly && settings.changeAfterOwnEntry
   // Only single-server changes depend on this rule for their safety.

@@ -179,7 +179,7 @@ describe('catch-up rounds (Thesis §4.2.1)', () => {
     bench.wait(2_999_999)
     expect(bench.server.change).not.toBe(null)
     bench.receive(buildChangeMembersRequest([5], [], 10))
-    expect(bench.factsOfKind('ChangeHeld')).toMatchObject([{ why: 'AnotherChange' }])
+    expect(bench.factsOfKind('ChangeHeld')).toMatchObject([{ why: 'CatchingUp' }])
     bench.wait(1).clearEffects()
     expect(bench.server.change).toBe(null)
     expect(bench.server.peers.map(({ id }) => id)).toEqual([2, 3])

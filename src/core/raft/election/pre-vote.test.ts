@@ -201,7 +201,7 @@ describe('messages received by a pre-candidate', () => {
     bench.receive(buildPreVoteReply({ from: 2, term: 4 }))
     expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 4 })
     expect(bench.factsOfKind('VoteReplyIgnored')).toMatchObject([
-      { voter: 2, why: 'OldElection', rule: 'Thesis §9.6' },
+      { voter: 2, why: 'PreVoteOver', rule: 'Thesis §9.6' },
     ])
   })
 
@@ -272,7 +272,7 @@ describe('counting pre-votes', () => {
     bench.receive(...[2, 3].map((from) => buildPreVoteReply({ from, term: 4 }))).clearEffects()
     bench.receive(...[4, 5, 2, 3].map((from) => buildPreVoteReply({ from, term: 4 })))
     expect(bench.server).toMatchObject({ role: 'candidate', currentTerm: 5 })
-    expect(bench.factsOfKind('VoteReplyIgnored').map(({ why }) => why)).toEqual(Array(4).fill('OldElection'))
+    expect(bench.factsOfKind('VoteReplyIgnored').map(({ why }) => why)).toEqual(Array(4).fill('PreVoteOver'))
     bench.receive(...[4, 5].map((from) => buildRequestVoteReply({ from, term: 5 })))
     expect(bench.server.role).toBe('leader')
   })

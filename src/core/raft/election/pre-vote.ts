@@ -92,7 +92,7 @@ export function onPreVoteReply(server: Server, reply: PreVoteReply, context: Raf
   const peer = findPeer(server, voter)
   const stale = server.role !== 'pre-candidate' || term !== nextTerm(server.currentTerm)
   if (stale || peer === undefined || peer.vote === 'granted') {
-    const why = stale || peer === undefined ? 'OldElection' : 'CountedBefore'
+    const why = stale || peer === undefined ? 'PreVoteOver' : 'CountedBefore'
     reportStaleReply(server, reply, context)
     out.fact({ kind: 'VoteReplyIgnored', server: id, rule: 'Thesis §9.6', voter, granted, why })
     return

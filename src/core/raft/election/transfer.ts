@@ -86,5 +86,6 @@ function reasonToIgnore(
 ): (LeadershipTransferFact & { kind: 'TimeoutNowIgnored' })['why'] | null {
   if (term < server.currentTerm) return 'StaleTerm'
   if (server.role === 'leader') return 'Leader'
-  return findReasonNotToStartElection(server) === null ? null : 'NotAMember'
+  const obstacle = findReasonNotToStartElection(server)
+  return obstacle === 'NoConfiguration' ? 'NotAMember' : obstacle
 }

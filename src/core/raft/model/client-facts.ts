@@ -33,13 +33,16 @@ export type CommandHandlingFact =
       /** Why the command was not applied; `null` if it was. */
       readonly skipped: 'Repeated' | 'SessionExpired' | null
     }
-  /** The command changed nothing: it was applied before, or its session has ended (Thesis §6.3). */
+  /**
+   * The command changed nothing (Thesis §6.3): it was applied before, its session has ended, or it is `Closed`,
+   * which means that the client has had the reply or given up, and the session has forgotten which.
+   */
   | {
       readonly kind: 'CommandSkipped'
       readonly client: ClientId
       readonly index: LogIndex
       readonly serial: number
-      readonly why: 'Repeated' | 'SessionExpired'
+      readonly why: 'Repeated' | 'Closed' | 'SessionExpired'
     }
   | { readonly kind: 'SessionOpened'; readonly client: ClientId; readonly session: LogIndex }
   | { readonly kind: 'SessionEnded'; readonly client: ClientId; readonly session: LogIndex }

@@ -27,7 +27,8 @@ export type MembershipFact =
     }
   | {
       readonly kind: 'ChangeHeld'
-      readonly why: 'AnotherChange' | 'NoOwnEntry'
+      /** An earlier change is either `CatchingUp` its new servers, or is `AnotherChange` in the log. */
+      readonly why: 'CatchingUp' | 'AnotherChange' | 'NoOwnEntry'
     }
   | { readonly kind: 'ChangeRefused'; readonly why: MembershipRefusalReason }
   | { readonly kind: 'ChangeNeedless' }
@@ -54,6 +55,6 @@ export type LeadershipTransferFact =
   | {
       readonly kind: 'TimeoutNowIgnored'
       readonly leader: ServerId
-      readonly why: 'StaleTerm' | 'Leader' | 'NotAMember'
+      readonly why: 'StaleTerm' | 'Leader' | 'Learner' | 'NotAMember'
     }
   | { readonly kind: 'TransferAbandoned'; readonly to: ServerId }

@@ -57,17 +57,21 @@ export type ReplicationFact =
       readonly follower: ServerId
       readonly from: LogIndex
       readonly to: LogIndex
-      readonly why: 'PastTerm' | 'ToOwnTerm' | 'LogEnds' | 'OneByOne'
+      /** `ToMatchIndex`: the follower's hint points below what it has since acknowledged. */
+      readonly why: 'PastTerm' | 'ToOwnTerm' | 'LogEnds' | 'OneByOne' | 'ToMatchIndex'
       readonly conflictTerm: Term | null
     }
   | {
       readonly kind: 'AppendReplyIgnored'
       readonly follower: ServerId
       readonly success: boolean
+      /** `Removed`: the follower has left the configuration. `NotAMember`: the leader knows of none that had it. */
       readonly why:
         | 'OldTerm'
         | 'LaterTerm'
         | 'NotLeader'
+        | 'Removed'
+        | 'NotAMember'
         | 'KnownToMatch'
         | 'AlreadyBackedUp'
         | 'NothingNew'
@@ -153,8 +157,11 @@ export type SnapshotFact =
       readonly offset: number
       readonly bytes: number
       readonly total: number
-      /** `CompactedAgain`: the entries after the snapshot that the follower just installed are gone too. */
-      readonly why: 'TooFarBehind' | 'CompactedAgain' | 'NextChunk' | 'Unanswered'
+      /**
+       * - `CompactedAgain`: the entries after the snapshot that the follower just installed are gone too.
+       * - `ChunkMissing`: the follower lacks a chunk that was sent before.
+       */
+      readonly why: 'TooFarBehind' | 'CompactedAgain' | 'NextChunk' | 'ChunkMissing' | 'Unanswered'
     }
   | {
       readonly kind: 'ChunkReceived'

@@ -94,11 +94,11 @@ export interface RuleValues {
   'transfer.start': { target: ServerId; refusal: 'NotLeader' | 'Itself' | 'NotAVoter' | 'UnderWay' | null }
   'transfer.rejectCommand': { target: ServerId }
   'transfer.timeoutNow': { target: ServerId; matchIndex: LogIndex; lastIndex: LogIndex }
-  'transfer.elect': TermComparison & { refusal: 'StaleTerm' | 'Leader' | 'NotAMember' | null }
+  'transfer.elect': TermComparison & { refusal: 'StaleTerm' | 'Leader' | 'Learner' | 'NotAMember' | null }
   'transfer.abort': { target: ServerId }
 
   // §6 and Thesis §4
-  'membership.oneChange': { configurationIndex: LogIndex; commitIndex: LogIndex }
+  'membership.oneChange': { configurationIndex: LogIndex; commitIndex: LogIndex; isCatchingUp: boolean }
   'membership.ownEntry': CommittedTerm
   'membership.overlap': { changedCount: number; method: 'single' | 'joint' | 'jump' }
   'membership.catchUp': { learners: readonly ServerId[]; lastIndex: LogIndex }
@@ -118,7 +118,8 @@ export interface RuleValues {
 
   // Thesis §6.3
   'session.open': { client: ClientId; index: LogIndex; evictedCount: number }
-  'session.duplicate': SessionCommand
+  /** `isClosed` means that the client has stopped waiting for the command, which may never have been applied. */
+  'session.duplicate': SessionCommand & { isClosed: boolean }
   'session.expired': SessionCommand
 
   // Thesis §6.4

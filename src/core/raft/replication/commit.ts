@@ -176,7 +176,7 @@ function lastToApply(server: Server, context: RaftContext): LogIndex {
 function reportOutcome(
   server: Server,
   { index, request, command }: LogEntry,
-  { skipped, ended }: ApplyEntryResult,
+  { result, skipped, ended }: ApplyEntryResult,
   { out, rules }: RaftContext,
 ): void {
   if (request === null) return
@@ -184,15 +184,13 @@ function reportOutcome(
   const { client, serial } = request
   if (command.kind === 'OpenSession')
     rules?.report('session.open', true, { client, index, evictedCount: ended.length })
-  if (skipped !== null)
-    rules?.report(skipped === 'Repeated' ? 'session.duplicate' : 'session.expired', true, {
-      client,
-      serial,
-      index,
-    })
+  const isClosed = skipped === 'Repeated' && result === null
+  if (skipped === 'Repeated') rules?.report('session.duplicate', true, { client, serial, index, isClosed })
+  if (skipped === 'SessionExpired') rules?.report('session.expired', true, { client, serial, index })
   if (server.role !== 'leader') return
-  if (skipped !== null)
-    out.fact({ kind: 'CommandSkipped', server: id, rule: 'Thesis §6.3', client, index, serial, why: skipped })
+  const why = isClosed ? 'Closed' : skipped
+  if (why !== null)
+    out.fact({ kind: 'CommandSkipped', server: id, rule: 'Thesis §6.3', client, index, serial, why })
   for (const endedSession of ended)
     out.fact({ kind: 'SessionEnded', server: id, rule: 'Thesis §6.3', ...endedSession })
   if (command.kind === 'OpenSession')

@@ -227,7 +227,7 @@ export function onInstallSnapshotReply(
   } else if (done) onSnapshotStored(server, peer, lastIncludedIndex, context)
   else {
     peer.sending = { snapshot: sending.snapshot, offset: received }
-    sendSnapshot(server, peer, 'NextChunk', context)
+    sendSnapshot(server, peer, received > sending.offset ? 'NextChunk' : 'ChunkMissing', context)
   }
 }
 

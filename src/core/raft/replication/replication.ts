@@ -1,6 +1,7 @@
 import { assert, unreachable } from '../../base/assert.ts'
 import { type LogIndex, logIndex, NEVER } from '../../base/ids.ts'
 import { reportStaleReply } from '../election/terms.ts'
+import { listMembers } from '../model/configuration.ts'
 import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
 import { lastIndex, lastIndexOfTerm } from '../model/log.ts'
 import type { AppendEntriesReply, LogConflictHint } from '../model/messages.ts'
@@ -42,7 +43,11 @@ function reasonToIgnore(
 ): IgnoreReason | null {
   if (reply.requestTerm !== server.currentTerm || reply.term < server.currentTerm) return 'OldTerm'
   if (reply.term > server.currentTerm) return 'LaterTerm'
-  if (server.role !== 'leader' || peer === undefined) return 'NotLeader'
+  if (server.role !== 'leader') return 'NotLeader'
+  if (peer === undefined)
+    return server.configurations.some(({ configuration }) => listMembers(configuration).includes(reply.from))
+      ? 'Removed'
+      : 'NotAMember'
   if (reply.success) return null
   if (peer.mode === 'snapshot') return 'SnapshotUnderWay'
   if (reply.prevLogIndex <= peer.matchIndex) return 'KnownToMatch'
@@ -150,7 +155,7 @@ function onRefusal(
     follower,
     from,
     to: nextIndex,
-    why,
+    why: nextIndex > to ? 'ToMatchIndex' : why,
     conflictTerm,
   } as const
   context.out.fact({ kind: 'NextBackedUp', ...details })

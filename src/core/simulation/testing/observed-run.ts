@@ -112,8 +112,8 @@ export class RecordingTestSimulation implements SimulationObserver {
   readonly events: { readonly at: Micros; readonly cause: number; readonly what: SimulationEventTrigger }[] =
     []
 
-  constructor(given: TestRunOptions = {}) {
-    this.world = new World(createTestSimulationConfig(given))
+  constructor(given: TestRunOptions | SimulationConfig = {}) {
+    this.world = new World('initial' in given ? given : createTestSimulationConfig(given))
     this.world.observer = this
   }
 

@@ -14,6 +14,7 @@ import {
   term,
 } from '#core/base/ids.ts'
 import { emptyLog, entriesBetween, lastIndex, lastTerm } from '#core/raft/model/log.ts'
+import { isNewCommit } from '#core/simulation/facts.ts'
 import { factImportance } from '#core/simulation/notable-events.ts'
 import type { RunPosition } from '#core/simulation/position.ts'
 import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/settings.ts'
@@ -183,7 +184,7 @@ export class TraceReplaySession implements TraceWorkerApi {
       case 'election':
         return facts.some(({ kind }) => kind === 'BecameLeader')
       case 'commit':
-        return facts.some(({ kind }) => kind === 'Committed')
+        return facts.some(isNewCommit)
       case 'act':
         return facts.some(({ kind }) => kind === 'ServerCrashed' || kind === 'ServerRestarted')
       default:

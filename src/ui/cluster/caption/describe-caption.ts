@@ -1,5 +1,6 @@
 import { dequal } from 'dequal'
 import {
+  areConnected,
   canSendMessage,
   compareLogRecency,
   currentLeader,
@@ -11,6 +12,7 @@ import { CAPTION_UPDATES } from '#content/narration/facts/caption-updates.ts'
 import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
 import { describeFact, listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { describeDuration, formatSentenceParts } from '#content/narration/sentence.ts'
+import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { hasQuorum, isSameConfiguration, isVoter, listMembers } from '#core/raft/model/configuration.ts'
@@ -21,6 +23,7 @@ import type { FactRecord } from '#core/simulation/records.ts'
 import type { RunRecordsCache } from '#engine/client/run/record-cache.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { getLastIndexOnDisk } from '../selectors/storage.ts'
+import { combineSimultaneousFacts } from './combine-facts.ts'
 
 /** The text of the caption below the stage. */
 export interface CaptionText {
@@ -117,6 +120,19 @@ function stillHolds(fact: Fact, frame: Frame): boolean | null {
       return isCut(frame, fact.from, fact.to)
     case 'LinkMended':
       return canSendMessage(frame, fact.from, fact.to)
+    case 'LinkSetBothWays': {
+      const { from, to, cut } = fact
+      if (cut === 'none') return areConnected(frame, from, to)
+      return isCut(frame, from, to) && isCut(frame, to, from) === (cut === 'both')
+    }
+    case 'ServersCrashed':
+      return fact.servers.every((id) => findServer(frame, id)?.state === 'down')
+    case 'ServersRestarted':
+      return fact.servers
+        .map((id) => findServer(frame, id))
+        .every((server) => server?.state === 'up' && server.role === 'follower')
+    case 'ServersAdded':
+      return fact.servers.every((server) => stillHolds({ kind: 'ServerAdded', server }, frame))
     case 'SitesChanged':
       return dequal(fact.sites, frame.topology.sites)
     case 'ServerPlaced':
@@ -325,7 +341,7 @@ function describeReplication(entry: { server: ServerId; index: LogIndex; term: T
 
 /**
  * Picks what the caption describes: the most important thing that happened in the latest notable event, or
- * `null` if there is none.
+ * `null` if there is none. Like changes made at the same instant are combined.
  * @param events How many events have run.
  * @param since If given, also considers all events from this index on.
  */
@@ -335,14 +351,24 @@ export function findCaptionFact(
   since: number = events,
 ): FactRecord | null {
   const { facts } = records
-  let last = records.factsUpTo(events) - 1
+  const end = records.factsUpTo(events)
+  let last = end - 1
   while (last >= 0 && !isNotable(facts[last])) last--
   let first = last
   const from = Math.min(since, facts[last]?.event ?? since)
   while (first > 0 && (facts[first - 1]?.event ?? -1) >= from) first--
   const candidates = facts.slice(first, last + 1)
   const fact = findMostImportantFact(candidates.map((record) => record.fact))
-  return candidates.find((record) => record.fact === fact) ?? null
+  const record = candidates.find((candidate) => candidate.fact === fact)
+  if (record === undefined) return null
+  const instant = facts.slice(
+    countLeadingMatches(facts, ({ at }) => at < record.at),
+    Math.min(
+      end,
+      countLeadingMatches(facts, ({ at }) => at <= record.at),
+    ),
+  )
+  return combineSimultaneousFacts(record, instant)
 }
 
 const isNotable = (record: FactRecord | undefined): boolean =>

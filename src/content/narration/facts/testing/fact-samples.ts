@@ -58,7 +58,7 @@ const ELECTION_FACT_SAMPLES = {
     { ...s5, voter: 2, granted: true, why: 'OldElection' },
     { ...s5, voter: 2, granted: false, why: 'NotCandidate' },
     { ...s5, voter: 2, granted: true, why: 'CountedBefore' },
-    { ...s5, rule: 'Thesis §9.6', voter: 2, granted: true, why: 'OldElection' },
+    { ...s5, rule: 'Thesis §9.6', voter: 2, granted: true, why: 'PreVoteOver' },
   ],
   BecameLeader: [
     { ...s5, server: 3, voters: [3, 1, 2], servers: 5 },
@@ -113,7 +113,10 @@ const commit = { server: 3, rule: '§5.4.2', first: 7, last: 7, storedOn: [1, 2,
 const held = { server: 3, rule: '§5.4.2', index: 2, entryTerm: 2, term: 4 } as const
 
 const REPLICATION_FACT_SAMPLES = {
-  NoOpAppended: [{ ...s3, rule: '§8', index: 5, term: 4 }],
+  NoOpAppended: [
+    { ...s3, rule: '§8', index: 5, term: 4 },
+    { ...s3, rule: '§8', index: 5, term: 4, alreadyCommitted: true },
+  ],
   HeartbeatsSent: [
     { ...s3, rule: '§5.2', to: [1, 2, 4], behind: [] },
     { ...s3, rule: '§5.2', to: [1, 2, 4], behind: [2] },
@@ -154,12 +157,15 @@ const REPLICATION_FACT_SAMPLES = {
     { ...nextIndex, why: 'ToOwnTerm' },
     { ...nextIndex, why: 'LogEnds', conflictTerm: null },
     { ...nextIndex, why: 'OneByOne', to: 6 },
+    { ...nextIndex, why: 'ToMatchIndex' },
     { ...nextIndex, why: 'LogEnds', staleMatchIndex: 4 },
   ],
   AppendReplyIgnored: [
     { ...reply, success: true, why: 'OldTerm' },
     { ...reply, why: 'LaterTerm' },
     { ...reply, why: 'NotLeader' },
+    { ...reply, why: 'Removed' },
+    { ...reply, why: 'NotAMember' },
     { ...reply, why: 'KnownToMatch' },
     { ...reply, why: 'KnownToMatch', staleMatchIndex: 6 },
     { ...reply, why: 'AlreadyBackedUp' },
@@ -169,6 +175,8 @@ const REPLICATION_FACT_SAMPLES = {
   Committed: [
     commit,
     { ...commit, first: 5 },
+    { ...commit, first: 4, earlier: 3, committedBefore: 5 },
+    { ...commit, committedBefore: commit.last },
     { ...commit, first: 5, earlier: 1 },
     { ...commit, first: 5, earlier: 2 },
     { ...commit, first: 6, earlier: 2 },
@@ -212,6 +220,7 @@ const CLIENT_FACT_SAMPLES = {
   CommandHeldOff: [{ ...atS3, rule: 'Thesis §3.10', to: 1 }],
   CommandSkipped: [
     { ...skipped, why: 'Repeated' },
+    { ...skipped, why: 'Closed' },
     { ...skipped, why: 'SessionExpired' },
   ],
   SessionOpened: [session],
@@ -298,7 +307,9 @@ const MEMBERSHIP_FACT_SAMPLES = {
     { ...changed, server: 4, configuration: { voters: [], next: null } },
   ],
   ChangeHeld: [
+    { ...change, why: 'CatchingUp' },
     { ...change, why: 'AnotherChange' },
+    { ...change, why: 'AnotherChange', alreadyCommitted: true },
     { ...change, why: 'NoOwnEntry' },
   ],
   ChangeRefused: [
@@ -331,6 +342,7 @@ const MEMBERSHIP_FACT_SAMPLES = {
   TimeoutNowIgnored: [
     { ...timeoutNow, why: 'StaleTerm' },
     { ...timeoutNow, why: 'Leader' },
+    { ...timeoutNow, why: 'Learner' },
     { ...timeoutNow, why: 'NotAMember' },
   ],
   TransferAbandoned: [transfer],
@@ -350,6 +362,7 @@ const SNAPSHOT_FACT_SAMPLES = {
     { ...sent, why: 'TooFarBehind', bytes: 16 },
     { ...sent, why: 'CompactedAgain' },
     { ...sent, why: 'NextChunk', offset: 16, bytes: 16 },
+    { ...sent, why: 'ChunkMissing', offset: 0, bytes: 16 },
     { ...sent, why: 'Unanswered' },
   ],
   ChunkReceived: [{ ...got, received: 32, total: 45 }],
@@ -429,6 +442,18 @@ const WORLD_FACT_SAMPLES = {
   Isolated: [{ server: 4 }],
   LinkCut: [{ from: 1, to: 2 }],
   LinkMended: [{ from: 1, to: 2 }],
+  LinkSetBothWays: [
+    { from: 1, to: 2, cut: 'both' },
+    { from: 1, to: 2, cut: 'forward' },
+    { from: 1, to: 2, cut: 'none' },
+  ],
+  ServersCrashed: [
+    { servers: [1, 2, 3], unwritten: [], unsynced: [] },
+    { servers: [1, 2, 3], unwritten: [1], unsynced: [] },
+    { servers: [1, 2, 3], unwritten: [1, 2], unsynced: [1, 2] },
+  ],
+  ServersRestarted: [{ servers: [1, 2, 3] }],
+  ServersAdded: [{ servers: [4, 5] }],
   Healed: [{}],
   NothingToDo: [
     { why: { kind: 'ServerDown', server: 4 } },

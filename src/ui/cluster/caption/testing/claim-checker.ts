@@ -20,6 +20,7 @@ import type { SimulationConfig } from '#core/simulation/script.ts'
 import type { WorldState } from '#core/simulation/world-state.ts'
 import type { RunRecordsDelta } from '#engine/protocol/protocol.ts'
 import { buildFrame } from '#engine/worker/frame.ts'
+import { combineSimultaneousFacts } from '../combine-facts.ts'
 import { listCurrentClaims } from '../describe-caption.ts'
 import { Evidence, type ObservedEvent, type Oracle } from './evidence.ts'
 import { ORACLES } from './oracles/oracles.ts'
@@ -49,6 +50,7 @@ export class ClaimChecker {
   checkRun(name: string, setup: SimulationConfig, limit: { events: number } | { time: number }): number {
     const history = new ObservedHistory(setup, (world) => new RunChecker(world))
     let captions: { record: FactRecord; event: ObservedEvent }[] = []
+    let simultaneous: FactRecord[] = []
     for (const event of history.observe(limit)) {
       const { after, what } = event
       const { facts = [], cause = -1 } = history.lastEvent ?? {}
@@ -62,7 +64,10 @@ export class ClaimChecker {
           after,
         )
       }
-      for (const fact of facts.flatMap(addTraceVariants)) {
+      const records = facts.map((fact) => ({ event: after.events - 1, at: after.now, cause, fact }))
+      simultaneous = [...simultaneous.filter(({ at }) => at === after.now), ...records]
+      const combined = records.map((record) => combineSimultaneousFacts(record, simultaneous).fact)
+      for (const fact of [...new Set([...facts, ...combined])].flatMap(addTraceVariants)) {
         const { summary, statement, explanation = [] } = listFactClaims(fact)
         this.check([statement, ...explanation], event, sourceOf(fact), after)
         if (summary !== undefined)
@@ -195,6 +200,7 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
     const committedTerms: number[] = []
     let answered: ObservedEvent['answered'] = []
     let before = world.snapshot()
+    let instant: WorldState[] = []
     while ('time' in limit ? this.nextEventTime() <= limit.time : world.events < limit.events) {
       this.flights = []
       this.lost = []
@@ -208,7 +214,9 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
       const { what, steps } = this.lastEvent
       const after = world.snapshot()
       const { flights, lost } = this
+      instant = after.now === before.now ? [...instant, before] : [before]
       yield {
+        instant,
         before,
         after,
         what,

@@ -29,6 +29,8 @@ export type Oracles<Input = Evidence> = Readonly<Record<string, Oracle<Input>>>
 export interface ObservedEvent extends Pick<ExecutedEvent, 'what' | 'steps'> {
   readonly before: WorldState
   readonly after: WorldState
+  /** The state before each event of this instant so far, ending with `before`. */
+  readonly instant: readonly WorldState[]
   /** The messages that entered the network, including duplicates. */
   readonly flights: readonly InFlightMessage[]
   readonly lost: readonly InFlightMessage[]
@@ -136,6 +138,12 @@ export class Evidence {
   termIn({ log }: { readonly log: Log }, index: number): number {
     if (index > log.length) return -1
     return index < log.base ? (this.event.committedTerms[index - 1] ?? 0) : termAt(log, logIndex(index))
+  }
+
+  /** Whether the server's entry at an index had been committed before the event. */
+  wasCommitted(index: number): boolean {
+    const { committedBefore, committedTerms } = this.event
+    return index <= committedBefore && committedTerms[index - 1] === this.termIn(this.is, index)
   }
 
   /** Whether two logs have the same entry at an index. */

@@ -2,6 +2,7 @@
 
 import { MAX_MESSAGE_COPIES, millis } from '#core/base/ids.ts'
 import type { SimulationConfig } from '#core/simulation/script.ts'
+import { RARE_RUNS } from '#core/simulation/testing/rare-runs.ts'
 import {
   type Act,
   change,
@@ -347,4 +348,5 @@ export const RARE_CAPTION_SCENARIOS: Readonly<Record<string, SimulationConfig>> 
   ...CLIENTS,
   ...MEMBERSHIP,
   ...FAULTS,
+  ...RARE_RUNS,
 }

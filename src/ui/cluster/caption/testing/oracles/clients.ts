@@ -34,6 +34,12 @@ export const COMMAND_ORACLES: Oracles = {
         findSkipReason(e, entry) === 'repeated' &&
         entry.request && { client: entry.request.client, serial: entry.request.serial },
     ),
+  commandIsClosed: (e) =>
+    listApplied(e).map(
+      (entry) =>
+        findSkipReason(e, entry) === 'closed' &&
+        entry.request && { client: entry.request.client, serial: entry.request.serial },
+    ),
   commandHasNoSession: (e) =>
     listApplied(e).map(
       (entry) =>
@@ -201,23 +207,21 @@ const listOpenedSessions = (e: Evidence) =>
   )
 
 /** Says why the state machine had to skip an entry that it reached in this event, or returns `null` (Thesis §6.3). */
-function findSkipReason(e: Evidence, { index, command, request }: LogEntry): 'repeated' | 'expired' | null {
+function findSkipReason(
+  e: Evidence,
+  { index, command, request }: LogEntry,
+): 'repeated' | 'closed' | 'expired' | null {
   if (!isKeyValueCommand(command) || request === null || request.session === null) return null
   const { client, serial, session } = request
   const reply = e.sent('ClientReply').find(({ upTo }) => upTo === index)
   if (reply === undefined ? !e.is.sessions.has(session) : reply.result?.kind === 'SessionExpired')
     return 'expired'
   const known = e.was.sessions.get(session)
-  const isRepeated =
-    (known !== undefined && (serial < known.firstOpen || known.answers.has(serial))) ||
-    listApplied(e).some(
-      ({ index: earlier, request: other }) =>
-        earlier < index &&
-        other?.client === client &&
-        other.session === session &&
-        (other.serial === serial || other.firstOpen > serial),
-    )
-  return isRepeated ? 'repeated' : null
+  const earlier = listApplied(e).flatMap(({ index: at, request: other }) =>
+    at < index && other?.client === client && other.session === session ? [other] : [],
+  )
+  if (serial < Math.max(known?.firstOpen ?? 0, ...earlier.map(({ firstOpen }) => firstOpen))) return 'closed'
+  return known?.answers.has(serial) || earlier.some((other) => other.serial === serial) ? 'repeated' : null
 }
 
 const clientIn = (e: Evidence, { clients }: WorldState) =>

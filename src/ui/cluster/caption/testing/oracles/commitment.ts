@@ -54,8 +54,14 @@ export const COMMIT_ORACLES: Oracles = {
         },
     ),
   committedOlderEntries(e) {
-    const older = range(e.was.commitIndex + 1, e.is.commitIndex).filter((index) => isOld(e, index))
+    const older = range(e.was.commitIndex + 1, e.is.commitIndex).filter(
+      (index) => isOld(e, index) && !e.wasCommitted(index),
+    )
     return older.length > 0 && { entries: { first: Math.min(...older), last: Math.max(...older) } }
+  },
+  learnedEarlierCommit(e) {
+    const last = listRecommitted(e).at(-1)
+    return last !== undefined && { entries: { first: e.was.commitIndex + 1, last } }
   },
   committedOnMinority: (e) => !isAcknowledgedByMajority(e, e.is.commitIndex),
   committedOldTerm: (e) => isOld(e, e.is.commitIndex),
@@ -85,9 +91,9 @@ export const OLD_ENTRY_ORACLES: Oracles = {
       entryTerm: e.termIn(e.is, heldIndex(e)),
       term: e.is.currentTerm,
     },
-  oldEntryIsUncommitted: (e) => heldIndex(e) > e.event.committedTerms.length && { index: heldIndex(e) },
+  oldEntryIsUncommitted: (e) => !isHeldEntryCommitted(e) && { index: heldIndex(e) },
   couldNotTellCommit: (e) =>
-    heldIndex(e) <= e.event.committedAfter && e.is.commitIndex < heldIndex(e) && { index: heldIndex(e) },
+    e.wasCommitted(heldIndex(e)) && e.is.commitIndex < heldIndex(e) && { index: heldIndex(e) },
   doesNotKnowCommit: (e) => e.current.commitIndex < heldIndex(e),
   nobodyKnowsCommit: (e) =>
     e.now.hosts.filter(isRunning).every(({ server }) => server.commitIndex < heldIndex(e)),
@@ -133,7 +139,11 @@ function listSteps({ was, is }: Evidence, from: number, to: number) {
   )
 }
 
-const listCommitSteps = (e: Evidence) => listSteps(e, e.was.commitIndex, e.is.commitIndex)
+/** Lists the entries that the server's commitIndex passed and that had been committed before. */
+const listRecommitted = (e: Evidence) =>
+  range(e.was.commitIndex + 1, e.is.commitIndex).filter((index) => e.wasCommitted(index))
+const listCommitSteps = (e: Evidence) =>
+  listSteps(e, listRecommitted(e).at(-1) ?? e.was.commitIndex, e.is.commitIndex)
 const isOld = (e: Evidence, index: number) => e.termIn(e.is, index) < e.is.currentTerm
 const stores = (e: Evidence, host: Host, index: number) => e.agree({ log: getStoredLog(host) }, e.is, index)
 
@@ -173,6 +183,9 @@ function heldIndex(e: Evidence): number {
     ) ?? 0
   )
 }
+
+const isHeldEntryCommitted = (e: Evidence) =>
+  e.event.committedTerms[heldIndex(e) - 1] === e.termIn(e.is, heldIndex(e))
 
 const isOnMajority = (e: Evidence, state: WorldState) =>
   isMajority(e.is, (id) => e.agree(serverIn(state, id), e.is, heldIndex(e)))

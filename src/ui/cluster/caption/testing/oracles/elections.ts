@@ -54,7 +54,9 @@ export const CANDIDATE_ORACLES: Oracles = {
   ignoredVote: (e) => e.got('RequestVoteReply')?.voteGranted && ignoredReply(e),
   ignoredVoteRefusal: (e) => e.got('RequestVoteReply')?.voteGranted === false && ignoredReply(e),
   ignoredPreVoteReply: (e) => e.got('PreVoteReply') && ignoredReply(e),
-  electionIsOver: (e) => e.was.role !== (e.got('PreVoteReply') ? 'pre-candidate' : 'candidate'),
+  electionIsOver: (e) => e.is.role !== 'candidate',
+  preVoteIsOver: (e) =>
+    e.is.role !== 'pre-candidate' || e.got('PreVoteReply')?.requestTerm !== e.is.currentTerm + 1,
   voteIsDuplicate(e) {
     const vote = peerOf(e.was, e.got('RequestVoteReply', 'PreVoteReply')?.from)?.vote
     return vote === 'granted' || vote === 'refused'
@@ -154,10 +156,8 @@ export const TERM_ORACLES: Oracles = {
     }
   },
   replyIsFromEarlierTerm(e) {
-    const reply = e.got('RequestVoteReply', 'PreVoteReply', 'AppendEntriesReply')
-    // A pre-vote is for the term after the current one.
-    const term = e.is.currentTerm + (reply?.kind === 'PreVoteReply' ? 1 : 0)
-    return reply && (reply.requestTerm < term || (reply.kind !== 'PreVoteReply' && reply.term < term))
+    const reply = e.got('RequestVoteReply', 'AppendEntriesReply')
+    return reply && Math.min(reply.requestTerm, reply.term) < e.is.currentTerm
   },
   replyIsFromLaterTerm: (e) =>
     (e.got('AppendEntriesReply', 'InstallSnapshotReply')?.term ?? 0) > e.is.currentTerm,

@@ -36,8 +36,14 @@ export const CONFIGURATION_ORACLES: Oracles = {
 /** Oracles for a leader that is asked to change the members, and for the reply. */
 export const MEMBERSHIP_CHANGE_ORACLES: Oracles = {
   postponedChange: (e) => findReply(e)?.result === null && e.is.log.length === e.was.log.length,
-  changeIsUnderWay: ({ was }) =>
-    was.change !== null || was.configurations.some(({ index }) => index > was.commitIndex),
+  changeAwaitsCatchUp: ({ was }) => was.change !== null,
+  changeIsUnderWay: (e) =>
+    currentConfiguration(e.was).next !== null ||
+    e.was.configurations.some(({ index }) => index > 0 && !e.wasCommitted(index)),
+  doesNotKnowChangeIsCommitted(e) {
+    const index = e.was.configurations.at(-1)?.index ?? 0
+    return index > e.current.commitIndex && e.wasCommitted(index) && currentConfiguration(e.was).next === null
+  },
   refusedChange: (e) => findReply(e)?.result?.kind === 'ChangeRefused',
   changeWasNeedless: (e) => findReply(e)?.result?.kind === 'Done' && e.is.log.length === e.was.log.length,
   changeIsTooLarge: isRefusal('NotOneAtATime'),

@@ -1,5 +1,6 @@
 import type { Oracles } from '../evidence.ts'
 import { CLIENT_ORACLES, COMMAND_ORACLES, READ_ORACLES } from './clients.ts'
+import { COMBINED_ORACLES } from './combined.ts'
 import { COMMIT_ORACLES, NEW_ENTRY_ORACLES, OLD_ENTRY_ORACLES } from './commitment.ts'
 import { CANDIDATE_ORACLES, TERM_ORACLES, VOTER_ORACLES } from './elections.ts'
 import { FAULT_ORACLES, NO_EFFECT_ORACLES } from './faults.ts'
@@ -30,4 +31,5 @@ export const ORACLES: Oracles = {
   ...NO_EFFECT_ORACLES,
   ...NETWORK_ORACLES,
   ...SITE_ORACLES,
+  ...COMBINED_ORACLES,
 }

@@ -1,7 +1,8 @@
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
+import { listMembers } from '#core/raft/model/configuration.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import type { AppendEntries } from '#core/raft/model/messages.ts'
-import type { Server } from '#core/raft/model/server.ts'
+import { currentConfiguration, type Server } from '#core/raft/model/server.ts'
 import { type Evidence, type Oracles, peerOf, range, serverIn } from '../evidence.ts'
 
 /** Oracles for a leader that appends entries, sends them and handles the replies. */
@@ -50,6 +51,19 @@ export const LEADER_ORACLES: Oracles = {
   backtrackedByOne(e) {
     const step = findBacktrack(e)
     return step && step.to === step.from - 1 && step
+  },
+  backtrackedToMatch(e) {
+    const step = findBacktrack(e)
+    return step && step.to - 1 === peerOf(e.is, step.follower)?.matchIndex && step
+  },
+  followerIsNotMember: findNonMember,
+  followerWasRemoved(e) {
+    const found = findNonMember(e)
+    return (
+      found &&
+      e.is.configurations.some(({ configuration }) => listMembers(configuration).includes(found.follower)) &&
+      found
+    )
   },
   backtrackedToLogEnd(e) {
     const step = findBacktrack(e)
@@ -225,6 +239,11 @@ function findBacktrack(e: Evidence) {
   if (!reply?.conflict || to > reply.prevLogIndex) return undefined
   const { from: follower, prevLogIndex, conflict } = reply
   return { follower, from: prevLogIndex + 1, to, term: conflict.conflictTerm ?? 0, conflict }
+}
+
+function findNonMember(e: Evidence) {
+  const follower = e.got('AppendEntriesReply')?.from
+  return follower !== undefined && !listMembers(currentConfiguration(e.is)).includes(follower) && { follower }
 }
 
 function ignoredReply(e: Evidence) {

@@ -24,7 +24,15 @@ export const SNAPSHOT_ORACLES: Oracles = {
       .filter(({ offset, done }) => offset === 0 && done)
       .map(describeChunk),
   sentNextChunk: (e) =>
-    e.got('InstallSnapshotReply')?.done === false && e.sent('InstallSnapshot').map(describeChunk),
+    e.got('InstallSnapshotReply')?.done === false &&
+    e
+      .sent('InstallSnapshot')
+      .filter(({ to, offset }) => offset > (peerOf(e.was, to)?.sending?.offset ?? 0))
+      .map(describeChunk),
+  followerLacksChunk: (e) =>
+    e
+      .sent('InstallSnapshot')
+      .map(({ to, offset }) => e.got('InstallSnapshotReply')?.received === offset && { follower: to }),
   sentAnotherSnapshot(e) {
     const reply = e.got('InstallSnapshotReply')
     return (

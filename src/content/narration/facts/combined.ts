@@ -1,0 +1,85 @@
+import type { CombinedFact } from '#core/simulation/facts.ts'
+import { claim } from './claim.ts'
+import type { FactDescription, FactFormatters, FactOfKind } from './fact-description.ts'
+
+/** Formatters for the facts that `combineSimultaneousFacts` creates. */
+export const COMBINED_FACT_FORMATTERS: FactFormatters<CombinedFact['kind']> = {
+  ServersCrashed: describeCrashes,
+  ServersRestarted: ({ servers }) => ({
+    summary: [claim('serversRestarted', '{servers} have restarted as followers.', { servers })],
+    statement: claim('serversRestarted', '{servers} <b>restarted</b> as followers.', { servers }),
+  }),
+  ServersAdded: ({ servers }) => ({
+    summary: [
+      claim('serversWereAdded', '{servers} are new servers.', { servers }),
+      claim('areNotMembersYet', 'They are not members yet.'),
+    ],
+    statement: claim('serversWereAdded', '{servers} <b>started</b> with empty logs.', { servers }),
+  }),
+  LinkSetBothWays: describeLink,
+}
+
+function describeCrashes({ servers, unwritten, unsynced }: FactOfKind<'ServersCrashed'>): FactDescription {
+  const headline = claim('serversCrashed', '{servers} have crashed.', { servers })
+  const statement = claim('serversCrashed', '{servers} <b>crashed</b>.', { servers })
+  if (unsynced.length > 0)
+    return {
+      summary: [headline, claim('serversLostUnsyncedChanges', 'Unsynced log changes were lost.')],
+      statement,
+      explanation: [
+        claim(
+          'serversLostUnsyncedChanges',
+          '{faultyServers} lost log changes that had not been synced to disk.',
+          {
+            faultyServers: unsynced,
+          },
+        ),
+        claim('serversLostUnsyncedChanges', 'The cause is the “Reply before fsync” setting.'),
+      ],
+      rule: 'Fig. 2',
+    }
+  if (unwritten.length === 0) return { summary: [headline], statement }
+  const loss = claim(
+    'serversLostUnwrittenEntries',
+    '{faultyServers} lost entries that were not on disk yet.',
+    {
+      faultyServers: unwritten,
+    },
+  )
+  return { summary: [headline, loss], statement, explanation: [loss], rule: 'Thesis §10.2.1' }
+}
+
+function describeLink({ from, to, cut }: FactOfKind<'LinkSetBothWays'>): FactDescription {
+  const ends = { sender: from, recipient: to }
+  if (cut === 'both')
+    return {
+      summary: [claim('linkIsCutBothWays', '{sender} and {recipient} can no longer reach each other.', ends)],
+      statement: claim(
+        'linkIsCutBothWays',
+        '<b>Link cut</b> between {sender} and {recipient} in both directions.',
+        ends,
+      ),
+    }
+  if (cut === 'none')
+    return {
+      summary: [
+        claim('linkCarriesMessagesBothWays', '{sender} and {recipient} can reach each other again.', ends),
+      ],
+      statement: claim(
+        'linkWasMendedBothWays',
+        '<b>Link repaired</b> between {sender} and {recipient} in both directions.',
+        ends,
+      ),
+    }
+  return {
+    summary: [
+      claim('linkIsCutOneWay', 'Messages from {sender} do not reach {recipient}.', ends),
+      claim('linkIsCutOneWay', 'The other direction is not cut.'),
+    ],
+    statement: claim(
+      'linkIsCutOneWay',
+      '<b>Link cut</b> from {sender} to {recipient}, and repaired in the other direction.',
+      ends,
+    ),
+  }
+}

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest'
+import { millis } from '#core/base/ids.ts'
+import { RunChecker } from '#core/check/run-checker.ts'
+import { SimulationHistory } from '#core/simulation/history.ts'
+import { RARE_RUNS } from '#core/simulation/testing/rare-runs.ts'
+import { findCaptionFact } from './describe-caption.ts'
+
+/** Returns the records of a run, and the number of events up to `ms`. */
+function openAt(name: keyof typeof RARE_RUNS, ms: number) {
+  const history = new SimulationHistory(RARE_RUNS[name], (world) => new RunChecker(world))
+  history.goTo({ kind: 'time', at: millis(ms), skip: null })
+  const { facts } = history.recording
+  const records = { facts, factsUpTo: (events: number) => facts.filter(({ event }) => event < events).length }
+  return { records, events: history.world.events }
+}
+
+test.each([
+  ['linkIsSetBothWays', 100, { kind: 'LinkSetBothWays', from: 1, to: 2, cut: 'both' }],
+  ['linkIsSetBothWays', 110, { kind: 'LinkSetBothWays', from: 1, to: 2, cut: 'none' }],
+  ['linkIsSetBothWays', 120, { kind: 'LinkSetBothWays', from: 2, to: 1, cut: 'forward' }],
+  ['powerCut', 112, { kind: 'ServersCrashed', servers: [1, 2, 3], unwritten: [1], unsynced: [] }],
+  ['powerCut', 120, { kind: 'ServersRestarted', servers: [1, 2, 3] }],
+  ['powerCutBeforeFsync', 125, { kind: 'ServersCrashed', unsynced: [1, 2, 3] }],
+  ['twoServersAreAdded', 100, { kind: 'ServersAdded', servers: [4, 5] }],
+] as const)('the caption of %s at %i ms names the whole action', (name, ms, fact) => {
+  const { records, events } = openAt(name, ms)
+  const record = findCaptionFact(records, events)
+  expect(record).toMatchObject({ event: events - 1, fact })
+  // During playback, the search starts before the action.
+  expect(findCaptionFact(records, events, events - 2)).toBe(record)
+})
+
+test('halfway through an action, the caption names only what has happened', () => {
+  const { records, events } = openAt('linkIsSetBothWays', 100)
+  expect(findCaptionFact(records, events - 1)?.fact).toEqual({ kind: 'LinkCut', from: 1, to: 2 })
+})

@@ -1,0 +1,73 @@
+import type { ServerId } from '#core/base/ids.ts'
+import { currentConfiguration } from '#core/raft/model/server.ts'
+import type { Host } from '#core/simulation/host.ts'
+import type { WorldState } from '#core/simulation/world-state.ts'
+import { type Evidence, hostIn, isRunning, type Oracle, type Oracles, votersOf } from '../evidence.ts'
+
+/** Oracles for the captions that sum up several events of one instant. */
+export const COMBINED_ORACLES: Oracles = {
+  serversCrashed(e) {
+    const servers = listCrashed(e).map(({ id }) => id)
+    return servers.every((id) => !hostIn(e.now, id).up) && { servers }
+  },
+  serversLostUnsyncedChanges: findLosers(({ writing }) => writing.cache !== null),
+  serversLostUnwrittenEntries: findLosers(({ server, disk }) => server.log.length > disk.log.length),
+  serversRestarted(e) {
+    const hasRestarted = ({ id, up, diskFailureCount }: Host) =>
+      up && listEarlier(e, id).some((was) => !was.up || was.diskFailureCount < diskFailureCount)
+    const servers = e.event.after.hosts.filter(hasRestarted).map(({ id }) => id)
+    return (
+      servers.every((id) => hostIn(e.now, id).up && hostIn(e.now, id).server.role === 'follower') && {
+        servers,
+      }
+    )
+  },
+  serversWereAdded: (e) =>
+    listAdded(e).every((id) => hostIn(e.now, id).server.log.length === 0) && { servers: listAdded(e) },
+  areNotMembersYet: (e) =>
+    e.now.hosts.every(
+      ({ server }) => !votersOf(currentConfiguration(server)).some((id) => listAdded(e).includes(id)),
+    ),
+  linkIsCutBothWays: findLink(true, true),
+  linkIsCutOneWay: findLink(true, false),
+  linkWasMendedBothWays: findLink(false, false),
+  linkCarriesMessagesBothWays: findLink(false, false, isRunning),
+}
+
+/** Lists a host's states before each event of the instant. */
+const listEarlier = (e: Evidence, id: ServerId): Host[] =>
+  e.event.instant.flatMap(({ hosts }) => hosts[id - 1] ?? [])
+
+/** Lists the hosts that went down in the instant, as they were just before. */
+const listCrashed = (e: Evidence): Host[] =>
+  e.event.after.hosts.flatMap(({ id, up }) =>
+    up ? [] : (listEarlier(e, id).findLast((was) => was.up) ?? []),
+  )
+
+const listAdded = ({ event: { instant, after } }: Evidence): ServerId[] =>
+  after.hosts.slice((instant[0] as WorldState).hosts.length).map(({ id }) => id)
+
+function findLosers(hasLost: (host: Host) => boolean): Oracle {
+  return (e) => {
+    const faultyServers = listCrashed(e)
+      .filter(hasLost)
+      .map(({ id }) => id)
+    return faultyServers.length > 0 && { faultyServers }
+  }
+}
+
+/** Returns an oracle that names the ends of the link that the event changed, if its directions are cut as given. */
+function findLink(isCutForward: boolean, isCutBackward: boolean, isEndFit = (_: Host) => true): Oracle {
+  return (e) => {
+    const act = e.act('Cut', 'Mend')
+    if (act === undefined || ![act.from, act.to].every((id) => isEndFit(hostIn(e.now, id)))) return false
+    return [
+      { sender: act.from, recipient: act.to },
+      { sender: act.to, recipient: act.from },
+    ].filter(
+      ({ sender, recipient }) =>
+        e.now.network.isCut(sender, recipient) === isCutForward &&
+        e.now.network.isCut(recipient, sender) === isCutBackward,
+    )
+  }
+}
