@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { advanceWorldTo } from '#core/simulation/position.ts'
 import { World } from '#core/simulation/world.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { runCli } from './testing/run-cli.ts'
 
 function logs(...args: string[]) {
@@ -17,7 +18,12 @@ test('--json prints the analysis and a link to a run that produces the logs', as
     firstIndex: 1,
     safe: [[true, true, false], [true, true], []],
     reachable: true,
-    why: 'A correct cluster can reach this state. S2 was the leader of term 1. S1 was the leader of term 2. The run involves 2 elections and 3 new entries.',
+    why: [
+      sourceText('logsReachable'),
+      sourceText('boardLedTerms', { server: 'S2', count: 1, terms: '1' }),
+      sourceText('boardLedTerms', { server: 'S1', count: 1, terms: '2' }),
+      sourceText('runInvolves', { elections: 2, entries: 3 }),
+    ].join(' '),
     electable: ['S1'],
     committed: [['maybe', 'maybe', 'no'], ['maybe', 'maybe'], []],
   })
@@ -55,7 +61,7 @@ test('invalid arguments print a usage error', () => {
   expect(logs('1,x')).toEqual({
     status: 2,
     stdout: '',
-    stderr: 'S1: “x” is not a term. Terms are numbers, such as 1 1 2.',
+    stderr: `S1: ${sourceText('notATerm', { token: 'x' })}`,
   })
   expect(logs('1', '--down', '4').stderr).toBe('--down names "4", but there is only S1.')
   expect(logs('1', '-2')).toMatchObject({ status: 2, stdout: '' })

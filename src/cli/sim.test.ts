@@ -6,6 +6,7 @@ import { READ_AFTER_POWER_CUT } from '#analysis/causes/testing/cases.ts'
 import { serializeScenario } from '#core/scenario/file.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import { DEFAULT_SCENARIO, describeOlderEngine, ENGINE_VERSION } from '#core/scenario/scenario.ts'
+import { sourcePattern } from '#tooling/testing/source-text.ts'
 import type { RunVerdict } from './run-verdict.ts'
 import { runCli } from './testing/run-cli.ts'
 
@@ -31,7 +32,8 @@ test('a file, a link and a name give the same history', async () => {
     sim(source, '--until', '200'),
   )
   expect(first?.status).toBe(0)
-  expect(first?.lines[0]).toMatch(/^ {3}151\.564 {2}S3 {2}became a candidate in term 1.*§5\.2$/)
+  const candidacy = sourcePattern('becameCandidate', { term: 1 }).source
+  expect(first?.lines[0]).toMatch(new RegExp(`^ {3}151\\.564 {2}S3 {2}${candidacy}.*§5\\.2$`))
   expect(first?.lines.at(-1)).toMatch(/^ {3}200\.000 {2}\d+ events, state hash [0-9a-f]{8}$/)
   for (const other of others) expect(other.stdout).toBe(first?.stdout)
 })

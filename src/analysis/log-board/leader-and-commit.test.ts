@@ -13,6 +13,7 @@ import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import { listServerNames, type Scenario } from '#core/scenario/scenario.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 import { SimulationHistory } from '#core/simulation/history.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { analyzeLogBoard } from './analyze.ts'
 import type { LogBoardState } from './board.ts'
 import { findLogEntryOverwritePlan } from './entry-loss.ts'
@@ -95,7 +96,7 @@ describe('pasted text', () => {
     ['1 commit x', 'The commit index must be a number from 0 to 30, such as “commit 2”.'],
     ['index 1 2 4\n1 1 1', 'The indexes must be consecutive numbers, such as 1 2 3 or 10 11 12.'],
     ['(a) 1\nA: 1', 'There are two logs for A.'],
-    ['(a) 1\n(b) 1 x', '(b): “x” is not a term. Terms are numbers, such as 1 1 2.'],
+    ['(a) 1\n(b) 1 x', `(b): ${sourceText('notATerm', { token: 'x' })}`],
   ] as const)('rejects %j', ([text, sentence]) => {
     expect(parseClusterLogs(text)).toEqual({ ok: false, sentence })
   })
@@ -115,9 +116,9 @@ test.for([
   ['1 leader term 1; 1 1; 1', 'S2 has an entry from term 1 at index 2 that S1 lacks.'],
   [
     '1 leader term 3; 1 2; 1 2',
-    'S1 cannot have won the election in term 3. The logs, terms or votes shown rule out a vote from S2 or S3',
+    `${sourceText('cannotHaveWon', { server: 'S1', term: 3 })} The logs, terms or votes shown rule out a vote from S2 or S3`,
   ],
-  ['1 2 leader term 2; 1 1; 1 1; 1 1; 1', 'S1 cannot have won the election in term 2.'],
+  ['1 2 leader term 2; 1 1; 1 1; 1 1; 1', sourceText('cannotHaveWon', { server: 'S1', term: 2 })],
   ['1 leader commit 2; 1; 1', 'The commit index is 2, but S1 has no entry at that index.'],
   ['1 1 leader commit 2; 1; 1', 'is on only 1 of 3 servers'],
   // Figure 8 (c): entry 2 is on a majority, but S5 can still overwrite it.

@@ -231,7 +231,7 @@ export function summarizeRunThatProducesLogs({ history }: ReachableLogsAnalysis)
     entries === 0
       ? t('The run involves {elections, plural, one {# election} other {# elections}}.', { elections })
       : t(
-          'The run involves {elections, plural, one {# election} other {# elections}} and {entries, plural, one {# new entry} other {# new entries}}.',
+          /* id: runInvolves */ 'The run involves {elections, plural, one {# election} other {# elections}} and {entries, plural, one {# new entry} other {# new entries}}.',
           { elections, entries },
         ),
   )
@@ -239,7 +239,7 @@ export function summarizeRunThatProducesLogs({ history }: ReachableLogsAnalysis)
 
 /** Says in one sentence whether a correct Raft cluster can produce the user-entered logs. */
 export const REACHABILITY_VERDICTS: Readonly<Record<LogBoardAnalysis['kind'], string>> = {
-  possible: t('A correct cluster can reach this state.'),
+  possible: t(/* id: logsReachable */ 'A correct cluster can reach this state.'),
   impossible: t(/* id: logsUnreachable */ 'A correct cluster cannot reach this state.'),
   undecided: t('The search found no run that reaches this state, but one may exist.'),
 }

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { analyzeLogBoard } from '#analysis/log-board/analyze.ts'
 import { decodeClusterLogsFromUrl } from '#analysis/log-board/text/board-url.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { LIGHT_THEME_TERM_COLORS, renderLogDiagramSvg } from './board-image.ts'
 
 const font = 'AAAA'
@@ -32,7 +33,9 @@ test('an image without the solution reveals no answers', () => {
 test('a monochrome image with the solution shows who can win', () => {
   const { board, solution } = figure8()
   const { svg } = renderLogDiagramSvg(board, { colored: false, solution, font })
-  expect(svg).toContain('S1 wins. S2, S3 and S4 vote for it.')
+  expect(svg).toContain(
+    `${sourceText('boardWins', { server: 'S1' })} ${sourceText('boardVoters', { voters: 'S2, S3 and S4', count: 3 })}`,
+  )
   expect(svg).toContain('not committed')
   expect(LIGHT_THEME_TERM_COLORS.filter((color) => svg.includes(color))).toEqual([])
 })

@@ -93,8 +93,14 @@ export function listClaimsWithoutFacts(trigger: ExecutedEvent['what']): FactDesc
       // This is the only client event that produces no fact.
       const { client } = trigger
       return {
-        statement: claim('sentNoCommand', '{client} <b>sent no new command</b>.', { client }),
-        explanation: [claim('sentNoCommand', 'Too many commands are still waiting for a reply.')],
+        statement: claim(
+          'sentNoCommand',
+          /* id: sentNoCommandStatement */ '{client} <b>sent no new command</b>.',
+          { client },
+        ),
+        explanation: [
+          claim('sentNoCommand', /* id: tooManyWaiting */ 'Too many commands are still waiting for a reply.'),
+        ],
       }
     }
     case 'Disk': {

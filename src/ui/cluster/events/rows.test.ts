@@ -4,6 +4,7 @@ import { type Micros, serverId, setServerNames, term } from '#core/base/ids.ts'
 import { WORKLOAD_CLIENT_ID } from '#core/simulation/clients.ts'
 import type { Fact } from '#core/simulation/facts.ts'
 import type { FactRecord, ServerStatusChange } from '#core/simulation/records.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { buildEventListSlice, findServerLeadershipTermAtEvent } from './rows.ts'
 
 const crashed = (server: number): Fact => ({
@@ -77,7 +78,7 @@ test('a current event without facts still gets a row', () => {
     ({ tense }) => tense === 'now',
   )
   expect(now.map(({ event, sentence }) => [event, formatEventSentenceAsText(sentence)])).toEqual([
-    [99, 'C2 sent no new command. Too many commands are still waiting for a reply.'],
+    [99, `${sourceText('sentNoCommandStatement', { client: 'C2' })} ${sourceText('tooManyWaiting')}`],
   ])
 })
 
