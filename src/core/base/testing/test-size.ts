@@ -1,7 +1,7 @@
 import { inject } from 'vitest'
 
 /** Selected by `npm run test:unit`, `npm run test:unit:full` and `npm run test:long`, respectively. */
-export type TestSize = 'quick' | 'full' | 'long'
+type TestSize = 'quick' | 'full' | 'long'
 
 declare module 'vitest' {
   interface ProvidedContext {
