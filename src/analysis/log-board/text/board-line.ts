@@ -40,10 +40,13 @@ const INDEX_ROW =
 /** A word that only announces the log, as in `S1 log: 1 1 2` or the table row `term | 1 | 1 | 2`. */
 const HEADING =
   /\b(?:logs?|entries|terms)\b(?!\s*\d+\s*:)|(?<!current[ _]?)\bterm(?=\s*[:|\t]\s*(?:\[|\d+[\s,|]+\d))/i
-const LABEL = new RegExp(
-  String.raw`^(?:((?:[\p{L}(][\p{L}\d_#().-]*\s*)(?:(?<=\s)[\p{L}(#][\p{L}\d_#().-]*\s*)*(?:(?<=\s)\d+)?|\d[\d.]*)[\s${TAKEN}]*[:=]|(\d+)[.)](?=\s)|(?!(?:[ti]\d+)+\b|(?:null|nil|none|empty)\b)(${NUMBERED_NAME}|\(\p{L}[\p{L}\d]*\)|\p{L}[\p{L}\d_-]*)(?:\)|\.(?!\.))?)`,
-  'iu',
-)
+const LABEL_WORD = String.raw`[\p{L}\d_#().-]*`
+/** Words with at most one number at their end, as in `Node 0:`, or a number or address, as in `10.0.0.1:`. */
+const LABEL_WITH_COLON = String.raw`([\p{L}(]${LABEL_WORD}\s*(?:(?<=\s)[\p{L}(#]${LABEL_WORD}\s*)*(?:(?<=\s)\d+)?|\d[\d.]*)[\s${TAKEN}]*[:=]`
+const LIST_NUMBER = String.raw`(\d+)[.)](?=\s)`
+/** A whole word that is not an entry such as `T1` or a placeholder such as `null`. */
+const BARE_LABEL = String.raw`(?!(?:[ti]\d+)+\b|(?:null|nil|none|empty)\b)(${NUMBERED_NAME}|\(\p{L}[\p{L}\d]*\)|\p{L}[\p{L}\d_-]*)(?:\)|\.(?!\.)|(?<=\))|(?=[\s,|→([{⟨${TAKEN}]|$))`
+const LABEL = new RegExp(`^(?:${LABEL_WITH_COLON}|${LIST_NUMBER}|${BARE_LABEL})`, 'iu')
 
 /**
  * Splits a line such as `(a) 1 1 2`, `S1 (leader, term 4): 1 2 4` or `commit index: 2` into its parts.
