@@ -311,3 +311,9 @@ test('includes the last broken rule, and no events after the finding', () => {
     findEventsExplainingViolation(recordsOf(facts), { ...early, kind: 'CommittedStays', violation }),
   ).toEqual([])
 })
+
+test('an entry is traced to the leader that committed it, not to one that learned of that later', () => {
+  const facts = [committed(1, 1), { ...committed(2, 1, 2), committedBefore: 1 }]
+  const events = relatedEvents(facts, [3, 1], { kind: 'LeaderCompleteness', term: 3, index: 1, entryTerm: 1 })
+  expect(events).toEqual([0])
+})

@@ -157,7 +157,10 @@ function membershipEvents(records: Records, server: ServerId): number[] {
 
 /** Returns the events that appended and committed an entry, and the elections of the leaders involved. */
 function commitEvents(records: Records, index: LogIndex, term: Term): number[] {
-  const record = records.findLast(({ fact }) => fact.kind === 'Committed' && covers(fact, index))
+  // A later leader's commitIndex may pass the entry again, but that does not commit it.
+  const record = records.findLast(
+    ({ fact }) => fact.kind === 'Committed' && covers(fact, index) && index > (fact.committedBefore ?? 0),
+  )
   if (record?.fact.kind !== 'Committed') return appendEvents(records, index, term)
   return [
     ...appendEvents(records, index, term),
