@@ -126,18 +126,16 @@ const FIELDS: readonly { key: Key; label: string; unit: string; scale: number; m
   ]
 
 /** Edits the settings for one direction of a link and applies them as one intervention. */
-function LinkForm({ from, to, overrides, cluster, onDone }: LinkFormProps) {
+export function LinkForm({ from, to, overrides, cluster, onDone }: LinkFormProps) {
   const run = useRun()
   const id = useId()
   const settings = overrides ?? cluster
+  const [isRangeReversed, setRangeReversed] = useState(false)
   const onSubmit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
-    addIntervention(run, {
-      kind: 'SetLink',
-      from,
-      to,
-      settings: parseLinkSettings(new FormData(event.currentTarget), settings),
-    })
+    const typed = parseLinkSettings(new FormData(event.currentTarget), settings)
+    if (typed.latencyMin > typed.latencyMax) return setRangeReversed(true)
+    addIntervention(run, { kind: 'SetLink', from, to, settings: typed })
     onDone()
   }
   const reset = () => {
@@ -145,7 +143,7 @@ function LinkForm({ from, to, overrides, cluster, onDone }: LinkFormProps) {
     onDone()
   }
   return (
-    <form className="inspector-link-form" onSubmit={onSubmit}>
+    <form className="inspector-link-form" onSubmit={onSubmit} onChange={() => setRangeReversed(false)}>
       {FIELDS.map(({ key, label, unit, scale, min, max }) => (
         <label key={key} htmlFor={`${id}${key}`}>
           <span>{label}</span>
@@ -164,6 +162,11 @@ function LinkForm({ from, to, overrides, cluster, onDone }: LinkFormProps) {
           <span>{unit}</span>
         </label>
       ))}
+      {isRangeReversed && (
+        <p className="panel-error" role="alert">
+          {t('The minimum latency is higher than the maximum. Change one of them.')}
+        </p>
+      )}
       <span className="panel-actions">
         <button type="submit" className="button primary small">
           {t('Apply')}
@@ -184,10 +187,9 @@ function parseLinkSettings(data: FormData, old: NetworkLinkSettings): NetworkLin
     const number = Number(data.get(key))
     return field === undefined || Number.isNaN(number) ? old[key] : Math.round(number * field.scale)
   }
-  const [min, max] = [value('latencyMin'), value('latencyMax')]
   return {
-    latencyMin: micros(Math.min(min, max)),
-    latencyMax: micros(Math.max(min, max)),
+    latencyMin: micros(value('latencyMin')),
+    latencyMax: micros(value('latencyMax')),
     loss: value('loss'),
     duplicate: value('duplicate'),
     reorder: value('reorder'),
