@@ -16,8 +16,8 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
     summary: [
       claim('appendedNoOp', '{server} appends a no-op entry.', { server }),
       alreadyCommitted
-        ? remark('The no-op helps it learn what is committed.')
-        : remark('The no-op helps commit older entries.'),
+        ? claim('noOpRevealsCommits', 'The no-op helps it learn what is committed.')
+        : claim('noOpCommitsOlderEntries', 'The no-op helps commit older entries.'),
     ],
     statement: claim(
       'appendedNoOp',

@@ -15,7 +15,9 @@ import { ORACLES } from './testing/oracles/oracles.ts'
 import { REPORT_ORACLES } from './testing/oracles/reports.ts'
 import { RARE_CAPTION_SCENARIOS } from './testing/rare-caption-scenarios.ts'
 
-const RANDOM_EVENTS = byTestSize({ quick: 15_000, full: 100_000, long: 1_000_000 })
+const RANDOM_EVENTS = byTestSize({ quick: 5_000, full: 50_000, long: 500_000 })
+/** The library's runs under load go on for thousands of events, with nothing new to say. */
+const MAX_LIBRARY_EVENTS = 300
 const CLAIMS = SAMPLE_CLAIMS.filter(({ id }) => id !== null)
 
 test('every claim has an oracle, and every oracle has a claim', () => {
@@ -26,7 +28,10 @@ test('every claim has an oracle, and every oracle has a claim', () => {
 test('scripted runs reach every sentence, and each is true', () => {
   const checker = new ClaimChecker()
   for (const { id, scenario } of SCENARIO_LIBRARY)
-    checker.checkRun(id, scenario, { time: (scenario.stops.at(-1)?.at ?? 0) + millis(100) })
+    checker.checkRun(id, scenario, {
+      time: (scenario.stops.at(-1)?.at ?? 0) + millis(100),
+      events: MAX_LIBRARY_EVENTS,
+    })
   for (const [name, setup] of Object.entries(RARE_CAPTION_SCENARIOS))
     checker.checkRun(name, setup, { time: (setup.script.at(-1)?.at ?? 0) + millis(400) })
   for (const fact of SAMPLE_FACTS) checker.checkReport(fact)

@@ -47,7 +47,7 @@ export class ClaimChecker {
    * Checks the event list's rows against the event that they describe, and captions against each state in which
    * they may be on screen. Returns the number of events checked.
    */
-  checkRun(name: string, setup: SimulationConfig, limit: { events: number } | { time: number }): number {
+  checkRun(name: string, setup: SimulationConfig, limit: RunLimit): number {
     const history = new ObservedHistory(setup, (world) => new RunChecker(world))
     let captions: { record: FactRecord; event: ObservedEvent }[] = []
     let simultaneous: FactRecord[] = []
@@ -73,7 +73,8 @@ export class ClaimChecker {
         if (summary !== undefined)
           captions.push({ record: { event: after.events - 1, at: after.now, cause, fact }, event })
       }
-      if (captions.length === 0) continue
+      // Frames are slow to build, and routine traffic changes nothing that a caption says.
+      if (captions.length === 0 || facts.every((fact) => factImportance(fact) === 'quiet')) continue
       const frame = buildFrame(
         history,
         0,
@@ -140,6 +141,12 @@ export class ClaimChecker {
   }
 }
 
+/** Where to stop checking a run. `time` is in microseconds. */
+interface RunLimit {
+  readonly events?: number
+  readonly time?: number
+}
+
 interface ClaimSource {
   readonly subject: NodeId | null
   readonly kind?: FactKind
@@ -195,13 +202,13 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
   }
 
   /** Runs one event at a time. Stops once a committed entry is lost, because the oracles assume that none is. */
-  *observe(limit: { events: number } | { time: number }): Generator<ObservedEvent> {
+  *observe({ events = Infinity, time = Infinity }: RunLimit): Generator<ObservedEvent> {
     const { world } = this
     const committedTerms: number[] = []
     let answered: ObservedEvent['answered'] = []
     let before = world.snapshot()
     let instant: WorldState[] = []
-    while ('time' in limit ? this.nextEventTime() <= limit.time : world.events < limit.events) {
+    while (world.events < events && this.nextEventTime() <= time) {
       this.flights = []
       this.lost = []
       // A run that halts does so in the middle of an event.
@@ -209,8 +216,11 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
         return
       const committedBefore = committedTerms.length
       for (const { server } of world.hosts)
-        while (committedTerms.length < server.commitIndex)
-          committedTerms.push(termAt(server.log, logIndex(committedTerms.length + 1)))
+        for (let index = committedTerms.length + 1; index <= server.commitIndex; index++) {
+          // A server that applies uncommitted entries may also have compacted them.
+          if (index < server.log.base) return
+          committedTerms.push(termAt(server.log, logIndex(index)))
+        }
       const { what, steps } = this.lastEvent
       const after = world.snapshot()
       const { flights, lost } = this

@@ -63,6 +63,8 @@ export const COMMIT_ORACLES: Oracles = {
     const last = listRecommitted(e).at(-1)
     return last !== undefined && { entries: { first: e.was.commitIndex + 1, last } }
   },
+  noOpCommitsOlderEntries: (e) => e.was.log.length > 0 && !e.wasCommitted(e.was.log.length),
+  noOpRevealsCommits: (e) => e.was.log.length === 0 || e.wasCommitted(e.was.log.length),
   committedOnMinority: (e) => !isAcknowledgedByMajority(e, e.is.commitIndex),
   committedOldTerm: (e) => isOld(e, e.is.commitIndex),
   neverLost: (e) =>
