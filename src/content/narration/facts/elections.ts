@@ -360,6 +360,7 @@ function describeVoteTally({ votes, needed, joint }: VoteTally): Claim {
 
 const IGNORED_VOTE_REASONS: Readonly<Record<FactOfKind<'VoteReplyIgnored'>['why'], Claim>> = {
   OldElection: claim('replyIsFromEarlierTerm', 'The reply is from an earlier term.'),
+  LaterElection: claim('replyIsFromLaterTerm', 'The reply is from a later term.'),
   NotCandidate: claim('electionIsOver', 'It is no longer a candidate.'),
   PreVoteOver: claim('preVoteIsOver', 'That pre-vote is over.'),
   CountedBefore: claim('voteIsDuplicate', 'It already has that server’s answer.'),

@@ -180,8 +180,10 @@ function reasonToIgnore(
   reply: RequestVoteReply,
   peer: RaftPeerState | undefined,
   { settings }: RaftContext,
-): 'OldElection' | 'NotCandidate' | 'CountedBefore' | null {
-  if (reply.requestTerm !== server.currentTerm) return 'OldElection'
+): 'OldElection' | 'LaterElection' | 'NotCandidate' | 'CountedBefore' | null {
+  // Only a server that has forgotten its term can get a reply to a request from a later one.
+  if (reply.requestTerm > server.currentTerm) return 'LaterElection'
+  if (reply.requestTerm < server.currentTerm) return 'OldElection'
   // A voter stays in an earlier term only if it disregarded the request (Thesis §4.2.3). Then it refuses.
   if (reply.term < server.currentTerm && (reply.voteGranted || !isLeaderStickinessEnabled(settings)))
     return 'OldElection'

@@ -45,7 +45,7 @@ export type ElectionFact =
       readonly kind: 'VoteReplyIgnored'
       readonly voter: ServerId
       readonly granted: boolean
-      readonly why: 'OldElection' | 'NotCandidate' | 'PreVoteOver' | 'CountedBefore'
+      readonly why: 'OldElection' | 'LaterElection' | 'NotCandidate' | 'PreVoteOver' | 'CountedBefore'
     }
   | {
       readonly kind: 'BecameLeader'

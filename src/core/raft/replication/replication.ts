@@ -41,8 +41,8 @@ function reasonToIgnore(
   reply: AppendEntriesReply,
   peer: RaftPeerState | undefined,
 ): IgnoreReason | null {
-  if (reply.requestTerm !== server.currentTerm || reply.term < server.currentTerm) return 'OldTerm'
-  if (reply.term > server.currentTerm) return 'LaterTerm'
+  if (reply.requestTerm < server.currentTerm || reply.term < server.currentTerm) return 'OldTerm'
+  if (reply.requestTerm > server.currentTerm || reply.term > server.currentTerm) return 'LaterTerm'
   if (server.role !== 'leader') return 'NotLeader'
   if (peer === undefined)
     return server.configurations.some(({ configuration }) => listMembers(configuration).includes(reply.from))

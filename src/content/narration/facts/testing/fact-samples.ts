@@ -56,6 +56,7 @@ const ELECTION_FACT_SAMPLES = {
   VoteDenied: [{ ...s5, voter: 2 }],
   VoteReplyIgnored: [
     { ...s5, voter: 2, granted: true, why: 'OldElection' },
+    { ...s5, voter: 2, granted: true, why: 'LaterElection' },
     { ...s5, voter: 2, granted: false, why: 'NotCandidate' },
     { ...s5, voter: 2, granted: true, why: 'CountedBefore' },
     { ...s5, rule: 'Thesis §9.6', voter: 2, granted: true, why: 'PreVoteOver' },

@@ -73,6 +73,13 @@ const ELECTIONS = {
     crash(3),
     crash(4),
   ]),
+  'a candidate and a leader forget their term': shortRun(
+    { settings: { forgetTerm: true, ignoreTermsInReplies: true } },
+    ELECT_S1,
+    [5, crash(1), restart(1)],
+    [30, timeOut(2)],
+    [55, crash(2), restart(2)],
+  ),
   'a leader ignores a higher term': shortRun(
     { settings: { ignoreTermsInReplies: true, noOp: true, reads: 'readIndex' } },
     ELECT_S1,

@@ -282,9 +282,9 @@ const countsMinority = (e: Evidence) =>
 const listConfirmations = (e: Evidence) =>
   listReads(e)
     .filter(
-      ({ client, serial }) =>
+      ({ client, serial, follower }) =>
         !e.is.reads.some(
-          (read) => read.client === client && read.serial === serial && e.was.reads.includes(read),
+          (read) => read.client === client && read.serial === serial && read.follower === follower,
         ),
     )
     .map((read) => e.was.reads.find((old) => old === read && old.index !== null)?.after ?? e.was.lastRpcId)

@@ -38,21 +38,17 @@ export const COMMIT_ORACLES: Oracles = {
       e.is.commitIndex > e.was.commitIndex && { leader, first: e.was.commitIndex + 1, last: e.is.commitIndex }
     )
   },
-  applied: (e) => listSteps(e, e.was.lastApplied, e.is.lastApplied).map((entries) => ({ entries })),
-  replicas: (e) =>
-    listCommitSteps(e).map(({ last }) => listLosers(e, last).length === 0 && describeReplicas(e, last)),
+  applied(e) {
+    const hasReloaded = e.input?.kind === 'Restarted' || e.is.snapshot !== e.was.snapshot
+    const from = hasReloaded ? (e.is.snapshot?.lastIncludedIndex ?? 0) : e.was.lastApplied
+    return listSteps(e, from, e.is.lastApplied).map((entries) => ({ entries }))
+  },
+  replicas: (e) => listCommitReplicas(e).filter(({ faultyServers }) => faultyServers.length === 0),
   replicasOfOwnEntry: (e) =>
-    listCommitSteps(e).map(
-      ({ last }) => !isOld(e, last) && listLosers(e, last).length === 0 && describeReplicas(e, last),
+    listCommitReplicas(e).filter(
+      ({ index, faultyServers }) => !isOld(e, index) && faultyServers.length === 0,
     ),
-  countedLostReplica: (e) =>
-    listCommitSteps(e).map(
-      ({ last }) =>
-        listLosers(e, last).length > 0 && {
-          ...describeReplicas(e, last),
-          faultyServers: listLosers(e, last),
-        },
-    ),
+  countedLostReplica: (e) => listCommitReplicas(e).filter(({ faultyServers }) => faultyServers.length > 0),
   committedOlderEntries(e) {
     const older = range(e.was.commitIndex + 1, e.is.commitIndex).filter(
       (index) => isOld(e, index) && !e.wasCommitted(index),
@@ -104,7 +100,8 @@ export const OLD_ENTRY_ORACLES: Oracles = {
   majorityHadOldEntry: (e) => isOnMajority(e, e.event.after) && currentConfiguration(e.is).next === null,
   majoritiesHadOldEntry: (e) => isOnMajority(e, e.event.after) && currentConfiguration(e.is).next !== null,
   minorityHadOldEntry: (e) => !isAcknowledgedByMajority(e, heldIndex(e)),
-  oldEntryWasAcknowledged: (e) => listLosers(e, heldIndex(e)).length > 0,
+  oldEntryWasAcknowledged: (e) =>
+    listReplicas(e, heldIndex(e)).some(({ faultyServers }) => faultyServers.length > 0),
 }
 
 /** Oracles for how far the entry that a leader has just appended has come. */
@@ -161,17 +158,19 @@ function acknowledgedBy(e: Evidence, id: ServerId): number {
 const isAcknowledgedByMajority = (e: Evidence, index: number) =>
   isMajority(e.was, (id) => acknowledgedBy(e, id) >= index)
 
-function describeReplicas(e: Evidence, index: number) {
-  // The leader counts by its latest configuration, which is the one that it appended if that is what it commits.
-  const { voters, next } =
-    e.is.configurations.findLast((own) => own.index <= Math.max(index, e.was.log.length))?.configuration ??
-    currentConfiguration(e.is)
-  const servers = votersOf({ voters, next }).filter((id) => acknowledgedBy(e, id) >= index)
-  return { servers, count: servers.length, index }
+/** Lists who has acknowledged an entry, and who has lost it since, by each configuration used in the event. */
+function listReplicas(e: Evidence, index: number) {
+  const added = e.is.configurations.filter((own) => !e.was.configurations.includes(own))
+  return [currentConfiguration(e.was), ...added.map(({ configuration }) => configuration)].map(
+    (configuration) => {
+      const servers = votersOf(configuration).filter((id) => acknowledgedBy(e, id) >= index)
+      const faultyServers = servers.filter((id) => !e.agree(serverIn(e.event.after, id), e.is, index))
+      return { servers, count: servers.length, index, faultyServers }
+    },
+  )
 }
 
-const listLosers = (e: Evidence, index: number) =>
-  describeReplicas(e, index).servers.filter((id) => !e.agree(serverIn(e.event.after, id), e.is, index))
+const listCommitReplicas = (e: Evidence) => listCommitSteps(e).flatMap(({ last }) => listReplicas(e, last))
 
 /** Returns the last index that as many servers have acknowledged as the leader takes for a quorum. */
 function heldIndex(e: Evidence): number {

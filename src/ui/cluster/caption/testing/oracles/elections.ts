@@ -159,8 +159,10 @@ export const TERM_ORACLES: Oracles = {
     const reply = e.got('RequestVoteReply', 'AppendEntriesReply')
     return reply && Math.min(reply.requestTerm, reply.term) < e.is.currentTerm
   },
-  replyIsFromLaterTerm: (e) =>
-    (e.got('AppendEntriesReply', 'InstallSnapshotReply')?.term ?? 0) > e.is.currentTerm,
+  replyIsFromLaterTerm(e) {
+    const reply = e.got('RequestVoteReply', 'AppendEntriesReply', 'InstallSnapshotReply')
+    return reply && Math.max(reply.requestTerm, reply.term) > e.is.currentTerm
+  },
   steppedDown: (e) => e.was.role === 'leader' && e.is.role !== 'leader',
   stepsDown: (e) => e.was.role === 'leader' && isNow(e, 'follower'),
   isNoLongerLeader: (e) => e.is.role !== 'leader' || e.is.currentTerm > e.was.currentTerm,

@@ -53,16 +53,22 @@ export const MEMBERSHIP_CHANGE_ORACLES: Oracles = {
   learnerIsSilent: isRefusal('LearnerUnresponsive'),
   learnerIsBehind: isRefusal('LearnerBehind'),
   didNotCatchUp: isRefusal('NotCaughtUp'),
-  startedCatchUp: ({ was, is }) =>
-    was.change === null && is.change && { learners: is.change.learners, index: was.log.length },
+  startedCatchUp(e) {
+    const change = findCatchUp(e)
+    return e.was.change === null && change && { learners: change.learners, index: change.upTo }
+  },
   newServersHaveNoVote: ({ current }) =>
     current.change?.learners.every((id) => !votersOf(currentConfiguration(current)).includes(id)) && {
       count: current.change.learners.length,
     },
-  finishedCatchUpRound: ({ was: { change }, is }) =>
-    change?.learners.every((id) => (peerOf(is, id)?.matchIndex ?? Infinity) >= change.upTo) && {
-      learners: change.learners,
-    },
+  finishedCatchUpRound(e) {
+    const change = findCatchUp(e)
+    return (
+      change?.learners.every((id) => (peerOf(e.is, id)?.matchIndex ?? Infinity) >= change.upTo) && {
+        learners: change.learners,
+      }
+    )
+  },
   roundWasFast: (e) => listRounds(e).filter(({ duration }) => duration < e.settings.electionTimeoutMin),
   roundWasSlow: (e) => listRounds(e).filter(({ duration }) => duration >= e.settings.electionTimeoutMin),
   gaveUpCatchUp: (e) =>
@@ -126,11 +132,18 @@ function isRefusal(why: MembershipRefusalReason | 'NotCaughtUp'): (e: Evidence) 
     )
 }
 
+/** Returns the catch-up that was under way, or the one that the request begins, which may end in the same event. */
+function findCatchUp(e: Evidence) {
+  const command = e.got('ClientRequest')?.command
+  if (e.was.change !== null || command?.kind !== 'ChangeMembers') return e.was.change
+  const learners = command.add.filter((id) => !currentConfiguration(e.was).voters.includes(id))
+  return { learners, round: 1, upTo: e.was.log.length, startedAt: e.clock }
+}
+
 /** Lists the round that ended, and the next one, which ends at once if there are no new entries. */
-const listRounds = ({ was: { change }, is, clock }: Evidence) =>
-  change === null
-    ? []
-    : [
-        { round: change.round, duration: clock - change.startedAt },
-        ...(is.change === null ? [{ round: change.round + 1, duration: 0 }] : []),
-      ]
+function listRounds(e: Evidence) {
+  const change = findCatchUp(e)
+  if (change === null) return []
+  const ended = { round: change.round, duration: e.clock - change.startedAt }
+  return e.is.change === null ? [ended, { round: change.round + 1, duration: 0 }] : [ended]
+}
