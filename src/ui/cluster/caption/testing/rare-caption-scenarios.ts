@@ -41,6 +41,10 @@ const ELECTIONS = {
     ELECT_S1,
   ),
   'a second vote': shortRun({ settings: { voteTwice: true } }, [1, timeOut(1), timeOut(2)]),
+  'a second vote for a shorter log': shortRun(
+    { logs: ['11', '1', '11'], settings: { voteTwice: true, voteWithoutComparing: true } },
+    [1, timeOut(1), timeOut(2)],
+  ),
   'a vote for a shorter log': shortRun(
     { logs: ['1', '11', '11'], settings: { voteWithoutComparing: true, preVote: true } },
     ELECT_S1,
@@ -275,6 +279,11 @@ const MEMBERSHIP = {
     { kind: 'ForceConfiguration', survivors: [1] },
     put(),
   ]),
+  'a forced configuration loses a no-op': shortRun(
+    { settings: { noOp: true } },
+    [1, cut(1, 3), timeOut(1)],
+    [60, { kind: 'ForceConfiguration', survivors: [3] }],
+  ),
   'a forced configuration loses a write': shortRun(
     {},
     ELECT_S1,

@@ -19,8 +19,12 @@ export const LEADER_ORACLES: Oracles = {
       .flatMap(({ index, term }) => forms.map((form) => ({ client, command: form, index, term })))
   },
 
-  sentHeartbeats: (e) => e.held('AppendEntries').length === 0 && listHeartbeatRounds(e),
-  sentHeartbeatsWithEntries: (e) => e.held('AppendEntries').length === 0 && listHeartbeatRounds(e),
+  sentHeartbeats: (e) =>
+    e.held('AppendEntries').length === 0 &&
+    listHeartbeatRounds(e).filter(({ laggingFollowers }) => laggingFollowers.length === 0),
+  sentHeartbeatsWithEntries: (e) =>
+    e.held('AppendEntries').length === 0 &&
+    listHeartbeatRounds(e).filter(({ laggingFollowers }) => laggingFollowers.length > 0),
   sentOtherHeartbeats: (e) => listHeartbeatRounds(e),
   queuedHeartbeats: (e) =>
     listTails(e.held('AppendEntries')).map((round) => ({ followers: round.map(({ to }) => to) })),
