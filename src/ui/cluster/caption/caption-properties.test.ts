@@ -74,7 +74,7 @@ const plans = fc.oneof(
 
 test(`every sentence is true in ${RANDOM_EVENTS} events of random runs`, () => {
   const checker = new ClaimChecker()
-  for (let seed = FUZZ_SEED, events = 0; events < RANDOM_EVENTS; seed++) {
+  for (let seed = (FUZZ_SEED - 1) * RANDOM_EVENTS + 1, events = 0; events < RANDOM_EVENTS; seed++) {
     const [plan] = fc.sample(plans, { seed, numRuns: 1 })
     const { setup, world } = runFuzzPlan(plan as FuzzPlan, { mayBreak: true })
     events += checker.checkRun(`seed ${seed}`, setup, { events: world.events })
