@@ -93,7 +93,8 @@ const LIVENESS_CONDITIONS: readonly LivenessCondition[] = [
   {
     name: 'an election timeout far above a round trip (§5.6)',
     isMissing: ({ settings }) => settings.electionTimeoutMin < 2 * settings.latencyMax,
-    withhold: () => [timeouts(4, 8)],
+    // Within a site, a round trip may be shorter than even this timeout.
+    withhold: () => [{ kind: 'SetSites', sites: [], latencies: [] }, timeouts(4, 8)],
     restore: () => [timeouts(150, 300)],
   },
   {
@@ -124,6 +125,24 @@ function ensureLive(trial: FuzzRun): string | null {
   for (const act of need.restore(trial.world)) trial.intervene(act)
   if (!isLive(trial)) trial.fail(`no command was committed, not even with ${need.name}`)
   return need.name
+}
+
+/** Asserts that a healed cluster commits only once `need` is restored. Returns `false` if the run cannot show it. */
+function expectStalledWithout(need: LivenessCondition, plan: FuzzPlan): boolean {
+  const trial = runFuzzPlan(plan)
+  const { world } = trial
+  heal(trial)
+  for (const act of need.withhold?.(world) ?? []) trial.intervene(act)
+  // A server that forms a quorum by itself is always live.
+  const isAlone = world.hosts.some(({ server }) =>
+    hasQuorum(currentConfiguration(server), (id) => id === server.id),
+  )
+  if (isAlone || trial.hitMessageLimit()) return false
+  const name = ensureLive(trial)
+  // Constant elections can reach the message limit, which halts the run without a result.
+  if (trial.hitMessageLimit()) return false
+  expect(name).toBe(need.name)
+  return true
 }
 
 const UNSAFE_BEHAVIORS = [
@@ -241,24 +260,17 @@ describe('under random interventions', () => {
     (need) => {
       let checked = 0
       forAllPlans(safeFuzzPlans, RUNS / 50, (plan) => {
-        const trial = runFuzzPlan(plan)
-        const { world } = trial
-        heal(trial)
-        for (const act of need.withhold?.(world) ?? []) trial.intervene(act)
-        // A server that forms a quorum by itself is always live.
-        const isAlone = world.hosts.some(({ server }) =>
-          hasQuorum(currentConfiguration(server), (id) => id === server.id),
-        )
-        if (isAlone || trial.hitMessageLimit()) return
-        const name = ensureLive(trial)
-        // Constant elections can reach the message limit, which halts the run without a result.
-        if (trial.hitMessageLimit()) return
-        expect(name).toBe(need.name)
-        checked++
+        if (expectStalledWithout(need, plan)) checked++
       })
       expect(checked).toBeGreaterThan(RUNS / 100)
     },
   )
+
+  it('nothing is committed with a short election timeout in a run that had nearby sites', () => {
+    const [plan] = fc.sample(safeFuzzPlans, { seed: 1, path: '21', numRuns: 1 })
+    const need = LIVENESS_CONDITIONS.find(({ name }) => name.includes('§5.6'))
+    expect(need && plan && expectStalledWithout(need, plan)).toBe(true)
+  })
 
   it('the recorded script reproduces the run', () => {
     forAllPlans(safeFuzzPlans, RUNS / 25, (plan) => {
