@@ -1,6 +1,6 @@
 import { unreachable } from '#core/base/assert.ts'
 import { type Micros, NEVER, type ServerId, type Term } from '#core/base/ids.ts'
-import { isLearner } from '#core/raft/model/configuration.ts'
+import { type Configuration, isLearner } from '#core/raft/model/configuration.ts'
 import type { VoteRefusalReason } from '#core/raft/model/election-facts.ts'
 import type { Message } from '#core/raft/model/messages.ts'
 import { currentConfiguration, findPeer } from '#core/raft/model/server.ts'
@@ -193,7 +193,8 @@ class VoteObserver implements SimulationObserver {
   private voters: ServerId[] = []
   private refusals: ElectionForecast['refusals'][number][] = []
   private wins = false
-  private waits = false
+  /** The configuration in which the server declined to run, unless it has started an election since. */
+  private declinedIn: Configuration | null = null
   /** The result of the previous election, in case the current one does not finish in time. */
   private previousResult: ElectionTrial | null = null
 
@@ -229,7 +230,7 @@ class VoteObserver implements SimulationObserver {
         this.voters = fact.voters.filter((voter) => voter !== this.id)
         return
       case 'NotStanding':
-        if (fact.server === this.id) this.waits = true
+        if (fact.server === this.id) this.declinedIn = currentConfiguration(this.host.server)
     }
   }
 
@@ -243,6 +244,7 @@ class VoteObserver implements SimulationObserver {
       ({ message }) => message.kind === 'RequestVote' && message.term === this.term,
     )
     if (this.voters.length + this.refusals.length > 0) this.previousResult = this.result()
+    this.declinedIn = null
     this.term = term
     this.voters = []
     this.refusals = []
@@ -250,7 +252,13 @@ class VoteObserver implements SimulationObserver {
 
   /** Whether the candidate has won, declines to run, or has a log too outdated to win in any term. */
   isDecided({ settings, network }: World): boolean {
-    if (this.wins || this.waits) return true
+    if (this.wins) return true
+    // Entries that are already on their way may make the server a voter.
+    if (this.declinedIn !== null)
+      return (
+        this.declinedIn === currentConfiguration(this.host.server) &&
+        !network.inFlight.all().some(({ message }) => message.to === this.id && carriesEntries(message))
+      )
     if (this.refusals.length === 0) return false
     const mayVote = (id: ServerId) =>
       !this.refusals.some(({ voter, why }) => voter === id && why.kind === 'LogBehind')
@@ -265,7 +273,8 @@ class VoteObserver implements SimulationObserver {
   }
 
   result(): ElectionTrial {
-    const { id: server, wins, waits, waitedForDisk, voters, refusals, term } = this
+    const { id: server, wins, waitedForDisk, voters, refusals, term } = this
+    const waits = this.declinedIn !== null
     const { previousResult } = this
     // The trial can end in the middle of an election, before all the answers are in.
     const isCutShort =

@@ -99,6 +99,12 @@ test(`verdicts agree with the oracle in ${RUNS * SAMPLES_PER_RUN} random states`
   expect(checker.failures).toEqual([])
 })
 
+test('a learner whose promotion is in flight is not ruled out as a winner (seed 1914)', () => {
+  const checker = new VerdictChecker()
+  expect(checkRun(1914, checker)).toBe(SAMPLES_PER_RUN)
+  expect(checker.failures).toEqual([])
+})
+
 class VerdictChecker {
   readonly failures: string[] = []
   readonly reached = new Set<string>()
