@@ -57,8 +57,12 @@ export function setServerNames(names: readonly (string | undefined)[]): void {
 
 /** Returns a node's display name: `S3`, `C1`, or a custom name set by `setServerNames`. */
 export function formatNodeName(id: NodeId): string {
-  return isServer(id) ? (customServerNames[id - 1] ?? `S${id}`) : `C${id - FIRST_CLIENT_ID + 1}`
+  return (isServer(id) ? customServerNames[id - 1] : undefined) ?? formatDefaultNodeName(id)
 }
+
+/** Returns `S3` or `C1`, even for a server that has a custom name. */
+export const formatDefaultNodeName = (id: NodeId): string =>
+  isServer(id) ? `S${id}` : `C${id - FIRST_CLIENT_ID + 1}`
 
 /** The deadline of a timer that is not running: later than every real timestamp. */
 export const NEVER = Infinity as Micros

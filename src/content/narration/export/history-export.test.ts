@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest'
-import { type Micros, millis, serverId, term } from '#core/base/ids.ts'
+import { expect, onTestFinished, test } from 'vitest'
+import { type Micros, millis, serverId, setServerNames, term } from '#core/base/ids.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/records.ts'
 import { formatHistoryAsJson, formatHistoryAsMermaid, formatHistoryAsText } from './history-export.ts'
@@ -53,6 +53,19 @@ test('the Mermaid export marks lost messages and omits heartbeats', () => {
     '  S1->>S2: RequestVote',
     expect.stringMatching(/^ {2}Note over S1: /),
     '  S2--xS1: RequestVote reply, accepted, lost',
+    '',
+  ])
+})
+
+test('the Mermaid export uses custom server names only as aliases', () => {
+  setServerNames(['(a)', 'n#2'])
+  onTestFinished(() => setServerNames([]))
+  expect(formatHistoryAsMermaid([message(1, {})], facts.slice(0, 1)).split('\n')).toEqual([
+    'sequenceDiagram',
+    '  participant S1 as (a)',
+    '  participant S2 as n#35;2',
+    expect.stringMatching(/^ {2}Note over S1: /),
+    '  S1->>S2: RequestVote',
     '',
   ])
 })

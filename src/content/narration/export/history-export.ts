@@ -1,8 +1,8 @@
-import { formatNodeName } from '#core/base/ids.ts'
+import { formatDefaultNodeName, formatNodeName, MAX_SERVERS, serverId } from '#core/base/ids.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/records.ts'
-import { describeFact } from '../facts/describe-fact.ts'
+import { describeFact, findFactSubject } from '../facts/describe-fact.ts'
 import { formatMessageTitle } from '../messages.ts'
 import { describeViolationWithCause } from '../safety/causes.ts'
 import { SAFETY_PROPERTY_TEXT } from '../safety/safety.ts'
@@ -74,17 +74,18 @@ export function formatHistoryAsMermaid(
     .map((message) => ({ event: message.event, text: formatArrow(message) }))
   const notes = facts.flatMap(({ event, fact }) => {
     const sentence = describeFact(fact)
-    const { subject, parts, importance } = sentence
+    const { parts, importance } = sentence
+    const subject = findFactSubject(fact)
     // Keep notes short by using only the emphasized text, without the explanation.
     const strong = parts.filter((part) => part.strong === true)
     const text = formatSentenceParts(strong.length > 0 ? strong : splitLeadingName(sentence).rest)
-    return importance === 'notable' && subject !== ''
-      ? [{ event, text: `Note over ${subject}: ${escapeMermaid(text)}` }]
+    return importance === 'notable' && subject !== null
+      ? [{ event, text: `Note over ${formatDefaultNodeName(subject)}: ${escapeMermaid(text)}` }]
       : []
   })
   const verdicts = violations.flatMap(({ event, kind, servers: [server] }) => {
     const text = t('{property} is violated', { property: SAFETY_PROPERTY_TEXT[kind].name })
-    return server === undefined ? [] : { event, text: `Note over ${formatNodeName(server)}: ${text}` }
+    return server === undefined ? [] : { event, text: `Note over ${formatDefaultNodeName(server)}: ${text}` }
   })
   // The sort is stable, so an event's notes precede the messages that it sends.
   const lines = [...notes, ...verdicts, ...arrows].sort((a, b) => a.event - b.event)
@@ -95,10 +96,16 @@ export function formatHistoryAsMermaid(
           `%% ${t('{count, plural, one {# earlier line} other {# earlier lines}} omitted', { count: omitted })}`,
         ]
       : []
-  return ['sequenceDiagram', ...omissionNote, ...lines.slice(-MAX_DIAGRAM_LINES).map(({ text }) => text)]
-    .join('\n  ')
-    .concat('\n')
+  const body = lines.slice(-MAX_DIAGRAM_LINES).map(({ text }) => text)
+  return ['sequenceDiagram', ...omissionNote, ...listAliases(), ...body].join('\n  ').concat('\n')
 }
+
+/** Declares custom server names as aliases, because Mermaid cannot parse `(a)` or `end` as a participant's ID. */
+const listAliases = (): string[] =>
+  Array.from({ length: MAX_SERVERS }, (_, i) => serverId(i + 1)).flatMap((id) => {
+    const [participant, name] = [formatDefaultNodeName(id), formatNodeName(id)]
+    return name === participant ? [] : `participant ${participant} as ${escapeMermaid(name)}`
+  })
 
 function formatArrow({ from, to, kind, tone, lost }: MessageRecord): string {
   const line = kind.endsWith('Reply') ? '--' : '-'
@@ -110,7 +117,7 @@ function formatArrow({ from, to, kind, tone, lost }: MessageRecord): string {
         ? t('{message}, rejected', { message: title })
         : title
   const label = lost ? t('{message}, lost', { message: answered }) : answered
-  return `${formatNodeName(from)}${line}${lost ? 'x' : '>>'}${formatNodeName(to)}: ${label}`
+  return `${formatDefaultNodeName(from)}${line}${lost ? 'x' : '>>'}${formatDefaultNodeName(to)}: ${label}`
 }
 
 /** Escapes `#` and `;`, which are special characters in Mermaid. */
