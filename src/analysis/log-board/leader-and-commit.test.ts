@@ -216,6 +216,7 @@ test.for([
   ['Node 0: 1; Follower 12: 1; Charlie: 1', ['Node0', 'F12', 'Charl']],
   ['0: 1; 1: 1; 2: 1', ['S0', 'S1', 'S2']],
   ['leader: 1; S1 old: 1; 节点甲: 1', [undefined, 'S1old', '节点甲']],
+  ['Consul 1: 1; Consul 2: 1; Consul 3: 1', [undefined, undefined, undefined]],
   ['Charlie: 1; Charles: 1; C: 1', [undefined, undefined, undefined]],
 ] as const)('the labels in %j are shortened for the simulator', ([text, names]) => {
   const board = parse(text)

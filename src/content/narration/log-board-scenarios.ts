@@ -8,7 +8,7 @@ import {
 } from '#analysis/log-board/board.ts'
 import { type LogEntryOverwritePlan, simulateEntryLoss } from '#analysis/log-board/entry-loss.ts'
 import { type LeaderHistoryReplay, listVotersByTerm } from '#analysis/log-board/replay.ts'
-import { logIndex, MAX_SERVER_NAME_LENGTH, micros, term } from '#core/base/ids.ts'
+import { formatNodeName, logIndex, MAX_SERVER_NAME_LENGTH, micros, term } from '#core/base/ids.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import {
@@ -18,6 +18,7 @@ import {
   type Scenario,
 } from '#core/scenario/scenario.ts'
 import type { TourStep } from '#core/scenario/tour-step.ts'
+import { MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID } from '#core/simulation/clients.ts'
 import { describeLeaderActionsInTerm } from './log-board.ts'
 
 /**
@@ -105,7 +106,8 @@ function nameSimulatedServers(board: LogBoardState): (string | undefined)[] {
   const names = board.map(({ label }, s) =>
     label === undefined || label === 'leader' ? `S${s + 1}` : abbreviate(label),
   )
-  const areDistinct = new Set(names).size === names.length
+  const all = [...names, ...[MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID].map(formatNodeName)]
+  const areDistinct = new Set(all).size === all.length
   return names.map((name, s) => (areDistinct && name !== `S${s + 1}` ? name : undefined))
 }
 
