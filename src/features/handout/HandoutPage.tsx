@@ -1,8 +1,10 @@
 import { ChevronLeft, Printer } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
+import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { navigate } from '#services/routing/navigation.ts'
+import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { ReloadButton } from '#ui/errors/FatalErrorScreen.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
@@ -39,7 +41,9 @@ export function HandoutPage({ fragment }: { fragment: string }) {
       />
       <main aria-busy={handout === null}>
         {isReady ? (
-          <HandoutSheets {...handout} onFigureSettled={(part) => setSettled((parts) => [...parts, part])} />
+          <WithServerNames scenario={pickScenarioForNames(handout)}>
+            <HandoutSheets {...handout} onFigureSettled={(part) => setSettled((parts) => [...parts, part])} />
+          </WithServerNames>
         ) : (
           <p className="handout-loading">
             {handout ?? t('Simulating…')} {handout !== null && <ReloadButton />}
@@ -49,6 +53,10 @@ export function HandoutPage({ fragment }: { fragment: string }) {
     </div>
   )
 }
+
+/** A page has one set of server names, so a handout of several parts uses the default ones. */
+const pickScenarioForNames = ({ parts: [first, ...others] }: Handout): Scenario =>
+  (others.length === 0 && first?.steps[0]?.frozenRun.state.getState().scenario) || DEFAULT_SCENARIO
 
 /**
  * Builds the printable handout for a URL fragment. Returns `null` while loading and an error message on

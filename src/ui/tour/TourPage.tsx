@@ -34,6 +34,7 @@ import {
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
 import { Timeline } from '../cluster/timeline/Timeline.tsx'
+import { WithServerNames } from '../cluster/WithServerNames.tsx'
 import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
 import { DEBUGGER_BINDINGS, DebuggerButton, DebuggerPane } from '../debugger/DebuggerPane.tsx'
@@ -140,9 +141,11 @@ function ActiveTour(props: ActiveTourProps) {
     if (index >= 0 && !isDetour) onStepChange(index + 1, index === count - 1)
   }, [onStepChange, index, count, isDetour])
   return (
-    <DisplayModeRouter endAction={endAction} onExplore={props.onExplore}>
-      <TourLayout {...props} endAction={endAction} />
-    </DisplayModeRouter>
+    <WithServerNames>
+      <DisplayModeRouter endAction={endAction} onExplore={props.onExplore}>
+        <TourLayout {...props} endAction={endAction} />
+      </DisplayModeRouter>
+    </WithServerNames>
   )
 }
 

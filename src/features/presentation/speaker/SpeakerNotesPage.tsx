@@ -7,6 +7,7 @@ import { pausePlayback } from '#services/actions/playback.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import { LogMatrix } from '#ui/cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
+import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
@@ -69,12 +70,15 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
           </main>
         ) : (
           <main className="speaker-cluster">
-            <div className="speaker-stage">
-              <ClusterStage />
-            </div>
-            <PanelErrorBoundary name={t('The log view')}>
-              <LogMatrix />
-            </PanelErrorBoundary>
+            {/* Not around the whole page, because new names would restart the timer. */}
+            <WithServerNames>
+              <div className="speaker-stage">
+                <ClusterStage />
+              </div>
+              <PanelErrorBoundary name={t('The log view')}>
+                <LogMatrix />
+              </PanelErrorBoundary>
+            </WithServerNames>
           </main>
         )}
         <div className="speaker-side" data-side-dialog-container>

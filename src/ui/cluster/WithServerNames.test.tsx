@@ -1,0 +1,48 @@
+// @vitest-environment jsdom
+import { act, render } from '@testing-library/react'
+import { memo } from 'react'
+import { expect, test, vi } from 'vitest'
+import { formatNodeName, serverId, term } from '#core/base/ids.ts'
+import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { RunContext } from '../hooks/run-context.ts'
+import { TourPage } from '../tour/TourPage.tsx'
+import { WithServerNames } from './WithServerNames.tsx'
+
+vi.mock('../workspace/Workspace.tsx', () => ({ DisplayModeRouter: () => <Names /> }))
+vi.spyOn(Run.prototype, 'start').mockReturnValue()
+
+const Names = memo(() => <p>{[1, 2].map((id) => formatNodeName(serverId(id))).join(' ')}</p>)
+
+const withNames = (...names: (string | undefined)[]): Scenario => ({
+  ...DEFAULT_SCENARIO,
+  servers: names.length,
+  initial: names.map((name) => ({ currentTerm: term(0), votedFor: null, log: [], ...(name && { name }) })),
+})
+
+test('the children show the names of each new scenario, and the defaults return afterward', () => {
+  const run = new Run(withNames('A', undefined))
+  const { container, unmount } = render(
+    <RunContext value={run}>
+      <WithServerNames>
+        <Names />
+      </WithServerNames>
+    </RunContext>,
+  )
+  expect(container.textContent).toBe('A S2')
+  act(() => run.state.setState({ scenario: withNames(undefined, 'A') }))
+  expect(container.textContent).toBe('S1 A')
+  unmount()
+  expect(formatNodeName(serverId(2))).toBe('S2')
+})
+
+test('a lecture uses the server names of its scenario', () => {
+  const parts = [{ title: '', notes: '', fragment: null, scenes: [withNames('(a)', '(b)')] }]
+  const home = { label: '', fragment: '' }
+  const { container } = render(
+    <RunContext value={new Run()}>
+      <TourPage parts={parts} initialStep={1} onStepChange={vi.fn()} home={home} endAction={null} />
+    </RunContext>,
+  )
+  expect(container.textContent).toBe('(a) (b)')
+})
