@@ -97,6 +97,14 @@ test('undoing an edit is saved, and switching experiments discards nothing', asy
   }
 })
 
+test('an edit that passes through a saved experiment, as a slider does, leaves it saved', async () => {
+  await load('new tab', FIRST.id)
+  setRuns(7)
+  act(() => openExperiment(FIRST, FIRST.id))
+  for (const runs of [6, 6, 7, 7, 8]) setRuns(runs)
+  expect(savedRuns()).toEqual([8, 7])
+})
+
 test('two tabs that edit the same version both keep their result', async () => {
   await load('new tab', FIRST.id)
   setRuns(7)

@@ -34,6 +34,7 @@ import { useRun } from '#ui/hooks/run-context.ts'
 import { useNotice } from '#ui/hooks/use-notice.ts'
 import { createExperiment, withScenario } from './edits.ts'
 import {
+  isExperimentSaved,
   isSameExperiment,
   listSavedExperiments,
   replaceSavedExperiment,
@@ -60,6 +61,8 @@ let finishEditing: (() => void) | null = null
  * tells an edit or its undoing from a switch to another experiment.
  */
 const origins = new WeakMap<ExperimentDefinition, Pick<SavedExperiment, 'link'>>()
+/** Edited versions that happen to equal an experiment that was saved before. The next edit must not replace that one. */
+const coincidences = new WeakSet<ExperimentDefinition>()
 let hasWarnedOfStorage = false
 
 experimentStore.subscribe(({ definition }, { definition: previous }) => {
@@ -77,10 +80,14 @@ export function openExperiment(definition: ExperimentDefinition, link: string | 
 function saveIfEdited(previous: ExperimentDefinition, definition: ExperimentDefinition): void {
   const origin = origins.get(previous)
   if (origin === undefined) return
-  if (!origins.has(definition)) origins.set(definition, origin)
+  if (!origins.has(definition)) {
+    origins.set(definition, origin)
+    if (isSameExperiment(previous, definition) ? coincidences.has(previous) : isExperimentSaved(definition))
+      coincidences.add(definition)
+  }
   if (origins.get(definition) !== origin) return
   const isSaved = replaceSavedExperiment(
-    previous,
+    coincidences.has(previous) ? null : previous,
     findUneditedBuiltIn(definition) ? null : { definition, ...origin },
   )
   if (!isSaved && !hasWarnedOfStorage)

@@ -42,15 +42,21 @@ export const listSavedExperiments = (): SavedExperiment[] =>
  * change is kept only in memory.
  */
 export function replaceSavedExperiment(
-  previous: ExperimentDefinition,
+  previous: ExperimentDefinition | null,
   next: SavedExperiment | null,
 ): boolean {
   const added = next === null ? [] : [{ file: toJson(next.definition), link: next.link }]
-  const replaced = [toJson(previous), ...added.map(({ file }) => file)]
+  const replaced = [previous && toJson(previous), ...added.map(({ file }) => file)]
   const others = readStored().filter(({ file }) => !replaced.some((other) => dequal(file, other)))
   const kept = [...added, ...others].slice(0, MAX_SAVED_EXPERIMENTS)
   while (kept.length > 1 && JSON.stringify(kept).length > MAX_STORED_LENGTH) kept.pop()
   return safeLocalStorage.set(STORAGE_KEY, JSON.stringify(kept))
+}
+
+/** Whether an experiment with the same file is saved. */
+export function isExperimentSaved(definition: ExperimentDefinition): boolean {
+  const json = toJson(definition)
+  return readStored().some(({ file }) => dequal(file, json))
 }
 
 /** Whether two experiments have the same file. Comparing the text would not do, since parsing reorders fields. */
