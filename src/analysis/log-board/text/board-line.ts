@@ -32,7 +32,11 @@ const VOTE = new RegExp(
   String.raw`\bvote(?:d[ _]?for)?\b${SEPARATOR}(${NUMBERED_NAME}|\(\w+\)|[^\s,)|]*)`,
   'i',
 )
-const LEADER = /\b(?:is\s+)?(?:the\s+)?(?:current\s+|new\s+)?leader\b(?:\s+is\b)?/i
+const NOT_CURRENT = String.raw`\b(?:old|former|previous|ex|stale|deposed|was|not)(?:\s+(?:the|a))?[\s-]+`
+const LEADER = new RegExp(
+  String.raw`\b(?:is\s+)?(?:the\s+)?(?:current\s+|new\s+)?(?<!${NOT_CURRENT})leader\b(?:\s+is\b)?`,
+  'i',
+)
 /** A star marks the leader, unless it is in the log, where it could mean anything. */
 const LEADER_STAR = /(?<=^\s*|^[\s|]*\p{L}[\p{L}\d]*\s*)\*|\*(?=\s*:)|(?<=\s)\*\s*$/u
 const INDEX_ROW =
@@ -69,7 +73,7 @@ export function splitBoardLine(text: string, hasPairs: boolean): BoardLine {
   const term = take(TERM)
   const vote = take(VOTE)
   const isLeader = [take(LEADER), take(LEADER_STAR)].some((mark) => mark !== null)
-  const isDown = take(/\b(?:is\s+)?(?:down|crashed)\b/i) !== null
+  const isDown = take(/\b(?:is\s+)?(?:down|crashed|dead|failed|offline)\b/i) !== null
   if (!isDown) take(/\bup\b/i)
   // A role is not a label, unless it is numbered, as in "Follower 1:".
   take(/\b(?:possible\s+)?followers?\b(?!\s*\d+\s*:)/i)

@@ -20,6 +20,7 @@ import { type BoardLine, isSameLabel, splitBoardLine } from './board-line.ts'
 import { extractIndexRow } from './index-row.ts'
 import { findPairNotation, PAIR_ORDER_LINE } from './pairs.ts'
 import { MAX_LOG_BOARD_ENTRIES, MAX_LOG_BOARD_TERM, parseTerm, readLogs } from './read-logs.ts'
+import { rejectStrayLines } from './stray-lines.ts'
 
 /**
  * The maximum length of typed or URL-encoded logs, in characters. The largest valid input needs about 1,000.
@@ -117,6 +118,7 @@ function parseBoard(context: BoardTextContext): LogBoardState {
     all.filter((line) => !remarks.includes(line)),
     context,
   )
+  rejectStrayLines(logLines, context)
   const lines = orderByLabel(resolveLabels(logLines))
   if (lines.length === 0) fail(t('Enter one log per line, such as 1 1 2.'))
   if (lines.length > MAX_SERVERS)

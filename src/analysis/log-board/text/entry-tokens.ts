@@ -51,10 +51,13 @@ export function tokenizeLog(line: string, log: string, hasPairs: boolean): Entry
   let previous = ''
   let divider: EntryToken | null = null
   const hasPipeDividers = /\d[ ,]+\d/.test(list)
+  // Commas between runs of numbers, as in `1 1, 2 1`, may separate pairs or whole logs.
+  const runs = list.replace(new RegExp(GROUP, 'g'), '').split(',')
+  const hasCommaDividers = runs.filter((run) => /\d +\d/.test(run)).length > 1
   for (const { 0: text, index } of list.matchAll(TOKEN)) {
     const column = index + text.length
     const last = tokens.at(-1)
-    if (text.startsWith(TAKEN) || (text === '|' && hasPipeDividers)) {
+    if (text.startsWith(TAKEN) || (text === '|' && hasPipeDividers) || (text === ',' && hasCommaDividers)) {
       if (last?.kind === 'entry')
         divider ??= { kind: 'invalid', text: line.slice(index, column).trim(), column }
     } else if (/^[,|\t]$/.test(text)) {

@@ -82,6 +82,7 @@ function listEntries(
       const isPair = entries[0]?.numbers.length === 2 && indexRow === null
       failAtServer(server, isPair ? describeNonEntry(token) : describeGap((indexRow?.first ?? 1) + i))
     }
+    if (/^[,|]$/.test(token.text)) failAtServer(server, describeDivider(token.text))
     if (token.kind !== 'blank') failAtServer(server, describeNonEntry(token))
     if (end >= 0 && token.text !== '')
       notes.add(t('“{token}” at the end of a log was read as no entry.', { token: token.text }))
@@ -107,6 +108,12 @@ const describeGap = (index: number): string =>
   t(
     'The entry at index {index} is missing, but a Raft log has no gaps. Enter its term, or end the log before it.',
     { index },
+  )
+
+const describeDivider = (token: string): string =>
+  t(
+    '“{token}” splits this line into groups. Put each log on a line of its own, or each index and term in parentheses.',
+    { token },
   )
 
 const describeMixedNotation = (first: Entry, second: Entry): string =>
