@@ -49,6 +49,11 @@ test('the output uses the labels and indexes of the input', () => {
   expect(stdout).not.toMatch(/\bS\d\b/)
 })
 
+test('a link is read without the punctuation after it, as on the page', () => {
+  const { readAs } = JSON.parse(logs('https://example.org/#/board/112.11.0).', '--json').stdout)
+  expect(readAs).toEqual(['S1: 1 1 2', 'S2: 1 1', 'S3: -'])
+})
+
 test('ambiguous logs get no answer, but the arguments for each reading', () => {
   expect(logs('(1,2) (2,3)')).toMatchObject({
     status: 2,

@@ -20,6 +20,7 @@ import {
   describeSimulatorDifferences,
 } from '#content/narration/log-board-scenarios.ts'
 import { serverId } from '#core/base/ids.ts'
+import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { printOutput, runCliCommand, UsageError } from './command.ts'
 
@@ -65,7 +66,7 @@ function readBoard(args: readonly string[]) {
   const text = args
     .map((arg, i) => (arg.trim() === '' ? '-' : i === 0 && /^\d+(?:,\d+)+$/.test(arg) ? `S1: ${arg}` : arg))
     .join('\n')
-  const linked = /^\S*#\/board\/(?:ask\/)?(\S+)$/.exec(text)?.[1]
+  const linked = /^#\/board\/(?:ask\/)?(\S+)$/.exec(cleanUrlFragment(text.replace(/^[^#\s]*/, '')))?.[1]
   const parsed = linked === undefined ? parseClusterLogs(text) : decodeClusterLogsFromUrl(linked)
   if (parsed.ok) return parsed
   const choices = (parsed.choices ?? []).map(

@@ -28,7 +28,8 @@ function sim(...args: string[]) {
 test('a file, a link and a name give the same history', async () => {
   const link = await encodeScenarioLink(DEFAULT_SCENARIO, null)
   const fullUrl = `https://example.org/raft/${link}`
-  const [first, ...others] = ['fresh', file, link, link.slice(1), fullUrl].map((source) =>
+  const libraryUrl = 'https://example.org/raft/#/scenario/fresh).'
+  const [first, ...others] = ['fresh', file, link, link.slice(1), fullUrl, libraryUrl].map((source) =>
     sim(source, '--until', '200'),
   )
   expect(first?.status).toBe(0)

@@ -105,7 +105,8 @@ interface LoadedScenario {
 }
 
 async function loadScenario(source: string): Promise<LoadedScenario> {
-  const builtIn = BUILT_IN.find(({ id }) => id === source)
+  const linked = /^#\/scenario\/([\w-]+)(?:\/\d+)?$/.exec(cleanUrlFragment(source.replace(/^[^#]*/, '')))?.[1]
+  const builtIn = BUILT_IN.find(({ id }) => id === (linked ?? source))
   if (builtIn !== undefined) return { scenario: builtIn.scenario, expectedHash: null }
   const fragment = /#w.*$/s.exec(source)?.[0] ?? (/^w\d+\./.test(source) ? source : null)
   if (fragment !== null && !existsSync(source)) {
