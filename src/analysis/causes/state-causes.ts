@@ -4,6 +4,7 @@
 import { isServer, type LogIndex, logIndex, type NodeId, type ServerId, type Term } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import { hasQuorum } from '#core/raft/model/configuration.ts'
+import { entriesBetween, firstIndex, termAt } from '#core/raft/model/log.ts'
 import { currentConfiguration, findPeer, type Server } from '#core/raft/model/server.ts'
 import type { Fact } from '#core/simulation/facts.ts'
 import type { SimulationHistory } from '#core/simulation/history.ts'
@@ -32,6 +33,8 @@ export type StateCause = { readonly event: number; readonly origin: number } & (
       readonly index: LogIndex
       readonly isLate: boolean
     }
+  /** The value that was read comes from the entry at `index`, which holds the same request as the one at `first`. */
+  | { readonly kind: 'RepeatedWrite'; readonly first: LogIndex; readonly index: LogIndex }
   /** An intervention delayed or duplicated the message that arrived. */
   | { readonly kind: 'MessageFault' }
 )
@@ -65,8 +68,11 @@ export function findStateCauses(
     const causes = explainFact(history, executed, fact, recipient)
     if (causes.length > 0) return { causes: withoutRepeatedOrigins([...causes, ...contributing]), next: -1 }
     contributing.push(...findForgetfulVoters(history, executed.event, fact))
-    if (fact.kind === 'ClientAnswered' && fact.stale)
-      contributing.push(...explainStaleRead(history, executed, fact))
+    if (fact.kind !== 'ClientAnswered' || !fact.stale) continue
+    const faults = explainStaleRead(history, executed, fact)
+    const repeat = faults.length === 0 ? findRepeatedWrite(history, executed, fact) : null
+    if (repeat !== null) return { causes: [...contributing, repeat.cause], next: repeat.appended }
+    contributing.push(...faults)
   }
   return { causes: contributing, next: null }
 }
@@ -116,8 +122,9 @@ function explainFact(
       return fact.why === 'Unanswered' && isRelevant(fact.to) ? unanswered(fact.server, fact.to) : []
     case 'SnapshotSent': {
       if (!isRelevant(fact.to)) return []
-      if (fact.why !== 'TooFarBehind')
-        return fact.why === 'Unanswered' ? unanswered(fact.server, fact.to) : []
+      if (fact.why !== 'TooFarBehind' && fact.why !== 'Unanswered') return []
+      const blockers = fact.why === 'Unanswered' ? unanswered(fact.server, fact.to) : []
+      if (blockers.length > 0) return blockers
       const index = logIndex(hostOf(worldAfter(history, event), fact.to).server.log.length + 1)
       return explainMissingEntry(history, event, fact.to, index, fact.server)
     }
@@ -234,6 +241,42 @@ function explainStaleRead(
     if (origin >= 0) return [{ kind: 'LostEntry', server, index, event: origin, origin }]
   }
   return explainMissingEntry(history, answered, server, index, holder.id)
+}
+
+/** Finds the second copy of a write that brought back the value of a stale read, and the event that appended it. */
+function findRepeatedWrite(
+  history: History,
+  { cause: answered }: ExecutedEvent,
+  { server, command, result }: Extract<Fact, { kind: 'ClientAnswered' }>,
+): { cause: StateCause; appended: number } | null {
+  if (!isKeyValueCommand(command) || !('value' in result)) return null
+  const world = worldAfter(history, answered)
+  const { log, lastApplied } = hostOf(world, server).server
+  // A server that is behind returns an old value whether or not it was written twice.
+  if (lastApplied < (world.acked.get(command.key) ?? 0)) return null
+  const writes = entriesBetween(log, firstIndex(log), lastApplied).filter(
+    ({ command: write }) =>
+      isKeyValueCommand(write) &&
+      write.kind !== 'Get' &&
+      write.key === command.key &&
+      (write.kind === 'Delete' ? null : write.value) === result.value,
+  )
+  const last = writes.at(-1)
+  if (!last?.request) return null
+  const { index, term, request } = last
+  const first = writes.find(
+    (entry) => entry.request?.client === request.client && entry.request.serial === request.serial,
+  )
+  if (first === undefined || first === last) return null
+  const appended = history.findEventThatMadeTrue(answered + 1, (hosts) =>
+    hosts.some(
+      ({ server: { log } }) => index <= log.base || (index <= log.length && termAt(log, index) === term),
+    ),
+  )
+  return {
+    cause: { kind: 'RepeatedWrite', first: first.index, index, event: answered, origin: -1 },
+    appended,
+  }
 }
 
 /** Finds the last intervention that removed the entry at `index` from a server that has not had one there since. */

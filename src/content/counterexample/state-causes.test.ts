@@ -1,7 +1,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { findStateCauses } from '#analysis/causes/state-causes.ts'
-import { READ_AFTER_POWER_CUT, REJOIN_WITH_OLD_ACKNOWLEDGMENT } from '#analysis/causes/testing/cases.ts'
+import {
+  READ_AFTER_POWER_CUT,
+  REJOIN_WITH_OLD_ACKNOWLEDGMENT,
+  RETRIED_WRITE,
+} from '#analysis/causes/testing/cases.ts'
 import { createSafetyCheckedHistory } from '#analysis/queries/safety.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
@@ -24,6 +28,8 @@ import {
 import type { FactKind } from '#core/simulation/facts.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/script.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
+import { SCENARIO_LIBRARY } from '../library/library.ts'
+import { formatEventSentenceAsText } from '../narration/sentence.ts'
 import { replayEvent } from './captions.ts'
 import { buildEventCauses } from './event-causes.ts'
 
@@ -67,6 +73,19 @@ test.for<FactKind>(['AppendRefused', 'AppendReplyIgnored'])(
 
 test('a stale read leads to the power cut', () => {
   expect(interventionTimes(askWhy(READ_AFTER_POWER_CUT, 'ClientAnswered', 2260))).toEqual([2200, 1461])
+})
+
+test('a stale read leads to the retry that brought back the old value', () => {
+  const [, repeat, appended] = askWhy(RETRIED_WRITE, 'ClientAnswered', 961)
+  expect(repeat?.sentences.map(formatEventSentenceAsText).join()).toMatch(/entry 18\b.*entry 2\b/)
+  expect(appended?.sentences.map(formatEventSentenceAsText).join()).toMatch(/z←1.* 18\b/)
+})
+
+test('a snapshot that is sent again after a restart leads to the outage', () => {
+  const { scenario } =
+    SCENARIO_LIBRARY.find(({ id }) => id === 'long-absent-snapshot') ?? expect.unreachable()
+  const crash = scenario.script.find(({ act }) => act.kind === 'Crash') ?? expect.unreachable()
+  expect(interventionTimes(askWhy(scenario, 'SnapshotInstalled'))).toEqual([crash.at / 1000])
 })
 
 const PAUSE_S3: Intervention = { kind: 'Pause', server: serverId(3) }
@@ -205,7 +224,9 @@ test('in random runs, each state is traced to an earlier intervention of the rig
       if (executed === null) break
       const { causes, next } = findStateCauses(history, executed)
       expect(next ?? -1).toBeLessThan(event)
-      for (const { kind, origin } of causes.filter(({ kind }) => kind !== 'Acknowledged')) {
+      for (const { kind, origin } of causes.filter(
+        ({ kind }) => kind !== 'Acknowledged' && kind !== 'RepeatedWrite',
+      )) {
         seen.add(kind)
         const what = replayEvent(history, origin)?.what
         expect(origin).toBeLessThan(event)

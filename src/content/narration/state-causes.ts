@@ -17,7 +17,7 @@ export function describeStateCause(cause: StateCause): string | null {
         server: formatNodeName(cause.server),
       })
     case 'Cut':
-      return t('The link from {from} to {to} was cut.', {
+      return t('The link from {from} to {to} was cut, so it carried no messages.', {
         from: formatNodeName(cause.from),
         to: formatNodeName(cause.to),
       })
@@ -42,6 +42,11 @@ export function describeStateCause(cause: StateCause): string | null {
             values,
           )
     }
+    case 'RepeatedWrite':
+      return t(
+        'The value comes from entry {index}, which repeats the write in entry {first}. Client sessions prevent this (§8).',
+        { index: cause.index, first: cause.first },
+      )
     case 'LostEntry':
     case 'MessageFault':
       return null
