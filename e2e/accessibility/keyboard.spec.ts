@@ -252,7 +252,9 @@ test('tabs, logs and the playhead handle arrow keys themselves', async ({ page }
   const pausedAt = await readTimeMs(page)
   await logGrid(page).focus()
   await press(page, 'ArrowRight', 'ArrowDown', 'Enter')
-  await expect(currentEventRows(page).first()).toContainText(sourcePattern('appendedEntry', { index: 1 }))
+  await expect(currentEventRows(page).first()).toContainText(
+    sourcePattern('appendedEntries', { entries: 'entry 1' }),
+  )
   // The slider follows one animation frame after the event list.
   await expect.poll(() => readTimeMs(page)).toBeLessThan(pausedAt)
   await playheadSlider(page).focus()
