@@ -77,7 +77,7 @@ test('a trace can be opened, pasted, or dropped onto the sandbox', async ({ page
   await expect(page).toHaveURL(/#\/trace$/)
   await expect(now(page)).toContainText(VOTED_TWICE)
   await expect(page.getByText(lineHeading(2))).toBeVisible()
-  await page.getByLabel('Trace', { exact: true }).setInputFiles({
+  await page.locator('input[type=file][aria-label=Trace]').setInputFiles({
     name: 'allowed.log',
     mimeType: 'text/plain',
     buffer: Buffer.from(ALLOWED),
@@ -97,7 +97,7 @@ test('the standalone report escapes HTML from the trace', async ({ page }, info)
   const hostile = '</code></style><script>document.title = "hacked"</script><img src="x" onerror="alert(1)">'
   const other = { t: 0, node: 4, event: 'state', term: 1, role: 'follower', log: [[1, hostile]] }
   await page.goto('/#/trace')
-  await page.getByLabel('Trace', { exact: true }).setInputFiles({
+  await page.locator('input[type=file][aria-label=Trace]').setInputFiles({
     name: 'lab <img src=x>.ndjson',
     mimeType: 'text/plain',
     buffer: Buffer.from(`${JSON.stringify(other)}\n${TWO_VOTES}`),
@@ -190,7 +190,7 @@ test('the trace guide offers a logging snippet to copy and documents the format'
 })
 
 const openFiles = (page: Page, files: Record<string, string | Buffer>) =>
-  page.getByLabel('Trace', { exact: true }).setInputFiles(
+  page.locator('input[type=file][aria-label=Trace]').setInputFiles(
     Object.entries(files).map(([name, data]) => ({
       name,
       mimeType: 'text/plain',
