@@ -11,6 +11,28 @@ export const PLAYWRIGHT_CLI = createRequire(import.meta.url).resolve('@playwrigh
 const INSTALL_TIMEOUT_MS = 5 * 60_000
 const IS_ROOT = process.getuid?.() === 0
 
+/** Chromium reads only the last `--disable-features`, so this replaces the list that Playwright passes. */
+const DISABLED_FEATURES = [
+  // Each test's window would load the address bar's popups, which costs about a second of CPU time.
+  'WebUIOmniboxPopup',
+  'WebUIOmniboxAimPopup',
+  // Playwright disables these because they interfere with automation or use the network.
+  'AimEnabled',
+  'AvoidCorsURLLoaderRestartOnRedirect',
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'DestroyProfileOnBrowserClose',
+  'HttpsFirstBalancedModeAutoEnable',
+  'HttpsUpgrades',
+  'LensOverlay',
+  'MediaRouter',
+  'NetworkTimeServiceQuerying',
+  'OptimizationHints',
+  'PaintHolding',
+  'PreconnectToSearch',
+  'SuppressFullscreenFromUnfocusedView',
+  'ThirdPartyStoragePartitioning',
+]
+
 /** Returns Playwright launch options: its defaults, without the GPU and background network traffic. */
 export function chromiumLaunchOptions() {
   const args = [
@@ -19,6 +41,7 @@ export function chromiumLaunchOptions() {
     '--disable-component-update',
     '--disable-sync',
     '--disable-quic',
+    `--disable-features=${DISABLED_FEATURES}`,
   ]
   return { executablePath: findOrInstallChromium(), args }
 }
