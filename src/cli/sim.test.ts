@@ -129,3 +129,16 @@ test('a link from an older engine gets a notice, even with text appended, and --
   expect([status, stderr]).toEqual([0, describeOlderEngine(older)])
   expect(await decodeScenarioLink(stdout)).toMatchObject({ scenario: { engine: ENGINE_VERSION } })
 })
+
+test('prints the names that a scenario gives its servers, as the page does', () => {
+  const named = join(folder, 'named.json')
+  const initial = ['(a)', '(b)', '(c)'].map((name) => ({ currentTerm: 0, votedFor: null, log: [], name }))
+  writeFileSync(named, JSON.stringify({ whitewater: 1, seed: 1, servers: 3, initial }))
+  const { stdout } = sim(named, '--until', '400')
+  expect(stdout).toContain('(b)')
+  expect(stdout).not.toMatch(/\bS\d/)
+})
+
+test('does not read an end time as hexadecimal', () => {
+  expect(sim('fresh', '--until', '0x10')).toMatchObject({ status: 2, stdout: '' })
+})

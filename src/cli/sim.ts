@@ -8,11 +8,17 @@ import { OUTAGES } from '#content/lessons/course/outages/outages.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { formatSentenceParts, splitLeadingName } from '#content/narration/sentence.ts'
-import type { Micros } from '#core/base/ids.ts'
+import { type Micros, setServerNames } from '#core/base/ids.ts'
+import { parseTypedNumber } from '#core/base/parse-number.ts'
 import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
 import { parseScenarioFile } from '#core/scenario/file.ts'
 import { decodeScenarioLink, describeSharedReplayMismatch, encodeScenarioLink } from '#core/scenario/link.ts'
-import { describeOlderEngine, ENGINE_VERSION, type Scenario } from '#core/scenario/scenario.ts'
+import {
+  describeOlderEngine,
+  ENGINE_VERSION,
+  listServerNames,
+  type Scenario,
+} from '#core/scenario/scenario.ts'
 import type { SimulationEventTrigger } from '#core/simulation/event-context.ts'
 import type { ExecutedEvent } from '#core/simulation/notable-events.ts'
 import { advanceWorldTo } from '#core/simulation/position.ts'
@@ -56,6 +62,7 @@ async function main(args: readonly string[]): Promise<void> {
   if (notice !== '') printError(notice)
   if (values.link) return printOutput(await encodeScenarioLink({ ...scenario, engine: ENGINE_VERSION }, hash))
   const until = parseEndTime(values.until, scenario)
+  if (!values.json && !values.trace) setServerNames(listServerNames(scenario.initial))
   const history = createSafetyCheckedHistory(scenario)
   const { world } = history
   while (history.nextEventTime() <= until) {
@@ -140,10 +147,10 @@ function parseEndTime(input: string | undefined, { view, stops, script }: Scenar
       stops.at(-1)?.at ?? 0,
       2_000_000,
     ) as Micros
-  const until = Number(input)
-  if (input.trim() === '' || !(until >= 0 && until <= 1_000_000_000))
+  const until = parseTypedNumber(input, 1000)
+  if (until === null || until > 1_000_000_000_000)
     throw new UsageError(`--until needs a time in milliseconds, not "${input}".`)
-  return Math.round(until * 1000) as Micros
+  return until as Micros
 }
 
 function printTrace(scenario: Scenario, events: number): void {
