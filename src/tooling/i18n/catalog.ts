@@ -50,7 +50,7 @@ export const listUnfinished = (text: string): UnfinishedMessage[] =>
     .filter((entry) => !entry.msgstr[0] || needsReview(entry))
     .map(({ msgid, msgstr, comments }) => ({
       state: msgstr[0] ? 'review' : 'missing',
-      file: comments?.reference ?? '',
+      file: comments?.reference?.split('\n')[0] ?? '',
       message: msgid,
     }))
 

@@ -50,6 +50,23 @@ test('a message that is reworded and moved keeps its translation', () => {
   expect(compileCatalog(text)).toEqual({ '{server} denies the vote.': '{server} refuse.' })
 })
 
+test.each(['a.ts', 'b.ts'])(
+  'a message that two files share keeps its translation when %s rewords it',
+  (file) => {
+    const usesWith = (wording: string) =>
+      ['a.ts', 'b.ts'].flatMap((name) => usesIn(name, name, name === file ? wording : '{server} steps down.'))
+    const shared = mergeCatalog(
+      'fr',
+      catalogOf({ '{server} steps down.': '{server} abdique.' }),
+      usesWith('{server} steps down.'),
+    )
+    expect(compileCatalog(mergeCatalog('fr', shared, usesWith('Leadership ends for {server}.')))).toEqual({
+      '{server} steps down.': '{server} abdique.',
+      'Leadership ends for {server}.': '{server} abdique.',
+    })
+  },
+)
+
 test('a new message does not take the translation of a similar one that is still used', () => {
   const messages = [
     'First',

@@ -1,6 +1,7 @@
 // Brings a catalog up to date with the source code, as gettext's `msgmerge` does. English is the key of a
 // translation, so a reworded message has to be recognized, or its translation would be lost.
 
+import { group } from 'd3'
 import { distance } from 'fastest-levenshtein'
 import { type GetTextTranslation, type GetTextTranslations, po } from 'gettext-parser'
 import { messageKey } from '#core/i18n/translate.ts'
@@ -24,10 +25,7 @@ export function mergeCatalog(locale: string, previous: string, uses: readonly Me
   const current = listCurrentEntries(uses)
   const currentKeys = new Set(current.map(keyOf))
   const isUnused = (entry: GetTextTranslation) => !currentKeys.has(keyOf(entry)) && entry.msgstr[0] !== ''
-  const reworded = matchRewordings(current, oldEntries, {
-    isAdded: (entry) => !oldByKey.has(keyOf(entry)),
-    isRemoved: isUnused,
-  })
+  const reworded = matchRewordings(current, oldEntries, (entry) => !oldByKey.has(keyOf(entry)))
 
   const merged = current.map((entry) => {
     const earlier = reworded.get(entry)
@@ -48,62 +46,74 @@ export function mergeCatalog(locale: string, previous: string, uses: readonly Me
 }
 
 const keyOf = ({ msgid, msgctxt }: GetTextTranslation): string => messageKey(msgid, msgctxt)
-const fileOf = ({ comments }: GetTextTranslation): string | undefined => comments?.reference
+const filesOf = ({ comments }: GetTextTranslation): string[] => comments?.reference?.split('\n') ?? []
 
-/** Returns an untranslated entry for each message. It names only the first file, so reuse changes no catalog. */
+/** Returns an untranslated entry for each message, with the files that use it. */
 function listCurrentEntries(uses: readonly MessageUse[]): GetTextTranslation[] {
-  const entries = new Map<string, GetTextTranslation>()
-  for (const { key, message, context, file } of uses)
-    if (!entries.has(key))
-      entries.set(key, { msgctxt: context, msgid: message, msgstr: [''], comments: { reference: file } })
-  return [...entries.values()]
+  return [...group(uses, ({ key }) => key).values()].map((sameKey) => {
+    const [{ context, message }] = sameKey as [MessageUse]
+    const reference = [...new Set(sameKey.map(({ file }) => file))].join('\n')
+    return { msgctxt: context, msgid: message, msgstr: [''], comments: { reference } }
+  })
 }
 
-/** Maps each added message to the removed one that it replaces, if any. The likeliest pairs are made first. */
+/** A message that one file has started or stopped using. */
+interface Change {
+  readonly entry: GetTextTranslation
+  readonly file: string
+  /** Equal for an addition and a removal that are between the same unchanged messages, at the same position. */
+  readonly place: string
+}
+
+/** Maps each new message to the one that it replaces, if any. The likeliest pairs are made first. */
 function matchRewordings(
   current: readonly GetTextTranslation[],
   old: readonly GetTextTranslation[],
-  { isAdded, isRemoved }: Record<'isAdded' | 'isRemoved', (entry: GetTextTranslation) => boolean>,
+  isNew: (entry: GetTextTranslation) => boolean,
 ): Map<GetTextTranslation, GetTextTranslation> {
-  const [places, oldPlaces] = [listPlaces(current, isAdded), listPlaces(old, isRemoved)]
-  const candidates = [...places].flatMap(([added, place]) =>
-    [...oldPlaces].flatMap(([removed, oldPlace]) => {
-      const similarity = similarityOf(added.msgid, removed.msgid)
-      const isSameFile = fileOf(added) === fileOf(removed)
-      // However much its words changed, a message with the same place and placeholders is probably the same one.
-      const isInPlace =
-        isSameFile &&
-        place === oldPlace &&
-        `${listPlaceholders(added.msgid)}` === `${listPlaceholders(removed.msgid)}`
-      const isSimilar = similarity >= MIN_SIMILARITY[isSameFile ? 'sameFile' : 'otherFile']
-      return isInPlace || isSimilar ? [{ added, removed, score: similarity + Number(isInPlace) }] : []
-    }),
+  const additions = listChanges(current, old).filter(({ entry }) => isNew(entry))
+  const removals = listChanges(old, current).filter(({ entry }) => entry.msgstr[0] !== '')
+  const candidates = additions.flatMap((added) =>
+    removals.map((removed) => ({ added, removed, score: scoreRewording(added, removed) })),
   )
   const matches = new Map<GetTextTranslation, GetTextTranslation>()
-  const taken = new Set<GetTextTranslation>()
-  for (const { added, removed } of candidates.sort((a, b) => b.score - a.score)) {
-    if (matches.has(added) || taken.has(removed)) continue
-    matches.set(added, removed)
+  const taken = new Set<Change>()
+  for (const { added, removed, score } of candidates.sort((a, b) => b.score - a.score)) {
+    if (score === 0 || matches.has(added.entry) || taken.has(removed)) continue
+    matches.set(added.entry, removed.entry)
     taken.add(removed)
   }
   return matches
 }
 
-/** Gives each changed entry a place: the unchanged entry before it, its distance from that, and the length of its run. */
-function listPlaces(
+/** Returns 0 if one message is not a rewording of the other, and otherwise a higher number for a likelier pair. */
+function scoreRewording(added: Change, removed: Change): number {
+  const [message, earlier] = [added.entry.msgid, removed.entry.msgid]
+  const similarity = similarityOf(message, earlier)
+  if (added.file !== removed.file) return similarity >= MIN_SIMILARITY.otherFile ? similarity : 0
+  // However much its words changed, a message with the same place and placeholders is probably the same one.
+  const hasSamePlaceholders = `${listPlaceholders(message)}` === `${listPlaceholders(earlier)}`
+  if (hasSamePlaceholders && added.place === removed.place) return 1 + similarity
+  // A message that several files use is listed with the first, so its place in the others is unknown.
+  const isPlaceUnknown = filesOf(removed.entry)[0] !== removed.file
+  return similarity >= MIN_SIMILARITY.sameFile || (hasSamePlaceholders && isPlaceUnknown) ? similarity : 0
+}
+
+/** Returns the uses of messages by files that `entries` lists and `others` does not. */
+function listChanges(
   entries: readonly GetTextTranslation[],
-  isChanged: (entry: GetTextTranslation) => boolean,
-): Map<GetTextTranslation, string> {
-  const runs = new Map<string, GetTextTranslation[]>()
-  let anchor = ''
-  for (const entry of entries) {
-    if (isChanged(entry)) runs.set(anchor, [...(runs.get(anchor) ?? []), entry])
-    else anchor = keyOf(entry)
-  }
-  return new Map(
-    [...runs].flatMap(([key, run]) =>
-      run.map((entry, i) => [entry, `${key} ${i} of ${run.length}`] as const),
-    ),
+  others: readonly GetTextTranslation[],
+): Change[] {
+  const otherFiles = new Map(others.map((entry) => [keyOf(entry), filesOf(entry)]))
+  const lastUnchanged = new Map<string, string>()
+  const changes: Change[] = []
+  for (const entry of entries)
+    for (const file of filesOf(entry)) {
+      if (otherFiles.get(keyOf(entry))?.includes(file)) lastUnchanged.set(file, keyOf(entry))
+      else changes.push({ entry, file, place: `${file} ${lastUnchanged.get(file)}` })
+    }
+  return [...group(changes, ({ place }) => place).values()].flatMap((run) =>
+    run.map((change, i) => ({ ...change, place: `${change.place} ${i} of ${run.length}` })),
   )
 }
 
