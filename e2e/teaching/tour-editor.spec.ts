@@ -76,7 +76,7 @@ test('a tour can be written, reordered, saved, played and shared', async ({ page
   await next('Next')
   await expect(stepText(page)).toHaveText('S3 just died.')
   await next('Show answer')
-  await expect(tourBar(page)).toContainText(sourcePattern('canWin'))
+  await expect(tourBar(page)).toContainText(sourcePattern('winnerCount'))
   await next('Next')
   await expect(stepText(page)).toHaveText('S1 leads now.')
 

@@ -237,7 +237,7 @@ it('lets Ask test the cluster, even if the client is cut off from the leader', (
   const analysis = analyzeClusterProgress(new SimulationForkPoint(world.setup, world.snapshot()))
   expect(analysis.recoveryPlan?.steps).toEqual([])
   expect(JSON.stringify(explainWhetherClusterCanProgress(analysis))).toContain(
-    'assumes that C1 is next to the leader',
+    sourceText('clientWasMoved', { server: 'S1' }),
   )
 })
 

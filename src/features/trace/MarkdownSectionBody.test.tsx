@@ -7,7 +7,9 @@ import { MARKDOWN_MESSAGE_CONTEXT } from './markdown-section.ts'
 function renderParagraph(text: string, translation = text): string {
   activateCatalog({ locale: 'fr', messages: { [messageKey(text, MARKDOWN_MESSAGE_CONTEXT)]: translation } })
   const section = { title: '', blocks: [{ kind: 'paragraph', text }] } as const
-  return renderToStaticMarkup(<MarkdownSectionBody section={section} />).replace(/^.*<p>|<\/p>.*$/g, '')
+  return renderToStaticMarkup(<MarkdownSectionBody section={section} />)
+    .replace(/^.*<p>|<\/p>.*$/g, '')
+    .replace(/<\/?plain-text[^>]*>/g, '')
 }
 
 afterEach(() => activateCatalog(SOURCE_CATALOG))

@@ -16,7 +16,7 @@ function stubBrowser(hash: string, historyState: unknown, getItem: (key: string)
 test.for([
   ['', null, '', true, 'nothing'],
   ['#', null, '', true, 'an empty fragment'],
-  ['#/elsewhere', null, '', true, 'a fragment that is not a link'],
+  ['#/elsewhere', null, '', false, 'an unknown address, which has its own page'],
   ['#w1.abc', null, '', false, 'a link'],
   ['#/scenario/leader-crash', null, '', false, 'a scenario of the library'],
   ['#/join/learn/two-leaders', null, '', false, 'a join link'],
