@@ -142,3 +142,10 @@ test.describe('an old browser', () => {
         await expect(page.locator('body > :not(script)')).toHaveCount(1)
       })
 })
+
+test('a space that is added between two elements is shown', async ({ page }) => {
+  await openApp(page)
+  const caption = page.locator('.live-caption-text p:has(> b ~ span:not(:empty))').first()
+  const [shown, written] = await caption.evaluate((p: HTMLElement) => [p.innerText, p.textContent])
+  expect(shown).toBe(written)
+})

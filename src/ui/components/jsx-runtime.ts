@@ -23,8 +23,11 @@ interface Props {
 
 /** A custom element, because it is inline and no style sheet selects it. */
 const TEXT_ELEMENT = 'plain-text' as ElementType
-/** Keeps a space between flex or grid items from becoming an item. */
-const SPACE_STYLE = { display: 'contents' }
+/**
+ * Keeps a space between flex or grid items from becoming an item. Without `pre-line`, Chromium and Firefox can drop
+ * such a space between words when one of the three is added later.
+ */
+const SPACE_STYLE = { display: 'contents', whiteSpace: 'pre-line', textWrap: 'inherit' }
 
 /** Creates an element with at most one child, which may be a list. */
 export const jsx = (type: ElementType, props: Props, key?: Key): ReactElement =>

@@ -86,7 +86,7 @@ function LoadingState() {
   )
 }
 
-const NOTE = t('color shows the term; filled means known to be committed')
+const NOTE = t('color: term; filled: known to be committed')
 
 function Heading({ children }: { children?: ReactNode }) {
   return (
