@@ -2,8 +2,7 @@
 // PORT`.
 import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
-import { extname, join, posix } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { basename, extname, join, posix } from 'node:path'
 import { gzipSync } from 'node:zlib'
 
 /** @type {Readonly<Record<string, string>>} */
@@ -90,5 +89,5 @@ export async function startStaticServer(
 }
 
 const [, program = '', folder, port] = process.argv
-if (program === fileURLToPath(import.meta.url) && folder !== undefined)
-  await startStaticServer(folder, Number(port))
+// By name, because the benchmark bundles this file, which changes its `import.meta.url`.
+if (basename(program) === 'serve.mjs' && folder !== undefined) await startStaticServer(folder, Number(port))
