@@ -1,7 +1,6 @@
 // `whitewater search`: searches random scenarios for a safety violation, shrinks it and prints a link.
 
 import { type ParseArgsConfig, parseArgs } from 'node:util'
-import { createSafetyCheckedHistory } from '#analysis/queries/safety.ts'
 import {
   findInjectableBugByName,
   INJECTABLE_RAFT_BUGS,
@@ -19,6 +18,7 @@ import {
   encodeCounterexampleLink,
 } from '#content/counterexample/counterexample-scenario.ts'
 import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
+import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
 import { formatCount, printOutput, runCliCommand, UsageError } from './command.ts'
 import { judgeRun, type RunVerdict } from './run-verdict.ts'

@@ -3,11 +3,11 @@
 import { expect, test } from 'vitest'
 import * as cases from '#analysis/causes/testing/cases.ts'
 import { measureRun } from '#analysis/experiments/metrics.ts'
-import { createSafetyCheckedHistory } from '#analysis/queries/safety.ts'
 import { judgeRun } from '#cli/run-verdict.ts'
 import { OUTAGES } from '#content/lessons/course/outages/outages.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import type { Micros } from '#core/base/ids.ts'
+import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { SimulationWorkerSession } from '#engine/worker/session.ts'
 

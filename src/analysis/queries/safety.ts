@@ -1,6 +1,7 @@
 // The one definition of a run's safety verdict, which the page and the command line share.
 
 import type { ServerId } from '#core/base/ids.ts'
+import type { SafetyCheckedSimulationHistory } from '#core/check/checked-history.ts'
 import {
   FIGURE_3_PROPERTIES,
   type NonFatalCheckerFinding,
@@ -8,18 +9,6 @@ import {
   type SafetyViolation,
   violatesRaftGuarantee,
 } from '#core/check/properties.ts'
-import { RunChecker } from '#core/check/run-checker.ts'
-import { SimulationHistory, type SimulationHistoryMemoryLimits } from '#core/simulation/history.ts'
-import type { SimulationConfig } from '#core/simulation/script.ts'
-
-/** A simulation history whose events are checked for safety violations as they are computed. */
-export type SafetyCheckedSimulationHistory = SimulationHistory<SafetyViolation, NonFatalCheckerFinding>
-
-/** Starts a run that is checked after every event, and ends at the first fatal violation. */
-export const createSafetyCheckedHistory = (
-  setup: SimulationConfig,
-  budget?: SimulationHistoryMemoryLimits,
-): SafetyCheckedSimulationHistory => new SimulationHistory(setup, (world) => new RunChecker(world), budget)
 
 /** The results of the safety checks up to a position in a run. */
 export interface SafetyCheckSummary {

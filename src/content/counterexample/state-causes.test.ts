@@ -6,9 +6,9 @@ import {
   REJOIN_WITH_OLD_ACKNOWLEDGMENT,
   RETRIED_WRITE,
 } from '#analysis/causes/testing/cases.ts'
-import { createSafetyCheckedHistory } from '#analysis/queries/safety.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
+import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'
 import { unsafeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
 import {

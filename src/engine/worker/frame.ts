@@ -1,10 +1,7 @@
-import {
-  findViolationAtEvent,
-  type SafetyCheckedSimulationHistory,
-  summarizeSafetyChecks,
-} from '#analysis/queries/safety.ts'
+import { findViolationAtEvent, summarizeSafetyChecks } from '#analysis/queries/safety.ts'
 import { listCutLinks, listNetworkLinkOverrides } from '#analysis/queries/world.ts'
 import { type LogIndex, logIndex, type Micros, NEVER, type Term } from '#core/base/ids.ts'
+import type { SafetyCheckedSimulationHistory } from '#core/check/checked-history.ts'
 import { countUnchangedLogEntries } from '#core/check/observed-state.ts'
 import { leaseExpiryTime } from '#core/raft/clients/reads.ts'
 import { type ConfigurationWithLogIndex, listVoters } from '#core/raft/model/configuration.ts'

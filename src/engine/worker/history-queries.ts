@@ -1,7 +1,8 @@
-import { findViolationAtEvent, type SafetyCheckedSimulationHistory } from '#analysis/queries/safety.ts'
+import { findViolationAtEvent } from '#analysis/queries/safety.ts'
 import { buildCounterexampleCaptions, type CaptionedEvent } from '#content/counterexample/captions.ts'
 import { captionsToTourSteps } from '#content/counterexample/counterexample-scenario.ts'
 import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
+import type { SafetyCheckedSimulationHistory } from '#core/check/checked-history.ts'
 import { type Log, termAt } from '#core/raft/model/log.ts'
 import type { WorkerResponseMap } from '../protocol/protocol.ts'
 

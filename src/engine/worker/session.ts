@@ -2,9 +2,12 @@ import { answerClusterQuestion } from '#analysis/ask/ask.ts'
 import { forecastElections } from '#analysis/ask/elections.ts'
 import { SimulationForkPoint } from '#analysis/ask/forked-simulation.ts'
 import { findRunDifferences } from '#analysis/compare/run-diff.ts'
-import { createSafetyCheckedHistory, type SafetyCheckedSimulationHistory } from '#analysis/queries/safety.ts'
 import { buildEventCauses } from '#content/counterexample/event-causes.ts'
 import { setServerNames } from '#core/base/ids.ts'
+import {
+  createSafetyCheckedHistory,
+  type SafetyCheckedSimulationHistory,
+} from '#core/check/checked-history.ts'
 import { listServerNames, type Scenario } from '#core/scenario/scenario.ts'
 import { previewForcedConfiguration } from '#core/simulation/forced-configuration.ts'
 import type { SimulationHistoryMemoryLimits } from '#core/simulation/history.ts'
