@@ -28,7 +28,7 @@ interface Finding {
 }
 
 /** Reports what the page's Safety panel shows at the history's current position. Leaves the position as it is. */
-export function judgeRun(history: SafetyCheckedSimulationHistory): RunVerdict {
+export function buildRunVerdict(history: SafetyCheckedSimulationHistory): RunVerdict {
   const { notes } = summarizeSafetyChecks(history)
   const position = history.world.events
   const factsUpTo = (event: number) => {

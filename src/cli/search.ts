@@ -21,7 +21,7 @@ import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
 import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
 import { formatCount, printOutput, runCliCommand, UsageError } from './command.ts'
-import { judgeRun, type RunVerdict } from './run-verdict.ts'
+import { buildRunVerdict, type RunVerdict } from './run-verdict.ts'
 
 const USAGE = `Usage: search [--break NAME]… [--property NAME] [--seconds N] [--seed N] [--json]
   --break     a rule to break, as many as you like; without it, the cluster is correct:
@@ -209,7 +209,7 @@ function formatText(
 function listFindings({ setup, finding }: Counterexample): RunVerdict['findings'] {
   const history = createSafetyCheckedHistory(setup)
   history.seek(finding.event + 1)
-  return judgeRun(history).findings
+  return buildRunVerdict(history).findings
 }
 
 runCliCommand(USAGE, main)

@@ -25,7 +25,7 @@ import { advanceWorldTo } from '#core/simulation/position.ts'
 import { hashWorldState } from '#core/simulation/state-hash.ts'
 import { World } from '#core/simulation/world.ts'
 import { printError, printOutput, runCliCommand, UsageError } from './command.ts'
-import { judgeRun, type RunVerdict } from './run-verdict.ts'
+import { buildRunVerdict, type RunVerdict } from './run-verdict.ts'
 
 /** The scenarios that can be run by name. Each outage has a run without and a run with its remedy. */
 const BUILT_IN = [
@@ -72,7 +72,7 @@ async function main(args: readonly string[]): Promise<void> {
     if (values.json) printOutput(formatJson(executed))
     else for (const line of formatText(executed, values.all)) printOutput(line)
   }
-  const verdict = judgeRun(history)
+  const verdict = buildRunVerdict(history)
   process.exitCode = EXIT_CODES[verdict.verdict]
   const end = hashWorldState(world).toString(16).padStart(8, '0')
   if (values.trace) {

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import * as cases from '#analysis/causes/testing/cases.ts'
 import { measureRun } from '#analysis/experiments/metrics.ts'
-import { judgeRun } from '#cli/run-verdict.ts'
+import { buildRunVerdict } from '#cli/run-verdict.ts'
 import { OUTAGES } from '#content/lessons/course/outages/outages.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import type { Micros } from '#core/base/ids.ts'
@@ -24,7 +24,7 @@ test.for<{ id: string; scenario: Scenario }>([
 
   const history = createSafetyCheckedHistory(scenario)
   history.goTo(position)
-  const { verdict, findings } = judgeRun(history)
+  const { verdict, findings } = buildRunVerdict(history)
   const shown = [...safety.notes, ...(end?.fact ? [{ kind: end.fact.kind, event: end.event }] : [])]
   expect(findings).toMatchObject(shown.map(({ kind, event }) => ({ kind, event })))
   expect(verdict).toBe(end !== null || safety.violatedProperties.length > 0 ? 'violated' : 'safe')

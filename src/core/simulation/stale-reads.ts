@@ -25,7 +25,7 @@ interface KnownValue {
 
 /**
  * Tracks which values each key can still have. A read that it calls stale always violates linearizability (§8).
- * Unlike `LinearizabilityChecker`, it judges every read, but does not search for an order of concurrent writes.
+ * Unlike `LinearizabilityChecker`, it checks every read, but does not search for an order of concurrent writes.
  */
 export class StaleReadDetector {
   private readonly keys = new Map<string, KnownValue[]>()

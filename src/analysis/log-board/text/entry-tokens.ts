@@ -1,5 +1,5 @@
 // Splits the log in a line of text into tokens. Every character other than a separator ends up in a token, so
-// that nothing is dropped before `read-logs.ts` has judged it.
+// that nothing is dropped before `read-logs.ts` has checked it.
 
 /** Fills the place of a keyword or label that has been taken out of a line, which keeps the columns intact. */
 export const TAKEN = '\ue000'

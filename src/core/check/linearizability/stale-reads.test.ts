@@ -92,7 +92,7 @@ test.for<[string, readonly Operation[], string | null]>([
     null,
   ],
   ['a value that nobody wrote', [...ONE_THEN_TWO, [GET, 6, 7, found('9')]], null],
-])('judges %s', ([, operations, expected]) => {
+])('checks %s', ([, operations, expected]) => {
   const detector = StaleReadDetector.create(null)
   let last: string | null | undefined
   for (let now = 0; now < 10; now++)

@@ -103,7 +103,7 @@ export class ClaimChecker {
     this.where = JSON.stringify(fact)
     for (const claim of [...summary, statement, ...explanation]) {
       const oracle = REPORT_ORACLES[claim?.id ?? '']
-      if (claim && oracle) this.judge(claim, oracle(fact), sourceOf(fact))
+      if (claim && oracle) this.checkClaim(claim, oracle(fact), sourceOf(fact))
     }
   }
 
@@ -118,12 +118,12 @@ export class ClaimChecker {
       if (claim === null || claim.id === null || claim.id in REPORT_ORACLES) continue
       const oracle = ORACLES[claim.id]
       if (oracle === undefined) throw new Error(`The claim ${claim.id} has no oracle.`)
-      this.judge(claim, oracle(evidence), source)
+      this.checkClaim(claim, oracle(evidence), source)
     }
   }
 
   /** A sentence is true if the oracle gives the very value of every placeholder in it. */
-  private judge(claim: Claim, result: ReturnType<Oracle>, { subject, kind }: ClaimSource): void {
+  private checkClaim(claim: Claim, result: ReturnType<Oracle>, { subject, kind }: ClaimSource): void {
     const key = keyOfClaim(claim)
     this.reached.set(key, (this.reached.get(key) ?? new Set<FactKind | undefined>()).add(kind))
     const own = subject === null ? {} : isServer(subject) ? { server: subject } : { client: subject }
