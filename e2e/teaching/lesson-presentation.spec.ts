@@ -127,8 +127,12 @@ test('two clicks compare runs with and without a message, and one key returns to
   expect(await readStepText(page)).toBe(before)
 })
 
+/** Points at a message between two servers. It tries again if the ring was still easing into place. */
+const pointAtMessage = (page: Page, from: number, to: number): Promise<void> =>
+  expect(() => sweepLink(page, from, to)).toPass()
+
 /** Moves the pointer along the link between two servers until it is over a message. */
-async function pointAtMessage(page: Page, from: number, to: number): Promise<void> {
+async function sweepLink(page: Page, from: number, to: number): Promise<void> {
   const [a, b] = await Promise.all([
     serverButton(page, from).boundingBox(),
     serverButton(page, to).boundingBox(),
