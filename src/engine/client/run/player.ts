@@ -5,6 +5,7 @@ import type { Frame, LogWindow, Position } from '../../protocol/protocol.ts'
 import type { SimulationWorkerClient } from '../workers/simulation-client.ts'
 import { AutoSpeed, messageTransitTime } from './auto-speed.ts'
 import { isPageHidden, onAnimationFrame, requestRedraw } from './frame-loop.ts'
+import type { PlaybackMoment } from './moment.ts'
 import type { RunRecordsCache } from './record-cache.ts'
 import { reportErrorOnce } from './report-error.ts'
 import type { RunState } from './state.ts'
@@ -253,6 +254,16 @@ export class Player {
   currentPosition(frame: Frame): Extract<Position, { kind: 'time' }> {
     const at = Math.floor(this.now) as Micros
     return { kind: 'time', at, skip: frame.at === at ? frame.eventsNow : null }
+  }
+
+  /** Returns the displayed position for drawing, or `null` before the first frame. */
+  getMoment(): PlaybackMoment | null {
+    const { frame } = this.state.getState()
+    if (frame === null) return null
+    const { now, records } = this
+    const { facts, messages } = records
+    const factCount = records.factsUpTo(frame.events)
+    return { frame, now, transition: 1, facts, factCount, messages, ageOf: ({ at }) => (now - at) / 15 }
   }
 
   private tick(elapsedMs: number): void {

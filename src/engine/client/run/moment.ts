@@ -1,0 +1,32 @@
+import type { FactRecord, MessageRecord } from '#core/simulation/records.ts'
+import type { Frame } from '../../protocol/protocol.ts'
+
+/**
+ * One position of playback, with everything that a scene may depend on. Playing, scrubbing and exporting to the
+ * same position give equal moments, so they give the same picture.
+ */
+export interface PlaybackMoment {
+  readonly frame: Frame
+  /** The simulated time in µs. It may be fractional, and stands still while playback holds at an event. */
+  readonly now: number
+  /**
+   * How far the transition into `frame.lastEvent` has run, from 0 to 1. It is 1 except during the first part of a
+   * hold, so a change that must be seen to happen is drawn between its states before and after that event.
+   */
+  readonly transition: number
+  /** The recorded facts, in event order. Those from `factCount` on lie in the future and must not be drawn. */
+  readonly facts: readonly FactRecord[]
+  readonly factCount: number
+  /** The recorded messages, in sending order. Those with `event >= frame.events` lie in the future. */
+  readonly messages: readonly MessageRecord[]
+  /** Returns how long ago playback at Auto speed reached an earlier event, in milliseconds of viewing time. */
+  ageOf(record: { readonly event: number; readonly at: number }): number
+}
+
+/** Lists the facts that playback reached at most `maxAgeMs` of viewing time ago, oldest first. */
+export function listRecentFacts(moment: PlaybackMoment, maxAgeMs: number): readonly FactRecord[] {
+  const { facts, factCount } = moment
+  let first = factCount
+  while (first > 0 && moment.ageOf(facts[first - 1] as FactRecord) <= maxAgeMs) first--
+  return facts.slice(first, factCount)
+}
