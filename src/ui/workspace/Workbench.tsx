@@ -3,6 +3,7 @@ import { type ReactNode, useLayoutEffect } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import type { ViewCommandHandler } from '#services/commands/command.ts'
+import { debuggerVisibilityStore, isDebuggerOpen } from '#services/ui-state/debugger-visibility.ts'
 import { PANE_IDS, type PaneId, paneStore, resetPanes, updatePane } from '#services/ui-state/panes.ts'
 import { isSideDialog, selectSidePanelTab, useUiState } from '#services/ui-state/ui-store.ts'
 import { ScreenReaderAnnouncer } from '../cluster/events/ScreenReaderAnnouncer.tsx'
@@ -11,7 +12,8 @@ import { PlaybackBar } from '../cluster/playback/PlaybackBar.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useIsSmallScreen, useMediaQuery } from '../hooks/browser.ts'
-import { useRunState, useThrottledRunState } from '../hooks/run-context.ts'
+import { DebuggerOpenContext } from '../hooks/debugger-context.ts'
+import { useRun, useRunState, useThrottledRunState } from '../hooks/run-context.ts'
 import { useKeyboardCommands } from '../keyboard/use-keyboard-commands.ts'
 import { SidePanel, type SidePanelTabs } from './SidePanel.tsx'
 import { type PaneDefinition, SplitPane } from './SplitPane.tsx'
@@ -70,6 +72,8 @@ export function Workbench(props: Props) {
   const { className = '', header, toolbar, stage, isStageWide, caption, timeline, sideTabs, prompt } = props
   const isSmallScreen = useIsSmallScreen()
   const isOpen = useOpenPanes()
+  const run = useRun()
+  const hasDebugger = useStore(debuggerVisibilityStore, (visibility) => isDebuggerOpen(run, visibility))
   const hasBegun = useThrottledRunState(({ frame }) => frame !== null && frame.events > 0)
   const toggles = (isSmallScreen ? (['timeline'] as const) : PANE_IDS).map(
     (id): ViewCommandHandler => ({ id: `pane.${id}`, run: () => updatePane(id, { isOpen: !isOpen[id] }) }),
@@ -98,58 +102,60 @@ export function Workbench(props: Props) {
   const lanes = <div className="workbench-timeline">{timeline}</div>
   const side = <SidePanel tabs={sideTabs}>{!isSmallScreen && prompt}</SidePanel>
   return (
-    <div className={`workbench ${className}`}>
-      {header}
-      {isSmallScreen ? (
-        <main className="workbench-column">
-          <div className="workbench-first-screen">
-            {top}
-            {cluster}
-            {caption}
-            {playback}
-            {isOpen.timeline && lanes}
-            <PanelErrorBoundary name={t('The log view')}>
-              <LogMatrix maxRowsHeightPx={0} />
-            </PanelErrorBoundary>
-            {prompt}
-          </div>
-          <StateTabs />
-          {side}
-        </main>
-      ) : (
-        <main className="workbench-panes">
-          <SplitPane
-            pane={SIDE_PANE}
-            isOpen={isOpen.side}
-            neighbor={
-              <SplitPane
-                pane={TIMELINE_PANE}
-                isOpen={isOpen.timeline}
-                neighbor={
-                  <div className="workbench-center">
-                    {top}
-                    <SplitPane
-                      pane={isStageWide ? NARROW_STATE_PANE : STATE_PANE}
-                      isOpen={isOpen.state}
-                      neighbor={cluster}
-                    >
-                      <StatePane />
-                    </SplitPane>
-                    {caption}
-                    {playback}
-                  </div>
-                }
-              >
-                {lanes}
-              </SplitPane>
-            }
-          >
+    <DebuggerOpenContext value={hasDebugger}>
+      <div className={`workbench ${className}`}>
+        {header}
+        {isSmallScreen ? (
+          <main className="workbench-column">
+            <div className="workbench-first-screen">
+              {top}
+              {cluster}
+              {caption}
+              {playback}
+              {isOpen.timeline && lanes}
+              <PanelErrorBoundary name={t('The log view')}>
+                <LogMatrix maxRowsHeightPx={0} />
+              </PanelErrorBoundary>
+              {prompt}
+            </div>
+            <StateTabs />
             {side}
-          </SplitPane>
-        </main>
-      )}
-      {hasBegun && <ScreenReaderAnnouncer />}
-    </div>
+          </main>
+        ) : (
+          <main className="workbench-panes">
+            <SplitPane
+              pane={SIDE_PANE}
+              isOpen={isOpen.side}
+              neighbor={
+                <SplitPane
+                  pane={TIMELINE_PANE}
+                  isOpen={isOpen.timeline}
+                  neighbor={
+                    <div className="workbench-center">
+                      {top}
+                      <SplitPane
+                        pane={isStageWide ? NARROW_STATE_PANE : STATE_PANE}
+                        isOpen={isOpen.state}
+                        neighbor={cluster}
+                      >
+                        <StatePane />
+                      </SplitPane>
+                      {caption}
+                      {playback}
+                    </div>
+                  }
+                >
+                  {lanes}
+                </SplitPane>
+              }
+            >
+              {side}
+            </SplitPane>
+          </main>
+        )}
+        {hasBegun && <ScreenReaderAnnouncer />}
+      </div>
+    </DebuggerOpenContext>
   )
 }
 
