@@ -25,6 +25,8 @@ export type SimulatorFact =
       readonly diskIncomplete?: true
       /** Set if the crash erased changes in the page cache that the server had treated as durable. */
       readonly unsynced?: true
+      /** Set if the server was a leader. */
+      readonly wasLeader?: true
     }
   /** A disk write finished, and the `count` messages that were waiting for it were sent. */
   | { readonly kind: 'MessagesReleased'; readonly server: ServerId; readonly count: number }

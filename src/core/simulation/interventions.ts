@@ -237,6 +237,7 @@ function crashServer(world: SimulationEventContext, host: Host, diskFails = fals
   const diskIncomplete = diskFails || unsynced || host.writing.content !== null
   const waiting = host.inbox
   const lastInMemory = lastIndex(host.server.log)
+  const wasLeader = host.server.role === 'leader'
   crashHost(host)
   scheduleNextHostEvent(host, world.now)
   const lastOnDisk = lastIndex(host.disk.log)
@@ -248,6 +249,7 @@ function crashServer(world: SimulationEventContext, host: Host, diskFails = fals
     unwritten,
     ...(diskIncomplete && { diskIncomplete }),
     ...(unsynced && { unsynced }),
+    ...(wasLeader && { wasLeader }),
   })
   for (const flight of waiting) world.lose(flight, 'ServerCrashed')
 }

@@ -340,9 +340,9 @@ export interface LeaderViewModel {
   } | null
   /**
    * Pending reads. `index` is the readIndex, or `null` until an entry of the current term commits (Thesis
-   * §6.4).
+   * §6.4). `confirmedBy` lists the peers that have replied to a request sent after the read started.
    */
-  readonly reads: readonly Omit<PendingRead, 'after'>[]
+  readonly reads: readonly (PendingRead & { readonly confirmedBy: readonly ServerId[] })[]
   /** When the read lease expires (Thesis §6.4.1); `null` unless lease reads are enabled. */
   readonly leaseUntil: Micros | null
   /** When the next quorum check is due (Thesis §6.2); Infinity without CheckQuorum. */

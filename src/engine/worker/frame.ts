@@ -206,7 +206,10 @@ function leaderStateFrame({ server, clock }: Host, settings: Settings, now: Micr
   return {
     transfer: transfer === null ? null : { ...transfer, due: hostClockToSimulationTime(clock, transfer.due) },
     change: change === null ? null : changeFrame(change, clock),
-    reads,
+    reads: reads.map((read) => ({
+      ...read,
+      confirmedBy: server.peers.filter(({ ackedRpc }) => ackedRpc > read.after).map(({ id }) => id),
+    })),
     leaseUntil: settings.reads === 'lease' ? leaseUntil() : null,
     quorumDue: hostClockToSimulationTime(clock, quorumDue),
     batchDue: hostClockToSimulationTime(clock, batchDue),

@@ -1,7 +1,7 @@
 import type { ServerId } from '../../base/ids.ts'
 import { emitRuleBrokenFact } from '../model/broken-rules.ts'
 import type { RaftContext } from '../model/effects.ts'
-import type { VoteRefusalReason } from '../model/election-facts.ts'
+import type { ComparedLogs, VoteRefusalReason } from '../model/election-facts.ts'
 import { lastIndex, lastTerm } from '../model/log.ts'
 import type { PreVote, RequestVote } from '../model/messages.ts'
 import type { Server } from '../model/server.ts'
@@ -64,8 +64,7 @@ function compareLogs(
   request: RequestVote | PreVote,
   { settings }: RaftContext,
 ): VoteDecision {
-  const mine = { index: lastIndex(server.log), term: lastTerm(server.log) }
-  const theirs = { index: request.lastLogIndex, term: request.lastLogTerm }
+  const { mine, theirs } = getComparedLogs(server, request)
   const behind = theirs.term < mine.term || (theirs.term === mine.term && theirs.index < mine.index)
   if (!behind) return { why: null, broke: [] }
   if (settings.voteWithoutComparing) return { why: null, broke: ['voteWithoutComparing'] }
@@ -75,9 +74,16 @@ function compareLogs(
   return refuseVote({ kind: 'LogBehind', mine, theirs })
 }
 
+const getComparedLogs = ({ log }: Server, request: RequestVote | PreVote): ComparedLogs => ({
+  mine: { index: lastIndex(log), term: lastTerm(log) },
+  theirs: { index: request.lastLogIndex, term: request.lastLogTerm },
+})
+
 /**
- * Returns the `broke` field of a vote's `Fact`, which lists the Raft rules that the vote violated. Returns
- * `{}` if there are none.
+ * Returns the fields of a granted vote's `Fact` that explain it: the logs that were compared, and the Raft rules
+ * that the vote violated, if any.
  */
-export const rulesBrokenByVote = ({ broke }: VoteDecision): { readonly broke?: readonly BreakableRule[] } =>
-  broke.length === 0 ? {} : { broke }
+export const explainGrant = (server: Server, request: RequestVote | PreVote, { broke }: VoteDecision) => ({
+  logs: getComparedLogs(server, request),
+  ...(broke.length > 0 && { broke }),
+})

@@ -20,7 +20,7 @@ import {
   resetPeers,
   type Server,
 } from '../model/server.ts'
-import { decideVote, refuseVote, rulesBrokenByVote, type VoteDecision } from './ballot.ts'
+import { decideVote, explainGrant, refuseVote, type VoteDecision } from './ballot.ts'
 import {
   describeLeaderContact,
   isLeaderStickinessEnabled,
@@ -105,8 +105,8 @@ export function onRequestVote(server: Server, request: RequestVote, context: Raf
     const again = server.votedFor === candidate
     context.rules?.report('requestVote.grant', true, { candidateId: candidate, isRepeated: again })
     if (!again) grantVote(server, candidate, context)
-    const broke = rulesBrokenByVote(ballot)
-    out.fact({ kind: 'VoteGranted', server: server.id, rule: '§5.2', candidate, term, again, ...broke })
+    const grant = explainGrant(server, request, ballot)
+    out.fact({ kind: 'VoteGranted', server: server.id, rule: '§5.2', candidate, term, again, ...grant })
   } else {
     out.fact({ kind: 'VoteRefused', server: server.id, rule: ruleOf(why), candidate, term, why })
   }

@@ -5,7 +5,7 @@ import type { RaftContext } from '../model/effects.ts'
 import { lastIndex, lastTerm } from '../model/log.ts'
 import type { PreVote, PreVoteReply } from '../model/messages.ts'
 import { findPeer, NO_VOTES, type RaftPeerState, resetPeers, type Server } from '../model/server.ts'
-import { decideVote, refuseVote, rulesBrokenByVote, type VoteDecision } from './ballot.ts'
+import { decideVote, explainGrant, refuseVote, type VoteDecision } from './ballot.ts'
 import { describeLeaderContact, hasRecentLeaderContact } from './check-quorum.ts'
 import { listVotersFromPreviousElection, startElection, tallyVotes } from './election.ts'
 import { nextTerm, reportStaleReply, setElectionTimer } from './terms.ts'
@@ -58,7 +58,8 @@ export function onPreVote(server: Server, request: PreVote, context: RaftContext
   const common = { server: id, rule: 'Thesis §9.6', candidate, term } as const
   if (why === null)
     context.rules?.report('preVote.grant', true, { candidateId: candidate, proposedTerm: term })
-  if (why === null) context.out.fact({ kind: 'PreVoteGranted', ...common, ...rulesBrokenByVote(ballot) })
+  if (why === null)
+    context.out.fact({ kind: 'PreVoteGranted', ...common, ...explainGrant(server, request, ballot) })
   else context.out.fact({ kind: 'PreVoteRefused', ...common, why })
   context.out.send({
     kind: 'PreVoteReply',

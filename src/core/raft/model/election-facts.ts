@@ -9,6 +9,12 @@ interface EntryId {
   readonly term: Term
 }
 
+/** The last entries that a voter compared (§5.4.1): `mine` is its own, and `theirs` the candidate's. */
+export interface ComparedLogs {
+  readonly mine: EntryId
+  readonly theirs: EntryId
+}
+
 /** Time since the election timer was reset. `null` in imported traces, which do not record it. */
 type Waited = Micros | null
 
@@ -28,6 +34,8 @@ export type ElectionFact =
       readonly candidate: ServerId
       readonly term: Term
       readonly again: boolean
+      /** Absent if an imported trace does not show both logs. */
+      readonly logs?: ComparedLogs
       /** The Raft rules that injected bugs made the server violate in granting the vote. Absent if none. */
       readonly broke?: readonly BreakableRule[]
     }
@@ -95,6 +103,7 @@ export type PreVoteFact =
       readonly kind: 'PreVoteGranted'
       readonly candidate: ServerId
       readonly term: Term
+      readonly logs?: ComparedLogs
       /**
        * The Raft rules that injected bugs made the server violate in granting the pre-vote. Absent if none.
        */
@@ -126,4 +135,4 @@ export type VoteRefusalReason =
   | { readonly kind: 'HearsLeader'; readonly leader: ServerId | null }
   | { readonly kind: 'StaleTerm'; readonly mine: Term }
   | { readonly kind: 'AlreadyVoted'; readonly votedFor: ServerId }
-  | { readonly kind: 'LogBehind'; readonly mine: EntryId; readonly theirs: EntryId }
+  | ({ readonly kind: 'LogBehind' } & ComparedLogs)

@@ -4,7 +4,7 @@ import type { LeaderViewModel, ServerViewModel } from '#engine/protocol/protocol
 import { IDLE_LEADER_STATE } from '../../testing/fixtures.ts'
 import { listServerBacklogLabels, listServerStatusLabels } from './server-labels.ts'
 
-const read = { client: clientId(11), serial: 1, key: 'x', index: null }
+const read = { client: clientId(11), serial: 1, key: 'x', index: null, after: 0, confirmedBy: [] }
 const transfer = { to: serverId(2), due: micros(90), told: false }
 const writing = {
   until: micros(5),
