@@ -1,0 +1,40 @@
+import type { Micros, ServerId, Term } from '#core/base/ids.ts'
+import type { ClientCommand } from '#core/raft/model/commands.ts'
+
+/** An event of a run: its index, and its simulated time in µs. */
+export interface EpisodeBoundary {
+  readonly event: number
+  readonly at: Micros
+}
+
+/** A stretch of a run that tells one story, from its first event through its last. Episodes can overlap. */
+export type Episode = {
+  readonly start: EpisodeBoundary
+  readonly end: EpisodeBoundary
+  /** Whether it reached its outcome. If not, it was cut short or is still going on, and `end` is its latest event. */
+  readonly isComplete: boolean
+} & (
+  | {
+      /** From the winner's timeout to its victory (§5.2), or a series of terms that nobody has won. */
+      readonly kind: 'election'
+      readonly winner: ServerId | null
+      /** The term that was won, or else the latest that was contested. */
+      readonly term: Term
+    }
+  | {
+      /** From a client's request to its outcome. A trace has no clients, so there it is from append to commit. */
+      readonly kind: 'command' | 'membership'
+      /** A trace has only the text of a command, which may be empty. */
+      readonly command: ClientCommand | string
+    }
+  | {
+      /** A leader brings followers up to date, by backtracking (§5.3) or with a snapshot (§7). */
+      readonly kind: 'repair' | 'snapshot'
+      readonly leader: ServerId
+      /** In ascending order. */
+      readonly followers: readonly ServerId[]
+    }
+)
+
+/** Returns the index and time of a record's event. */
+export const toEpisodeBoundary = ({ event, at }: EpisodeBoundary): EpisodeBoundary => ({ event, at })

@@ -1,0 +1,218 @@
+// The oracle reads the servers' logs and roles and the clients' operations before and after each event. It never
+// looks at a fact.
+
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { logIndex, millis } from '#core/base/ids.ts'
+import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'
+import { safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
+import { runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
+import { termAt } from '#core/raft/model/log.ts'
+import type { Server } from '#core/raft/model/server.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { WorldState } from '#core/simulation/world-state.ts'
+import type { Episode } from './episode.ts'
+import { findEpisodes } from './find-episodes.ts'
+
+const RANDOM_EVENTS = byTestSize({ quick: 8_000, full: 80_000, long: 800_000 })
+
+/** What the oracle saw. `sentIn` is the event that sent the message that caused it. */
+interface Observations {
+  readonly wins: { winner: number; term: number; event: number; stoodIn: number }[]
+  readonly stepDowns: number[]
+  readonly outcomes: number[]
+  readonly mismatches: { follower: number; leader: number; event: number; sentIn: number }[]
+  readonly installations: { follower: number; event: number }[]
+  /** For each event, the server that stored something new from a leader. */
+  readonly refills: Map<number, number>
+}
+
+function observe(setup: SimulationConfig, limit: { events?: number; ms?: number }) {
+  const history = createSafetyCheckedHistory(setup)
+  const { world } = history
+  const seen: Observations = {
+    wins: [],
+    stepDowns: [],
+    outcomes: [],
+    mismatches: [],
+    installations: [],
+    refills: new Map(),
+  }
+  const termChanges = new Map<number, number>()
+  let before = world.snapshot()
+  while (world.events < (limit.events ?? Infinity) && history.nextEventTime() <= millis(limit.ms ?? 1e6)) {
+    const event = world.events
+    if (history.seek(event + 1) === event) break
+    const after = world.snapshot()
+    for (const { id, server } of after.hosts) {
+      const was = before.hosts[id - 1]?.server
+      if (server.currentTerm !== was?.currentTerm) termChanges.set(id, event)
+      if (was?.role === 'leader' && server.role !== 'leader') seen.stepDowns.push(event)
+      if (server.role === 'leader' && (was?.role !== 'leader' || was.currentTerm !== server.currentTerm))
+        seen.wins.push({ winner: id, term: server.currentTerm, event, stoodIn: termChanges.get(id) ?? -1 })
+      if (
+        was !== undefined &&
+        server.log !== was.log &&
+        (server.log.length !== was.log.length || hasErased(was, server) || server.log.base > was.log.base)
+      )
+        seen.refills.set(event, id)
+    }
+    const what = history.lastEvent?.what
+    if (what?.kind === 'Arrival') observeArrival(seen, { event, flight: what.flight, before, after })
+    for (const [i, { done }] of after.clients.entries())
+      for (const { serial, command, attempt } of done)
+        if (
+          command.kind !== 'OpenSession' &&
+          attempt > 0 &&
+          !before.clients[i]?.done.some((old) => old.serial === serial)
+        )
+          seen.outcomes.push(event)
+    before = after
+  }
+  return { seen, episodes: findEpisodes(history.recording), events: world.events }
+}
+
+function observeArrival(
+  seen: Observations,
+  {
+    event,
+    flight,
+    before,
+    after,
+  }: { event: number; flight: InFlightMessage; before: WorldState; after: WorldState },
+): void {
+  const { message, cause: sentIn } = flight
+  const [host, is] = [before.hosts[message.to - 1], after.hosts[message.to - 1]?.server]
+  if (host === undefined || is === undefined || !host.up || host.paused) return
+  const { id: follower, server: was } = host
+  if (
+    message.kind === 'InstallSnapshot' &&
+    is.snapshot?.lastIncludedIndex === message.lastIncludedIndex &&
+    was.commitIndex < is.commitIndex
+  )
+    seen.installations.push({ follower, event })
+  if (message.kind !== 'AppendEntries' || message.term < was.currentTerm) return
+  const { prevLogIndex, prevLogTerm } = message
+  const failsCheck =
+    prevLogIndex > was.log.length ||
+    (prevLogIndex > was.log.base && termAt(was.log, prevLogIndex) !== prevLogTerm)
+  if (failsCheck || hasErased(was, is))
+    seen.mismatches.push({ follower, leader: message.from, event, sentIn })
+}
+
+function hasErased({ log: old }: Server, { log }: Server): boolean {
+  const last = logIndex(old.length)
+  return log.length < last || (last > log.base && termAt(log, last) !== termAt(old, last))
+}
+
+const covers = ({ start, end }: Episode, event: number) => start.event <= event && event <= end.event
+
+function checkAgainstOracle({ seen, episodes }: ReturnType<typeof observe>): void {
+  for (const { start, end } of episodes) expect(start.event <= end.event && start.at <= end.at).toBe(true)
+
+  const won = episodes.flatMap((episode) =>
+    episode.kind === 'election' && episode.isComplete ? episode : [],
+  )
+  expect(won.map(({ winner, term, end }) => [winner, term, end.event]).sort()).toEqual(
+    seen.wins.map(({ winner, term, event }) => [winner, term, event]).sort(),
+  )
+  for (const { event, stoodIn } of seen.wins)
+    expect(won.find(({ end }) => end.event === event)?.start.event).toBeLessThanOrEqual(stoodIn)
+
+  const finished = episodes.filter((episode) => 'command' in episode && episode.isComplete)
+  expect(finished.map(({ end }) => end.event).sort()).toEqual(seen.outcomes.sort())
+
+  const catchUps = episodes.flatMap((episode) => ('followers' in episode ? episode : []))
+  const find = (kind: Episode['kind'], follower: number, event: number) =>
+    catchUps.filter(
+      (it) => it.kind === kind && it.followers.some((id) => id === follower) && covers(it, event),
+    )
+  for (const { follower, leader, event } of seen.mismatches)
+    expect(find('repair', follower, event).map((repair) => repair.leader)).toContain(leader)
+  for (const { follower, event } of seen.installations)
+    expect(find('snapshot', follower, event)).not.toEqual([])
+  for (const episode of catchUps.filter(({ isComplete }) => isComplete))
+    expect(episode.followers).toContain(seen.refills.get(episode.end.event))
+  for (const episode of catchUps.filter(({ kind }) => kind === 'repair')) {
+    const first = seen.mismatches.find(
+      ({ event, leader }) => leader === episode.leader && covers(episode, event),
+    )
+    if (first !== undefined && episode.followers.length === 1 && episode.followers[0] === first.follower)
+      expect(episode.start.event).toBeLessThanOrEqual(first.sentIn)
+  }
+}
+
+function observeLibrary(id: string) {
+  const entry = SCENARIO_LIBRARY.find((other) => other.id === id)
+  if (entry === undefined) throw new Error(`there is no scenario ${id}`)
+  const { scenario } = entry
+  return observe(scenario, { ms: (scenario.stops.at(-1)?.at ?? 0) / 1000 + 100 })
+}
+
+/** Lists the episodes other than commands as their kind and the servers that they are about. */
+function outline(id: string) {
+  const run = observeLibrary(id)
+  checkAgainstOracle(run)
+  return run.episodes.flatMap((episode): (string | number | null)[][] => {
+    if (episode.kind === 'election') return [[episode.kind, episode.winner]]
+    if ('followers' in episode) return [[episode.kind, ...episode.followers]]
+    return episode.kind === 'command' ? [] : [[episode.kind]]
+  })
+}
+
+describe('the episodes of the library', () => {
+  test('a split vote is an election without a winner', () => {
+    expect(outline('split-vote')).toEqual([
+      ['election', null],
+      ['election', 5],
+    ])
+  })
+
+  test('in Figure 7, the logs that are too long are repaired only by the next command', () => {
+    expect(outline('figure-7')).toEqual([
+      ['election', 1],
+      ['repair', 2, 3, 6, 7],
+      ['repair', 4, 5],
+    ])
+  })
+
+  test('in Figure 8, the last leader repairs every other log', () => {
+    expect(outline('figure-8-overwritten').slice(-3)).toEqual([
+      ['election', 5],
+      ['repair', 2, 3, 4],
+      ['repair', 1],
+    ])
+  })
+
+  test('the repair after a partition includes the moment at which the old leader steps down', () => {
+    const { episodes, seen } = observeLibrary('minority-leader')
+    const repairs = episodes.filter(({ kind }) => kind === 'repair')
+    expect(repairs).toMatchObject([{ leader: 5, followers: [1, 2], isComplete: true }])
+    expect(seen.stepDowns.map((event) => repairs.some((repair) => covers(repair, event)))).toEqual([true])
+  })
+
+  test('a snapshot in several chunks is one transfer', () => {
+    expect(outline('long-absent-chunks').filter(([kind]) => kind === 'snapshot')).toEqual([['snapshot', 3]])
+  })
+
+  test('both phases of joint consensus are one membership change', () => {
+    expect(outline('replace-two-joint').filter(([kind]) => kind === 'membership')).toHaveLength(1)
+  })
+})
+
+test(`episodes agree with the servers' states in ${RANDOM_EVENTS} events of random runs`, () => {
+  const kinds = new Set<Episode['kind']>()
+  for (let seed = (FUZZ_SEED - 1) * RANDOM_EVENTS + 1, events = 0; events < RANDOM_EVENTS; seed++) {
+    for (const plan of fc.sample(safeFuzzPlans, { seed, numRuns: 1 })) {
+      const { setup, world } = runFuzzPlan(plan)
+      const run = observe(setup, { events: world.events })
+      checkAgainstOracle(run)
+      events += run.events
+      for (const { kind } of run.episodes) kinds.add(kind)
+    }
+  }
+  expect([...kinds]).toEqual(expect.arrayContaining(['election', 'command', 'repair']))
+})

@@ -1,0 +1,22 @@
+import type { FactRecord, MessageRecord } from '#core/simulation/records.ts'
+import { findCommandEpisodes } from './commands.ts'
+import { findElectionEpisodes } from './elections.ts'
+import type { Episode } from './episode.ts'
+import { findRepairEpisodes, findSnapshotEpisodes } from './repairs.ts'
+
+/**
+ * Divides a simulated run or a trace into elections, commands, repairs, snapshot transfers and membership changes,
+ * ordered by their first event. Both lists are in event order, and may lack the beginning of the run.
+ */
+export function findEpisodes(records: {
+  readonly facts: readonly FactRecord[]
+  readonly messages: readonly MessageRecord[]
+}): Episode[] {
+  const { facts, messages } = records
+  return [
+    ...findElectionEpisodes(facts),
+    ...findCommandEpisodes(facts),
+    ...findRepairEpisodes(facts, messages),
+    ...findSnapshotEpisodes(facts, messages),
+  ].sort((a, b) => a.start.event - b.start.event)
+}

@@ -1,0 +1,148 @@
+import { countLeadingMatches } from '#core/base/count-while.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import type { FactRecord, MessageRecord } from '#core/simulation/records.ts'
+import { type Episode, type EpisodeBoundary, toEpisodeBoundary } from './episode.ts'
+
+/** A leader's effort to bring one follower up to date. */
+interface CatchUp {
+  readonly leader: ServerId
+  readonly follower: ServerId
+  readonly start: EpisodeBoundary
+  end: EpisodeBoundary
+  isComplete: boolean
+  /** The highest index at which the follower has failed the consistency check. */
+  missingIndex: number
+}
+
+/**
+ * Finds the log repairs (§5.3). One starts when the leader sends the first AppendEntries that a follower rejects or
+ * that erases entries, or earlier if that follower had just stepped down. It ends when the follower has the entry
+ * that it was missing. Repairs by one leader that overlap are one episode.
+ */
+export function findRepairEpisodes(
+  facts: readonly FactRecord[],
+  messages: readonly MessageRecord[],
+): Episode[] {
+  const repairs = new CatchUpTracker()
+  const stepDowns = new Map<ServerId, EpisodeBoundary>()
+  const advance = (record: FactRecord, { server, leader }: { server: ServerId; leader: ServerId }) =>
+    repairs.advance(
+      record,
+      { leader, follower: server },
+      stepDowns.get(server) ?? findSending(record, messages),
+    )
+  for (const record of facts) {
+    const { fact } = record
+    repairs.endIfInterrupted(record)
+    switch (fact.kind) {
+      case 'TermAdopted':
+        if (fact.role === 'leader') stepDowns.set(fact.server, findSending(record, messages))
+        else stepDowns.delete(fact.server)
+        break
+      case 'ServerCrashed':
+      case 'BecameCandidate':
+        stepDowns.delete(fact.server)
+        break
+      case 'AppendRefused': {
+        const { why } = fact
+        if (why.kind === 'StaleTerm') break
+        const repair = advance(record, fact)
+        const index = why.kind === 'LogTooShort' ? why.prevLogIndex : why.index
+        repair.missingIndex = Math.max(repair.missingIndex, index)
+        break
+      }
+      case 'EntriesErased':
+        advance(record, fact)
+        break
+      case 'EntriesAppended':
+      case 'SnapshotInstalled': {
+        stepDowns.delete(fact.server)
+        if (!repairs.isUnderWay(fact.leader, fact.server)) break
+        const repair = advance(record, fact)
+        repair.isComplete = fact.kind === 'SnapshotInstalled' || fact.last >= repair.missingIndex
+        break
+      }
+      default:
+        break
+    }
+  }
+  return joinOverlapping('repair', repairs.all)
+}
+
+/** Finds the snapshot transfers (§7), from the sending of the first chunk that arrives to the installation. */
+export function findSnapshotEpisodes(
+  facts: readonly FactRecord[],
+  messages: readonly MessageRecord[],
+): Episode[] {
+  const transfers = new CatchUpTracker()
+  for (const record of facts) {
+    const { fact } = record
+    transfers.endIfInterrupted(record)
+    if (fact.kind !== 'ChunkReceived' && fact.kind !== 'SnapshotInstalled') continue
+    const servers = { leader: fact.leader, follower: fact.server }
+    const transfer = transfers.advance(record, servers, findSending(record, messages))
+    transfer.isComplete = fact.kind === 'SnapshotInstalled'
+  }
+  return joinOverlapping('snapshot', transfers.all)
+}
+
+/** Keeps track of the catch-up that is under way for each follower. */
+class CatchUpTracker {
+  readonly all: CatchUp[] = []
+  private readonly latest = new Map<ServerId, CatchUp>()
+
+  isUnderWay(leader: ServerId, follower: ServerId): boolean {
+    const latest = this.latest.get(follower)
+    return latest?.leader === leader && !latest.isComplete
+  }
+
+  /** Extends the follower's catch-up through `record`. If none is under way, begins one at `start`. */
+  advance(
+    record: FactRecord,
+    servers: Pick<CatchUp, 'leader' | 'follower'>,
+    start: EpisodeBoundary,
+  ): CatchUp {
+    const end = toEpisodeBoundary(record)
+    const latest = this.latest.get(servers.follower)
+    if (latest !== undefined && this.isUnderWay(servers.leader, servers.follower)) {
+      latest.end = end
+      return latest
+    }
+    const catchUp = { ...servers, start, end, isComplete: false, missingIndex: 0 }
+    this.all.push(catchUp)
+    this.latest.set(servers.follower, catchUp)
+    return catchUp
+  }
+
+  /** A follower that crashes or moves to another term has to start over. */
+  endIfInterrupted({ fact }: FactRecord): void {
+    if (fact.kind === 'ServerCrashed' || fact.kind === 'TermAdopted' || fact.kind === 'BecameCandidate')
+      this.latest.delete(fact.server)
+  }
+}
+
+/** Returns the event that sent the message behind a fact, or the fact's own event if that is not on record. */
+function findSending(record: FactRecord, messages: readonly MessageRecord[]): EpisodeBoundary {
+  const message = messages[countLeadingMatches(messages, ({ event }) => event < record.cause)]
+  return message?.event === record.cause
+    ? { event: message.event, at: message.sentAt }
+    : toEpisodeBoundary(record)
+}
+
+function joinOverlapping(kind: 'repair' | 'snapshot', catchUps: readonly CatchUp[]): Episode[] {
+  const episodes: Extract<Episode, { kind: typeof kind }>[] = []
+  const ordered = [...catchUps].sort((a, b) => a.start.event - b.start.event)
+  for (const { leader, follower, start, end, isComplete } of ordered) {
+    const last = episodes.at(-1)
+    if (last?.leader !== leader || last.end.event < start.event)
+      episodes.push({ kind, leader, followers: [follower], start, end, isComplete })
+    else
+      episodes[episodes.length - 1] = {
+        ...last,
+        followers: [...new Set([...last.followers, follower])].sort((a, b) => a - b),
+        end: end.event > last.end.event ? end : last.end,
+        isComplete: isComplete && last.isComplete,
+      }
+  }
+  return episodes
+}
