@@ -18,6 +18,7 @@ import {
   waitForAnimationFrame,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
+import { waitForTourStep } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 const SMALL: ExperimentDefinition = {
@@ -226,6 +227,7 @@ test('the plot is exported as SVG and PNG, and presented in large text', async (
   await page.getByRole('button', { name: 'Typical run of 150–175 ms' }).click()
   await expect(page.getByText(sourcePattern('measurementStarts'))).toBeVisible()
   await page.keyboard.press('PageDown')
+  await waitForTourStep(page)
   await expect(page.getByText(sourcePattern('measurementEnds'))).toBeVisible()
   await page.keyboard.press('PageDown')
   await page.getByRole('button', { name: 'Back to the experiment' }).click()

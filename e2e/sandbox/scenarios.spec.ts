@@ -18,7 +18,7 @@ import {
   tourBar,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { getTourText } from '../support/lessons.ts'
+import { getTourText, waitForTourStep } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
@@ -64,6 +64,7 @@ test('the last step offers the next scenario', async ({ page }) => {
     [getTourText('first-election', 4), 'Next: A split vote'],
     [getTourText('split-vote', 1), 'Next'],
   ] as const) {
+    await waitForTourStep(page)
     await expect(tourBar(page)).toContainText(text)
     await tourBar(page).getByRole('button', { name: button, exact: true }).click()
   }

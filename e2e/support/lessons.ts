@@ -1,4 +1,4 @@
-import type { Locator, Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
@@ -48,6 +48,10 @@ export const findQuestionStep = (id: string, kind: NonNullable<TourStep['questio
 
 /** Locates the panel with a lesson's text, question and navigation. */
 export const stepPanel = (page: Page): Locator => page.getByRole('region', { name: 'Current step' })
+
+/** Waits until a tour has played to its next step. The step's text can appear earlier. */
+export const waitForTourStep = (page: Page): Promise<void> =>
+  expect(page.locator('.step-text[data-animating]')).toHaveCount(0, { timeout: 45_000 })
 
 /** Enters an answer to the question on screen and checks it. */
 export async function submitAnswer(

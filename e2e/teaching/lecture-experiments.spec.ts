@@ -5,6 +5,7 @@ import { encodeLectureLink } from '#core/scenario/lecture.ts'
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { tourBar } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
+import { waitForTourStep } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 test.use({ viewport: { width: 1280, height: 720 } })
@@ -54,6 +55,7 @@ test('a lecture shows experiments and their runs with a clicker, in the speaker 
     await typical.click()
     await expect(tourBar(page)).toContainText(sourcePattern('measurementStarts'))
     await page.keyboard.press('PageDown')
+    await waitForTourStep(page)
     await expect(tourBar(page)).toContainText(
       sourceText('measurementEnds', { metric: 'Time without a leader', value: median }),
     )

@@ -12,7 +12,7 @@ import {
   serverButton,
   tourBar,
 } from '../support/app.ts'
-import { getLesson } from '../support/lessons.ts'
+import { getLesson, waitForTourStep } from '../support/lessons.ts'
 import { scanQrCode } from '../support/qr-code.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -20,7 +20,10 @@ test.use({ viewport: { width: 1280, height: 720 } })
 
 const heading = (page: Page) => page.getByRole('heading', { level: 1 })
 const stepText = (page: Page) => tourBar(page).locator('[aria-live=polite]')
-const waitForStepText = (page: Page) => expect(stepText(page)).toHaveText(/\w/)
+async function waitForStepText(page: Page): Promise<void> {
+  await waitForTourStep(page)
+  await expect(stepText(page)).toHaveText(/\w/)
+}
 const readStepText = async (page: Page): Promise<string> =>
   `${await heading(page).textContent()} ${await tourBar(page).textContent()}`
 

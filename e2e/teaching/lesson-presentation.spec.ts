@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { clusterStage, dialogByTitle, serverButton, tourBar } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { getLesson, listLessonSteps } from '../support/lessons.ts'
+import { getLesson, listLessonSteps, waitForTourStep } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 // Lessons in presentation mode, at projector size. A clicker sends PageDown and PageUp.
@@ -20,7 +20,10 @@ async function presentLesson(page: Page, id: string, at = 1): Promise<void> {
   await waitForStepText(page)
 }
 
-const waitForStepText = (page: Page) => expect(tourBar(page).locator('[aria-live=polite]')).toHaveText(/\w/)
+async function waitForStepText(page: Page): Promise<void> {
+  await waitForTourStep(page)
+  await expect(tourBar(page).locator('[aria-live=polite]')).toHaveText(/\w/)
+}
 
 const readStepText = async (page: Page): Promise<string> =>
   `${await heading(page).textContent()} ${await tourBar(page).textContent()}`

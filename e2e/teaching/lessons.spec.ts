@@ -13,6 +13,7 @@ import {
   stepPanel,
   submitAnswer,
   toShownText,
+  waitForTourStep,
 } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -30,6 +31,7 @@ test('a first-time user is offered a lesson, completes it, and is not asked agai
   const lesson = getLesson('raft-in-three-minutes')
   await expect(page.getByRole('heading', { level: 1 })).toContainText(lesson.title)
   for (const [i, { text }] of listLessonSteps(lesson.id).entries()) {
+    await waitForTourStep(page)
     await expect(stepPanel(page)).toContainText(toShownText(text))
     const graded = listGradedQuestions(lesson).find(({ stepIndex }) => stepIndex === i)
     if (graded !== undefined) await submitAnswer(page, graded, graded.correct)

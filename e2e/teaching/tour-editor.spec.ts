@@ -19,6 +19,7 @@ import {
   tourBar,
   waitForCluster,
 } from '../support/app.ts'
+import { waitForTourStep } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 const editor = (page: Page) => dialogByTitle(page, 'Your tour')
@@ -74,10 +75,12 @@ test('a tour can be written, reordered, saved, played and shared', async ({ page
   await expect(editor(page)).toBeHidden()
   const next = (name: string) => tourBar(page).getByRole('button', { name, exact: true }).click()
   await next('Next')
+  await waitForTourStep(page)
   await expect(stepText(page)).toHaveText('S3 just died.')
   await next('Show answer')
   await expect(tourBar(page)).toContainText(sourcePattern('winnerCount'))
   await next('Next')
+  await waitForTourStep(page)
   await expect(stepText(page)).toHaveText('S1 leads now.')
 
   const link = await readShareLink(page)

@@ -9,14 +9,14 @@ import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { smoothScrollIntoView } from '#ui/components/dom.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
-import { useIsAtTourStep, useTour } from '#ui/hooks/use-tour.ts'
+import { useShowsTourStep, useTour } from '#ui/hooks/use-tour.ts'
 import { TourNavigation } from '#ui/tour/TourNavigation.tsx'
 import { TourStepContent } from '#ui/tour/TourStepContent.tsx'
 import { useBackToPreviousPageAction, useTourEndAction } from './end-actions.ts'
 import './tour-bar.css'
 
 /**
- * The bar shown during a guided tour: the current step's text (or the latest event, between steps) and the
+ * The bar shown during a guided tour: the current step's text (or the latest event, away from the steps) and the
  * navigation buttons.
  */
 export function TourBar() {
@@ -25,7 +25,7 @@ export function TourBar() {
   const entries = useTour((tour) => tour.entries)
   const title = useTour((tour) => getCurrentTourPart(tour).title)
   const isFirst = useTour((tour) => tour.index === 0)
-  const isAtStep = useIsAtTourStep()
+  const showsStep = useShowsTourStep()
   const back = useBackToPreviousPageAction()
   useEffect(() => {
     // Do not move the focus or the timeline while the user is editing the tour.
@@ -40,9 +40,9 @@ export function TourBar() {
   }, [run, entries])
   return (
     <section className="caption-bar" aria-label={t('Tour')} tabIndex={-1} ref={bar}>
-      {/* Events between steps change too quickly to announce. They are in the event list. */}
-      <div className="caption-bar-text" aria-live={isAtStep ? 'polite' : 'off'}>
-        {isAtStep ? (
+      {/* `ScreenReaderAnnouncer` reads out the events. */}
+      <div className="caption-bar-text" aria-live={showsStep ? 'polite' : 'off'}>
+        {showsStep ? (
           <>
             {isFirst && <h2>{title}</h2>}
             <TourStepContent />
@@ -51,7 +51,7 @@ export function TourBar() {
           <EventCaption />
         )}
       </div>
-      {isAtStep && <WhyButton onlyWhileOpen />}
+      {showsStep && <WhyButton onlyWhileOpen />}
       <TourNavigation endAction={useTourEndAction()} />
       <span className="caption-bar-actions">
         {back !== null && (

@@ -10,7 +10,7 @@ import { setDebuggerTab } from '#ui/debugger/debugger-state.ts'
 import { PanelErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { FeatureSlot, isFeatureSlotFilled } from '#ui/extensions/registry.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
-import { useIsAtTourStep, useTour } from '#ui/hooks/use-tour.ts'
+import { useShowsTourStep, useTour } from '#ui/hooks/use-tour.ts'
 import { TourNavigation } from '#ui/tour/TourNavigation.tsx'
 import { TourStepContent } from '#ui/tour/TourStepContent.tsx'
 import type { EmbedContent } from './embed-content.ts'
@@ -77,15 +77,15 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
 }
 
 function EmbedCaption(): ReactNode {
-  const isAtStep = useIsAtTourStep()
+  const showsStep = useShowsTourStep()
   const isLoading = useRunState(({ frame }) => frame === null)
   return (
     <section
       className="embed-caption"
       aria-label={tInContext('heading', 'Now')}
-      aria-live={isAtStep ? 'polite' : 'off'}
+      aria-live={showsStep ? 'polite' : 'off'}
     >
-      {isAtStep ? <TourStepContent /> : !isLoading && <DebuggerCaption />}
+      {showsStep ? <TourStepContent /> : !isLoading && <DebuggerCaption />}
     </section>
   )
 }

@@ -22,8 +22,8 @@ import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/errors/boundaries.ts
 import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import {
-  useIsAtTourStep,
   useIsTourSuspended,
+  useShowsTourStep,
   useTour,
   useTourExperiment,
   useTourStepIndex,
@@ -103,13 +103,13 @@ function visiblePanels({ entries, scenes, index }: Tour): string {
   return isSpecified ? current?.step.shows.join(' ') || 'nothing' : ''
 }
 
-/** Shows the current tour step's text and question in large type or, between steps, the latest event. */
+/** Shows the current tour step's text and question in large type or, away from the steps, the latest event. */
 function PresentationCaption({ endAction }: { endAction: TourEndAction | null }) {
   const hasEnded = useRunState(
     ({ frame, replayMismatchWarning }) => (frame?.end ?? frame?.violation ?? replayMismatchWarning) !== null,
   )
   const hasSteps = useTour(({ entries }) => entries.length > 0)
-  const isAtStep = useIsAtTourStep()
+  const showsStep = useShowsTourStep()
   const isSuspended = useIsTourSuspended()
   const isOver = useTour((tour) => tour.isFinished)
   const box = useRef<HTMLDivElement>(null)
@@ -120,19 +120,19 @@ function PresentationCaption({ endAction }: { endAction: TourEndAction | null })
       <div
         className="presentation-caption-content"
         ref={box}
-        aria-live={isAtStep || !hasSteps ? 'polite' : 'off'}
+        aria-live={showsStep || !hasSteps ? 'polite' : 'off'}
       >
         {isSuspended ? (
           <DetourCaption />
-        ) : isOver && isAtStep ? (
+        ) : isOver && showsStep ? (
           <EndCaption endAction={endAction} />
-        ) : isAtStep ? (
+        ) : showsStep ? (
           <StepCaption />
         ) : (
           <DebuggerCaption />
         )}
       </div>
-      {hasEnded && !isAtStep && (
+      {hasEnded && !showsStep && (
         <ToastErrorBoundary>
           <ViolationBanner />
         </ToastErrorBoundary>
@@ -145,7 +145,9 @@ function StepCaption() {
   const run = useRun()
   const title = useTour(getTitleIfTourPartBegins)
   const sources = useTour((tour) => getCurrentTourPart(tour).sources)
-  const question = useTour(({ entries, index }) => entries[index]?.step.question ?? null)
+  const question = useTour(({ entries, index, isAnimating }) =>
+    isAnimating ? null : (entries[index]?.step.question ?? null),
+  )
   const isAnswerRevealed = useTour((tour) => tour.isAnswerRevealed)
   return (
     <>

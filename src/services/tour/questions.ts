@@ -1,5 +1,5 @@
 import type { ServerId } from '#core/base/ids.ts'
-import { NO_SERVER_ANSWER } from '#core/scenario/tour-step.ts'
+import { NO_SERVER_ANSWER, type TourStep } from '#core/scenario/tour-step.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { startComparison } from '../ui-state/ui-store.ts'
 import {
@@ -114,4 +114,14 @@ export function getCorrectAnswerServers({
   if (question?.kind === 'servers') return question.right
   if (question?.kind !== 'winners' || electionForecasts === null) return null
   return electionForecasts.filter(({ wins }) => wins).map(({ server }) => server)
+}
+
+/**
+ * Returns the step whose text is on screen. While playback moves to the next step, that is the next one, unless the
+ * step before it asked a question or set a task: the viewer should see the outcome before reading about it.
+ */
+export function getNarratedStep({ entries, index, isAnimating }: Tour): TourStep | undefined {
+  const [previous, current] = [entries[index - 1]?.step, entries[index]?.step]
+  if (!isAnimating || previous === undefined) return current
+  return previous.question !== null || current?.text === '' ? previous : current
 }

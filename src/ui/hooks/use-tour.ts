@@ -23,6 +23,12 @@ export function useIsAtTourStep(): boolean {
   return useRunState(() => isAtTourStep(run, tour))
 }
 
+/** Whether a step's text belongs on screen: the playhead is at the step or is playing toward it. */
+export function useShowsTourStep(): boolean {
+  const isAnimating = useTour((tour) => tour.isAnimating)
+  return useIsAtTourStep() || isAnimating
+}
+
 /** Whether the tour is suspended because the user has edited its scenario. */
 export function useIsTourSuspended(): boolean {
   const run = useRun()

@@ -315,13 +315,13 @@ function StepPanel({ endAction, summary, requiresAnswer, lastOpenStep, onOpenInS
   const run = useRun()
   return (
     <section className="step-panel" aria-label={t('Current step')}>
-      <div className="step-content" aria-live="polite" data-seeking={isAnimating ? '' : undefined}>
-        {/* The text refers to the stage, so it waits until the stage has reached the step. */}
+      <div className="step-content" aria-live="polite">
+        {/* The text refers to the stage, so after a jump it waits for the stage. */}
         {isSeeking && <p className="step-loading">{t('Simulating…')}</p>}
         {showsSummary && summary}
-        {!isSeeking && !isAnimating && !showsSummary && (
+        {!isSeeking && !showsSummary && (
           <>
-            {!isAtStep && (
+            {!isAtStep && !isAnimating && (
               <p className="step-away">
                 {t(/* id: movedFromStep */ 'The simulation has moved away from this step.')}
                 <Button small onClick={() => void returnToTourStep(run)}>
@@ -330,7 +330,7 @@ function StepPanel({ endAction, summary, requiresAnswer, lastOpenStep, onOpenInS
               </p>
             )}
             <TourStepContent />
-            <StepRules />
+            {!isAnimating && <StepRules />}
             <TourSources sources={sources} />
             <Button variant="quiet" className="step-try" aria-live="off" onClick={onOpenInSimulator}>
               {t('Open in simulator')}

@@ -13,7 +13,12 @@ import { translateStepText } from '#core/scenario/stored-text.ts'
 import { NO_SERVER_ANSWER, type TourQuestion } from '#core/scenario/tour-step.ts'
 import { findCorrectAnswer, isCorrectAnswer } from '#services/lessons/grading.ts'
 import { getOptionOrder } from '#services/lessons/option-order.ts'
-import { chooseTourAnswer, clearTourAnswer, getCorrectAnswerServers } from '#services/tour/questions.ts'
+import {
+  chooseTourAnswer,
+  clearTourAnswer,
+  getCorrectAnswerServers,
+  getNarratedStep,
+} from '#services/tour/questions.ts'
 import { getCurrentTourPart } from '#services/tour/tour.ts'
 import { formatServerName } from '../components/format.ts'
 import { linkGlossaryTerms, PaperSectionLink } from '../components/rich-text.tsx'
@@ -23,9 +28,14 @@ import { ShuffleSeedContext } from './lesson-answers.ts'
 
 const NO_SERVER_LABEL = tInContext('no server', 'None')
 
-/** Shows the text and question of the tour's current step. Renders nothing if there is no step. */
+/**
+ * Shows the text and question of the tour's current step. While playback moves toward the step, it shows only text
+ * that gives nothing away. Renders nothing if there is no step.
+ */
 export function TourStepContent() {
-  const step = useTour((tour) => tour.entries[tour.index]?.step)
+  const step = useTour(getNarratedStep)
+  const isAnimating = useTour((tour) => tour.isAnimating)
+  const isCurrent = useTour((tour) => tour.entries[tour.index]?.step === step)
   const isAnswerRevealed = useTour((tour) => tour.isAnswerRevealed)
   if (step === undefined) return null
   const { question } = step
@@ -35,12 +45,17 @@ export function TourStepContent() {
   return (
     <>
       {!showsElectionResults && (
-        <p className="step-text">
+        <p className="step-text" data-animating={isAnimating ? '' : undefined}>
           <TourMarkupText text={text} />
         </p>
       )}
       {step.shows.includes('clients') && <LastClientCommand />}
-      {question !== null && <QuestionForm question={question} />}
+      {question !== null && !isAnimating && <QuestionForm question={question} />}
+      {question !== null && !isCurrent && question.kind !== 'do' && (
+        <div className="question">
+          <h2>{question.text}</h2>
+        </div>
+      )}
     </>
   )
 }

@@ -1,0 +1,61 @@
+// @vitest-environment jsdom
+
+import { act, cleanup, render, screen } from '@testing-library/react'
+import { afterEach, expect, test } from 'vitest'
+import { millis } from '#core/base/ids.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import type { TourQuestion, TourStep } from '#core/scenario/tour-step.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { getTourStore } from '#services/tour/tour.ts'
+import { RunContext } from '../hooks/run-context.ts'
+import { TourStepContent } from './TourStepContent.tsx'
+
+afterEach(cleanup)
+
+const PREDICTION: TourQuestion = { kind: 'number', text: 'How many?', right: 3, reply: 'Three.' }
+
+const step = (text: string, question: TourQuestion | null = null): TourStep => ({
+  at: millis(1),
+  skip: null,
+  text,
+  targets: [],
+  shows: [],
+  question,
+  notes: '',
+})
+
+/** Renders a tour that is playing from its first step to its second. Returns a function that makes it arrive. */
+function renderTransition(...stops: TourStep[]) {
+  const run = new Run({ ...DEFAULT_SCENARIO, stops })
+  const tour = getTourStore(run)
+  tour.setState({ index: 1, isAnimating: true })
+  const { container } = render(
+    <RunContext value={run}>
+      <TourStepContent />
+    </RunContext>,
+  )
+  return { container, arrive: () => act(() => tour.setState({ isAnimating: false })) }
+}
+
+test('a step shows its text on the way, and its question only on arrival', () => {
+  const { container, arrive } = renderTransition(step('Before'), step('After', PREDICTION))
+  const text = screen.getByText('After')
+  expect(container.textContent).toBe('After')
+  arrive()
+  expect(screen.getByRole('heading').textContent).toBe(PREDICTION.text)
+  // A live region would read out a new element again.
+  expect(screen.getByText('After')).toBe(text)
+})
+
+test('a prediction stays up until its outcome has been seen', () => {
+  const { container, arrive } = renderTransition(step('Before', PREDICTION), step('Outcome'))
+  expect(container.textContent).toBe(`Before${PREDICTION.text}`)
+  expect(screen.queryByRole('spinbutton')).toBeNull()
+  arrive()
+  expect(container.textContent).toBe('Outcome')
+})
+
+test('a task that has been done is not asked for again', () => {
+  const task: TourQuestion = { kind: 'do', text: 'Crash it.', button: 'Crash', server: null }
+  expect(renderTransition(step('Before', task), step('Outcome')).container.textContent).toBe('Before')
+})
