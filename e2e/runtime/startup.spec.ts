@@ -1,20 +1,22 @@
 import type { Page } from '@playwright/test'
 import {
   clusterStage,
+  dialogByTitle,
   libraryScenarioWithoutTour,
   openApp,
+  playbackControls,
   scenarioLinkAt,
   serverButton,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
-/** Delays the main chunk until the returned function is called. */
-async function delayMainChunk(page: Page): Promise<() => void> {
+/** Delays the chunks whose names match the glob `name` until the returned function is called. */
+async function delayChunks(page: Page, name: string): Promise<() => void> {
   let release = () => {}
   const released = new Promise<void>((resolve) => {
     release = resolve
   })
-  await page.route('**/assets/main-*.js', async (route) => {
+  await page.route(`**/assets/${name}-*.js`, async (route) => {
     await released
     await route.continue()
   })
@@ -22,7 +24,7 @@ async function delayMainChunk(page: Page): Promise<() => void> {
 }
 
 test('navigating before the main chunk loads shows only the new route', async ({ page }) => {
-  const release = await delayMainChunk(page)
+  const release = await delayChunks(page, 'main')
   await page.goto('/', { waitUntil: 'commit' })
   await page.evaluate(() => {
     location.hash = '#/learn'
@@ -35,7 +37,7 @@ test('navigating before the main chunk loads shows only the new route', async ({
 })
 
 test('the default cluster does not flash before a linked scenario', async ({ page }) => {
-  const release = await delayMainChunk(page)
+  const release = await delayChunks(page, 'main')
   await page.goto(`/${await scenarioLinkAt(libraryScenarioWithoutTour('figure-7'), 0)}`, {
     waitUntil: 'commit',
   })
@@ -52,12 +54,44 @@ test('the default cluster does not flash before a saved scenario', async ({ page
   await page.keyboard.press('x')
   await expect(serverButton(page, 2, 'crashed')).toBeVisible()
   await expect.poll(() => page.evaluate(() => localStorage.length)).toBe(1)
-  const release = await delayMainChunk(page)
+  const release = await delayChunks(page, 'main')
   await page.reload({ waitUntil: 'commit' })
   await expect(page.locator('#root')).toBeEmpty()
   release()
   await expect(serverButton(page, 2, 'crashed')).toBeVisible()
   await expect(clusterStage(page)).toBeVisible()
+})
+
+test('keys typed while the palette loads reach it in order', async ({ page }) => {
+  await openApp(page)
+  const release = await delayChunks(page, 'PaletteDialog')
+  await page.keyboard.press('Control+k')
+  await page.keyboard.type('keyboard shortcutz')
+  await page.keyboard.press('Backspace')
+  await page.keyboard.press('Enter')
+  release()
+  await expect(dialogByTitle(page, 'Keyboard shortcuts')).toBeVisible()
+})
+
+test('Escape cancels a dialog that is still loading', async ({ page }) => {
+  await openApp(page)
+  await delayChunks(page, 'PaletteDialog')
+  await page.keyboard.press('Control+k')
+  await page.keyboard.press('Escape')
+  await page.keyboard.press('?')
+  await expect(dialogByTitle(page, 'Keyboard shortcuts')).toBeVisible()
+})
+
+test('keys pressed while the first menu loads reach it', async ({ page }) => {
+  await openApp(page)
+  const release = await delayChunks(page, '*')
+  const speed = playbackControls(page).getByRole('button', { name: /^Speed/ })
+  await speed.press('ArrowDown')
+  await page.keyboard.press('ArrowDown')
+  release()
+  await expect(page.getByRole('menuitemradio').nth(1)).toBeFocused()
+  await page.keyboard.press('Escape')
+  await expect(speed).toBeFocused()
 })
 
 /** Runs in the page: records each change in the number of rendered servers in `window.counts`. */

@@ -1,13 +1,12 @@
-import { lazy, type ReactElement, StrictMode, Suspense, useLayoutEffect, useState } from 'react'
+import { type ReactElement, StrictMode, useLayoutEffect, useState } from 'react'
 import { setServerNames } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { StandaloneQrCodeDialog } from '#features/join/QrCodeDialog.tsx'
 import { currentRoute, onNavigation } from '#services/routing/navigation.ts'
 import { type Route, SIMULATOR_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { UNKNOWN_ADDRESS_MESSAGE } from '#services/sharing/link-notices.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
-import { closeDialog, stopPresenting } from '#services/ui-state/ui-store.ts'
+import { closeDialog, stopPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
 import { RunErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { FatalErrorScreen } from '#ui/errors/FatalErrorScreen.tsx'
@@ -15,6 +14,8 @@ import { NotFoundPage } from '#ui/errors/NotFoundPage.tsx'
 import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { RunContext, useRun } from '#ui/hooks/run-context.ts'
 import { FileOpenerContext } from '#ui/hooks/use-file-picker.ts'
+import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
+import { ActiveDialog } from '#ui/workspace/Workspace.tsx'
 import { useFullscreenWhilePresenting } from './fullscreen.ts'
 import { openUserFile } from './open-file.ts'
 import { SimulatorPage } from './SimulatorPage.tsx'
@@ -41,40 +42,41 @@ function resetUiMode(): void {
   stopPresenting()
 }
 
-const CourseRoute = lazy(() =>
-  import('#features/course/CourseRoute.tsx').then((module) => ({ default: module.CourseRoute })),
+const CourseRoute = lazyComponent(() =>
+  import('#features/course/CourseRoute.tsx').then((module) => module.CourseRoute),
 )
-const PracticePage = lazy(() =>
-  import('#features/course/PracticePage.tsx').then((module) => ({ default: module.PracticePage })),
+const PracticePage = lazyComponent(() =>
+  import('#features/course/PracticePage.tsx').then((module) => module.PracticePage),
 )
-const QrCodeLandingPage = lazy(() =>
-  import('#features/join/QrCodeLandingPage.tsx').then((module) => ({ default: module.QrCodeLandingPage })),
+const QrCodeLandingPage = lazyComponent(() =>
+  import('#features/join/QrCodeLandingPage.tsx').then((module) => module.QrCodeLandingPage),
 )
-const LogBoardPage = lazy(() =>
-  import('#features/log-board/LogBoardPage.tsx').then((module) => ({ default: module.LogBoardPage })),
+const LogBoardPage = lazyComponent(() =>
+  import('#features/log-board/LogBoardPage.tsx').then((module) => module.LogBoardPage),
 )
-const ExperimentsPage = lazy(() =>
-  import('#features/experiments/ExperimentsPage.tsx').then((module) => ({
-    default: module.ExperimentsPage,
-  })),
+const ExperimentsPage = lazyComponent(() =>
+  import('#features/experiments/ExperimentsPage.tsx').then((module) => module.ExperimentsPage),
 )
-const TracePage = lazy(() =>
-  import('#features/trace/TracePage.tsx').then((module) => ({ default: module.TracePage })),
+const TracePage = lazyComponent(() =>
+  import('#features/trace/TracePage.tsx').then((module) => module.TracePage),
 )
-const LectureRoute = lazy(() =>
-  import('#features/lecture/LectureRoute.tsx').then((module) => ({ default: module.LectureRoute })),
+const LectureRoute = lazyComponent(() =>
+  import('#features/lecture/LectureRoute.tsx').then((module) => module.LectureRoute),
 )
-const HomeworkRoute = lazy(() =>
-  import('#features/homework/HomeworkRoute.tsx').then((module) => ({ default: module.HomeworkRoute })),
+const HomeworkRoute = lazyComponent(() =>
+  import('#features/homework/HomeworkRoute.tsx').then((module) => module.HomeworkRoute),
 )
-const HandoutPage = lazy(() =>
-  import('#features/handout/HandoutPage.tsx').then((module) => ({ default: module.HandoutPage })),
+const HandoutPage = lazyComponent(() =>
+  import('#features/handout/HandoutPage.tsx').then((module) => module.HandoutPage),
 )
-const SpeakerNotesPage = lazy(() =>
-  import('#features/presentation/speaker/SpeakerNotesPage.tsx').then((module) => ({
-    default: module.SpeakerNotesPage,
-  })),
+const SpeakerNotesPage = lazyComponent(() =>
+  import('#features/presentation/speaker/SpeakerNotesPage.tsx').then((module) => module.SpeakerNotesPage),
 )
+
+/** The QR code dialog, for pages that offer no other dialog. */
+function StandaloneQrCodeDialog() {
+  return useUiState(({ dialog }) => dialog === 'qrCode') ? <ActiveDialog /> : null
+}
 
 /** Renders the page of the current route. Every page but the simulator is loaded on demand. */
 function AppRouter() {
@@ -104,7 +106,7 @@ function AppRouter() {
           <SimulatorPage />
         </WithServerNames>
       ) : (
-        <Suspense>{renderLazyPage(route, key)}</Suspense>
+        renderLazyPage(route, key)
       )}
       <FeatureSlot name="pageOverlay" />
     </FileOpenerContext>

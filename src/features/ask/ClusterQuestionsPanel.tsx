@@ -1,4 +1,4 @@
-import { ChartLine, Check, ChevronRight, MessageCircleQuestion, Play, X } from 'lucide-react'
+import { ChartLine, Check, ChevronRight, Play, X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
@@ -191,13 +191,6 @@ export function ClusterQuestionsDialog() {
     </DialogFrame>
   )
 }
-
-/** Toolbar button that opens the cluster questions dialog on pages that have no side panel. */
-export const ClusterQuestionsButton = () => (
-  <CommandButton command="dialog.ask" variant="quiet" iconOnly>
-    <MessageCircleQuestion aria-hidden="true" />
-  </CommandButton>
-)
 
 /** Shows the answer to a question about the cluster, or a loading message while `answer` is `null`. */
 function QuestionAnswerView({ answer }: { answer: ClusterQuestionResult | null }) {

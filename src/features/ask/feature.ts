@@ -1,20 +1,29 @@
 import { t } from '#core/i18n/translate.ts'
 import { createDialogCommand } from '#services/commands/command.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
+import { lazyComponent, lazyDialog } from '#ui/lazy/lazy-component.tsx'
 import { isClusterQuestionsPanelVisible, selectLogEntryForQuestion } from './ask-store.ts'
-import {
-  ClusterQuestionsButton,
-  ClusterQuestionsDialog,
-  ClusterQuestionsPanel,
-} from './ClusterQuestionsPanel.tsx'
+import { ClusterQuestionsButton } from './ClusterQuestionsButton.tsx'
 
 /**
  * Registers the panel and dialog that answer questions about the cluster, such as who can win an election.
  */
 export const clusterQuestionsFeatureModule: FeatureModule = {
   commands: [createDialogCommand('ask', t('Ask about this moment'))],
-  dialogs: { ask: ClusterQuestionsDialog },
-  panels: [{ id: 'ask', label: t('Ask'), Body: ClusterQuestionsPanel }],
+  dialogs: {
+    ask: lazyDialog(() =>
+      import('./ClusterQuestionsPanel.tsx').then((module) => module.ClusterQuestionsDialog),
+    ),
+  },
+  panels: [
+    {
+      id: 'ask',
+      label: t('Ask'),
+      Body: lazyComponent(() =>
+        import('./ClusterQuestionsPanel.tsx').then((module) => module.ClusterQuestionsPanel),
+      ),
+    },
+  ],
   slots: { tourToolbar: ClusterQuestionsButton },
   onLogEntryClick(run, entry) {
     if (!isClusterQuestionsPanelVisible()) return false

@@ -1,12 +1,10 @@
 import { Footprints, Radar } from 'lucide-react'
 import { useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import { currentRoute } from '#services/routing/navigation.ts'
 import { startViolationTour } from '#services/tour/tour.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
-import { openRuleCounterexampleDialog } from './violation-search.ts'
 
 /** Button that opens the dialog for searching for a safety violation. */
 export function FindViolationButton() {
@@ -14,22 +12,6 @@ export function FindViolationButton() {
     <CommandButton command="dialog.findViolation" small>
       <Radar aria-hidden="true" /> {t('Find a violation')}
     </CommandButton>
-  )
-}
-
-/** Link under a rule that finds and opens a run in which the given unsafe variant breaks that rule. */
-export function RuleCounterexampleButton({ variant }: { variant: string }) {
-  const run = useRun()
-  // A lesson, lecture or embed plays its own scenarios, which a counterexample must not replace.
-  if (currentRoute().kind !== 'cluster' || 'embedded' in document.documentElement.dataset) return null
-  return (
-    <button
-      type="button"
-      className="rule-counterexample"
-      onClick={() => openRuleCounterexampleDialog(run, variant)}
-    >
-      {t('What breaks without this rule?')}
-    </button>
   )
 }
 

@@ -1,7 +1,7 @@
-import { lazy } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { createDialogCommand } from '#services/commands/command.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
+import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
 
 /** Registers the image and video export dialog, which loads on demand because its font data is large. */
 export const exportFeatureModule: FeatureModule = {
@@ -12,6 +12,6 @@ export const exportFeatureModule: FeatureModule = {
     },
   ],
   dialogs: {
-    export: lazy(() => import('./ExportDialog.tsx').then((module) => ({ default: module.ExportDialog }))),
+    export: lazyDialog(() => import('./ExportDialog.tsx').then((module) => module.ExportDialog)),
   },
 }

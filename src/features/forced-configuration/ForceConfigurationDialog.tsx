@@ -12,10 +12,8 @@ import { addIntervention } from '#services/actions/edit.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
-import { listUiCommandStates } from '#ui/extensions/command-table.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import './force-configuration.css'
 
@@ -150,25 +148,5 @@ function Outcome({ frame, survivors, preview: { source, lost } }: OutcomeProps) 
         <p key={risk}>{risk}</p>
       ))}
     </>
-  )
-}
-
-/** Opens the dialog. Renders nothing unless the current view offers it and there is a running server to recover from. */
-export function ForceConfigurationButton() {
-  const run = useRun()
-  const isPossible = useRunState(
-    ({ frame }) => frame?.end === null && frame.servers.some(({ state }) => state === 'up'),
-  )
-  const isOffered = listUiCommandStates(run).some(
-    ({ id, isEnabled }) => id === 'dialog.forceConfiguration' && isEnabled,
-  )
-  if (!isPossible || !isOffered) return null
-  return (
-    <CommandButton
-      command="dialog.forceConfiguration"
-      title={t('Make the surviving servers the whole cluster (unsafe)')}
-    >
-      {t('Force recovery…')}
-    </CommandButton>
   )
 }

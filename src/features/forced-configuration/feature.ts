@@ -1,7 +1,8 @@
 import { t } from '#core/i18n/translate.ts'
 import { createDialogCommand } from '#services/commands/command.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { ForceConfigurationButton, ForceConfigurationDialog } from './ForceConfigurationDialog.tsx'
+import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
+import { ForceConfigurationButton } from './ForceConfigurationButton.tsx'
 
 /** Registers the dialog that forces a new configuration after the cluster has lost its quorum. */
 export const forcedConfigurationFeatureModule: FeatureModule = {
@@ -17,6 +18,10 @@ export const forcedConfigurationFeatureModule: FeatureModule = {
       ],
     },
   ],
-  dialogs: { forceConfiguration: ForceConfigurationDialog },
+  dialogs: {
+    forceConfiguration: lazyDialog(() =>
+      import('./ForceConfigurationDialog.tsx').then((module) => module.ForceConfigurationDialog),
+    ),
+  },
   slots: { quorumLossActions: ForceConfigurationButton },
 }

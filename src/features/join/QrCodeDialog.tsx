@@ -1,5 +1,5 @@
 import { Dialog } from '@base-ui/react/dialog'
-import { QrCodeIcon, X } from 'lucide-react'
+import { X } from 'lucide-react'
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
@@ -7,11 +7,9 @@ import { downloadCurrentScenario } from '#services/persistence/files.ts'
 import { onNavigation } from '#services/routing/navigation.ts'
 import { buildQrLandingUrl, getQrCodeTargetForRoute, type QrCodeTarget } from '#services/sharing/join.ts'
 import { createQrCode, isScannableWhenProjected, type QrCode } from '#services/sharing/qr.ts'
-import { closeDialog, notifyChunkLoadError, useUiState } from '#services/ui-state/ui-store.ts'
+import { closeDialog, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { formatInteger } from '#ui/components/format.ts'
-import { ToastErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { type LinkPreview, useLinkPreview } from './link-preview.ts'
 import './qr-code-dialog.css'
@@ -174,16 +172,3 @@ function DenseCodeWarning({ length, onShowOriginal, onShowAnyway }: DenseCodeWar
     </>
   )
 }
-
-/** Shows the QR code dialog on pages that lack the app's usual dialog container, `ActiveDialog`. */
-export function StandaloneQrCodeDialog() {
-  const isOpen = useUiState(({ dialog }) => dialog === 'qrCode')
-  return <ToastErrorBoundary onError={closeDialog}>{isOpen && <QrCodeDialog />}</ToastErrorBoundary>
-}
-
-/** Toolbar button that shows the QR code for the audience. */
-export const QrCodeButton = () => (
-  <CommandButton command="dialog.qrCode" variant="quiet" className="join-button" label={t('Show a QR code')}>
-    <QrCodeIcon aria-hidden="true" />
-  </CommandButton>
-)

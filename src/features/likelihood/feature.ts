@@ -1,8 +1,14 @@
 import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { OutcomeProbabilityChart } from './OutcomeProbabilityChart.tsx'
-import { OutcomeProbabilityPanel } from './OutcomeProbabilityPanel.tsx'
+import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
 
 /** Registers the panel and chart that estimate an outcome's probability by rerunning with other seeds. */
 export const outcomeProbabilityFeatureModule: FeatureModule = {
-  slots: { safetyPanelFooter: OutcomeProbabilityPanel, aboveTimeline: OutcomeProbabilityChart },
+  slots: {
+    safetyPanelFooter: lazyComponent(() =>
+      import('./OutcomeProbabilityPanel.tsx').then((module) => module.OutcomeProbabilityPanel),
+    ),
+    aboveTimeline: lazyComponent(() =>
+      import('./OutcomeProbabilityChart.tsx').then((module) => module.OutcomeProbabilityChart),
+    ),
+  },
 }

@@ -36,8 +36,8 @@ import { type TourEndAction, useNextButtonLabel } from '#ui/tour/TourNavigation.
 import { TourSources } from '#ui/tour/TourSources.tsx'
 import { TourMarkupText, TourStepContent } from '#ui/tour/TourStepContent.tsx'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
-import { usePresentationCommands } from './commands.ts'
 import { openSpeakerWindow, useSpeakerWindowConnection } from './speaker/connection.ts'
+import { usePresentationCommands } from './use-presentation-commands.ts'
 
 /** Shows the cluster, its logs and a caption at a size that suits a projector. */
 export function PresentationView({ endAction }: { endAction: TourEndAction | null }) {

@@ -1,10 +1,18 @@
+import { stopPresenting } from '#services/ui-state/ui-store.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
+import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
 import { PRESENTATION_COMMANDS } from './commands.ts'
-import { PresentationView } from './PresentationView.tsx'
-import { SpeakerWindowConnection } from './speaker/connection.ts'
 
 /** Registers presentation mode (the projector view) and its remote control from the speaker-notes window. */
 export const presentationFeatureModule: FeatureModule = {
   commands: PRESENTATION_COMMANDS,
-  slots: { presentationView: PresentationView, remoteControl: SpeakerWindowConnection },
+  slots: {
+    presentationView: lazyComponent(
+      () => import('./PresentationView.tsx').then((module) => module.PresentationView),
+      { onCancel: stopPresenting },
+    ),
+    remoteControl: lazyComponent(() =>
+      import('./speaker/connection.ts').then((module) => module.SpeakerWindowConnection),
+    ),
+  },
 }

@@ -1,9 +1,8 @@
-import { Menu } from '@base-ui/react/menu'
 import { ChevronDown } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
 import { CLUSTER_SIZES, formatClusterSize, startClusterOfSize } from '#services/persistence/cluster-size.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { DropdownMenu } from '#ui/components/DropdownMenu.tsx'
+import { DropdownMenu, Menu } from '#ui/components/DropdownMenu.tsx'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 
 /** Shows the number of servers, with a menu that starts a new cluster of another size. */

@@ -1,10 +1,12 @@
 import { t } from '#core/i18n/translate.ts'
 import { createDialogCommand } from '#services/commands/command.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { ScenariosDialog } from './ScenariosDialog.tsx'
+import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
 
 /** Registers the dialog that opens a scenario from the built-in library, a file or browser storage. */
 export const scenariosFeatureModule: FeatureModule = {
   commands: [createDialogCommand('scenarios', t('Open a scenario'))],
-  dialogs: { scenarios: ScenariosDialog },
+  dialogs: {
+    scenarios: lazyDialog(() => import('./ScenariosDialog.tsx').then((module) => module.ScenariosDialog)),
+  },
 }

@@ -3,8 +3,7 @@ import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
 import { addIntervention, canEditRun } from '#services/actions/edit.ts'
 import { createDialogCommand, type UiCommand } from '#services/commands/command.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { BreakRuleDialog } from './BreakRuleDialog.tsx'
-import { SettingsDialog, SitesDialog } from './SettingsDialog.tsx'
+import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
 
 const SET_UP_LABELS: Readonly<Record<keyof typeof SITE_PRESETS, string>> = {
   twoDataCenters: t('Set up two data centers'),
@@ -31,5 +30,9 @@ export const settingsFeatureModule: FeatureModule = {
     ),
     createDialogCommand('rules', t('Break a rule'), { key: 'r', order: 10 }),
   ],
-  dialogs: { settings: SettingsDialog, sites: SitesDialog, rules: BreakRuleDialog },
+  dialogs: {
+    settings: lazyDialog(() => import('./SettingsDialog.tsx').then((module) => module.SettingsDialog)),
+    sites: lazyDialog(() => import('./SettingsDialog.tsx').then((module) => module.SitesDialog)),
+    rules: lazyDialog(() => import('./BreakRuleDialog.tsx').then((module) => module.BreakRuleDialog)),
+  },
 }

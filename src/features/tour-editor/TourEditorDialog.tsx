@@ -1,18 +1,12 @@
 import { MessageSquarePlus } from 'lucide-react'
-import { findHighlightTargetsForFact } from '#content/narration/fact-highlights.ts'
-import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { Run } from '#engine/client/run/run.ts'
-import { addTourStep, type TourStepDraft } from '#services/tour/step-editing.ts'
 import { previewTourFromStep } from '#services/tour/tour.ts'
-import { openDialog } from '#services/ui-state/ui-store.ts'
-import { getCaptionStore } from '#ui/cluster/caption/use-caption.ts'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { formatMillisWithoutUnit } from '#ui/components/format.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useTour } from '#ui/hooks/use-tour.ts'
-import { formatTourStepLabel, requestTourStepEditorFocus, TourStepEditor } from './TourStepEditor.tsx'
+import { formatTourStepLabel, TourStepEditor } from './TourStepEditor.tsx'
 import './tour-editor.css'
 
 /** Lists the steps of the scenario's tour, with the current step expanded for editing. */
@@ -66,21 +60,4 @@ export function TourEditorDialog() {
 const focusedElementInList = (): HTMLElement | null => {
   const focused = document.activeElement
   return focused instanceof HTMLElement && focused.closest('.step-list') !== null ? focused : null
-}
-
-/** Adds a tour step at the playhead and opens it in the editor. */
-export function addAndEditTourStep(run: Run): void {
-  addTourStep(run, initialStepContent(run))
-  requestTourStepEditorFocus('text')
-  openDialog('tourEditor')
-}
-
-/** Returns the default text and highlights for a new tour step, taken from the current event's caption. */
-function initialStepContent(run: Run): TourStepDraft {
-  const { record, text } = getCaptionStore(run).getState()
-  if (record === null || text === null) return { text: '', targets: [] }
-  return {
-    text: joinSentences(text.headline, text.detail),
-    targets: findHighlightTargetsForFact(record.fact),
-  }
 }

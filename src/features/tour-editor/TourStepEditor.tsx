@@ -24,6 +24,7 @@ import { formatServerName } from '#ui/components/format.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useIsAtTourStep } from '#ui/hooks/use-tour.ts'
 import { AutosaveTextField } from './AutosaveTextField.tsx'
+import { applyPendingFocus, requestTourStepEditorFocus } from './pending-focus.ts'
 import { TourQuestionEditor } from './TourQuestionEditor.tsx'
 
 interface Props {
@@ -220,24 +221,3 @@ function formatTarget(target: HighlightTarget): string {
 }
 
 const endpointName = (id: number): string => (id <= 9 ? formatServerName(id) : `C${id - 10}`)
-
-let pendingFocus: 'text' | 'targets' | null = null
-
-/** Asks the tour step editor to focus its text field or its highlight picker after its next render. */
-export function requestTourStepEditorFocus(next: 'text' | 'targets'): void {
-  pendingFocus = next
-}
-
-/**
- * Focuses the control named by `requestTourStepEditorFocus`, if any. In the text field, also selects the text.
- */
-function applyPendingFocus(): void {
-  if (pendingFocus === null) return
-  const text = document.querySelector<HTMLTextAreaElement>('.step-editor textarea')
-  const button = document.querySelector<HTMLElement>('.step-highlights div .button')
-  const found = pendingFocus === 'text' ? text : button
-  if (found === null) return
-  found.focus()
-  if (pendingFocus === 'text') text?.select()
-  pendingFocus = null
-}

@@ -3,7 +3,8 @@ import { canEditRun } from '#services/actions/edit.ts'
 import { createDialogCommand } from '#services/commands/command.ts'
 import { canOpenDialog } from '#services/ui-state/ui-store.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { addAndEditTourStep, TourEditorDialog } from './TourEditorDialog.tsx'
+import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
+import { addAndEditTourStep } from './add-step.ts'
 
 /** Registers the editor for the steps and questions of a guided tour. */
 export const tourEditorFeatureModule: FeatureModule = {
@@ -16,5 +17,7 @@ export const tourEditorFeatureModule: FeatureModule = {
       run: addAndEditTourStep,
     },
   ],
-  dialogs: { tourEditor: TourEditorDialog },
+  dialogs: {
+    tourEditor: lazyDialog(() => import('./TourEditorDialog.tsx').then((module) => module.TourEditorDialog)),
+  },
 }

@@ -1,10 +1,10 @@
 import { t } from '#core/i18n/translate.ts'
 import { canEditRun } from '#services/actions/edit.ts'
-import { activeComparison } from '#services/ui-state/ui-store.ts'
+import { activeComparison, endComparison } from '#services/ui-state/ui-store.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
+import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
 import { listWhatIfActionsForServer, tryWhatIf, WhatIfButton, WhatIfMessageLostButton } from './controls.tsx'
 import { restoreSavedRunComparison } from './state/persistence.ts'
-import { WhatIfView } from './WhatIfView.tsx'
 
 /** Registers the what-if view, which plays a modified copy of the scenario beside the original. */
 export const whatIfFeatureModule: FeatureModule = {
@@ -17,7 +17,9 @@ export const whatIfFeatureModule: FeatureModule = {
     },
   ],
   slots: {
-    comparisonView: WhatIfView,
+    comparisonView: lazyComponent(() => import('./WhatIfView.tsx').then((module) => module.WhatIfView), {
+      onCancel: endComparison,
+    }),
     tourToolbar: WhatIfButton,
     messageActions: WhatIfMessageLostButton,
   },

@@ -4,7 +4,7 @@ import type { Position } from '#engine/protocol/protocol.ts'
 import { pausePlayback } from './playback.ts'
 
 /** The open list of causes behind "Why?". */
-interface OpenCauseList {
+export interface OpenCauseList {
   /** The index of the event to explain, or `null` until the view has chosen the one in its caption. */
   readonly event: number | null
   /** Where the playhead was when the list opened. */

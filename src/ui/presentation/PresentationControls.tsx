@@ -6,6 +6,7 @@ import { toggleBlankScreen } from '#services/ui-state/ui-store.ts'
 import { CommandButton } from '../components/CommandButton.tsx'
 import { DebuggerButton } from '../debugger/DebuggerPane.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'
+import './presentation.css'
 
 interface Props {
   /** The label of the forward button. Defaults to "Next". */

@@ -1,10 +1,9 @@
-import { Menu } from '@base-ui/react/menu'
 import { Languages } from 'lucide-react'
 import { DEFAULT_LANGUAGE, LANGUAGES } from '#content/locales/languages.ts'
 import { activeCatalog, t } from '#core/i18n/translate.ts'
 import { requestLanguageSwitch } from '#services/ui-state/language-switch.ts'
 import { Button } from '../components/Button.tsx'
-import { DropdownMenu } from '../components/DropdownMenu.tsx'
+import { DropdownMenu, Menu } from '../components/DropdownMenu.tsx'
 
 /** A menu of the available languages, each named in its own language. Choosing one reloads the page. */
 export function LanguageMenu({ className }: { readonly className: string }) {

@@ -9,6 +9,7 @@ import { formatServerName } from '#ui/components/format.ts'
 import { executeUiCommand, findUiCommand } from '#ui/extensions/command-table.ts'
 import { useRun, useRunState, useThrottledRunState } from '#ui/hooks/run-context.ts'
 import type { PresentationStatus } from './channel.ts'
+import '#ui/components/field.css'
 
 /**
  * Whether a command runs in the speaker window instead of the audience window. These are the commands that

@@ -1,9 +1,8 @@
-import { Menu } from '@base-ui/react/menu'
 import { ChevronRight, ChevronUp } from 'lucide-react'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { Button } from '../../../components/Button.tsx'
-import { DropdownMenu, suppressShortcuts } from '../../../components/DropdownMenu.tsx'
+import { DropdownMenu, Menu, suppressShortcuts } from '../../../components/DropdownMenu.tsx'
 import type { ServerAction, ServerActionChoice } from '../../../extensions/registry.ts'
 import { useRun, useThrottledRunState } from '../../../hooks/run-context.ts'
 import {

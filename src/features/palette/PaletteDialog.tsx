@@ -1,0 +1,112 @@
+import { Autocomplete } from '@base-ui/react/autocomplete'
+import { Dialog } from '@base-ui/react/dialog'
+import { Search, X } from 'lucide-react'
+import { useEffect, useMemo, useState } from 'react'
+import type { CourseSearchResult } from '#content/lessons/course/search.ts'
+import { t } from '#core/i18n/translate.ts'
+import { closeDialog, notifyChunkLoadError, uiStore } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { getActiveViewRun } from '#ui/extensions/command-table.ts'
+import { useRun } from '#ui/hooks/run-context.ts'
+import { useCourseLessons } from '#ui/hooks/use-course-lessons.ts'
+import { listPaletteItems, type PaletteItem, searchPaletteItems, withLessonMatches } from './palette-items.ts'
+import '#ui/components/dialog.css'
+import './palette.css'
+
+/** The open command palette: a search field and its results. */
+export function PaletteDialog() {
+  const [query, setQuery] = useState('')
+  const lessons = useCourseLessons()
+  const searchCourse = useCourseSearch()
+  const mainRun = useRun()
+  const items = useMemo(() => listPaletteItems(getActiveViewRun() ?? mainRun, lessons), [mainRun, lessons])
+  const results = useMemo(
+    () => withLessonMatches(searchPaletteItems(items, query), searchCourse(query)),
+    [items, query, searchCourse],
+  )
+  const choose = ({ run, label }: PaletteItem) => {
+    // A glossary entry already shows its definition, so choosing it lists everything else about the term.
+    if (run === undefined) return setQuery(label)
+    closeDialog()
+    run()
+  }
+  return (
+    <Dialog.Root open onOpenChange={(open) => !open && closeDialog()}>
+      <Dialog.Portal>
+        <Dialog.Backdrop className="dialog-backdrop" />
+        <Dialog.Popup
+          className="dialog palette"
+          aria-label={t('Command palette')}
+          // A dialog that a command opens keeps the focus.
+          finalFocus={() => uiStore.getState().dialog === null}
+        >
+          <Autocomplete.Root
+            open
+            inline
+            mode="none"
+            items={results}
+            itemToStringValue={(item: PaletteItem) => item.label}
+            value={query}
+            onValueChange={(value, { reason }) => reason !== 'item-press' && setQuery(value)}
+            autoHighlight="always"
+            keepHighlight
+          >
+            <div className="palette-search">
+              <Search aria-hidden="true" />
+              <Autocomplete.Input
+                aria-label={t('Search')}
+                placeholder={t('Search actions, settings, scenarios, lessons and terms')}
+              />
+              <Dialog.Close
+                render={
+                  <Button variant="quiet" label={t('Close')} hotkey="Esc">
+                    <X aria-hidden="true" />
+                  </Button>
+                }
+              />
+            </div>
+            <Autocomplete.Empty className="palette-empty">
+              {t(/* id: noMatches */ 'Nothing matches “{query}”.', { query: query.trim() })}
+            </Autocomplete.Empty>
+            <Autocomplete.List className="palette-results" aria-label={t('Results')}>
+              {(item: PaletteItem) => (
+                <Autocomplete.Item
+                  key={`${item.category} ${item.label}`}
+                  className="palette-item"
+                  value={item}
+                  data-category={item.category}
+                  onClick={() => choose(item)}
+                >
+                  <span className="palette-label">{item.label}</span>
+                  {item.shortcut && (
+                    <span className="key" aria-hidden="true">
+                      {item.shortcut}
+                    </span>
+                  )}
+                  <span className="palette-category">{t(item.category)}</span>
+                  {item.detail && <span className="palette-detail">{item.detail}</span>}
+                </Autocomplete.Item>
+              )}
+            </Autocomplete.List>
+          </Autocomplete.Root>
+        </Dialog.Popup>
+      </Dialog.Portal>
+    </Dialog.Root>
+  )
+}
+
+type CourseSearch = (query: string) => readonly CourseSearchResult[]
+
+const FIND_NOTHING: CourseSearch = () => []
+
+/** Returns the search of the lessons' text. It finds nothing until it has loaded. */
+function useCourseSearch(): CourseSearch {
+  const [search, setSearch] = useState(() => FIND_NOTHING)
+  useEffect(() => {
+    import('#content/lessons/course/search.ts').then(
+      ({ searchCourse }) => setSearch(() => searchCourse),
+      notifyChunkLoadError,
+    )
+  }, [])
+  return search
+}

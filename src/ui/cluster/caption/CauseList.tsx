@@ -1,0 +1,140 @@
+import { Popover } from '@base-ui/react/popover'
+import { X } from 'lucide-react'
+import { type RefObject, useLayoutEffect, useState } from 'react'
+import { useStore } from 'zustand'
+import { t } from '#core/i18n/translate.ts'
+import { getCauseListStore } from '#services/actions/causes.ts'
+import { Button } from '../../components/Button.tsx'
+import { formatMillisWithoutUnit } from '../../components/format.ts'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
+import { CausalChainItem, useCausalChain } from '../causes/CausalChainList.tsx'
+import { useCauseList } from './use-cause-list.ts'
+import './why.css'
+
+interface CauseListPopoverProps {
+  /** The button that opened the list, and that gets the focus back. */
+  readonly trigger: RefObject<HTMLElement | null>
+  /** The index of the event to explain, or `null` until it is known. */
+  readonly event: number | null
+  readonly onClose: () => void
+}
+
+/** The open list of causes as a popover, in the font size of its button. */
+export function CauseListPopover({ trigger, event, onClose }: CauseListPopoverProps) {
+  const [fontSize, setFontSize] = useState<string>()
+  useLayoutEffect(() => {
+    // The list is rendered at the end of the page, where it cannot inherit the size.
+    if (trigger.current !== null) setFontSize(getComputedStyle(trigger.current).fontSize)
+  }, [trigger])
+  return (
+    <Popover.Root
+      open
+      onOpenChange={(_, { reason }) => {
+        // The user needs the rest of the page to examine each cause.
+        if (reason !== 'outside-press' && reason !== 'focus-out') onClose()
+      }}
+    >
+      <Popover.Portal>
+        <Popover.Positioner
+          className="why-positioner"
+          anchor={() => trigger.current && atWindowEdge(trigger.current)}
+          positionMethod="fixed"
+          side="top"
+          align="end"
+          sideOffset={8}
+          collisionPadding={8}
+        >
+          <Popover.Popup className="why-popup why-list" style={{ fontSize }} finalFocus={trigger}>
+            <div className="why-header">
+              <Popover.Title>{t('Why this happened')}</Popover.Title>
+              <ReturnButton />
+              <Popover.Close
+                render={
+                  <Button variant="quiet" label={t('Close')}>
+                    <X />
+                  </Button>
+                }
+              />
+            </div>
+            {event !== null && <Causes key={event} event={event} />}
+          </Popover.Popup>
+        </Popover.Positioner>
+      </Popover.Portal>
+    </Popover.Root>
+  )
+}
+
+/**
+ * Returns an anchor at the right edge of the window, level with the top of the button's bar. A list above it
+ * covers the side panel instead of the cluster and the logs.
+ */
+const atWindowEdge = (button: HTMLElement) => ({
+  contextElement: button,
+  getBoundingClientRect() {
+    const { top, height } = (button.parentElement ?? button).getBoundingClientRect()
+    return new DOMRect(document.documentElement.clientWidth - 8, top, 0, height)
+  },
+})
+
+/** The open list of causes as a panel, for views in which a popup would cover the stage. */
+export function CauseListPanel() {
+  const { list } = useCauseList()
+  return (
+    <div className="why-list">
+      <div className="why-header">
+        <h2>{t('Why this happened')}</h2>
+        <ReturnButton />
+      </div>
+      {list?.event == null ? (
+        <p>{t('Nothing has happened yet.')}</p>
+      ) : (
+        <Causes key={list.event} event={list.event} />
+      )}
+    </div>
+  )
+}
+
+/** Returns the playhead to where it was when the list opened. */
+function ReturnButton() {
+  const run = useRun()
+  const { list } = useStore(getCauseListStore(run))
+  if (list === null) return null
+  return (
+    <Button variant="quiet" onClick={() => void run.player.seek(list.position)}>
+      {t('Back to {time} ms', { time: formatMillisWithoutUnit(list.position.at) })}
+    </Button>
+  )
+}
+
+/** How many causes are shown at each end of a long chain until it is expanded. */
+const CAUSES_AT_EACH_END = 3
+
+function Causes({ event }: { event: number }) {
+  const chain = useCausalChain(event, 'event')
+  const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
+  const [showAll, setShowAll] = useState(false)
+  if (chain === null) return <p>{t('Looking for the causes…')}</p>
+  const hidden = showAll ? 0 : chain.length - 2 * CAUSES_AT_EACH_END
+  const current = Math.max(...chain.map((link) => link.event).filter((other) => other < events))
+  const items = chain.map((link, i) => (
+    <CausalChainItem key={i} link={link} isAtPlayhead={link.event === current} />
+  ))
+  if (hidden > 1)
+    items.splice(
+      CAUSES_AT_EACH_END,
+      hidden,
+      <li key="hidden">
+        <button type="button" className="why-more" onClick={() => setShowAll(true)}>
+          {t('Show {count} more causes', { count: hidden })}
+        </button>
+      </li>,
+    )
+  return (
+    <>
+      <ol className="causal-chain" aria-label={t('The event and its causes, latest first')}>
+        {items}
+      </ol>
+      {chain.at(-1)?.origin === undefined && <p>{t('Earlier causes, if any, are not listed.')}</p>}
+    </>
+  )
+}
