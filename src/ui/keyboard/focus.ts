@@ -62,7 +62,10 @@ function onFocus({ target }: FocusEvent): void {
 function recoverFocus(): void {
   if (focused === null || document.activeElement !== document.body) return
   const wasClicked = clicked
-  const next = isAvailable(focused) ? null : findFocusTarget()
+  const isLost = !isAvailable(focused)
+  const next = isLost ? findFocusTarget() : null
+  // The view that replaces the focused element may still be loading.
+  if (isLost && next === null) return
   focused = null
   next?.focus({ preventScroll: true })
   // Restoring the focus must not change whether it counts as pointer focus.

@@ -5,11 +5,14 @@ import { flushSync } from 'react-dom'
 
 const FOCUSABLE = 'a[href], button, input, select, textarea, summary, [tabindex]'
 const QUEUED_KEYS = /^(.|Enter|Escape|Tab|Backspace|Home|End|Arrow.+|Page.+)$/u
+/** Dialogs and menus move the focus in several steps, each a frame or two after the last. */
+const FOCUS_SETTLE_FRAMES = 3
 
 const queue: KeyboardEvent[] = []
 /** The cancel function of each component that is loading. */
 const waiting = new Set<() => void>()
 let replayed: KeyboardEvent | null = null
+let frameRequest = 0
 
 /**
  * Queues key presses until the returned function is called, and then replays them on the focused element. Shortcuts
@@ -21,8 +24,7 @@ export function queueKeyPresses(cancel: () => void): () => void {
   addEventListener('keydown', onKeyDown, true)
   return () => {
     waiting.delete(cancel)
-    // Dialogs and menus take the focus in the frame after they mount.
-    if (queue.length > 0) requestAnimationFrame(() => requestAnimationFrame(replayQueue))
+    replayWhenFocusSettles()
   }
 }
 
@@ -37,6 +39,16 @@ function onKeyDown(event: KeyboardEvent): void {
   for (const cancel of waiting) cancel()
 }
 
+function replayWhenFocusSettles(focused = document.activeElement, frames = 0): void {
+  cancelAnimationFrame(frameRequest)
+  if (queue.length === 0) return
+  frameRequest = requestAnimationFrame(() => {
+    if (document.activeElement !== focused) replayWhenFocusSettles()
+    else if (frames < FOCUS_SETTLE_FRAMES) replayWhenFocusSettles(focused, frames + 1)
+    else replayQueue()
+  })
+}
+
 function replayQueue(): void {
   // A replayed key may open something else that has to load.
   const event = waiting.size === 0 ? queue.shift() : undefined
@@ -48,8 +60,11 @@ function replayQueue(): void {
   flushSync(() => {
     if (target.dispatchEvent(copy) && target instanceof HTMLElement) performDefaultAction(target, copy)
   })
-  requestAnimationFrame(replayQueue)
+  if (isCharacter(key) && target.matches('input, textarea')) replayQueue()
+  else replayWhenFocusSettles()
 }
+
+const isCharacter = (key: string): boolean => [...key].length === 1
 
 /** Does what the browser does for a real key press, but not for a dispatched one. */
 function performDefaultAction(target: HTMLElement, { key, shiftKey }: KeyboardEvent): void {
@@ -57,7 +72,7 @@ function performDefaultAction(target: HTMLElement, { key, shiftKey }: KeyboardEv
   else if (target.matches('button, a, summary')) {
     if (key === 'Enter' || key === ' ') target.click()
   } else if (key === 'Backspace') document.execCommand('delete')
-  else if ([...key].length === 1) document.execCommand('insertText', false, key)
+  else if (isCharacter(key)) document.execCommand('insertText', false, key)
 }
 
 function moveFocus(from: HTMLElement, direction: 1 | -1): void {
