@@ -299,7 +299,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   }
 
   sent(flight: InFlightMessage): void {
-    if (this.isRecording) this.recording.sent(flight)
+    if (this.isRecording) this.recording.sent(flight, this.world)
   }
 
   ended(flight: InFlightMessage, outcome: 'arrived' | 'lost'): void {

@@ -97,6 +97,8 @@ export interface MessageRecord extends MessageOutcome {
   readonly tone: 'plain' | 'heartbeat' | 'accepted' | 'refused'
   /** Whether this is a heartbeat or a successful reply to one. */
   readonly routine: boolean
+  /** How long the message was due to take when it was sent, in µs. Set only if it tells its recipient something new. */
+  readonly newsTransitTime?: number
   readonly sentAt: Micros
   /** The index of the event that sent the message. */
   readonly event: number
@@ -140,14 +142,30 @@ export interface FactRecord {
   readonly fact: Fact
 }
 
-/** Summarizes an in-flight message for the timeline, with its currently scheduled outcome. */
-export function toMessageRecord(flight: InFlightMessage): MessageRecord {
+/**
+ * Summarizes an in-flight message for the timeline, with its currently scheduled outcome.
+ * @param isNews Whether it tells its recipient something new. By default, all but routine messages do.
+ */
+export function toMessageRecord(flight: InFlightMessage, isNews?: boolean): MessageRecord {
   const { message, name, serial, sentAt, cause: event } = flight
   const { from, to, kind } = message
   const { n, copy } = name
   const tone = toneOf(message)
   const routine = tone === 'heartbeat' || acceptsHeartbeat(message)
-  return { serial, from, to, n, copy, kind, tone, routine, sentAt, event, ...plannedMessageOutcome(flight) }
+  const record = {
+    serial,
+    from,
+    to,
+    n,
+    copy,
+    kind,
+    tone,
+    routine,
+    sentAt,
+    event,
+    ...plannedMessageOutcome(flight),
+  }
+  return (isNews ?? !routine) ? { ...record, newsTransitTime: flight.arrivesAt - sentAt } : record
 }
 
 /** Returns the outcome that an in-flight message will have unless an intervention changes it. */

@@ -1,7 +1,7 @@
 import { useId } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { PLAYBACK_SLOWDOWNS } from '#core/scenario/scenario.ts'
-import { getFixedSlowdown } from '#engine/client/run/auto-speed.ts'
+import { getFixedSlowdown } from '#engine/client/run/fixed-speed.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { formatPlaybackSpeed } from '#ui/components/format.ts'
 import { getVideoDurationSeconds } from './video.ts'

@@ -26,5 +26,5 @@ export function findLatestEpisode(run: Run, kind: Episode['kind']): Episode | nu
 /** Plays from just before an episode, and pauses after it. Resolves then, or when it is interrupted. */
 export async function replayEpisode(run: Run, { start, end }: Pick<Episode, 'start' | 'end'>): Promise<void> {
   await run.player.seek({ kind: 'events', events: start.event })
-  await run.player.playTo({ kind: 'time', at: (end.at + 1) as Micros, skip: null }, 5000)
+  await run.player.playTo({ kind: 'time', at: (end.at + 1) as Micros, skip: null })
 }

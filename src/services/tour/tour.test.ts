@@ -70,7 +70,7 @@ const tourPosition = () => {
 beforeEach(async () => {
   run = new Run()
   port = new InProcessSimulationWorker()
-  run.state.setState({ playing: false })
+  run.state.setState({ playing: false, autoRate: 4 })
   run.player.start()
   run.start(() => port)
   getTourStore(run)

@@ -138,10 +138,8 @@ function createScenarioTour(
   return { ...NO_TOUR, ...singleScene(scenario), entries, index }
 }
 
-/** How many times slower than real time a tour plays from one step to the next. */
-const TRANSITION_SLOWDOWN = 14
-const MIN_TRANSITION_MS = 900
-const MAX_TRANSITION_MS = 4000
+/** The longest that a tour plays from one step to the next, in milliseconds. A longer way is sped up. */
+const MAX_STEP_ANIMATION_MS = 20_000
 
 /**
  * Starts a tour through the given parts at step `index` (0-based across all parts, clamped). Resolves when
@@ -301,10 +299,7 @@ async function animateToStep(run: Run, index: number): Promise<void> {
   if (entry === undefined) return
   tour.setState({ index, isAnimating: true, isSeeking: false, ...INITIAL_STEP_STATE })
   if (!isSceneOpen(run, entry)) await transitionToScene(run, entry)
-  await run.player.playTo(
-    getTourStepPosition(entry.step),
-    transitionDurationMs(entry.step.at - run.player.now),
-  )
+  await run.player.playTo(getTourStepPosition(entry.step), { maxMs: MAX_STEP_ANIMATION_MS })
   if (isStillAt(tour.getState(), entries, index)) tour.setState({ isAnimating: false })
 }
 
@@ -347,9 +342,6 @@ function lastCommonTime(a: Scenario, b: Scenario): number {
   const next = (i === -1 ? [b.script[a.script.length]] : [a.script[i], b.script[i]]).map((item) => item?.at)
   return Math.max(0, Math.min(...next.map((at) => at ?? Infinity)) - 1)
 }
-
-const transitionDurationMs = (micros: number): number =>
-  Math.max(MIN_TRANSITION_MS, Math.min(MAX_TRANSITION_MS, (micros / 1000) * TRANSITION_SLOWDOWN))
 
 const toTimePosition = ({ at, skip }: TourStep) => ({ at, skip })
 /** Returns the playback position that a tour step shows. */

@@ -1,5 +1,7 @@
 import type { FactRecord, MessageRecord } from '#core/simulation/records.ts'
 import type { Frame } from '../../protocol/protocol.ts'
+import type { PlaybackSchedule } from '../schedule/schedule.ts'
+import type { RunRecordsCache } from './record-cache.ts'
 
 /**
  * One position of playback, with everything that a scene may depend on. Playing, scrubbing and exporting to the
@@ -21,6 +23,26 @@ export interface PlaybackMoment {
   readonly messages: readonly MessageRecord[]
   /** Returns how long ago playback at Auto speed reached an earlier event, in milliseconds of viewing time. */
   ageOf(record: { readonly event: number; readonly at: number }): number
+}
+
+interface PlaybackMomentSource extends Pick<PlaybackMoment, 'frame' | 'now' | 'transition'> {
+  readonly viewingMs: number
+  readonly records: RunRecordsCache
+  readonly schedule: PlaybackSchedule
+}
+
+/** Builds the moment of a frame that is shown at a viewing time of `schedule`. */
+export function createPlaybackMoment(source: PlaybackMomentSource): PlaybackMoment {
+  const { frame, now, transition, viewingMs, records, schedule } = source
+  return {
+    frame,
+    now,
+    transition,
+    facts: records.facts,
+    factCount: records.factsUpTo(frame.events),
+    messages: records.messages,
+    ageOf: (record) => Math.max(0, viewingMs - schedule.viewingTimeOfEvent(record)),
+  }
 }
 
 /** Lists the facts that playback reached at most `maxAgeMs` of viewing time ago, oldest first. */

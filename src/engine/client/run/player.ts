@@ -1,14 +1,17 @@
+import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
 import type { Micros } from '#core/base/ids.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
+import { type InFlightMessage, MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/network.ts'
 import type { Frame, LogWindow, Position } from '../../protocol/protocol.ts'
+import type { PlaybackSchedule, SchedulePoint } from '../schedule/schedule.ts'
+import { countEventsShownAt, isFrameAt, isFramePast, toSeekPosition } from '../schedule/schedule-point.ts'
 import type { SimulationWorkerClient } from '../workers/simulation-client.ts'
-import { AutoSpeed, messageTransitTime } from './auto-speed.ts'
 import { isPageHidden, onAnimationFrame, requestRedraw } from './frame-loop.ts'
 import type { PlaybackMoment } from './moment.ts'
 import type { RunRecordsCache } from './record-cache.ts'
 import { reportErrorOnce } from './report-error.ts'
 import type { RunState } from './state.ts'
+import { ViewingClock } from './viewing-clock.ts'
 
 /**
  * A callback that draws one animation frame. It can return `'done'` to unsubscribe.
@@ -18,10 +21,17 @@ import type { RunState } from './state.ts'
  */
 export type PlaybackTickListener = (now: number, frame: Frame, elapsedMs: number) => unknown
 
-/** Playback toward a fixed position. `speed` is in simulated µs per real millisecond. */
+/** The parts of a `Run` that its player uses. */
+interface PlayerHost {
+  afterQueuedActions(action: () => void): void
+  frameAt(position: Position, window: LogWindow): Promise<Frame | null>
+}
+
+/** Playback by the schedule toward a fixed position, where it pauses. */
 interface AnimatedSeek {
-  readonly position: Position & { readonly kind: 'time' }
-  readonly speed: number
+  readonly position: Position
+  /** Where the position lies, and how much faster than Auto to play there. `null` until it has been simulated. */
+  plan: { readonly at: number; readonly events: number; readonly speedup: number } | null
   readonly resolve: () => void
 }
 
@@ -35,6 +45,7 @@ export interface SharedPlaybackClock {
 const WATCHDOG_INTERVAL_MS = 500
 /** The real time that a message would take to cross its link while the user points at it. */
 const POINTED_CROSSING_MS = 10_000
+const SHARED_CLOCK_MARGIN_MICROS = 0.01
 
 /**
  * The playback clock of a run. It converts real time to simulated time, fetches frames from the worker and
@@ -47,17 +58,14 @@ export class Player {
   /** The most recently requested position; `null` once it is displayed. */
   seekTarget: Position | null = null
   private pointedMessage: InFlightMessage | null = null
-  private readonly autoSpeed = new AutoSpeed()
+  private readonly clock: ViewingClock
   private externalClock: SharedPlaybackClock | null = null
   private companion: Player | null = null
-  /**
-   * The last position that a shared clock asked this player to show, serialized. Used to skip duplicate
-   * requests.
-   */
-  private lastSyncKey = ''
+  /** The last position that a shared clock asked this player to show. Used to skip duplicate requests. */
+  private lastSync: { readonly epoch: number; readonly position: Position } | null = null
   private readonly state: StoreApi<RunState>
   private readonly records: RunRecordsCache
-  private readonly scheduleSeek: (seek: () => void) => void
+  private readonly run: PlayerHost
   private client: SimulationWorkerClient | null = null
   private epoch = 0
   private busy = false
@@ -69,6 +77,8 @@ export class Player {
   /** The position that ongoing playback, as opposed to a seek, last asked the worker for. */
   private playbackTarget: Position | null = null
   private animatedSeek: AnimatedSeek | null = null
+  /** The position that the last edit or newly loaded scenario opens at. */
+  private loadTarget: Position | null = null
   private window: LogWindow = { first: 'head', columns: 10 }
   /** Whether the pending frame request belongs to a cancelled seek, so its result must not be displayed. */
   private isCancelled = false
@@ -76,15 +86,14 @@ export class Player {
   private readonly listeners = new Set<PlaybackTickListener>()
   private settleCallbacks: (() => void)[] = []
 
-  /** @param scheduleSeek Calls its argument once the edits that were made before the seek have been applied. */
-  constructor(state: StoreApi<RunState>, records: RunRecordsCache, scheduleSeek: Player['scheduleSeek']) {
-    this.scheduleSeek = scheduleSeek
+  constructor(state: StoreApi<RunState>, records: RunRecordsCache, run: PlayerHost) {
+    this.run = run
+    this.clock = new ViewingClock(state, records)
     this.state = state
     this.records = records
     state.subscribe(({ playing }, before) => {
       if (before.playing && !playing && this.playbackTarget !== null) this.cancelPlaybackRequest()
-      if (!playing) this.autoSpeed.reset()
-      else if (state.getState().ruleStop !== null) state.setState({ ruleStop: null })
+      if (playing && state.getState().ruleStop !== null) state.setState({ ruleStop: null })
       requestRedraw()
     })
   }
@@ -162,13 +171,37 @@ export class Player {
     return this.companion !== null && this.companion.state.getState().frame?.end == null
   }
 
-  /** Seeks to `position`. Resolves when it, or the target of a later seek, is displayed. */
+  /** The mapping between viewing time and positions, as far as the run has been simulated. Do not keep it. */
+  get schedule(): PlaybackSchedule {
+    return this.clock.schedule
+  }
+
+  /** Returns the displayed viewing time in milliseconds, at any playback speed. */
+  getViewingTime(): number {
+    const { frame } = this.state.getState()
+    return frame === null ? 0 : this.clock.getTime(frame, this.now)
+  }
+
+  /** Seeks to `position`, with its transition finished. Resolves when it, or a later seek's target, is displayed. */
   seek(position: Position): Promise<void> {
+    return this.queueSeek(() => this.externalClock?.seek(position) ?? this.requestPosition(position))
+  }
+
+  /** Like `seek`, but to a viewing time in milliseconds. Inside a hold, it shows the partial transition. */
+  seekToViewingTime(viewingMs: number): Promise<void> {
+    return this.queueSeek(() => {
+      const ms = Math.max(0, viewingMs)
+      const position = toSeekPosition(this.schedule.pointAt(ms))
+      return this.externalClock?.seek(position) ?? this.requestPosition(position, ms)
+    })
+  }
+
+  private queueSeek(seek: () => Promise<void>): Promise<void> {
     return new Promise((resolve) =>
-      this.scheduleSeek(() => {
+      this.run.afterQueuedActions(() => {
         this.endAnimatedSeek()
-        this.autoSpeed.reset()
-        resolve(this.externalClock?.seek(position) ?? this.requestPosition(position))
+        if (this.companion !== null) this.companion.clock.displayedMs = null
+        resolve(seek())
       }),
     )
   }
@@ -176,22 +209,42 @@ export class Player {
   /** Seeks to the initial position of a newly loaded scenario, bypassing any external clock. */
   seekAfterLoad(position: Position): Promise<void> {
     this.endAnimatedSeek()
-    this.autoSpeed.reset()
+    this.loadTarget = position
+    if (this.externalClock !== null) this.clock.displayedMs = null
     return this.requestPosition(position)
   }
 
   /**
-   * Plays forward to `position` in about `ms` real milliseconds, then pauses. Resolves on arrival, or when
-   * another seek interrupts it.
+   * Plays forward by the schedule, even at a fixed speed, and pauses at `position` once its transition has run.
+   * Resolves on arrival, or when a seek or an edit interrupts it. It passes breakpoints and violations.
+   * @param options.maxMs The viewing time beyond which the way there is sped up to fit.
    */
-  playTo(position: Position & { kind: 'time' }, ms: number): Promise<void> {
-    const speed = (position.at - this.now) / ms
-    if (!(speed > 0 && speed < Infinity)) return this.seek(position)
+  playTo(position: Position, { maxMs = Infinity }: { readonly maxMs?: number } = {}): Promise<void> {
     this.endAnimatedSeek()
     return new Promise((resolve) => {
-      this.animatedSeek = { position, speed, resolve }
+      const seek: AnimatedSeek = { position, plan: null, resolve }
+      this.animatedSeek = seek
       this.state.setState({ playing: true })
+      void this.planAnimatedSeek(seek, maxMs)
     })
+  }
+
+  private async planAnimatedSeek(seek: AnimatedSeek, maxMs: number): Promise<void> {
+    const { position } = seek
+    await this.settled()
+    const end = await this.run.frameAt(position, this.window)
+    if (this.animatedSeek !== seek) return
+    if (end === null) return this.finishAnimatedSeek(seek)
+    const target = { at: position.kind === 'time' ? position.at : end.at, events: end.events }
+    const durationMs = this.schedule.viewingTimeOf(target) - this.getViewingTime()
+    seek.plan = { ...target, speedup: Math.max(1, durationMs / maxMs) }
+  }
+
+  private finishAnimatedSeek({ position, resolve }: AnimatedSeek): void {
+    this.animatedSeek = null
+    this.state.setState({ playing: false })
+    if (this.companion !== null) this.companion.clock.displayedMs = null
+    void this.requestPosition(position).then(resolve)
   }
 
   private endAnimatedSeek(): void {
@@ -200,9 +253,11 @@ export class Player {
     animatedSeek?.resolve()
   }
 
-  private requestPosition(position: Position): Promise<void> {
+  /** @param viewingMs The viewing time that `position` is the schedule's best guess for, if any. */
+  private requestPosition(position: Position, viewingMs: number | null = null): Promise<void> {
     if (this.state.getState().ruleStop !== null) this.state.setState({ ruleStop: null })
     this.seekTarget = position
+    this.clock.requestedMs = viewingMs
     this.pump()
     return this.settled()
   }
@@ -253,75 +308,111 @@ export class Player {
   /** Returns the current playback time as a position for `seek`. `frame` is the displayed frame. */
   currentPosition(frame: Frame): Extract<Position, { kind: 'time' }> {
     const at = Math.floor(this.now) as Micros
-    return { kind: 'time', at, skip: frame.at === at ? frame.eventsNow : null }
+    return { kind: 'time', at, skip: countEventsShownAt(frame, at) }
   }
 
   /** Returns the displayed position for drawing, or `null` before the first frame. */
   getMoment(): PlaybackMoment | null {
     const { frame } = this.state.getState()
-    if (frame === null) return null
-    const { now, records } = this
-    const { facts, messages } = records
-    const factCount = records.factsUpTo(frame.events)
-    return { frame, now, transition: 1, facts, factCount, messages, ageOf: ({ at }) => (now - at) / 15 }
+    return frame === null ? null : this.clock.getMoment(frame, this.now)
   }
 
   private tick(elapsedMs: number): void {
-    const { playing, frame } = this.state.getState()
+    const { playing, frame, slowdown } = this.state.getState()
     if (frame === null) return
     if (playing && this.externalClock === null) requestRedraw()
     if (this.externalClock !== null) this.syncToClock(frame, this.externalClock)
     else if (playing && frame.epoch === this.epoch && this.seekTarget === null) {
-      if (this.animatedSeek === null) this.advance(frame, this.playbackStep(frame, elapsedMs))
-      else this.advanceAnimatedSeek(frame, elapsedMs, this.animatedSeek)
+      if (this.animatedSeek !== null) this.advanceAnimatedSeek(frame, elapsedMs, this.animatedSeek)
+      else if (this.hasFinished(frame)) this.state.setState({ playing: false })
+      else if (slowdown === 'auto') this.advanceBySchedule(frame, elapsedMs)
+      else this.advanceAtFixedSpeed(frame, Math.min((elapsedMs * 1000) / slowdown, this.maxStep(elapsedMs)))
     }
     for (const listener of this.listeners)
       this.draw(listener, this.state.getState().frame ?? frame, elapsedMs)
   }
 
-  /** Returns how far playback advances in one animation frame, in µs. */
-  private playbackStep(frame: Frame, elapsedMs: number): number {
-    const { slowdown } = this.state.getState()
-    const step =
-      slowdown === 'auto'
-        ? this.autoSpeed.step(this.now, elapsedMs, frame, this.companion?.state.getState().frame)
-        : (elapsedMs * 1000) / slowdown
-    const pointed = this.pointedMessage ?? this.companion?.pointedMessage ?? null
-    if (pointed === null) return step
-    return Math.min(step, (elapsedMs * messageTransitTime(pointed)) / POINTED_CROSSING_MS)
+  /** Whether the run has ended and its last transition has been shown. */
+  private hasFinished(frame: Frame): boolean {
+    if (frame.end === null || this.canPlayPastEnd()) return false
+    return this.state.getState().slowdown !== 'auto' || this.clock.getMoment(frame, this.now).transition === 1
   }
 
-  private syncToClock({ epoch, at, until, end }: Frame, clock: SharedPlaybackClock): void {
+  /** Returns how far playback may advance in one animation frame while the user points at a message, in µs. */
+  private maxStep(elapsedMs: number): number {
+    const pointed = this.pointedMessage ?? this.companion?.pointedMessage ?? null
+    return pointed === null ? Infinity : (elapsedMs * messageTransitTime(pointed)) / POINTED_CROSSING_MS
+  }
+
+  private syncToClock({ epoch, events, at, until, end }: Frame, clock: SharedPlaybackClock): void {
+    const { displayedMs } = this.clock
     const { now, skip } = clock.getTime()
     const time = Math.floor(now) as Micros
-    const requested = `${this.epoch} ${time} ${skip}`
-    const isWithinFrame = at < time && (time < until || end !== null)
-    if (epoch === this.epoch && this.seekTarget === null && (isWithinFrame || requested === this.lastSyncKey))
-      this.now = now
-    else if (requested !== this.lastSyncKey) {
-      this.lastSyncKey = requested
-      void this.requestPosition({ kind: 'time', at: time, skip })
+    // While the shared clock waits for this run, its own schedule says which events of that instant to show.
+    const heldAt = displayedMs === null ? null : this.schedule.pointAt(displayedMs).events
+    const position: Position =
+      heldAt === null ? { kind: 'time', at: time, skip } : { kind: 'events', events: heldAt }
+    const sync = { epoch: this.epoch, position }
+    const isRequested = dequal(sync, this.lastSync)
+    const isWithinFrame = heldAt === null ? at < time && (time < until || end !== null) : heldAt === events
+    if (epoch === this.epoch && this.seekTarget === null && (isWithinFrame || isRequested)) this.now = now
+    else if (!isRequested) {
+      this.lastSync = sync
+      void this.requestPosition(position)
     }
   }
 
-  private advanceAnimatedSeek(
-    frame: Frame,
-    elapsedMs: number,
-    { position, speed, resolve }: AnimatedSeek,
-  ): void {
-    const deltaMicros = elapsedMs * speed
-    if (this.now + deltaMicros < position.at && (frame.end === null || this.canPlayPastEnd()))
-      return this.advance(frame, deltaMicros)
-    this.animatedSeek = null
-    this.state.setState({ playing: false })
-    void this.requestPosition(position).then(resolve)
+  private advanceAnimatedSeek(frame: Frame, elapsedMs: number, seek: AnimatedSeek): void {
+    if (seek.plan === null) return
+    const stepMs = elapsedMs * seek.plan.speedup
+    const remainingMs = this.schedule.viewingTimeOf(seek.plan) - this.getViewingTime()
+    if (remainingMs <= stepMs * this.state.getState().autoRate || this.hasFinished(frame))
+      this.finishAnimatedSeek(seek)
+    else this.advanceBySchedule(frame, stepMs)
   }
 
-  private advance(frame: Frame, deltaMicros: number): void {
+  private advanceBySchedule(frame: Frame, elapsedMs: number): void {
+    // The schedule cannot know what to hold at until the records have arrived.
+    if (this.records.lacksFactsUpTo(frame.events)) return
+    const { schedule, clock, companion } = this
+    const stepMs = elapsedMs * this.state.getState().autoRate
+    const from = clock.getTime(frame, this.now)
+    const limit = Math.min(this.now + this.maxStep(elapsedMs), companion?.proposeTime(stepMs) ?? Infinity)
+    const isLimited = schedule.pointAt(from + stepMs).now > limit
+    const viewingMs = isLimited ? Math.max(from, schedule.viewingTimeOf({ at: limit })) : from + stepMs
+    const point = schedule.pointAt(viewingMs)
+    companion?.advanceUpTo(point.now, stepMs)
+    if (isFrameAt(frame, point)) return this.showPoint(frame, point, viewingMs)
+    // Keep moving up to the next event while its frame is on the way.
+    const edgeMs = schedule.viewingTimeOf({ at: frame.until - 1, events: frame.events })
+    if (edgeMs > from && edgeMs < viewingMs) this.showPoint(frame, schedule.pointAt(edgeMs), edgeMs)
+    this.playbackTarget = toSeekPosition(point)
+    void this.requestPosition(this.playbackTarget, viewingMs)
+  }
+
+  private showPoint({ end }: Frame, { now }: SchedulePoint, viewingMs: number): void {
+    this.now = end === null || this.canPlayPastEnd() ? now : end.at
+    this.clock.displayedMs = viewingMs
+  }
+
+  /** Returns the simulated time that this compared run's own schedule would reach after `stepMs`, in µs. */
+  private proposeTime(stepMs: number): number {
+    const { now } = this.schedule.pointAt(this.getViewingTime() + stepMs)
+    // Rounding must not leave the shared clock just short of an event that this run holds at.
+    return now + SHARED_CLOCK_MARGIN_MICROS
+  }
+
+  /** Advances this compared run's viewing time by `stepMs`, but not past the shared clock's time `now` (µs). */
+  private advanceUpTo(now: number, stepMs: number): void {
+    const from = this.getViewingTime()
+    this.clock.displayedMs = Math.max(from, Math.min(from + stepMs, this.schedule.viewingTimeOf({ at: now })))
+  }
+
+  private advanceAtFixedSpeed(frame: Frame, deltaMicros: number): void {
     const goal = this.now + deltaMicros
-    if (frame.end !== null && !this.canPlayPastEnd()) {
-      this.state.setState({ playing: false })
-    } else if (goal < frame.until) {
+    this.clock.displayedMs = null
+    if (this.companion !== null) this.companion.clock.displayedMs = null
+    if (goal < frame.until) {
       this.now = goal
     } else {
       this.now = Math.max(this.now, frame.until - 1)
@@ -380,6 +471,9 @@ export class Player {
     // Skip intermediate frames while catching up with the external clock.
     if (this.externalClock !== null && !frame.reached) return
     if (requested !== null && requested === this.playbackTarget && requested !== this.seekTarget) return
+    const { schedule } = this
+    const viewingMs = requested !== null && requested === this.seekTarget ? this.clock.requestedMs : null
+    if (viewingMs !== null && this.retryIfMissed(frame, schedule.pointAt(viewingMs))) return
     const pauseAt =
       requested === this.playbackTarget && requested === this.seekTarget && requested !== null
         ? (this.findViolationStop(frame) ?? (frame.breakpoint ? frame.events : null))
@@ -389,11 +483,16 @@ export class Player {
       this.state.setState({ playing: false })
       if (pauseAt < frame.events || frame.time > frame.at) {
         this.seekTarget = { kind: 'events', events: pauseAt }
+        this.clock.requestedMs = null
         return
       }
     }
     // A refresh must not reset the clock, which may have advanced since the request.
-    if (requested !== null) this.now = pauseAt === null ? this.timeAt(frame, requested) : frame.at
+    if (viewingMs !== null && pauseAt === null) this.showPoint(frame, schedule.pointAt(viewingMs), viewingMs)
+    else if (requested !== null) {
+      this.now = pauseAt === null ? this.timeAt(frame, requested) : frame.at
+      this.resetViewingTime(frame, requested)
+    }
     const stop = frame.breakpoint && {
       ruleStop: { rule: frame.breakpoint, event: frame.events - 1, isBreakpoint: true },
     }
@@ -401,6 +500,33 @@ export class Player {
     // Long seeks and large record sets take several responses. Partial results are shown meanwhile.
     if (requested === this.seekTarget && (frame.reached || pauseAt !== null)) this.seekTarget = null
     if (frame.recordDelta.unfinished) this.stale = true
+  }
+
+  /**
+   * Corrects the seek target if the records that came with a frame put its viewing time elsewhere, such as in the
+   * hold of an event on the way. Returns whether the frame must be dropped.
+   */
+  private retryIfMissed(frame: Frame, point: SchedulePoint): boolean {
+    const isComplete = frame.reached && !this.records.lacksFactsUpTo(frame.events)
+    const position = toSeekPosition(point)
+    const isHit = frame.breakpoint
+      ? !isFramePast(frame, point)
+      : isFrameAt(frame, point) || dequal(position, this.seekTarget)
+    if (isComplete && isHit) return false
+    if (this.seekTarget === this.playbackTarget) this.playbackTarget = position
+    this.seekTarget = position
+    return true
+  }
+
+  /** Sets the viewing time for a frame that was requested by position, just before it is displayed. */
+  private resetViewingTime(frame: Frame, requested: Position): void {
+    const { playing, slowdown, frame: previous } = this.state.getState()
+    const isAuto = playing && slowdown === 'auto'
+    const isEdit = requested === this.loadTarget && frame.events !== previous?.events
+    // What the user has just done skips the rest of any hold, but gets its own transition.
+    if (isAuto && isEdit)
+      this.clock.displayedMs = this.schedule.viewingTimeOfEvent({ event: frame.events - 1, at: frame.time })
+    else if (this.externalClock === null || requested === this.loadTarget) this.clock.displayedMs = null
   }
 
   /**
@@ -431,3 +557,7 @@ export class Player {
     for (const resolve of waiting) resolve()
   }
 }
+
+/** Returns how long a message would take to cross its whole link at its current speed, in µs. */
+const messageTransitTime = ({ legAt, legFrom, arrivesAt }: InFlightMessage): number =>
+  Math.max(1, arrivesAt - legAt) / Math.max(0.01, 1 - legFrom / MESSAGE_PROGRESS_AT_ARRIVAL)

@@ -13,6 +13,8 @@ export class RunRecordsCache extends RunRecords {
   version = 0
   /** Incremented when existing records are changed or removed, which invalidates anything cached from them. */
   rewrites = 0
+  /** Incremented when records are removed from the end, or all replaced. */
+  truncations = 0
   /** The sequence number of the last `RunRecordsDelta` received from the worker. */
   private deltaNumber = 0
   /** The index of the first event whose records may not have arrived from the worker yet. */
@@ -25,6 +27,7 @@ export class RunRecordsCache extends RunRecords {
   applyDelta(delta: RunRecordsDelta): void {
     const { from, changed } = delta
     if (from < this.upTo || changed.length > 0) this.rewrites++
+    if (from < this.upTo) this.truncations++
     this.truncateFrom(from)
     for (const record of delta.messages) this.messages.push(record)
     for (const change of delta.statusChanges) this.statusChanges.push(change)

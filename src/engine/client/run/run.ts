@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
 import { DEFAULT_SCENARIO, type Scenario, type ScenarioViewState } from '#core/scenario/scenario.ts'
 import {
@@ -8,12 +9,14 @@ import {
   type WorkerRequest,
   type WorkerResponseMap,
 } from '../../protocol/protocol.ts'
+import { isFrameAt, toSeekPosition } from '../schedule/schedule-point.ts'
 import {
   type FrameSourcePort,
   SimulationWorkerClient,
   startSimulationWorker,
 } from '../workers/simulation-client.ts'
 import { createEditHistory, type EditHistory } from './edit-history.ts'
+import { createPlaybackMoment, type PlaybackMoment } from './moment.ts'
 import { Player } from './player.ts'
 import { RunRecordsCache } from './record-cache.ts'
 import { createErrorIsolatingStore } from './safe-store.ts'
@@ -44,7 +47,7 @@ export class Run {
   constructor(scenario: Scenario = DEFAULT_SCENARIO, isRecorded = false) {
     this.isRecorded = isRecorded
     this.state = createErrorIsolatingStore(createInitialRunState(scenario))
-    this.player = new Player(this.state, this.records, (seek) => this.afterQueuedActions(seek))
+    this.player = new Player(this.state, this.records, this)
     this.state.subscribe(() => {
       // The player finishes a seek just after it publishes the frame.
       if (this.queuedActions.length > 0) queueMicrotask(() => this.runQueuedActions())
@@ -181,6 +184,35 @@ export class Run {
       if (frame === null || !this.isCurrentFrame(frame)) return null
       this.records.applyDelta(frame.recordDelta)
       if (frame.reached && !frame.recordDelta.unfinished) return frame
+    }
+  }
+
+  /**
+   * Fetches the moment that playback shows at a viewing time, in milliseconds, without displaying it.
+   * Resolves to `null` if a request fails or the scenario is edited in the meantime.
+   * @param previous The frame of an earlier call with the same window, which is reused if it still applies.
+   */
+  async momentAt(viewingMs: number, window: LogWindow, previous?: Frame): Promise<PlaybackMoment | null> {
+    let frame = previous ?? null
+    let requested: Position | null = null
+    for (;;) {
+      const { records } = this
+      const { schedule } = this.player
+      const point = schedule.pointAt(viewingMs)
+      if (frame !== null && (isFrameAt(frame, point) || dequal(requested, toSeekPosition(point)))) {
+        const now = frame.end?.at ?? point.now
+        return createPlaybackMoment({
+          frame,
+          now,
+          transition: point.transition,
+          viewingMs,
+          records,
+          schedule,
+        })
+      }
+      requested = toSeekPosition(point)
+      frame = await this.frameAt(requested, window)
+      if (frame === null) return null
     }
   }
 

@@ -34,8 +34,10 @@ export interface RunState extends EditHistory {
   /** The displayed frame; `null` until the worker's first response. */
   readonly frame: Frame | null
   readonly playing: boolean
-  /** Simulated time runs at 1/slowdown of real time, or at the rate that `AutoSpeed` chooses. */
+  /** Simulated time runs at 1/slowdown of real time, or follows the `PlaybackSchedule`. */
   readonly slowdown: PlaybackSlowdown
+  /** How many milliseconds of the schedule's viewing time pass in a real one: 1 at Auto, 2 at twice its speed. */
+  readonly autoRate: number
   readonly selection: SelectedServerOrMessage | null
   /** The link that the user last clicked. It is not saved, and `selection` takes precedence over it. */
   readonly selectedLink: ServerPair | null
@@ -72,6 +74,7 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   frame: null,
   playing: true,
   slowdown: scenario.view.slowdown ?? 'auto',
+  autoRate: 1,
   selection: null,
   selectedLink: null,
   selectedSite: null,

@@ -6,6 +6,7 @@ import {
   type ScenarioViewState,
   type SelectedServerOrMessage,
 } from '#core/scenario/scenario.ts'
+import { countEventsShownAt } from '../schedule/schedule-point.ts'
 import type { Run } from './run.ts'
 import type { RunState } from './state.ts'
 
@@ -65,7 +66,7 @@ export function getScenarioViewStateAtTime(
   const view = { selection: dropStaleSelection(selection, scenario), slowdown }
   if (frame === null) return { ...scenario.view, ...view }
   const at = Math.floor(now) as Micros
-  return { at, skip: frame.at === at ? frame.eventsNow : null, ...view }
+  return { at, skip: countEventsShownAt(frame, at), ...view }
 }
 
 /** Returns the selection, or `null` if it refers to a server that the scenario no longer has. */

@@ -38,7 +38,7 @@ export function startRunComparison(
   const view = getViewStateToSave(original)
   // The panes are small, so a selection's popover would cover other servers.
   setSelection(original, null)
-  const { scenario, frame, playing, slowdown } = original.state.getState()
+  const { scenario, frame, playing, slowdown, autoRate } = original.state.getState()
   const initialScenario = { ...(whatIf.scenario ?? scenario), stops: [], view }
   const variant = new Run(initialScenario)
   const {
@@ -54,7 +54,12 @@ export function startRunComparison(
   variant.keepsLaterInterventions = true
   // Show the original's frame until the variant's worker responds.
   const canReuseFrame = frame !== null && edits === null && original.isCurrentFrame(frame)
-  variant.state.setState({ playing, slowdown, ...(canReuseFrame && { frame: { ...frame, epoch: 0 } }) })
+  variant.state.setState({
+    playing,
+    slowdown,
+    autoRate,
+    ...(canReuseFrame && { frame: { ...frame, epoch: 0 } }),
+  })
   variant.player.follow(sharedClock(original, variant))
   if (whatIf.intervention !== undefined) addIntervention(variant, whatIf.intervention)
   variant.player.start()
@@ -73,7 +78,7 @@ export function startRunComparison(
     void original.player.seek(viewStateToSeekPosition(edits.scenario.view))
   if (whatIf.autoplay === true) setPlaying(original, true)
   if (whatIf.until !== undefined)
-    void original.player.playTo(positionAt(whatIf.until), playbackDurationMs(whatIf.until - view.at))
+    void original.player.playTo(positionAt(whatIf.until), { maxMs: MAX_PLAYBACK_MS })
   return {
     original,
     variant,
@@ -92,8 +97,8 @@ export const hasRunEnded = ({ state }: Run): boolean => (state.getState().frame?
 
 const positionAt = (at: Micros) => ({ kind: 'time', at, skip: null }) as const
 
-/** Returns how long to spend playing a span of simulated time, so that viewers can follow the messages. */
-const playbackDurationMs = (micros: number): number => Math.max(3000, Math.min(15_000, micros / 20))
+/** The longest that the original run plays to the end of a lesson's comparison, in milliseconds. */
+const MAX_PLAYBACK_MS = 15_000
 
 function sharedClock(original: Run, variant: Run): SharedPlaybackClock {
   return {
@@ -140,7 +145,12 @@ function timeOf({ records }: Run, events: number) {
   return (isLater ? message?.sentAt : fact?.at) ?? (0 as never)
 }
 
-const SHARED_KEYS = ['playing', 'slowdown', 'selection'] as const satisfies readonly (keyof RunState)[]
+const SHARED_KEYS = [
+  'playing',
+  'slowdown',
+  'autoRate',
+  'selection',
+] as const satisfies readonly (keyof RunState)[]
 
 /**
  * Copies changes of playback state and selection from one run to the other. Returns an unsubscribe function.

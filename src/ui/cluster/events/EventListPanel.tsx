@@ -10,7 +10,7 @@ import {
 import { type EventSentence, splitLeadingName } from '#content/narration/sentence.ts'
 import { describeUpcomingEvent } from '#content/narration/upcoming.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
-import { isSlowedByAtLeast } from '#engine/client/run/auto-speed.ts'
+import { isSlowedByAtLeast } from '#engine/client/run/fixed-speed.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
 import { joinSentences } from '#core/i18n/join.ts'
-import { isSlowedByAtLeast } from '#engine/client/run/auto-speed.ts'
+import { isSlowedByAtLeast } from '#engine/client/run/fixed-speed.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { useThrottledRunState } from '../../hooks/run-context.ts'
 import { describeFactCached } from './rows.ts'

@@ -1,5 +1,5 @@
 import { memo, useLayoutEffect, useRef } from 'react'
-import { isSlowedByAtLeast } from '#engine/client/run/auto-speed.ts'
+import { isSlowedByAtLeast } from '#engine/client/run/fixed-speed.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { setElementText } from '../../components/dom.ts'
 import { formatMillisWithoutUnit } from '../../components/format.ts'

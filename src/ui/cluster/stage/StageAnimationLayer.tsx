@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import { getFixedSlowdown } from '#engine/client/run/auto-speed.ts'
+import { getFixedSlowdown } from '#engine/client/run/fixed-speed.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import {

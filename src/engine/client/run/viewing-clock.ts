@@ -1,0 +1,66 @@
+import type { StoreApi } from 'zustand/vanilla'
+import type { Frame } from '../../protocol/protocol.ts'
+import { PlaybackSchedule } from '../schedule/schedule.ts'
+import { createPlaybackMoment, type PlaybackMoment } from './moment.ts'
+import type { RunRecordsCache } from './record-cache.ts'
+import type { RunState } from './state.ts'
+
+/**
+ * Keeps a run's playback schedule up to date with its records, and tracks the displayed viewing time. The position
+ * alone does not determine that time, because it stays the same throughout a hold.
+ */
+export class ViewingClock {
+  /** The displayed viewing time in milliseconds, or `null` to take it from the position, with no transition. */
+  displayedMs: number | null = null
+  /** The viewing time that playback or a seek is fetching a frame for, if any. */
+  requestedMs: number | null = null
+  private readonly state: StoreApi<RunState>
+  private readonly records: RunRecordsCache
+  private current: PlaybackSchedule
+  private version = 0
+  private truncations = 0
+
+  constructor(state: StoreApi<RunState>, records: RunRecordsCache) {
+    this.state = state
+    this.records = records
+    this.current = new PlaybackSchedule(state.getState().scenario.settings)
+  }
+
+  /** The schedule of the records received so far. It is replaced when records are, as after an edit. */
+  get schedule(): PlaybackSchedule {
+    const { records } = this
+    if (records.truncations !== this.truncations) this.rebuild()
+    else if (records.version !== this.version) this.current.extend(records)
+    this.version = records.version
+    this.truncations = records.truncations
+    return this.current
+  }
+
+  /** Returns the displayed viewing time, given the displayed frame and simulated time (µs). */
+  getTime(frame: Frame, now: number): number {
+    const { schedule } = this
+    return this.displayedMs ?? schedule.viewingTimeOf({ at: now, events: frame.events })
+  }
+
+  getMoment(frame: Frame, now: number): PlaybackMoment {
+    const { schedule, records } = this
+    const viewingMs = this.getTime(frame, now)
+    const point = schedule.pointAt(viewingMs)
+    const transition = point.events === frame.events ? point.transition : 1
+    return createPlaybackMoment({ frame, now, transition, viewingMs, records, schedule })
+  }
+
+  private rebuild(): void {
+    const { scenario, frame } = this.state.getState()
+    const previous = this.current
+    this.current = new PlaybackSchedule(scenario.settings)
+    this.current.extend(this.records)
+    if (frame === null) return
+    // In a long run, the new records may cover another part of it, which shifts all later viewing times.
+    const last = { event: frame.events - 1, at: frame.at }
+    const shift = this.current.viewingTimeOfEvent(last) - previous.viewingTimeOfEvent(last)
+    if (shift === 0) return
+    this.displayedMs = null
+    this.requestedMs = null
+  }
+}

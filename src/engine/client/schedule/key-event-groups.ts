@@ -1,0 +1,74 @@
+import type { FactRecord } from '#core/simulation/records.ts'
+import { getKeyEventTraits, type KeyEventSubject, type KeyEventTopic } from './key-event-topics.ts'
+
+/** Similar key events of one round, such as four voters granting their votes. They share a caption and a hold. */
+export interface KeyEventGroup extends KeyEventSubject {
+  /** The index of the group's first event, which identifies it. */
+  readonly event: number
+  /** The simulated time of that event, in µs. */
+  readonly at: number
+  /** The viewing time at which that event happens and its hold starts, in milliseconds. */
+  readonly viewingMs: number
+  /** All recorded facts of the group's events, in order. It grows as the run is simulated further. */
+  readonly facts: readonly FactRecord[]
+}
+
+/** How long a round lasts, in milliseconds of travel. It is shorter than the fastest round trip. */
+const ROUND_MS = 1400
+
+interface OpenGroup {
+  readonly subject: KeyEventSubject
+  readonly facts: FactRecord[]
+  readonly travelMs: number
+}
+
+/** Sorts key events into groups as they happen, and tracks which topics have been repeated too often. */
+export class KeyEventGrouper {
+  /** The latest group of each kind and reason. */
+  private open: OpenGroup[] = []
+  private readonly repetitions = new Map<KeyEventTopic, number>()
+
+  /**
+   * Adds a key event to the group of its round, if there is one.
+   * @param travelMs The viewing time so far, not counting holds.
+   */
+  join(subject: KeyEventSubject, facts: readonly FactRecord[], travelMs: number): boolean {
+    const group = this.open.find((other) => isSimilar(other.subject, subject))
+    if (group === undefined || group.subject.term !== subject.term) return false
+    if (subject.term === undefined && travelMs - group.travelMs > ROUND_MS) return false
+    // A second command is a repetition, unlike a second vote.
+    if (subject.topic === 'request') this.countRepetition(subject.topic)
+    group.facts.push(...facts)
+    return true
+  }
+
+  /** Starts a group that collects its facts in `facts`. Returns false if the topic has worn off. */
+  start(subject: KeyEventSubject, facts: FactRecord[], travelMs: number): boolean {
+    const { topic } = subject
+    // A fault starts a new story, in which everything is worth watching again.
+    if (topic === 'serverFault' || topic === 'environment') {
+      this.repetitions.clear()
+      this.open = []
+    }
+    if (this.countRepetition(topic) > getKeyEventTraits(topic).allowance) return false
+    this.open = this.open.filter((other) => !isSimilar(other.subject, subject))
+    this.open.push({ subject, facts, travelMs })
+    return true
+  }
+
+  /** Renews the allowances of the topics for which the cluster has been idle long enough. */
+  renewAfterIdle(idleMs: number): void {
+    if (idleMs === 0) return
+    for (const topic of this.repetitions.keys())
+      if (idleMs >= getKeyEventTraits(topic).renewalMs) this.repetitions.delete(topic)
+  }
+
+  private countRepetition(topic: KeyEventTopic): number {
+    const count = (this.repetitions.get(topic) ?? 0) + 1
+    this.repetitions.set(topic, count)
+    return count
+  }
+}
+
+const isSimilar = (a: KeyEventSubject, b: KeyEventSubject): boolean =>
+  a.kind === b.kind && a.reason === b.reason

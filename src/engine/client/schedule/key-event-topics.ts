@@ -1,0 +1,164 @@
+import type { Fact } from '#core/simulation/facts.ts'
+
+/** How playback treats the key events of one topic. */
+interface KeyEventTraits {
+  /** How many groups of this topic playback waits for before the repetition wears off. */
+  readonly allowance: number
+  /** How long the cluster must be idle for the allowance to be renewed, in milliseconds of viewing time. */
+  readonly renewalMs: number
+  /** Whether every event of a group gets its transition, and not only the first. */
+  readonly showsEveryTransition?: true
+  /** Whether the picture moves on right after the transition, because what follows is the point. */
+  readonly isBrief?: true
+}
+
+/** An isolated candidate is idle for up to two seconds between its elections, which must not renew them. */
+const REPEATABLE = { allowance: 3, renewalMs: 2500 } as const
+const PER_COMMAND = { allowance: 3, renewalMs: 1000 } as const
+const ALWAYS = { allowance: Infinity, renewalMs: 0 } as const
+
+/** The topics of key events, most important first. An event with several takes the first. */
+export const KEY_EVENT_TOPICS = {
+  violation: ALWAYS,
+  serverFault: { ...ALWAYS, showsEveryTransition: true },
+  environment: ALWAYS,
+  erasure: { ...ALWAYS, showsEveryTransition: true },
+  stepDown: { ...ALWAYS, showsEveryTransition: true },
+  snapshotInstalled: { ...REPEATABLE, showsEveryTransition: true },
+  newLeader: REPEATABLE,
+  timeout: { ...REPEATABLE, showsEveryTransition: true },
+  configuration: { ...REPEATABLE, allowance: 6 },
+  transfer: REPEATABLE,
+  lostWrite: REPEATABLE,
+  commit: PER_COMMAND,
+  commitHeld: REPEATABLE,
+  append: PER_COMMAND,
+  read: PER_COMMAND,
+  voteRefused: REPEATABLE,
+  voteGranted: REPEATABLE,
+  appendRefused: { ...REPEATABLE, allowance: 8 },
+  snapshotSent: REPEATABLE,
+  snapshotTaken: { ...REPEATABLE, allowance: 2 },
+  reply: PER_COMMAND,
+  retry: { ...REPEATABLE, allowance: 2 },
+  messageFault: REPEATABLE,
+  ruleBroken: REPEATABLE,
+  request: { ...PER_COMMAND, isBrief: true },
+} as const satisfies Record<string, KeyEventTraits>
+
+export type KeyEventTopic = keyof typeof KEY_EVENT_TOPICS
+
+export const getKeyEventTraits = (topic: KeyEventTopic): KeyEventTraits => KEY_EVENT_TOPICS[topic]
+
+/** What a key event is about. Events with equal subjects that happen in one round form a group. */
+export interface KeyEventSubject {
+  readonly topic: KeyEventTopic
+  /** The kind of fact that makes it a key event. */
+  readonly kind: Fact['kind']
+  /** Why a server refused. */
+  readonly reason?: string
+  /** The term of an election, which is one round however long it takes. */
+  readonly term?: number
+}
+
+const TOPIC_OF_FACT: Partial<Record<Fact['kind'], KeyEventTopic>> = {
+  Impossible: 'violation',
+  ServerCrashed: 'serverFault',
+  ServerRestarted: 'serverFault',
+  ServerPaused: 'serverFault',
+  ServerResumed: 'serverFault',
+  ServerAdded: 'serverFault',
+  StorageLost: 'serverFault',
+  LogTailLost: 'serverFault',
+  SiteCrashed: 'serverFault',
+  SiteRestarted: 'serverFault',
+  ConfigurationForced: 'serverFault',
+  Partitioned: 'environment',
+  Isolated: 'environment',
+  Healed: 'environment',
+  LinkCut: 'environment',
+  LinkMended: 'environment',
+  LinkChanged: 'environment',
+  SiteDisconnected: 'environment',
+  SiteReconnected: 'environment',
+  SiteLatencyChanged: 'environment',
+  DiskStalled: 'environment',
+  DiskRecovered: 'environment',
+  DiskChanged: 'environment',
+  ClockChanged: 'environment',
+  SettingsChanged: 'environment',
+  EntriesErased: 'erasure',
+  SteppedDown: 'stepDown',
+  SnapshotInstalled: 'snapshotInstalled',
+  BecameLeader: 'newLeader',
+  ConfigurationAppended: 'configuration',
+  CatchUpStarted: 'configuration',
+  CatchUpGivenUp: 'configuration',
+  ChangeRefused: 'configuration',
+  TransferStarted: 'transfer',
+  TransferRefused: 'transfer',
+  TransferAbandoned: 'transfer',
+  ClientGaveUp: 'lostWrite',
+  ClientLostSession: 'lostWrite',
+  Committed: 'commit',
+  CommitHeld: 'commitHeld',
+  CommandAppended: 'append',
+  EntryAdded: 'append',
+  ReadStarted: 'read',
+  ReadHeld: 'read',
+  ReadAnswered: 'read',
+  SnapshotTaken: 'snapshotTaken',
+  ClientAnswered: 'reply',
+  ClientTimedOut: 'retry',
+  CommandRedirected: 'retry',
+  MessageDelayed: 'messageFault',
+  MessageHurried: 'messageFault',
+  RuleBroken: 'ruleBroken',
+  ClientNeedsSession: 'request',
+}
+
+function findSubjectOfFact(fact: Fact): KeyEventSubject | null {
+  const { kind } = fact
+  switch (kind) {
+    case 'BecameCandidate':
+    case 'PreVoteStarted':
+      return { topic: 'timeout', kind, term: fact.term }
+    case 'VoteGranted':
+    case 'PreVoteGranted':
+      return { topic: 'voteGranted', kind, term: fact.term }
+    case 'VoteRefused':
+    case 'PreVoteRefused':
+      return { topic: 'voteRefused', kind, term: fact.term, reason: fact.why.kind }
+    case 'AppendRefused':
+      return { topic: 'appendRefused', kind, ...(fact.why.kind === 'StaleTerm' && { reason: 'StaleTerm' }) }
+    case 'TermAdopted':
+      return fact.role === 'leader' ? { topic: 'stepDown', kind } : null
+    case 'EntriesKnown':
+      return fact.erasedRest ? { topic: 'erasure', kind } : null
+    case 'SnapshotSent':
+      return fact.offset === 0 ? { topic: 'snapshotSent', kind } : null
+    case 'ClientSent':
+      return fact.attempt === 1 ? { topic: 'request', kind } : null
+    case 'MessageLost':
+      return fact.why === 'Dropped' ? { topic: 'messageFault', kind } : null
+    case 'MessageDuplicated':
+      return fact.byHand ? { topic: 'messageFault', kind } : null
+    default: {
+      const topic = TOPIC_OF_FACT[kind]
+      return topic === undefined ? null : { topic, kind }
+    }
+  }
+}
+
+const TOPICS_BY_IMPORTANCE = Object.keys(KEY_EVENT_TOPICS)
+const rank = ({ topic }: KeyEventSubject): number => TOPICS_BY_IMPORTANCE.indexOf(topic)
+
+/** Returns the most important subject among the facts of one event, or `null` if it is not a key event. */
+export function findKeyEventSubject(records: readonly { readonly fact: Fact }[]): KeyEventSubject | null {
+  let best: KeyEventSubject | null = null
+  for (const { fact } of records) {
+    const subject = findSubjectOfFact(fact)
+    if (subject !== null && (best === null || rank(subject) < rank(best))) best = subject
+  }
+  return best
+}

@@ -1,0 +1,73 @@
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { Frame, LogWindow, Position } from '../../../protocol/protocol.ts'
+import { SimulationWorkerSession } from '../../../worker/session.ts'
+import { createPlaybackMoment, type PlaybackMoment } from '../../run/moment.ts'
+import { RunRecordsCache } from '../../run/record-cache.ts'
+import { PlaybackSchedule } from '../schedule.ts'
+import { isFrameAt, toSeekPosition } from '../schedule-point.ts'
+
+/** Shows a scenario at any viewing time, as playback at Auto speed would, without a browser or a worker. */
+export class HeadlessPlayback {
+  readonly schedule: PlaybackSchedule
+  readonly records = new RunRecordsCache()
+  private readonly session = new SimulationWorkerSession(() => 0)
+  private readonly window: LogWindow
+  private frame: Frame
+
+  constructor(scenario: Scenario, window: LogWindow = { first: 'head', columns: 12 }) {
+    this.window = window
+    this.schedule = new PlaybackSchedule(scenario.settings)
+    this.session.load({ scenario, epoch: 1 })
+    this.frame = this.frameAt({ kind: 'events', events: 0 })
+  }
+
+  /** Returns the moment at a viewing time, in milliseconds. Past the end of the run, it is the last one. */
+  momentAt(viewingMs: number): PlaybackMoment {
+    const { records, schedule } = this
+    while (!isFrameAt(this.frame, schedule.pointAt(viewingMs)))
+      this.frame = this.frameAt(toSeekPosition(schedule.pointAt(viewingMs)))
+    const { frame } = this
+    const { now, transition } = schedule.pointAt(viewingMs)
+    return createPlaybackMoment({
+      frame,
+      now: frame.end?.at ?? now,
+      transition,
+      viewingMs,
+      records,
+      schedule,
+    })
+  }
+
+  /** Simulates up to a position, so that the schedule covers it, and returns its frame. */
+  frameAt(position: Position): Frame {
+    for (;;) {
+      const frame = this.session.frame({
+        position,
+        window: this.window,
+        lastDelta: this.records.lastDeltaNumber(),
+      })
+      this.records.applyDelta(frame.recordDelta)
+      this.schedule.extend(this.records)
+      if (!frame.recordDelta.unfinished) return frame
+    }
+  }
+}
+
+interface PlayMomentsOptions {
+  /** The viewing time between two moments, in milliseconds. */
+  readonly stepMs: number
+  /** The simulated time at which to stop, in µs. Playback also stops after the last transition of a run that ends. */
+  readonly until: number
+  readonly window?: LogWindow
+}
+
+/** Yields the moments that playing a scenario from its start at Auto speed shows. */
+export function* playMoments(scenario: Scenario, options: PlayMomentsOptions): Generator<PlaybackMoment> {
+  const playback = new HeadlessPlayback(scenario, options.window)
+  for (let step = 0; ; step++) {
+    const moment = playback.momentAt(step * options.stepMs)
+    if (moment.now > options.until) return
+    yield moment
+    if (moment.frame.end !== null && moment.transition === 1) return
+  }
+}
