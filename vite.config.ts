@@ -1,12 +1,9 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
 import { catalogPlugin } from './src/tooling/vite/catalog-plugin.ts'
-import {
-  contentSecurityPolicyPlugin,
-  linkPreviewPlugin,
-  preloadPlugin,
-} from './src/tooling/vite/html-plugins.ts'
+import { contentSecurityPolicyPlugin, linkPreviewPlugin } from './src/tooling/vite/html-plugins.ts'
 import { markdownPlugin } from './src/tooling/vite/markdown-plugin.ts'
+import { preloadPlugin } from './src/tooling/vite/preload-plugin.ts'
 import {
   browserSupportPlugin,
   embedScriptPlugin,

@@ -6,7 +6,7 @@ import { currentRoute, onNavigation } from '#services/routing/navigation.ts'
 import { type Route, SIMULATOR_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { UNKNOWN_ADDRESS_MESSAGE } from '#services/sharing/link-notices.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
-import { closeDialog, stopPresenting, useUiState } from '#services/ui-state/ui-store.ts'
+import { closeDialog, notifyChunkLoadError, stopPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
 import { RunErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { FatalErrorScreen } from '#ui/errors/FatalErrorScreen.tsx'
@@ -17,7 +17,6 @@ import { FileOpenerContext } from '#ui/hooks/use-file-picker.ts'
 import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
 import { ActiveDialog } from '#ui/workspace/Workspace.tsx'
 import { useFullscreenWhilePresenting } from './fullscreen.ts'
-import { openUserFile } from './open-file.ts'
 import { SimulatorPage } from './SimulatorPage.tsx'
 
 /** The root component: renders the current page inside the `Run` context and the top-level error boundary. */
@@ -44,6 +43,9 @@ function resetUiMode(): void {
 
 const CourseRoute = lazyComponent(() =>
   import('#features/course/CourseRoute.tsx').then((module) => module.CourseRoute),
+)
+const LessonRoute = lazyComponent(() =>
+  import('#features/course/LessonRoute.tsx').then((module) => module.LessonRoute),
 )
 const PracticePage = lazyComponent(() =>
   import('#features/course/PracticePage.tsx').then((module) => module.PracticePage),
@@ -72,6 +74,12 @@ const HandoutPage = lazyComponent(() =>
 const SpeakerNotesPage = lazyComponent(() =>
   import('#features/presentation/speaker/SpeakerNotesPage.tsx').then((module) => module.SpeakerNotesPage),
 )
+
+/** Opens a file that the user chose or dropped. The code that reads each kind of file is loaded on demand. */
+async function openUserFile(run: Run, file: File, ...others: File[]): Promise<boolean> {
+  const module = await import('./open-file.ts').catch(notifyChunkLoadError)
+  return module?.openUserFile(run, file, ...others) ?? false
+}
 
 /** The QR code dialog, for pages that offer no other dialog. */
 function StandaloneQrCodeDialog() {
@@ -120,8 +128,9 @@ function AppRouter() {
 function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number): ReactElement {
   switch (route.kind) {
     case 'course':
-    case 'lesson':
       return <CourseRoute key={key} route={route} />
+    case 'lesson':
+      return <LessonRoute key={key} route={route} />
     case 'practice':
       return <PracticePage key={key} route={route} />
     case 'lectures':

@@ -3,7 +3,7 @@ import { createRoot } from 'react-dom/client'
 import { activeCatalog, t } from '#core/i18n/translate.ts'
 import { reportErrorOnce } from '#engine/client/run/report-error.ts'
 import { Run } from '#engine/client/run/run.ts'
-import { type FrameSourcePort, startSimulationWorker } from '#engine/client/workers/simulation-client.ts'
+import { currentRoute, onNavigation } from '#services/routing/navigation.ts'
 import { installGlobalErrorHandlers } from '#services/ui-state/errors.ts'
 import { getPreferredLanguage } from '#services/ui-state/language.ts'
 import { notifyChunkLoadError, showToast } from '#services/ui-state/ui-store.ts'
@@ -20,11 +20,8 @@ import { APP_FEATURE_MODULES } from './features.ts'
 
 registerFeatureModules(APP_FEATURE_MODULES)
 
-/**
- * Renders the application. `initialWorker` is the simulation worker that was started while this module was
- * loading.
- */
-export function mountApp(initialWorker: FrameSourcePort): void {
+/** Renders the application. */
+export function mountApp(): void {
   const root = document.getElementById('root')
   if (root === null) return
   document.title = t('Whitewater — watch Raft think')
@@ -40,8 +37,16 @@ export function mountApp(initialWorker: FrameSourcePort): void {
       t(/* id: translationNotLoaded */ 'The translation could not be loaded. Reload the page to try again.'),
     )
   enableOfflineSupport()
-  const workers = [initialWorker]
-  void sessionStarted.then(() => run.start(() => workers.pop() ?? startSimulationWorker()))
+  void Promise.all([sessionStarted, whenOutsideLessons()]).then(() => run.start())
+}
+
+/** Resolves once the page is not a lesson. A lesson has a run of its own, which should get the spare worker. */
+function whenOutsideLessons(): Promise<void> {
+  return new Promise((resolve) => {
+    const check = () => currentRoute().kind !== 'lesson' && resolve()
+    onNavigation(check)
+    check()
+  })
 }
 
 /** Renders the embeddable player (embed.html) for the scenario or lesson in the URL. */

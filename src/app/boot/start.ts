@@ -1,5 +1,5 @@
 import { t } from '#core/i18n/translate.ts'
-import { startSimulationWorker } from '#engine/client/workers/simulation-client.ts'
+import { startSpareSimulationWorker } from '#engine/client/workers/simulation-client.ts'
 import { loadLanguage } from '#services/ui-state/language.ts'
 import { initPreferences } from '#services/ui-state/preferences.ts'
 import { rejectOldBrowser } from './browser-support.ts'
@@ -13,7 +13,7 @@ if (!rejectOldBrowser()) start().catch(() => showAppLoadError(t))
 async function start(): Promise<void> {
   await loadLanguage()
   // Start the worker first: the browser cannot start one while the main thread is busy rendering.
-  const initialWorker = isEmbedded ? null : startSimulationWorker()
+  if (!isEmbedded) startSpareSimulationWorker()
   const { mountEmbed, mountApp } = await import('../main.tsx')
-  await (initialWorker === null ? mountEmbed() : mountApp(initialWorker))
+  await (isEmbedded ? mountEmbed() : mountApp())
 }

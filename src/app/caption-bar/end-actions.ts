@@ -1,9 +1,11 @@
+import { useEffect, useState } from 'react'
 import { useStore } from 'zustand'
+import type { LibraryEntry } from '#content/library/library.ts'
 import { t } from '#core/i18n/translate.ts'
-import { findNextLibraryEntry } from '#services/persistence/library.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { parseRoute, type Route } from '#services/routing/routes.ts'
+import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import type { TourEndAction } from '#ui/tour/TourNavigation.tsx'
 import { simulatorBackLinkStore } from '#ui/tour/use-open-in-simulator.ts'
@@ -15,15 +17,29 @@ import { simulatorBackLinkStore } from '#ui/tour/use-open-in-simulator.ts'
 export function useTourEndAction(): TourEndAction | null {
   const run = useRun()
   const back = useBackToPreviousPageAction()
-  // An edited scenario is no longer part of the library's sequence.
-  const next = useRunState(({ scenario, undoable }) =>
-    undoable.length > 0 ? null : findNextLibraryEntry(scenario.name),
-  )
+  const next = useNextLibraryEntry()
   if (next === null) return back
   return {
     label: t('Next: {title}', { title: next.title }),
     onSelect: () => void openScenario(run, next.scenario),
   }
+}
+
+/** Returns the library entry after the open tour, if any. The library loads when a scenario has a tour. */
+function useNextLibraryEntry(): LibraryEntry | null {
+  // An edited scenario is no longer part of the library's sequence.
+  const name = useRunState(({ scenario, undoable }) =>
+    undoable.length > 0 || scenario.stops.length === 0 ? null : scenario.name,
+  )
+  const [findNext, setFindNext] = useState<((name: string) => LibraryEntry | null) | null>(null)
+  useEffect(() => {
+    if (name === null) return
+    import('#services/persistence/library.ts').then(
+      ({ findNextLibraryEntry }) => setFindNext(() => findNextLibraryEntry),
+      notifyChunkLoadError,
+    )
+  }, [name])
+  return name === null || findNext === null ? null : findNext(name)
 }
 
 /**

@@ -1,102 +1,16 @@
-import { useCallback, useEffect, useMemo, useState } from 'react'
 import type { CourseChallenge } from '#content/challenges/challenges.ts'
-import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
-import type { Lesson } from '#content/lessons/lesson.ts'
-import { t } from '#core/i18n/translate.ts'
 import { startChallenge } from '#services/challenges/challenge-attempt.ts'
-import { findLesson, lessonToTourPart } from '#services/lectures/lecture-parts.ts'
-import { gradeLesson } from '#services/lessons/grading.ts'
-import { markCourseItemDone } from '#services/persistence/progress.ts'
-import { navigate, replaceUrlFragment } from '#services/routing/navigation.ts'
-import {
-  COURSE_URL_FRAGMENT,
-  lessonUrlFragment,
-  OUTAGES_URL_FRAGMENT,
-  type RouteOfKind,
-} from '#services/routing/routes.ts'
-import { NotFoundPage } from '#ui/errors/NotFoundPage.tsx'
+import { navigate } from '#services/routing/navigation.ts'
+import type { RouteOfKind } from '#services/routing/routes.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
-import { TourPage } from '#ui/tour/TourPage.tsx'
 import { CoursePage } from './CoursePage.tsx'
-import { clearLessonAnswers, loadLessonAnswers, saveLessonAnswer } from './saved-answers.ts'
 
-/** Renders the course overview or a single lesson, depending on the route. */
-export function CourseRoute({ route }: { route: RouteOfKind<'course' | 'lesson'> }) {
+/** Renders the course overview. A challenge opens in the simulator. */
+export function CourseRoute({ route }: { route: RouteOfKind<'course'> }) {
   const run = useRun()
-  if (route.kind === 'lesson') return <LessonPage id={route.id} step={route.stepNumber} />
   const attempt = (challenge: CourseChallenge) => {
     navigate('#/')
     startChallenge(run, challenge)
   }
   return <CoursePage part={route.part} onTry={attempt} />
 }
-
-interface LessonPageProps {
-  readonly id: string
-  readonly step: number
-}
-
-/** Plays the lesson `id` from the given 1-based step, or shows a not-found page. */
-function LessonPage({ id, step }: LessonPageProps) {
-  const lesson = findLesson(id)
-  return lesson === undefined ? <LessonNotFound /> : <LessonTour key={id} lesson={lesson} step={step} />
-}
-
-const CHALLENGES_ACTION = {
-  label: t('Try a challenge'),
-  onSelect: () => navigate(`${COURSE_URL_FRAGMENT}/challenges`),
-}
-
-function LessonTour({ lesson, step }: { lesson: Lesson; step: number }) {
-  const parts = useMemo(() => [lessonToTourPart(lesson)], [lesson])
-  const [answers, setAnswers] = useState(() => loadLessonAnswers(lesson.id))
-  const [hasReachedEnd, setHasReachedEnd] = useState(false)
-  const isDone = hasReachedEnd && gradeLesson(lesson, answers).questions.every(({ isAnswered }) => isAnswered)
-  useEffect(() => {
-    if (isDone) markCourseItemDone(lesson.id)
-  }, [isDone, lesson])
-  const onStepChange = useCallback(
-    (step: number, isLast: boolean) => {
-      replaceUrlFragment(lessonUrlFragment(lesson.id, step))
-      if (isLast) setHasReachedEnd(true)
-    },
-    [lesson],
-  )
-  const isOutage = lesson.chapter === 'Outages'
-  const series = COURSE_LESSONS.filter(({ chapter }) => (chapter === 'Outages') === isOutage)
-  const next = series[series.indexOf(lesson) + 1]
-  return (
-    <TourPage
-      parts={parts}
-      initialStep={step}
-      onStepChange={onStepChange}
-      answers={answers}
-      onAnswer={(questionId, chosen) => setAnswers(saveLessonAnswer(lesson.id, questionId, chosen))}
-      onRetry={() => {
-        clearLessonAnswers(lesson.id)
-        setAnswers({})
-      }}
-      home={
-        isOutage
-          ? { label: t('All outages'), fragment: OUTAGES_URL_FRAGMENT }
-          : { label: t('All lessons'), fragment: COURSE_URL_FRAGMENT }
-      }
-      endAction={
-        next === undefined
-          ? CHALLENGES_ACTION
-          : {
-              label: isOutage ? t('Next outage') : t('Next lesson'),
-              onSelect: () => navigate(lessonUrlFragment(next.id)),
-            }
-      }
-    />
-  )
-}
-
-const LessonNotFound = () => (
-  <NotFoundPage
-    title={t('Lesson not found')}
-    reason={t('The link may be incomplete or out of date. You can find every lesson on the course page.')}
-    home={{ label: t('All lessons'), fragment: COURSE_URL_FRAGMENT }}
-  />
-)

@@ -1,10 +1,10 @@
 import { MAX_SERVERS, micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
+import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { FLAT_TOPOLOGY } from '#core/simulation/topology.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { setPlaying } from '../actions/playback.ts'
 import { listInterventionsToCopySites } from '../actions/sites.ts'
-import { createBlankScenario } from './library.ts'
 import { openScenario } from './open-scenario.ts'
 
 /** The sizes that a cluster can start with. */
@@ -25,4 +25,14 @@ export function startClusterOfSize(run: Run, servers: number): void {
   }))
   void openScenario(run, { ...createBlankScenario(servers, scenario.seed), settings, script })
   setPlaying(run, true)
+}
+
+/** Creates a scenario with the given cluster size and seed, default settings and no interventions. */
+export function createBlankScenario(servers: number, seed: number): Scenario {
+  return {
+    ...DEFAULT_SCENARIO,
+    name: servers === 1 ? t('A single server') : t('A cluster of {servers}', { servers }),
+    servers,
+    seed,
+  }
 }

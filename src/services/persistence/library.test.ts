@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
-import { createBlankScenario, parseSeedInput, SCENARIO_LIBRARY_GROUPS } from './library.ts'
+import { createBlankScenario } from './cluster-size.ts'
+import { parseSeedInput, SCENARIO_LIBRARY_GROUPS } from './library.ts'
 
 test('every built-in scenario is in one group', () => {
   const grouped = SCENARIO_LIBRARY_GROUPS.flatMap(({ entries }) => entries.map(({ id }) => id))

@@ -1,8 +1,6 @@
 import { SCENARIO_LIBRARY_CHAPTERS } from '#content/library/entry.ts'
 import { type LibraryEntry, SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
-import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 
 interface LibraryGroup {
   readonly name: string
@@ -26,16 +24,6 @@ export const findLibraryEntry = (id: string): LibraryEntry | undefined =>
 export function findNextLibraryEntry(name: string): LibraryEntry | null {
   const index = SCENARIO_LIBRARY.findIndex(({ scenario }) => scenario.name === name)
   return index === -1 ? null : (SCENARIO_LIBRARY[index + 1] ?? null)
-}
-
-/** Creates a scenario with the given cluster size and seed, default settings and no interventions. */
-export function createBlankScenario(servers: number, seed: number): Scenario {
-  return {
-    ...DEFAULT_SCENARIO,
-    name: servers === 1 ? t('A single server') : t('A cluster of {servers}', { servers }),
-    servers,
-    seed,
-  }
 }
 
 /** Parses user input as a decimal seed from 0 to 2³² − 1. Returns `null` if it is invalid. */

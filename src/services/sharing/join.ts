@@ -6,7 +6,7 @@ import { loadLectureByIdOrLink } from '../lectures/lectures.ts'
 import { currentRoute, currentUrlFragment } from '../routing/navigation.ts'
 import { lecturePlaybackUrlFragment, qrLandingUrlFragment } from '../routing/routes.ts'
 import { getTourStore } from '../tour/tour.ts'
-import { findBuiltInScenarioUrlFragment, findUneditedScenarioUrlFragment } from './library-links.ts'
+import { findBuiltInScenarioUrlFragment, findUneditedScenarioUrlFragment } from './built-in-links.ts'
 
 /** The destination of the QR code that an audience scans to follow along. */
 export interface QrCodeTarget {

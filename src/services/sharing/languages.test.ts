@@ -14,6 +14,7 @@ async function loadPage() {
     ...(await import('../persistence/names.ts')),
     ...(await import('../routing/navigation.ts')),
     ...(await import('./library-links.ts')),
+    ...(await import('./built-in-links.ts')),
   }
 }
 

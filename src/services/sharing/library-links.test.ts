@@ -5,11 +5,8 @@ import { parseScenarioFile, serializeScenario } from '#core/scenario/file.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { parseScenarioLink, scenarioUrlFragment } from '../routing/routes.ts'
-import {
-  findBuiltInScenarioUrlFragment,
-  findUneditedScenarioUrlFragment,
-  loadLinkedScenario,
-} from './library-links.ts'
+import { findBuiltInScenarioUrlFragment, findUneditedScenarioUrlFragment } from './built-in-links.ts'
+import { loadLinkedScenario } from './library-links.ts'
 
 const loadFragment = (fragment: string) => loadLinkedScenario(parseScenarioLink(fragment).source)
 

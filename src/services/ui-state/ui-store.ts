@@ -204,19 +204,18 @@ export function showToast(
   setToast({ text, tone, action })
 }
 
+/** Says that lazily loaded code failed to download. */
+export const CHUNK_LOAD_ERROR_MESSAGE = t(
+  /* id: partNotLoaded */ 'Part of this page could not be loaded. Check your connection, then reload the page.',
+)
+
 /**
  * Shows a toast with a Reload button after lazily loaded code failed to download, as when offline or after a
  * new deployment.
  */
 export function notifyChunkLoadError(): void {
-  showToast(
-    t(
-      /* id: partNotLoaded */ 'Part of this page could not be loaded. Check your connection, then reload the page.',
-    ),
-    'bad',
-    {
-      label: t('Reload'),
-      run: reloadPage,
-    },
-  )
+  showToast(CHUNK_LOAD_ERROR_MESSAGE, 'bad', {
+    label: t('Reload'),
+    run: reloadPage,
+  })
 }

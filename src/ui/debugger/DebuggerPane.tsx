@@ -1,21 +1,16 @@
-import { ChevronLeft, ChevronRight, ListChecks, X } from 'lucide-react'
-import type { ComponentType, ReactNode } from 'react'
+import { ListChecks } from 'lucide-react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import { getCauseListStore } from '#services/actions/causes.ts'
 import type { ViewCommandHandler } from '#services/commands/command.ts'
 import { hasActiveStageToolOrSelection } from '#services/commands/core-commands.ts'
-import { AlgorithmPanel } from '../cluster/algorithm/AlgorithmPanel.tsx'
-import { CauseListPanel } from '../cluster/caption/CauseList.tsx'
 import { EventCaption } from '../cluster/caption/EventCaption.tsx'
-import { StateMachinesTable } from '../cluster/variables/StateMachinesTable.tsx'
-import { VariablesTable } from '../cluster/variables/VariablesTable.tsx'
 import { Button } from '../components/Button.tsx'
-import { CommandButton } from '../components/CommandButton.tsx'
-import { type TabDefinition, Tabs } from '../components/Tabs.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useTour } from '../hooks/use-tour.ts'
+import { lazyComponent } from '../lazy/lazy-component.tsx'
+import type { DebuggerPaneProps } from './DebuggerTabs.tsx'
 import {
   type DebuggerTab,
   getDebuggerStore,
@@ -27,69 +22,23 @@ import {
 import '../cluster/panels/panels.css'
 import './debugger.css'
 
-const TABS: readonly (TabDefinition<DebuggerTab> & { readonly Body: ComponentType })[] = [
-  { id: 'algorithm', label: t('Algorithm'), Body: AlgorithmPanel },
-  { id: 'variables', label: t('Variables'), Body: VariablesTable },
-  { id: 'state-machines', label: t('State machines'), Body: StateMachinesTable },
-  { id: 'causes', label: t('Why?'), Body: CauseListPanel },
-]
-
-interface Props {
-  /** Whether to show the tabs and buttons, or only the content of the open tab. */
-  readonly hasControls?: boolean
-  /** Replaces the content of the Algorithm tab. */
-  readonly algorithm?: ReactNode
-}
-
 /**
  * The rules, variables, state machines and causes of the current event, for the views that have no workbench:
  * present mode, lessons and embeds. It fills its parent, and renders nothing while it is closed.
  */
-export function DebuggerPane({
-  hasControls = true,
-  algorithm = <AlgorithmPanel compact={!hasControls} />,
-}: Props) {
-  const run = useRun()
+export function DebuggerPane(props: DebuggerPaneProps) {
   const open = useDebuggerTab()
-  const tab = TABS.find(({ id }) => id === open)
-  if (tab === undefined) return null
-  const content = (
-    <div className="debugger-body">
-      <PanelErrorBoundary key={tab.id} name={t('The panel')}>
-        {tab.id === 'algorithm' ? algorithm : <tab.Body />}
-      </PanelErrorBoundary>
-    </div>
-  )
+  if (open === null) return null
   return (
     <section className="debugger" aria-label={DEBUGGER_LABEL}>
-      {hasControls ? (
-        <>
-          <div className="debugger-buttons">
-            <CommandButton command="time.previousEvent" variant="quiet" small iconOnly hideShortcut>
-              <ChevronLeft aria-hidden="true" />
-            </CommandButton>
-            <CommandButton command="time.nextEvent" variant="quiet" small iconOnly hideShortcut>
-              <ChevronRight aria-hidden="true" />
-            </CommandButton>
-            <Button
-              variant="quiet"
-              small
-              label={t('Close the panel')}
-              onClick={() => setDebuggerTab(run, null)}
-            >
-              <X aria-hidden="true" />
-            </Button>
-          </div>
-          <Tabs name={t('Panels')} tabs={TABS} open={tab.id} onOpen={(id) => setDebuggerTab(run, id)}>
-            {content}
-          </Tabs>
-        </>
-      ) : (
-        content
-      )}
+      <PanelErrorBoundary name={t('The panel')}>
+        <DebuggerTabs {...props} open={open} />
+      </PanelErrorBoundary>
     </section>
   )
 }
+
+const DebuggerTabs = lazyComponent(() => import('./DebuggerTabs.tsx').then((module) => module.DebuggerTabs))
 
 const DEBUGGER_LABEL = t('Algorithm and variables')
 

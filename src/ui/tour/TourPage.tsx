@@ -33,7 +33,6 @@ import {
 } from '#services/ui-state/ui-store.ts'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
-import { Timeline } from '../cluster/timeline/Timeline.tsx'
 import { WithServerNames } from '../cluster/WithServerNames.tsx'
 import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
@@ -50,6 +49,7 @@ import {
   isKeyEventInsideElement,
   useKeyboardCommands,
 } from '../keyboard/use-keyboard-commands.ts'
+import { lazyComponent } from '../lazy/lazy-component.tsx'
 import { SiteHeader } from '../workspace/SiteHeader.tsx'
 import { ActiveDialog, DisplayModeRouter } from '../workspace/Workspace.tsx'
 import { LessonSummary } from './LessonSummary.tsx'
@@ -66,6 +66,10 @@ import { TourSources } from './TourSources.tsx'
 import { TourStepContent } from './TourStepContent.tsx'
 import { useOpenInSimulator } from './use-open-in-simulator.ts'
 import './lesson.css'
+
+const Timeline = lazyComponent(() =>
+  import('../cluster/timeline/Timeline.tsx').then((module) => module.Timeline),
+)
 
 interface Props {
   /** The tour's parts in order. Must be memoized, because a new array restarts the tour. */

@@ -99,9 +99,24 @@ export class SimulationWorkerClient {
 /** A connection to a worker that serves a simulation or a recorded trace. Its responses are decoded. */
 export type FrameSourcePort = WorkerPort<WorkerRequestEnvelope, WorkerResponseEnvelope>
 
-/** Starts a worker that simulates one scenario at a time. */
-export const startSimulationWorker = (): FrameSourcePort =>
-  connectFrameSource(() => new Worker(new URL('../../worker/worker.ts', import.meta.url), { type: 'module' }))
+let spareWorker: FrameSourcePort | null = null
+
+/** Starts a worker that simulates one scenario at a time, or hands over the spare one. */
+export function startSimulationWorker(): FrameSourcePort {
+  const spare = spareWorker
+  spareWorker = null
+  return (
+    spare ??
+    connectFrameSource(
+      () => new Worker(new URL('../../worker/worker.ts', import.meta.url), { type: 'module' }),
+    )
+  )
+}
+
+/** Starts the worker that the next `startSimulationWorker` returns, so that it loads while the page does. */
+export function startSpareSimulationWorker(): void {
+  spareWorker = startSimulationWorker()
+}
 
 /** Connects to a simulation or trace worker and decodes its responses. Decoding errors go to `onerror`. */
 export function connectFrameSource(create: () => Worker | MessagePort): FrameSourcePort {

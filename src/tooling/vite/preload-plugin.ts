@@ -1,0 +1,64 @@
+import { fileURLToPath } from 'node:url'
+import type { HtmlTagDescriptor, Plugin, Rolldown } from 'vite'
+import { listChunksOf, listStyleSheets, MAIN_MODULE, withStaticImports } from './chunks.ts'
+import { bundleClassicScript } from './script-plugins.ts'
+
+const THEME_SCRIPT = fileURLToPath(new URL('../../app/boot/inline.ts', import.meta.url))
+const FONT = /\.woff2$/
+/** The lazily loaded module that each kind of commonly shared link needs, by the start of its URL fragment. */
+const ROUTE_MODULES = {
+  '#/learn/': 'features/course/LessonRoute.tsx',
+  '#/scenario/': 'services/persistence/library.ts',
+}
+
+/**
+ * Speeds up startup by preloading the main script, styles, fonts and what the route needs. Also inlines the script
+ * that sets the theme.
+ */
+export const preloadPlugin = (): Plugin => ({
+  name: 'whitewater-preload',
+  apply: 'build',
+  transformIndexHtml: {
+    order: 'post',
+    async handler(_, { path, chunk, bundle = {} }) {
+      const entryChunks = withStaticImports([chunk?.fileName ?? ''], bundle)
+      const mainChunks = listChunksOf(MAIN_MODULE, bundle).filter((other) => !entryChunks.includes(other))
+      const styles = listStyleSheets(mainChunks)
+      const fonts = Object.keys(bundle).filter((name) => FONT.test(name))
+      if (mainChunks.length === 0 || styles.length === 0 || fonts.length === 0)
+        throw new Error('expected a dynamically imported main chunk, styles and fonts')
+      const links = [
+        ...mainChunks.map(({ fileName }) => link(fileName, { rel: 'modulepreload' })),
+        ...styles.map((name) => link(name, { rel: 'stylesheet' })),
+      ]
+      if (path !== '/index.html') return links
+      return [
+        ...fonts.map((name) => link(name, { rel: 'preload', as: 'font', type: 'font/woff2' })),
+        ...links,
+        { tag: 'script', children: await bundleClassicScript(THEME_SCRIPT), injectTo: 'body' },
+        { tag: 'script', children: buildRoutePreloadScript(bundle), injectTo: 'body' },
+      ]
+    },
+  },
+})
+
+/** Returns a script that preloads the files of the route in the URL, so that they arrive while the app starts. */
+function buildRoutePreloadScript(bundle: Rolldown.OutputBundle): string {
+  const mainChunks = listChunksOf(MAIN_MODULE, bundle)
+  const routes = Object.entries(ROUTE_MODULES).map(([prefix, module]) => {
+    const chunks = listChunksOf(module, bundle).filter((chunk) => !mainChunks.includes(chunk))
+    const links = [
+      ...chunks.map(({ fileName }) => ({ rel: 'modulepreload', href: fileName })),
+      ...listStyleSheets(chunks).map((href) => ({ rel: 'preload', as: 'style', href })),
+    ]
+    return [prefix, links]
+  })
+  return `for (const [prefix, links] of ${JSON.stringify(routes)}) if (location.hash.startsWith(prefix))
+for (const link of links) document.head.append(Object.assign(document.createElement('link'), { crossOrigin: '' }, link))`
+}
+
+const link = (file: string, attrs: Record<string, string | boolean>): HtmlTagDescriptor => ({
+  tag: 'link',
+  attrs: { ...attrs, crossorigin: true, href: `./${file}` },
+  injectTo: 'head',
+})

@@ -1,0 +1,67 @@
+import { ChevronLeft, ChevronRight, X } from 'lucide-react'
+import type { ComponentType, ReactNode } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { AlgorithmPanel } from '../cluster/algorithm/AlgorithmPanel.tsx'
+import { CauseListPanel } from '../cluster/caption/CauseList.tsx'
+import { StateMachinesTable } from '../cluster/variables/StateMachinesTable.tsx'
+import { VariablesTable } from '../cluster/variables/VariablesTable.tsx'
+import { Button } from '../components/Button.tsx'
+import { CommandButton } from '../components/CommandButton.tsx'
+import { type TabDefinition, Tabs } from '../components/Tabs.tsx'
+import { PanelErrorBoundary } from '../errors/boundaries.tsx'
+import { useRun } from '../hooks/run-context.ts'
+import { type DebuggerTab, setDebuggerTab } from './debugger-state.ts'
+import '../cluster/panels/panels.css'
+import './debugger.css'
+
+const TABS: readonly (TabDefinition<DebuggerTab> & { readonly Body: ComponentType })[] = [
+  { id: 'algorithm', label: t('Algorithm'), Body: AlgorithmPanel },
+  { id: 'variables', label: t('Variables'), Body: VariablesTable },
+  { id: 'state-machines', label: t('State machines'), Body: StateMachinesTable },
+  { id: 'causes', label: t('Why?'), Body: CauseListPanel },
+]
+
+/** The props of `DebuggerPane`. */
+export interface DebuggerPaneProps {
+  /** Whether to show the tabs and buttons, or only the content of the open tab. */
+  readonly hasControls?: boolean
+  /** Replaces the content of the Algorithm tab. */
+  readonly algorithm?: ReactNode
+}
+
+/** The content of `DebuggerPane`, with the tab `open`. */
+export function DebuggerTabs({
+  open,
+  hasControls = true,
+  algorithm = <AlgorithmPanel compact={!hasControls} />,
+}: DebuggerPaneProps & { readonly open: DebuggerTab }) {
+  const run = useRun()
+  const tab = TABS.find(({ id }) => id === open)
+  if (tab === undefined) return null
+  const content = (
+    <div className="debugger-body">
+      <PanelErrorBoundary key={tab.id} name={t('The panel')}>
+        {tab.id === 'algorithm' ? algorithm : <tab.Body />}
+      </PanelErrorBoundary>
+    </div>
+  )
+  if (!hasControls) return content
+  return (
+    <>
+      <div className="debugger-buttons">
+        <CommandButton command="time.previousEvent" variant="quiet" small iconOnly hideShortcut>
+          <ChevronLeft aria-hidden="true" />
+        </CommandButton>
+        <CommandButton command="time.nextEvent" variant="quiet" small iconOnly hideShortcut>
+          <ChevronRight aria-hidden="true" />
+        </CommandButton>
+        <Button variant="quiet" small label={t('Close the panel')} onClick={() => setDebuggerTab(run, null)}>
+          <X aria-hidden="true" />
+        </Button>
+      </div>
+      <Tabs name={t('Panels')} tabs={TABS} open={tab.id} onOpen={(id) => setDebuggerTab(run, id)}>
+        {content}
+      </Tabs>
+    </>
+  )
+}
