@@ -147,9 +147,11 @@ const FORMATTERS: {
   Cut: (link) => [t('{link} cut', onLink(link)), t('The link {link} is cut', onLink(link))],
   Mend: (link) => [t('{link} repaired', onLink(link)), t('The link {link} is repaired', onLink(link))],
   Heal: () => [t('Healed'), t('The network heals')],
-  Command: ({ command }) => [
+  Command: ({ command, once }) => [
     formatCommandAsInLog(command),
-    t('C1 sends {command}', { command: formatCommandAsInLog(command) }),
+    once
+      ? t('C1 sends {command} without retrying', { command: formatCommandAsInLog(command) })
+      : t('C1 sends {command}', { command: formatCommandAsInLog(command) }),
   ],
   ClientTimeOut: ({ client }) => [
     t('{client} timed out', { client: formatNodeName(client) }),

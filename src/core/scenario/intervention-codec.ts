@@ -27,6 +27,7 @@ import {
   enumCodec,
   type FieldCodecs,
   integerCodec,
+  isJsonObject,
   microsCodec,
   nullableCodec,
   nullableIntegerCodec,
@@ -236,11 +237,25 @@ type OnServer = Extract<Intervention, { kind: (typeof SINGLE_SERVER_KINDS)[numbe
 const isOnServer = (intervention: Intervention): intervention is OnServer =>
   SINGLE_SERVER_KINDS.some((kind) => kind === intervention.kind)
 
+/** Precedes a `Command` that has the optional field `once`. */
+const SENT_ONCE_TAG = 113
+
+const commandFields = { server: FIELDS.anyServer, command: FIELDS.command }
+const commandCodec = objectCodec(commandFields)
+
 /** Validates and encodes an intervention, using the tags and fields declared in `INTERVENTION_SCHEMAS`. */
 export const interventionCodec: Codec<Intervention> = {
   ...anyKind,
+  validate(intervention) {
+    if (!isJsonObject(intervention) || intervention['kind'] !== 'Command')
+      return anyKind.validate(intervention)
+    const { kind, ...fields } = intervention
+    return validateFields(fields, { ...commandFields, once: booleanCodec }, Object.keys(commandFields))
+  },
   write(writer, intervention) {
-    if (!isOnServer(intervention)) anyKind.write(writer, intervention)
+    if (intervention.kind === 'Command' && intervention.once)
+      commandCodec.write(writer.varint(SENT_ONCE_TAG), intervention)
+    else if (!isOnServer(intervention)) anyKind.write(writer, intervention)
     else
       writer.varint(
         FIRST_ON_SERVER +
@@ -251,6 +266,8 @@ export const interventionCodec: Codec<Intervention> = {
   },
   read(reader) {
     const number = reader.varint()
+    if (number === SENT_ONCE_TAG)
+      return { kind: 'Command', ...(commandCodec.read(reader) as object), once: true }
     const offset = number - FIRST_ON_SERVER
     const kind = SINGLE_SERVER_KINDS[Math.floor(offset / MAX_SERVERS)]
     return kind === undefined

@@ -6,6 +6,7 @@ import {
   NEVER,
   type ServerId,
   serverId,
+  type Term,
 } from '../base/ids.ts'
 import { RandomPurpose, randomIntBetween, randomUint32 } from '../base/random.ts'
 import {
@@ -67,6 +68,23 @@ export interface ClientOperation {
   readonly follower?: ServerId
   /** The index of the event that caused the current state. */
   readonly cause: number
+  /** Set if the client does not resend the command when no reply comes. */
+  readonly once?: true
+  /** The entry that a leader appended for a command sent once. Only the simulator knows this, not the client. */
+  readonly entry?: { readonly index: LogIndex; readonly term: Term }
+  /**
+   * The index of the event in which a command sent once was lost: no server has its entry, and it can no longer be
+   * committed. The client does not know this either, so `state` is unaffected.
+   */
+  readonly lostIn?: number
+}
+
+/** A command for a client to send. */
+interface CommandToSend {
+  readonly command: ClientCommand
+  /** The recipient, or `null` for the server that the client believes is the leader, or else a random one. */
+  readonly server: ServerId | null
+  readonly once?: true
 }
 
 /** The state of a simulated client, which finds the leader and retries its commands (§8). */
@@ -126,14 +144,10 @@ export function rescheduleClientWorkload(client: Client, context: ClientContext)
 const commandInterval = ({ settings }: ClientContext): Micros =>
   settings.clientRate > 0 ? (Math.max(1, Math.floor(1_000_000 / settings.clientRate)) as Micros) : NEVER
 
-/**
- * Makes a client send a new command, after opening a session if one is needed.
- * If no server is given, the client picks the one that it believes is the leader, or else a random one.
- */
+/** Makes a client send a new command, after opening a session if one is needed. */
 export function issueClientCommand(
   client: Client,
-  command: ClientCommand,
-  to: ServerId | null,
+  { command, server: to, once }: CommandToSend,
   context: ClientContext,
 ): void {
   const serial = ++client.lastSerial
@@ -154,6 +168,7 @@ export function issueClientCommand(
     state: 'waiting',
     dueAt: now,
     cause: context.event,
+    ...(once && { once }),
   }
   client.open.push(operation)
   if (needsSession(command, settings) && client.session === null) {
@@ -169,7 +184,7 @@ export function issueClientCommand(
 
 function requestSession(client: Client, server: ServerId, context: ClientContext): void {
   const isRequested = client.open.some(({ command }) => command.kind === 'OpenSession')
-  if (!isRequested) issueClientCommand(client, { kind: 'OpenSession' }, server, context)
+  if (!isRequested) issueClientCommand(client, { command: { kind: 'OpenSession' }, server }, context)
 }
 
 /** Whether a command needs a client session (Thesis §6.3). A Get that may bypass the log does not. */
@@ -199,7 +214,7 @@ function nextServer({ server, tried }: ClientOperation, leader: ServerId | null,
 
 function transmit(client: Client, old: ClientOperation, server: ServerId, context: ClientContext): void {
   const { now, settings, event } = context
-  const dueAt = (now + settings.clientTimeout) as Micros
+  const dueAt = (now + (old.once ? settings.clientPatience : settings.clientTimeout)) as Micros
   const attempt = old.attempt + 1
   const { serial, command, issuedIn, issuedAt } = old
   const isFirst = old.attempt === 0 && needsSession(command, settings)
@@ -207,7 +222,7 @@ function transmit(client: Client, old: ClientOperation, server: ServerId, contex
   const tried = [...old.tried, server]
   const isRoundComplete = tried.length >= context.servers && new Set(tried).size >= context.servers
   // The fields are listed explicitly because spreading `old` was the simulation's top hot spot.
-  replace(client, old, {
+  const sent: ClientOperation = {
     serial,
     command,
     session,
@@ -221,7 +236,8 @@ function transmit(client: Client, old: ClientOperation, server: ServerId, contex
     state: 'waiting',
     dueAt,
     cause: event,
-  })
+  }
+  replace(client, old, old.once ? { ...old, ...sent } : sent)
   context.send({
     kind: 'ClientRequest',
     from: client.id,
@@ -283,7 +299,7 @@ function onSessionOpened(client: Client, session: LogIndex, context: ClientConte
   for (const waiting of client.open.slice()) {
     if (waiting.state !== 'no session') continue
     const { command } = waiting
-    const server = client.leader ?? waiting.server
+    const server = waiting.once ? waiting.server : (client.leader ?? waiting.server)
     transmit(client, waiting, server, context)
     context.fact({ kind: 'ClientSent', client: client.id, command, server, attempt: 1 })
   }
@@ -346,15 +362,14 @@ export function fireDueClientTimers(client: Client, context: ClientContext): voi
   if (client.open.length >= MAX_OPEN_OPERATIONS) return
   const command = randomWorkloadCommand(client, context)
   const isSpread = command.kind === 'Get' && context.settings.followerReads !== 'off'
-  issueClientCommand(
-    client,
-    command,
-    isSpread ? randomServer(client, client.lastSerial + 1, context) : null,
-    context,
-  )
+  const server = isSpread ? randomServer(client, client.lastSerial + 1, context) : null
+  issueClientCommand(client, { command, server }, context)
 }
 
-/** Retries an operation, usually with another server (§8), or abandons it once `clientPatience` has elapsed. */
+/**
+ * Retries an operation, usually with another server (§8). Abandons it once `clientPatience` has elapsed, or if it
+ * was to be sent once and got no reply.
+ */
 export function retryOrAbandonClientOperation(
   client: Client,
   operation: ClientOperation,
@@ -363,7 +378,7 @@ export function retryOrAbandonClientOperation(
   const { now, settings } = context
   const { command, server } = operation
   const waited = (now - operation.issuedAt) as Micros
-  if (waited >= settings.clientPatience) {
+  if (waited >= settings.clientPatience || (operation.once && operation.state === 'waiting')) {
     finish(client, { ...operation, state: 'given up', dueAt: now, cause: context.event })
     context.fact({ kind: 'ClientGaveUp', client: client.id, command, waited })
     if (client.open.some(({ state }) => state === 'no session')) requestSession(client, server, context)

@@ -1,4 +1,4 @@
-import type { ClientId, LogIndex, Micros, NodeId, ServerId } from '../base/ids.ts'
+import type { ClientId, LogIndex, Micros, NodeId, ServerId, Term } from '../base/ids.ts'
 import type { ClientCommand, CommandResult, KeyValueCommand } from '../raft/model/commands.ts'
 import type { RaftFact } from '../raft/model/facts.ts'
 import type { MessageKind } from '../raft/model/messages.ts'
@@ -43,6 +43,18 @@ export type SimulatorFact =
   | SiteFact
   | MessageFact
   | ClientSideFact
+  /**
+   * A command that was sent once will never take effect: no server has its entry any more, and the committed log
+   * rules that entry out. `index` and `term` identify the entry. The client is not told.
+   */
+  | {
+      readonly kind: 'CommandLost'
+      readonly client: ClientId
+      readonly serial: number
+      readonly command: ClientCommand
+      readonly index: LogIndex
+      readonly term: Term
+    }
   | CombinedFact
   /** An intervention had no effect, for example because an earlier part of the script was edited. */
   | { readonly kind: 'NothingToDo'; readonly why: InterventionNoEffectReason }

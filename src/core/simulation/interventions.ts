@@ -64,13 +64,7 @@ export function executeIntervention(world: SimulationEventContext, intervention:
     case 'Command':
       if (intervention.server !== null && world.hostOf(intervention.server) === undefined)
         reportNoEffect(world, { kind: 'NoSuchServer', server: intervention.server })
-      else
-        issueClientCommand(
-          world.client(MANUAL_CLIENT_ID),
-          intervention.command,
-          intervention.server,
-          world.forClient(),
-        )
+      else issueClientCommand(world.client(MANUAL_CLIENT_ID), intervention, world.forClient())
       return
     case 'ChangeMembers':
     case 'AddLearner':
@@ -78,7 +72,11 @@ export function executeIntervention(world: SimulationEventContext, intervention:
       for (const id of listServersAddedBy(intervention)) world.ensureServer(id)
       if (intervention.kind === 'AddLearner')
         (world.hostOf(intervention.server) as Host).server.wasAddedAsLearner = true
-      issueClientCommand(world.client(MANUAL_CLIENT_ID), intervention, null, world.forClient())
+      issueClientCommand(
+        world.client(MANUAL_CLIENT_ID),
+        { command: intervention, server: null },
+        world.forClient(),
+      )
       return
     case 'ForceConfiguration':
       executeForcedConfiguration(world, intervention.survivors)

@@ -52,8 +52,8 @@ export interface InterventionFieldTypes {
 
 /**
  * The numeric tag and the fields of each kind of intervention.
- * Share URLs depend on the tags and the field order, so never change them. Tags 15 to 18 and 32 to 94 are
- * reserved.
+ * Share URLs depend on the tags and the field order, so never change them. Tags 15 to 18, 32 to 94 and 113
+ * are reserved.
  */
 export const INTERVENTION_SCHEMAS = {
   Crash: [1, { server: 'server' }],
@@ -128,8 +128,17 @@ type FieldsOf<Fields> = {
 
 /** An external action on the cluster, such as a crash, a partition or a client command. */
 export type Intervention = {
-  [Kind in keyof Interventions]: { readonly kind: Kind } & FieldsOf<Interventions[Kind][1]>
+  [Kind in keyof Interventions]: { readonly kind: Kind } & FieldsOf<Interventions[Kind][1]> &
+    (Kind extends 'Command' ? CommandOptions : unknown)
 }[keyof Interventions]
+
+interface CommandOptions {
+  /**
+   * Keeps the client from resending the command when no reply comes. It waits for `clientPatience` instead, and
+   * then gives up without knowing the outcome. It still follows a redirect, because a rejected request has no effect.
+   */
+  readonly once?: true
+}
 
 /** Returns the servers that an intervention asks to add to the cluster. It starts those that do not exist yet. */
 export function listServersAddedBy(intervention: Intervention): readonly ServerId[] {

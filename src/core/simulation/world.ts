@@ -42,6 +42,7 @@ import {
   scheduleNextHostEvent,
 } from './host.ts'
 import { executeIntervention } from './interventions.ts'
+import { trackCommandsSentOnce } from './lost-commands.ts'
 import type { InFlightMessage } from './network.ts'
 import { Network } from './network.ts'
 import type { ScriptItem, SimulationConfig } from './script.ts'
@@ -95,6 +96,7 @@ export class World {
   seed: number
   private readonly limits: RunLimits
   private readonly firstTerm: number
+  private readonly hasCommandsSentOnce: boolean
   private readonly serverContext: SimulatedRaftContext
   private readonly clientContext: ClientContext & {
     now: Micros
@@ -109,6 +111,7 @@ export class World {
     this.setup = setup
     this.limits = limits
     this.firstTerm = Math.max(0, ...(setup.initial ?? []).map(({ currentTerm }) => currentTerm))
+    this.hasCommandsSentOnce = setup.script.some(({ act }) => act.kind === 'Command' && act.once)
     this.settings = setup.settings
     this.seed = setup.seed
     this.network = new Network(setup.seed)
@@ -149,6 +152,7 @@ export class World {
     if (item !== undefined && this.isInterventionDue(item, due)) this.intervene(item)
     else if (due === NEVER) return false
     else this.onDue(due)
+    if (this.hasCommandsSentOnce) trackCommandsSentOnce(this)
     if (this.countUndeliveredMessages() > MAX_IN_FLIGHT_MESSAGES)
       this.halt({ kind: 'TooManyMessages', most: MAX_IN_FLIGHT_MESSAGES })
     const excess = findExceededRunLimit(this, this.limits)

@@ -102,7 +102,7 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
   },
 }
 
-const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
+const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost'> = {
   ClientSent: ({ command, server, attempt }, client) => {
     const values = { client, command, server, attempt }
     return {
@@ -193,6 +193,21 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
       ],
     }
   },
+  CommandLost: ({ command, index, term }, client) => ({
+    summary: [
+      claim('commandWasLost', '{command} is lost.', { command }),
+      claim('commandWasLost', 'It was never committed, and {client} was never told that it succeeded.', {
+        client,
+      }),
+    ],
+    statement: claim('commandWasLost', '{client}’s command <b>{command} was lost</b>.', { client, command }),
+    explanation: [
+      claim('commandWasLost', 'No server has its entry (index {index}, term {term}) anymore.', {
+        index,
+        term,
+      }),
+    ],
+  }),
   ClientAnswered: (fact, client) => ({
     summary: summarizeReply(fact, client),
     statement: claim(

@@ -12,7 +12,10 @@ import type {
 import { type Claim, claim, remark } from './claim.ts'
 import type { FactDescription, FactFormatters, FactOfKind } from './fact-description.ts'
 
-type ServersAndLinks = Exclude<SimulatorFact, MessageFact | ClientSideFact | SiteFact | CombinedFact>
+type ServersAndLinks = Exclude<
+  SimulatorFact,
+  MessageFact | ClientSideFact | SiteFact | CombinedFact | { kind: 'CommandLost' }
+>
 
 const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChangeFact>['kind']> = {
   ServerCrashed: describeCrash,

@@ -95,6 +95,7 @@ function stillHolds(fact: Fact, frame: Frame): boolean | null {
     case 'ClientAnswered':
     case 'ClientTimedOut':
     case 'ClientGaveUp':
+    case 'CommandLost':
     case 'ClientLostSession':
     case 'ChangeRefused':
     case 'CatchUpGivenUp':

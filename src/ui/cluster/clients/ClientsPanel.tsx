@@ -176,6 +176,7 @@ function arePropsEqual(a: OperationRowProps, b: OperationRowProps): boolean {
     old.serial === now.serial &&
     old.state === now.state &&
     old.attempt === now.attempt &&
+    old.lostIn === now.lostIn &&
     old.cause === now.cause
   )
 }
@@ -194,6 +195,7 @@ function describeOperationStatus(run: Run, { client, operation }: OperationRowPr
   const duration = formatDurationMs(dueAt - issuedAt)
   const withAttempt = (status: ReactNode) =>
     attempt > 1 ? tRich('{status}, {attempt}', { status, attempt: describeAttempt(operation) }) : status
+  if (operation.lostIn !== undefined) return t('no reply; the command was lost')
   switch (state) {
     case 'waiting':
       return withAttempt(

@@ -238,6 +238,7 @@ const CLIENT_FACT_SAMPLES = {
   ClientNeedsSession: [c1],
   ClientLostSession: [c1],
   ClientTimedOut: [{ ...c1, waited: 250_000 }],
+  CommandLost: [{ ...c1, serial: 1, index: 2, term: 1 }],
   ClientGaveUp: [{ ...c1, waited: 10_000_000 }],
   ClientAnswered: [
     answer,

@@ -157,6 +157,19 @@ const REPLICATION = {
 }
 
 const CLIENTS = {
+  'a write to a deposed leader is lost': shortRun(
+    {},
+    ELECT_S1,
+    [
+      40,
+      { kind: 'Isolate', server: 1 },
+      { kind: 'Command', server: 1, command: { kind: 'Put', key: 'y', value: '2' }, once: true },
+      timeOut(2),
+    ],
+    [70, put(2)],
+    [120, { kind: 'Heal' }, heartbeat(2)],
+    [150, heartbeat(2)],
+  ),
   'two clients share one session slot': shortRun(
     { settings: { sessions: true, mostSessions: 1, clientRate: 10 } },
     ELECT_S1,

@@ -91,6 +91,20 @@ export const CLIENT_ORACLES: Oracles = {
         },
     ),
   clientGaveUp: (e) => listChanged(e, 'given up').map(({ command }) => ({ command })),
+  commandWasLost(e) {
+    const { open, done } = clientIn(e, e.now)
+    const stored = e.now.hosts.flatMap(({ server: { log } }) => log.buffer.slice(0, log.length - log.base))
+    return [...open, ...done].map(
+      ({ serial, command, result, entry }) =>
+        result === null &&
+        entry !== undefined &&
+        e.event.committedTerms[entry.index - 1] !== entry.term &&
+        !stored.some(({ request }) => request?.client === e.subject && request.serial === serial) && {
+          command,
+          ...entry,
+        },
+    )
+  },
   sessionExpired: (e) => e.got('ClientReply')?.result?.kind === 'SessionExpired',
   ranOutOfPatience: (e) =>
     e.got() === undefined &&
@@ -256,7 +270,9 @@ function listChanged(e: Evidence, state: ClientOperation['state']): ClientOperat
   const [before, after] = [clientIn(e, e.event.before), clientIn(e, e.event.after)]
   const old = [...before.open, ...before.done]
   return [...after.open, ...after.done].filter(
-    (operation) => operation.state === state && !old.includes(operation),
+    (operation) =>
+      operation.state === state &&
+      !old.some(({ serial, cause }) => serial === operation.serial && cause === operation.cause),
   )
 }
 
