@@ -4,6 +4,7 @@ import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import { getChallengeStore } from '#services/challenges/challenge-attempt.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
+import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
 import { ViolationBanner } from '#ui/cluster/safety/ViolationBanner.tsx'
 import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
 import { Timeline } from '#ui/cluster/timeline/Timeline.tsx'
@@ -43,6 +44,7 @@ export function SimulatorPage() {
           </PanelErrorBoundary>
         }
         stage={<Stage />}
+        actions={<ActionBar />}
         caption={<Caption hasTour={hasTour} />}
         timeline={<TimelineWithCurve />}
         sideTabs={listSimulationTabs()}

@@ -1,6 +1,7 @@
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
 import { activeCatalog, t } from '#core/i18n/translate.ts'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { reportErrorOnce } from '#engine/client/run/report-error.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { currentRoute, onNavigation } from '#services/routing/navigation.ts'
@@ -27,7 +28,7 @@ export function mountApp(): void {
   document.title = t('Whitewater — watch Raft think')
   ignoreKeysDuringComposition()
   enableWorkerRendering(startRenderWorker)
-  const run = new Run()
+  const run = new Run(FRESH_SCENARIO)
   installGlobalErrorHandlers(run)
   addEventListener('vite:preloadError', notifyChunkLoadError)
   const sessionStarted = openInitialScenarioWithAutosave(run).catch(reportErrorOnce)

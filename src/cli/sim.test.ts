@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { READ_AFTER_POWER_CUT } from '#analysis/causes/testing/cases.ts'
 import { serializeScenario } from '#core/scenario/file.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
-import { DEFAULT_SCENARIO, describeOlderEngine, ENGINE_VERSION } from '#core/scenario/scenario.ts'
+import { FRESH_SCENARIO, describeOlderEngine, ENGINE_VERSION } from '#core/scenario/scenario.ts'
 import { sourcePattern } from '#tooling/testing/source-text.ts'
 import type { RunVerdict } from './run-verdict.ts'
 import { runCli } from './testing/run-cli.ts'
@@ -16,7 +16,7 @@ let file = ''
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'whitewater-'))
   file = join(folder, 'fresh.whitewater.json')
-  writeFileSync(file, serializeScenario(DEFAULT_SCENARIO))
+  writeFileSync(file, serializeScenario(FRESH_SCENARIO))
 })
 afterAll(() => rmSync(folder, { recursive: true }))
 
@@ -26,7 +26,7 @@ function sim(...args: string[]) {
 }
 
 test('a file, a link and a name give the same history', async () => {
-  const link = await encodeScenarioLink(DEFAULT_SCENARIO, null)
+  const link = await encodeScenarioLink(FRESH_SCENARIO, null)
   const fullUrl = `https://example.org/raft/${link}`
   const libraryUrl = 'https://example.org/raft/#/scenario/fresh).'
   const [first, ...others] = ['fresh', file, link, link.slice(1), fullUrl, libraryUrl].map((source) =>
@@ -61,7 +61,7 @@ test('--link prints a link that replays identically, and a hash mismatch prints 
   const { stdout } = sim(file, '--link')
   expect(stdout).toMatch(/^#w[01]\.[\w-]+\n$/)
   expect(sim(stdout.trim(), '--until', '10').stderr).toBe('')
-  const mismatched = sim(await encodeScenarioLink(DEFAULT_SCENARIO, 1), '--until', '10')
+  const mismatched = sim(await encodeScenarioLink(FRESH_SCENARIO, 1), '--until', '10')
   expect([mismatched.status, mismatched.stderr]).toEqual([
     0,
     expect.stringMatching(/^This scenario replays differently here/),
@@ -84,7 +84,7 @@ test('a violation ends the run, is named in every format, and makes the exit cod
 
 test('by default, a run goes on past its last intervention', () => {
   const path = join(folder, 'power-cut.json')
-  writeFileSync(path, serializeScenario({ ...READ_AFTER_POWER_CUT, view: DEFAULT_SCENARIO.view }))
+  writeFileSync(path, serializeScenario({ ...READ_AFTER_POWER_CUT, view: FRESH_SCENARIO.view }))
   const { status, lines } = sim(path, '--json')
   expect(status).toBe(1)
   expect(JSON.parse(lines.at(-1) ?? '').findings.at(-1)).toMatchObject({
@@ -121,7 +121,7 @@ test('an option that --link would ignore is rejected', () => {
 })
 
 test('a link from an older engine gets a notice, even with text appended, and --link renews it', async () => {
-  const older = { ...DEFAULT_SCENARIO, engine: 3 }
+  const older = { ...FRESH_SCENARIO, engine: 3 }
   const { status, stdout, stderr } = sim(
     `${await encodeScenarioLink(older, null)}%29?utm_source=chat`,
     '--link',

@@ -1,5 +1,5 @@
 import { t } from '#core/i18n/translate.ts'
-import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { clientSessionExamples, staleReadExamples } from './clients.ts'
 import {
   firstElectionExample,
@@ -46,7 +46,7 @@ export const SCENARIO_LIBRARY: readonly ScenarioLibraryEntry[] = [
     chapter: 'Leader election',
     variantGroup: null,
     violatesSafety: false,
-    scenario: DEFAULT_SCENARIO,
+    scenario: FRESH_SCENARIO,
   },
   firstElectionExample,
   splitVoteExample,

@@ -89,7 +89,7 @@ export const listServerNames = (initial: Scenario['initial']): (string | undefin
 
 const DEFAULT_SERVER_COUNT = 5
 
-/** The scenario that the app opens with: five servers and no script. S3 wins the first election unopposed. */
+/** The base of built-in scenarios: five servers and no script. S3 wins the first election unopposed. */
 export const DEFAULT_SCENARIO: Scenario = {
   engine: ENGINE_VERSION,
   name: msg('Fresh cluster'),
@@ -101,3 +101,9 @@ export const DEFAULT_SCENARIO: Scenario = {
   view: { at: millis(0), skip: null, selection: null, slowdown: 'auto' },
   stops: [],
 }
+
+/**
+ * The scenario that the app opens with. Its leaders append no no-op (§8), so the first entry in the logs is the
+ * user's own command.
+ */
+export const FRESH_SCENARIO: Scenario = { ...DEFAULT_SCENARIO, settings: BASIC_CLUSTER_SETTINGS }

@@ -60,7 +60,7 @@ export const BASIC_CLUSTER_SETTINGS: Settings = {
   flushDelay: millis(1000),
 }
 
-/** The settings of a new cluster: basic Raft plus the leader's no-op entry (§8). */
+/** The settings that built-in scenarios and searches start from: basic Raft plus the leader's no-op entry (§8). */
 export const DEFAULT_SETTINGS: Settings = { ...BASIC_CLUSTER_SETTINGS, noOp: true }
 
 /**

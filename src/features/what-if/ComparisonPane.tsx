@@ -1,4 +1,4 @@
-import { Scissors, Settings, Terminal, Undo2, Unlink, Users } from 'lucide-react'
+import { Settings, Undo2, Unlink } from 'lucide-react'
 import { useCallback, useMemo, useRef } from 'react'
 import { useStore } from 'zustand'
 import type { ClusterStateDiff } from '#analysis/compare/state-diff.ts'
@@ -160,7 +160,7 @@ const longestLog = ({ frame }: RunState): number =>
  */
 const PLACEHOLDERS = [
   [t('This side stays unchanged.'), ''],
-  [t('Try a change here.'), t('Click a server, a message, or a tool above.')],
+  [t('Try a change here.'), t('Click a server, a message, or an action below.')],
 ] as const
 
 function OutcomeCaption({ side }: { side: 0 | 1 }) {
@@ -174,7 +174,7 @@ function OutcomeCaption({ side }: { side: 0 | 1 }) {
   )
 }
 
-/** Buttons that change the what-if run: undo, partition, client command, membership, network and rules. */
+/** Buttons that change the what-if run: undo, settings and rules. */
 function InterventionToolbar() {
   const canUndo = useRunState(({ undoable }) => undoable.length > 0)
   return (
@@ -184,15 +184,6 @@ function InterventionToolbar() {
           <Undo2 aria-hidden="true" />
         </CommandButton>
       )}
-      <CommandButton command="tool.partition" small variant="quiet" label={t('Partition')}>
-        <Scissors aria-hidden="true" />
-      </CommandButton>
-      <CommandButton command="tool.command" small variant="quiet" label={t('Client command')}>
-        <Terminal aria-hidden="true" />
-      </CommandButton>
-      <CommandButton command="tool.members" small variant="quiet" label={t('Members')}>
-        <Users aria-hidden="true" />
-      </CommandButton>
       <CommandButton command="dialog.settings" small variant="quiet" label={t('Settings')}>
         <Settings aria-hidden="true" />
       </CommandButton>

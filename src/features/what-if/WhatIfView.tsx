@@ -6,6 +6,7 @@ import { togglePlayback } from '#services/actions/playback.ts'
 import { createPresentationKeyBindings, type ViewCommandHandler } from '#services/commands/command.ts'
 import { BUILT_IN_UI_COMMANDS, hasActiveStageToolOrSelection } from '#services/commands/core-commands.ts'
 import { isPresenting, isScreenBlank, uiStore, useUiState } from '#services/ui-state/ui-store.ts'
+import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { formatMillisWithoutUnit } from '#ui/components/format.ts'
@@ -69,6 +70,11 @@ function ComparisonLayout({ onExplore }: Pick<Props, 'onExplore'>) {
         </RunContext>
         <div className="what-if-drawer" data-side-dialog-container />
       </main>
+      <RunContext value={comparison.variant}>
+        <section className="what-if-actions" aria-label={t('Change the what-if run')}>
+          <ActionBar hasDetails={false} />
+        </section>
+      </RunContext>
       <ComparisonFooter>
         {!hasRoomForBoth && (
           <Button

@@ -1,11 +1,15 @@
+import { currentLeader } from '#analysis/queries/cluster.ts'
 import { formatNodeName, MAX_SERVERS, type ServerId, serverId } from '#core/base/ids.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
+import type { Intervention } from '#core/simulation/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 import { addIntervention, addInterventions } from './edit.ts'
+import { suggestCommand } from './suggestions.ts'
 
 /** Adds an intervention that restarts server `id` if it is down, and crashes it otherwise. */
 export function crashOrRestartServer(run: Run, id: number): void {
@@ -197,7 +201,38 @@ export function requestMembershipChange(
   wanted: readonly ServerId[],
   members: readonly ServerId[],
 ): void {
-  addIntervention(run, { kind: 'ChangeMembers', ...diffMembership(wanted, members) })
+  addMembershipRequest(run, { kind: 'ChangeMembers', ...diffMembership(wanted, members) })
+}
+
+/** An intervention that asks the leader to add, remove or promote servers. */
+export type MembershipRequest = Extract<
+  Intervention,
+  { kind: 'ChangeMembers' | 'AddLearner' | 'PromoteLearner' }
+>
+
+/**
+ * Makes the client send a membership request. A leader holds it until it has committed an entry from its own term
+ * (Thesis §4.1). If no such entry is coming, this sends a command first, and says why.
+ */
+export function addMembershipRequest(run: Run, request: MembershipRequest): void {
+  run.withSettledFrame((frame) => {
+    if (!wouldHoldMembershipChanges(frame)) return addIntervention(run, request)
+    const command = suggestCommand(run.state.getState().scenario)
+    showToast(
+      t('A new leader must commit an entry before it changes the members, so {command} is sent first.', {
+        command: formatCommandAsInLog(command),
+      }),
+    )
+    const server = currentLeader(frame.servers)?.id ?? null
+    addInterventions(run, [{ kind: 'Command', server, command }, request])
+  })
+}
+
+function wouldHoldMembershipChanges({ servers, clients, settings, end }: Frame): boolean {
+  if (end !== null || settings.noOp || !settings.changeAfterOwnEntry || settings.clientRate > 0) return false
+  const leader = currentLeader(servers)
+  if (leader !== null && leader.lastTerm === leader.currentTerm) return false
+  return !clients.some(({ open }) => open.some(({ command, once }) => command.kind === 'Put' && !once))
 }
 
 /**
@@ -209,7 +244,7 @@ export function addServerToCluster(run: Run, as: 'voter' | 'learner' = 'voter'):
     const id = getNextServerId(frame)
     if (id === null)
       return showToast(t('A cluster can have at most {limit} servers.', { limit: MAX_SERVERS }))
-    addIntervention(
+    addMembershipRequest(
       run,
       as === 'learner'
         ? { kind: 'AddLearner', server: id }

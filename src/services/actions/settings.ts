@@ -1,5 +1,5 @@
 import { t } from '#core/i18n/translate.ts'
-import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { SettingDefinition, SettingGroup, SettingKey } from '#core/scenario/settings/definition.ts'
 import { SETTING_DEFINITIONS } from '#core/scenario/settings/table.ts'
 import { findUnsafeSettingKeys, listActiveUnsafeVariants } from '#core/scenario/settings/unsafe-variants.ts'
@@ -41,7 +41,7 @@ export const SETTINGS_PAGES: readonly [SettingsPage, ...SettingsPage[]] = [
 ]
 
 /** The settings of a new scenario. */
-export const DEFAULT_SCENARIO_SETTINGS: Settings = DEFAULT_SCENARIO.settings
+export const DEFAULT_SCENARIO_SETTINGS: Settings = FRESH_SCENARIO.settings
 
 function pickChangedSettings(current: Settings, wanted: Partial<Settings>): Partial<Settings> {
   const keys = (Object.keys(wanted) as SettingKey[]).filter((key) => wanted[key] !== current[key])

@@ -21,6 +21,7 @@ import {
   stepPlaybackSpeed,
   togglePlayback,
 } from '../actions/playback.ts'
+import { cancelWaitingActions, requestQuickAction } from '../actions/quick-actions.ts'
 import {
   applyStageToolToServer,
   getSelectedServerId,
@@ -133,6 +134,9 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       enabled: canEditRun,
       run: (run) => toggleStageTool(run, 'members'),
     },
+    createQuickCommand('send', t('Send a command')),
+    createQuickCommand('crashLeader', t('Crash the leader')),
+    createQuickCommand('split', t('Split the network')),
     { id: 'cluster.heal', label: t('Heal the network'), keys: ['h'], enabled: canEditRun, run: healAllLinks },
     {
       id: 'cluster.powerCut',
@@ -149,7 +153,7 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
     // The button toggles the input, but Enter never closes it.
     {
       id: 'tool.command',
-      label: t('Send a client command'),
+      label: t('Type a client command'),
       keys: ['Enter'],
       enabled: canEditRun,
       run: (run, shortcut) =>
@@ -222,6 +226,15 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
   { id: 'tour.goToStep', label: t('Go to a step'), keyboardOnly: true, keys: [...'123456789'] },
 ]
 
+function createQuickCommand(action: 'send' | 'crashLeader' | 'split', label: string): UiCommand {
+  return {
+    id: `cluster.${action}`,
+    label,
+    enabled: canEditRun,
+    run: (run) => requestQuickAction(run, action),
+  }
+}
+
 /** Creates the commands that seek to the previous and the next event of one kind. */
 function createJumpCommands(
   name: 'Election' | 'Commit' | 'Intervention',
@@ -254,7 +267,7 @@ export function hasActiveStageToolOrSelection(run: Run): boolean {
 function cancel(run: Run): void {
   if (run.state.getState().tool !== 'select') resetStageTool(run)
   else if (hasActiveStageToolOrSelection(run)) setSelection(run, null)
-  else stopPresenting()
+  else if (!cancelWaitingActions(run)) stopPresenting()
 }
 
 function selectByDigit(run: Run, digit?: string): void {

@@ -1,6 +1,6 @@
 import { MAX_SERVERS, micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { FLAT_TOPOLOGY } from '#core/simulation/topology.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { setPlaying } from '../actions/playback.ts'
@@ -30,7 +30,7 @@ export function startClusterOfSize(run: Run, servers: number): void {
 /** Creates a scenario with the given cluster size and seed, default settings and no interventions. */
 export function createBlankScenario(servers: number, seed: number): Scenario {
   return {
-    ...DEFAULT_SCENARIO,
+    ...FRESH_SCENARIO,
     name: servers === 1 ? t('A single server') : t('A cluster of {servers}', { servers }),
     servers,
     seed,

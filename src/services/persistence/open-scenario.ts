@@ -1,7 +1,7 @@
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { DEFAULT_SCENARIO, describeOlderEngine, ENGINE_VERSION } from '#core/scenario/scenario.ts'
+import { describeOlderEngine, ENGINE_VERSION, FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { EditHistory } from '#engine/client/run/edit-history.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
@@ -62,7 +62,7 @@ export const getOpenScenarioId = (run: Run): string => getSaveState(run).id
 export const getChallengeAssignment = (run: Run): ChallengeAssignment | null => getSaveState(run).assignment
 
 /** Saves the current scenario and replaces it with the default cluster. */
-export const openDefaultScenario = (run: Run): Promise<void> => openScenario(run, DEFAULT_SCENARIO)
+export const openDefaultScenario = (run: Run): Promise<void> => openScenario(run, FRESH_SCENARIO)
 
 /**
  * Saves the current scenario, then opens `scenario` in a new browser history entry. `link` is the URL

@@ -77,7 +77,7 @@ export function Button({
 }
 
 /** A shortcut hint, excluded from the button's accessible name. */
-function KeyHint({ children }: { children: ReactNode }) {
+export function KeyHint({ children }: { children: ReactNode }) {
   return (
     <span className="key" aria-hidden="true">
       {children}

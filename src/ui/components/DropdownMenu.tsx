@@ -14,9 +14,12 @@ import {
 } from 'react'
 import type { UiCommandId } from '#services/commands/command.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
-import { executeUiCommand, findUiCommand } from '../extensions/command-table.ts'
+import { executeUiCommand, findUiCommand, getShortcutHint } from '../extensions/command-table.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { queueKeyPresses } from '../lazy/key-queue.ts'
+import { useStore } from 'zustand'
+import { preferencesStore } from '#services/ui-state/preferences.ts'
+import { KeyHint } from './Button.tsx'
 import './menu.css'
 
 /** Base UI's menu, once the first menu has been opened. It is too large to load at startup. */
@@ -121,15 +124,25 @@ export function suppressShortcuts(event: KeyboardEvent): void {
   else event.stopPropagation()
 }
 
+interface CommandMenuItemProps {
+  readonly command: UiCommandId
+  /** Replaces the command's own label. */
+  readonly label?: string
+  readonly showsShortcut?: boolean
+}
+
 /** A menu item that runs a UI command. Renders nothing for an unregistered command. */
-export function CommandMenuItem({ command: id, label }: { command: UiCommandId; label?: string }) {
+export function CommandMenuItem({ command: id, label, showsShortcut = false }: CommandMenuItemProps) {
   const run = useRun()
   const command = findUiCommand(id)
   const disabled = useRunState(() => command?.enabled?.(run) === false)
+  const hasSingleKeys = useStore(preferencesStore, (state) => state.singleKeys)
+  const shortcut = showsShortcut && hasSingleKeys ? getShortcutHint(id) : undefined
   if (command === undefined) return null
   return (
     <Menu.Item className="menu-item" disabled={disabled} onClick={() => executeUiCommand(run, id)}>
       {label ?? command.label}
+      {shortcut !== undefined && <KeyHint>{shortcut}</KeyHint>}
     </Menu.Item>
   )
 }

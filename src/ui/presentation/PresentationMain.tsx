@@ -1,5 +1,6 @@
 import { type ReactNode, useRef } from 'react'
 import { t } from '#core/i18n/translate.ts'
+import { ActionBar } from '../cluster/actions/ActionBar.tsx'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
 import { DebuggerPane, useDebuggerTab } from '../debugger/DebuggerPane.tsx'
@@ -53,6 +54,7 @@ export function PresentationMain({ logs, algorithm, children }: Props) {
         <DebuggerPane algorithm={algorithm} />
       </div>
       {children}
+      <ActionBar hasDetails={false} />
     </main>
   )
 }

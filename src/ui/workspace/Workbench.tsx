@@ -28,6 +28,8 @@ interface Props {
   readonly stage: ReactNode
   /** Whether the stage needs extra width because it shows two clusters. */
   readonly isStageWide?: boolean
+  /** The bar with which the user acts on the cluster. */
+  readonly actions?: ReactNode
   readonly caption: ReactNode
   readonly timeline: ReactNode
   readonly sideTabs: SidePanelTabs
@@ -81,7 +83,12 @@ export function Workbench(props: Props) {
   useKeyboardCommands({ bindings: [...toggles, { id: 'pane.reset', run: () => resetPanes() }] })
 
   const top = <div className="workbench-toolbar">{toolbar}</div>
-  const cluster = <div className="app-stage">{stage}</div>
+  const cluster = (
+    <div className="app-stage">
+      {stage}
+      {props.actions}
+    </div>
+  )
   const playback = (
     <div className="workbench-playback">
       <PanelErrorBoundary name={t('The playback bar')}>

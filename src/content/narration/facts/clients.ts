@@ -196,11 +196,11 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost'> = {
   CommandLost: ({ command, index, term }, client) => ({
     summary: [
       claim('commandWasLost', '{command} is lost.', { command }),
-      claim('commandWasLost', 'It was never committed, and {client} was never told that it succeeded.', {
+      claim('commandWasLost', 'It was never committed, and {client} got no reply.', {
         client,
       }),
     ],
-    statement: claim('commandWasLost', '{client}’s command <b>{command} was lost</b>.', { client, command }),
+    statement: claim('commandWasLost', '{client} <b>lost its command {command}</b>.', { client, command }),
     explanation: [
       claim('commandWasLost', 'No server has its entry (index {index}, term {term}) anymore.', {
         index,

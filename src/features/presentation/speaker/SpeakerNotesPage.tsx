@@ -5,6 +5,7 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
+import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
 import { LogMatrix } from '#ui/cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
 import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
@@ -78,6 +79,7 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
               <PanelErrorBoundary name={t('The log view')}>
                 <LogMatrix />
               </PanelErrorBoundary>
+              <ActionBar hasDetails={false} />
             </WithServerNames>
           </main>
         )}

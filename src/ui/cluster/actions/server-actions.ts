@@ -6,9 +6,11 @@ import type { Intervention } from '#core/simulation/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import {
+  addMembershipRequest,
   crashOrRestartServer,
   isServerIsolated,
   listLeadershipTransferTargets,
+  type MembershipRequest,
   requestMembershipChange,
   toggleServerIsolation,
   triggerElectionTimeout,
@@ -208,11 +210,11 @@ function listFollowerReadActions(
 }
 
 function listMembershipActions(run: Run, frame: Frame, id: ServerId): ServerAction[] {
-  const request = (kind: string, label: string, intervention: Intervention): ServerAction => ({
+  const request = (kind: string, label: string, change: MembershipRequest): ServerAction => ({
     kind,
     label,
     disabledReason: null,
-    onSelect: () => addIntervention(run, intervention),
+    onSelect: () => addMembershipRequest(run, change),
   })
   // The leader decides whether a learner is ready, and the caption reports its reason.
   if (clusterLearners(frame.servers).includes(id))

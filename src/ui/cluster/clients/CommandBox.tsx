@@ -4,14 +4,14 @@ import type { ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { parseClientCommand } from '#core/scenario/parse-command.ts'
 import { addIntervention } from '#services/actions/edit.ts'
-import { useRun } from '../../hooks/run-context.ts'
+import { buildCommandIntervention, suggestCommand } from '#services/actions/suggestions.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
 import '../../components/controls.css'
 import './clients.css'
 
 /** Previously sent commands, oldest first. Shared by all command boxes. */
 const commandHistory: string[] = []
 const MAX_HISTORY_LENGTH = 50
-const SUGGESTED_COMMAND = 'put x 3'
 
 interface Props {
   /** The recipient, or `null` for the server that the client believes is the leader. */
@@ -37,17 +37,21 @@ export function CommandBox({ server, name, submitLabel = t('Send'), onEscape, id
   const [error, setError] = useState<string | null>(null)
   const historyOffset = useRef(0)
   const input = useRef<HTMLInputElement>(null)
+  const { key, value } = suggestCommand(useRunState((state) => state.scenario))
+  const suggestion = `put ${key} ${value}`
   const autoFocus = onEscape !== undefined
   useEffect(() => {
     if (autoFocus) input.current?.focus()
   }, [autoFocus])
   const send = () => {
-    const line = text.trim() || SUGGESTED_COMMAND
+    const line = text.trim() || suggestion
     const parsed = parseClientCommand(line)
     if (!parsed.ok) return setError(parsed.sentence)
     if (run.state.getState().frame?.end !== null)
       return setError(t('The run has ended. Go back to an earlier moment first.'))
-    addIntervention(run, { kind: 'Command', server, command: parsed.command })
+    run.withSettledFrame((frame) =>
+      addIntervention(run, buildCommandIntervention(frame, server, parsed.command)),
+    )
     if (commandHistory.at(-1) !== line) commandHistory.push(line)
     if (commandHistory.length > MAX_HISTORY_LENGTH) commandHistory.shift()
     historyOffset.current = 0
@@ -76,7 +80,7 @@ export function CommandBox({ server, name, submitLabel = t('Send'), onEscape, id
         id={inputId}
         className="panel-input"
         aria-label={name}
-        placeholder={SUGGESTED_COMMAND}
+        placeholder={suggestion}
         autoComplete="off"
         autoCapitalize="none"
         spellCheck={false}

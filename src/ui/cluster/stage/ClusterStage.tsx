@@ -37,7 +37,6 @@ import {
 import { getStageContents, layOutStage } from './layout/topology-layout.ts'
 import { StageAnimationLayer } from './StageAnimationLayer.tsx'
 import { StageLegend } from './StageLegend.tsx'
-import { StageToolbar } from './toolbars/StageToolbar.tsx'
 import { useStagePointer } from './use-stage-pointer.ts'
 import './stage.css'
 import './seek-progress.css'
@@ -54,7 +53,7 @@ interface Props {
 }
 
 /**
- * The main view of the current run: servers, animated messages, status chips and tools. Shows an error with
+ * The main view of the current run: servers, animated messages, and status chips. Shows an error with
  * recovery options if rendering or simulation fails.
  */
 export function ClusterStage({ isLesson = false, sideBySide = null, safetyChip = null }: Props) {
@@ -79,9 +78,6 @@ function StageContent({ isLesson, sideBySide, safetyChip }: Required<Props>) {
     ({ frame }) => frame !== null && getStageContents(frame).hasOutsideClient,
   )
   const presenting = useUiState(isPresenting)
-  const hasEnded = useRunState(
-    ({ frame, replayMismatchWarning }) => (frame?.end ?? replayMismatchWarning) !== null,
-  )
   const narrow = size.width < NARROW_STAGE_WIDTH_PX
   const [chipsHeight, setChipsHeight] = useState(0)
   const chipRows = useRunState((state) => {
@@ -98,10 +94,8 @@ function StageContent({ isLesson, sideBySide, safetyChip }: Required<Props>) {
     // A short stage flattens a large ring, which then reaches the corner where the cut links are counted.
     return Number(hasMajorityChip || (frame.cuts.length > 0 && servers > 5 && size.height < SHORT_STAGE_PX))
   })
-  const [toolbarHeight, setToolbarHeight] = useState(0)
   const isSideBySide = sideBySide !== null
   const isEditable = sideBySide?.isEditable !== false && canEditRun(run)
-  const hidesToolbar = hasEnded || isLesson || isSideBySide || !canEditRun(run)
   // Side by side, a phone has no room for chips, and a presentation needs both rings to be the same size.
   const showsChips = !(isLesson && narrow) && !(isSideBySide && (narrow || presenting))
   const target = useMemo(() => {
@@ -111,28 +105,12 @@ function StageContent({ isLesson, sideBySide, safetyChip }: Required<Props>) {
         ...presentationStageInsets(servers, showsChips ? chipRows : 0, presentationMinFontSize()),
         // Side by side, there are no tools or legend at the top.
         ...(isSideBySide && { top: MIN_INSET_PX }),
-        toolbarHeight: isSideBySide ? Math.max(MIN_INSET_PX, toolbarHeight) : toolbarHeight,
+        toolbarHeight: MIN_INSET_PX,
       })
     // Side by side, a row of chips names the leader. In a lesson, the majority chip fits beside S1.
     const insets = defaultStageInsets(isLesson || !showsChips ? 0 : chipRows + Number(isSideBySide))
-    // Without a toolbar, the ring can extend almost to the bottom.
-    const bare = { bottom: MIN_INSET_PX, hintHeight: 0 }
-    // Side by side, only the active tool's controls and the selection's actions need space.
-    const below = isSideBySide ? { ...bare, toolbarHeight } : hidesToolbar ? bare : { toolbarHeight }
-    return layOutStage(contents, size.width, size.height, { ...insets, ...below })
-  }, [
-    servers,
-    topology,
-    hasOutsideClient,
-    size,
-    presenting,
-    chipRows,
-    hidesToolbar,
-    isSideBySide,
-    isLesson,
-    showsChips,
-    toolbarHeight,
-  ])
+    return layOutStage(contents, size.width, size.height, { ...insets, bottom: MIN_INSET_PX, hintHeight: 0 })
+  }, [servers, topology, hasOutsideClient, size, presenting, chipRows, isSideBySide, isLesson, showsChips])
   const layout = useAnimatedLayout(target, useInitialServerCount())
   const { hoveredLink, handlers } = useStagePointer(layout, {
     pausesOnMessage: !isLesson || presenting,
@@ -169,7 +147,6 @@ function StageContent({ isLesson, sideBySide, safetyChip }: Required<Props>) {
         />
       )}
       {!isLesson && !isSideBySide && <StageLegend hasRoom={hasRoomForLegend(layout)} />}
-      {!isLesson && isEditable && <StageToolbar onHeight={setToolbarHeight} hideButtons={isSideBySide} />}
       <SeekProgressOverlay />
     </section>
   )

@@ -1,19 +1,19 @@
-import { ChevronRight, ChevronUp } from 'lucide-react'
+import { ChevronDown, ChevronRight } from 'lucide-react'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { Button } from '../../../components/Button.tsx'
-import { DropdownMenu, Menu, suppressShortcuts } from '../../../components/DropdownMenu.tsx'
-import type { ServerAction, ServerActionChoice } from '../../../extensions/registry.ts'
-import { useRun, useThrottledRunState } from '../../../hooks/run-context.ts'
+import { Button } from '../../components/Button.tsx'
+import { DropdownMenu, Menu, suppressShortcuts } from '../../components/DropdownMenu.tsx'
+import type { ServerAction, ServerActionChoice } from '../../extensions/registry.ts'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
+import { SelectionToolbar } from './SelectionToolbar.tsx'
 import {
   listServerActions,
   SERVER_TOOLBAR_ACTION_COUNT,
   STORAGE_LOSS_ACTION_KINDS,
-} from '../../actions/server-actions.ts'
-import { SelectionToolbar } from './SelectionToolbar.tsx'
+} from './server-actions.ts'
 
 /** The actions for the selected server: a button for each common one, and a menu for the rest. */
-export function ServerToolbar({ id }: { id: ServerId }) {
+export function ServerToolbar({ id, hasDetails }: { id: ServerId; hasDetails: boolean }) {
   const run = useRun()
   const frame = useThrottledRunState((state) => state.frame)
   const server = frame?.servers[id - 1]
@@ -23,11 +23,11 @@ export function ServerToolbar({ id }: { id: ServerId }) {
   const more = (
     <Button variant="quiet" aria-label={t('More for {server}', { server: name })}>
       {t('More')}
-      <ChevronUp aria-hidden="true" />
+      <ChevronDown aria-hidden="true" />
     </Button>
   )
   return (
-    <SelectionToolbar label={name} title={name}>
+    <SelectionToolbar label={name} title={name} hasDetails={hasDetails}>
       {actions
         .slice(0, SERVER_TOOLBAR_ACTION_COUNT)
         .map(({ kind, label, fullLabel = label, hotkey, disabledReason, onSelect }) => (

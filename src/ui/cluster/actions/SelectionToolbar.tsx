@@ -1,4 +1,4 @@
-import { X } from 'lucide-react'
+import { Info, X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatNodeName } from '#core/base/ids.ts'
@@ -11,27 +11,42 @@ import { getLinkCut, type LinkCut, setLinkCut } from '#services/actions/cluster.
 import { addIntervention } from '#services/actions/edit.ts'
 import { listSiteActions } from '#services/actions/sites.ts'
 import { setSelection } from '#services/selection/selection.ts'
-import { Button } from '../../../components/Button.tsx'
-import { CommandButton } from '../../../components/CommandButton.tsx'
-import { FeatureSlot } from '../../../extensions/registry.ts'
-import { useRun, useRunState, useThrottledRunState } from '../../../hooks/run-context.ts'
-import { MessageActions } from '../../actions/MessageActions.tsx'
+import { Button } from '../../components/Button.tsx'
+import { CommandButton } from '../../components/CommandButton.tsx'
+import { FeatureSlot } from '../../extensions/registry.ts'
+import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
+import { openAndScrollToSidePanel } from '../panels/show-panel.ts'
+import { MessageActions } from './MessageActions.tsx'
 
 interface Props {
   /** The toolbar's accessible name. */
   readonly label: string
   /** Names what is selected. It is truncated if the actions need the room. */
   readonly title: string
+  /** Whether to offer a button that opens the selection in the side panel. */
+  readonly hasDetails?: boolean
   readonly children: ReactNode
 }
 
-/** The row of actions that takes the place of the tools while something on the stage is selected. */
-export function SelectionToolbar({ label, title, children }: Props) {
+/** The row of actions that takes the place of the one-click actions while something on the stage is selected. */
+export function SelectionToolbar({ label, title, hasDetails = false, children }: Props) {
   const run = useRun()
   return (
-    <div className="stage-dock selection-toolbar" role="toolbar" aria-label={label}>
+    <div className="action-row selection-toolbar" role="toolbar" aria-label={label}>
       <b>{title}</b>
       {children}
+      {hasDetails && (
+        <Button
+          variant="quiet"
+          className="selection-details"
+          aria-label={t('Details')}
+          title={t('Show the details in the debugger')}
+          onClick={() => openAndScrollToSidePanel('details')}
+        >
+          <Info aria-hidden="true" />
+          <span>{t('Details')}</span>
+        </Button>
+      )}
       <Button variant="quiet" label={t('Deselect')} hotkey="Esc" onClick={() => setSelection(run, null)}>
         <X aria-hidden="true" />
       </Button>
@@ -39,14 +54,14 @@ export function SelectionToolbar({ label, title, children }: Props) {
   )
 }
 
-/** The actions for an in-flight message. Without a side panel (`hasPanel`), it also has those of features. */
-export function MessageToolbar({ flight, hasPanel }: { flight: InFlightMessage; hasPanel: boolean }) {
+/** The actions for an in-flight message. Without a side panel (`hasDetails`), it also has those of features. */
+export function MessageToolbar({ flight, hasDetails }: { flight: InFlightMessage; hasDetails: boolean }) {
   const { from, to, kind } = flight.message
   const title = `${formatNodeName(from)} → ${formatNodeName(to)} ${formatMessageTitle(kind)}`
   return (
-    <SelectionToolbar label={t('Message')} title={title}>
+    <SelectionToolbar label={t('Message')} title={title} hasDetails={hasDetails}>
       <MessageActions message={flight.name} showLabels />
-      {!hasPanel && <FeatureSlot name="messageActions" message={flight.name} compact />}
+      {!hasDetails && <FeatureSlot name="messageActions" message={flight.name} compact />}
     </SelectionToolbar>
   )
 }

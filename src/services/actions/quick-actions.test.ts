@@ -1,0 +1,257 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { currentLeader } from '#analysis/queries/cluster.ts'
+import { listPartitionSides } from '#analysis/queries/partition.ts'
+import { millis, serverId } from '#core/base/ids.ts'
+import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
+import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { crashServer, scriptItemAtMs } from '#core/scenario/script-builders.ts'
+import { World } from '#core/simulation/world.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
+import { addServerToCluster } from './cluster.ts'
+import { undoEdit } from './edit.ts'
+import { pausePlayback, seekToTime } from './playback.ts'
+import {
+  cancelWaitingActions,
+  getWaitingActionsStore,
+  type QuickAction,
+  requestQuickAction,
+  sendCommandAndPlay,
+} from './quick-actions.ts'
+import {
+  findCommandToRetry,
+  findServerToRestart,
+  listRivalRecipients,
+  suggestCommand,
+} from './suggestions.ts'
+
+stubAnimationFrames()
+
+/** How far time moves between two frames, as it does in fast playback. */
+const STEP_MS = 15
+
+/** Opens a fresh cluster, and returns functions that act on it as a user would. */
+async function open(changes: Partial<Scenario> = {}) {
+  const port = new InProcessSimulationWorker()
+  const run = new Run({ ...FRESH_SCENARIO, ...changes })
+  run.start(() => port)
+  await port.respondToAll()
+  const frame = () => run.state.getState().frame as Frame
+  const act = async (action: () => void) => {
+    action()
+    await port.respondToAll()
+  }
+  const waitUntil = async (isDone: () => boolean) => {
+    const deadline = run.player.now + millis(5000)
+    while (!isDone()) {
+      expect(run.player.now).toBeLessThan(deadline)
+      await act(() => seekToTime(run, run.player.now + millis(STEP_MS)))
+    }
+  }
+  return {
+    run,
+    frame,
+    act,
+    waitUntil,
+    click: (action: QuickAction) => act(() => requestQuickAction(run, action)),
+    wait(ms: number) {
+      const end = run.player.now + millis(ms)
+      return waitUntil(() => run.player.now >= end)
+    },
+    waiting: () => getWaitingActionsStore(run).getState().actions,
+    script: () => run.state.getState().scenario.script.map((item) => item.act),
+  }
+}
+
+type Session = Awaited<ReturnType<typeof open>>
+
+/** Splits the network, writes on both sides and heals it, in four clicks with the given pauses between them. */
+async function tellStory(session: Session, pausesMs: readonly number[], isMinorityFirst: boolean) {
+  const { run, frame, act, click, wait, waitUntil } = session
+  const send = async (side: number) => {
+    const recipient = listRivalRecipients(frame())[side]
+    expect(recipient).toBeDefined()
+    if (recipient === 'majority') await click('sendToMajority')
+    else await act(() => sendCommandAndPlay(run, recipient ?? null))
+  }
+  const clicks = [
+    () => click('split').then(() => waitUntil(() => frame().cuts.length > 0)),
+    () => send(isMinorityFirst ? 0 : 1),
+    () => send(isMinorityFirst ? 1 : 0),
+    () => click('heal'),
+  ]
+  for (const [i, next] of clicks.entries()) {
+    await wait(pausesMs[i] ?? 0)
+    await next()
+  }
+  await waitUntil(() => findCommandToRetry(frame()) !== null)
+}
+
+describe('split, write on both sides and heal', () => {
+  const pause = fc.oneof(fc.constant(0), fc.integer({ min: 1, max: 400 }))
+  const stories = fc.record({
+    seed: fc.nat(),
+    pausesMs: fc.array(pause, { minLength: 4, maxLength: 4 }),
+    isMinorityFirst: fc.boolean(),
+  })
+
+  test.each([3, 5, 9])(
+    'loses the minority’s write and keeps the other, with %i servers',
+    async (servers) => {
+      const numRuns = byTestSize({ quick: 4, full: 80 })
+      const fastest = { seed: FRESH_SCENARIO.seed, pausesMs: [0, 0, 0, 0], isMinorityFirst: true }
+      for (const story of [fastest, ...fc.sample(stories, { seed: FUZZ_SEED + servers, numRuns })]) {
+        const session = await open({ servers, seed: story.seed })
+        await tellStory(session, story.pausesMs, story.isMinorityFirst)
+        const writes = session.script().filter((act) => act.kind === 'Command')
+        const [lost, kept] = [writes.find(({ once }) => once), writes.find(({ once }) => !once)]
+        expect(findCommandToRetry(session.frame())).toEqual(lost?.command)
+        expect(lost?.command).not.toEqual(kept?.command)
+
+        // However long the run goes on, the lost write stays lost.
+        const world = new World(session.run.state.getState().scenario)
+        while (world.now < millis(13_000)) world.advance()
+        for (const { server } of world.hosts) {
+          const log = server.log.buffer.slice(0, server.log.length).map(({ command }) => command)
+          expect(log, JSON.stringify(story)).toEqual([kept?.command])
+        }
+        expect(world.clients[0]?.done).toMatchObject([
+          { command: kept?.command, state: 'answered' },
+          { command: lost?.command, state: 'given up', attempt: 1 },
+        ])
+        session.run.close()
+      }
+    },
+    120_000,
+  )
+
+  test('a retry of the lost write succeeds, and is offered only once', async () => {
+    const session = await open()
+    await tellStory(session, [], true)
+    const { run, frame, act, wait } = session
+    const lost = findCommandToRetry(frame()) ?? undefined
+    await act(() => sendCommandAndPlay(run, null, lost))
+    expect(findCommandToRetry(frame())).toBeNull()
+    await wait(100)
+    expect(frame().clients[0]?.done.at(-1)).toMatchObject({ command: lost, state: 'answered' })
+  })
+})
+
+describe('a split', () => {
+  test.each([
+    [3, [], 1],
+    [4, [], 1],
+    [5, [], 2],
+    [9, [], 4],
+    [5, [1], 1],
+    [9, [1, 2], 2],
+  ])('of %i servers with %j down leaves the leader in a minority of %i', async (servers, down, size) => {
+    const script = down.map((id) => scriptItemAtMs(0, crashServer(id)))
+    const { frame, click, waitUntil } = await open({ servers, script })
+    await click('split')
+    await waitUntil(() => frame().cuts.length > 0)
+    const sides = listPartitionSides(frame())
+    const minority = sides.find(({ share }) => share === 'minority')?.servers
+    expect(minority).toHaveLength(size)
+    expect(minority).toContain(currentLeader(frame().servers)?.id)
+    expect(sides.map(({ share }) => share)).toContain('majority')
+  })
+
+  test('of two servers offers no majority to write to, and heals at once', async () => {
+    const { frame, click, wait, waitUntil } = await open({ servers: 2 })
+    await click('split')
+    await waitUntil(() => frame().cuts.length > 0)
+    expect(listRivalRecipients(frame())).toEqual([])
+    await click('send')
+    await wait(50)
+    await click('heal')
+    expect(frame().cuts).toEqual([])
+  })
+
+  test('of a single server does nothing', async () => {
+    const { click, wait, script } = await open({ servers: 1 })
+    await wait(400)
+    await click('split')
+    expect(script()).toEqual([])
+  })
+})
+
+describe('without a leader', () => {
+  test('Crash the leader resumes playback, and crashes the first one that is elected', async () => {
+    const { run, frame, click, wait, waiting, script } = await open()
+    pausePlayback(run)
+    await click('crashLeader')
+    await click('crashLeader')
+    expect(run.state.getState().playing).toBe(true)
+    expect(waiting()).toEqual(['crashLeader'])
+    await wait(300)
+    expect(script()).toEqual([{ kind: 'Crash', server: 3 }])
+    expect(findServerToRestart(frame(), run.state.getState().scenario)).toBe(3)
+  })
+
+  test('nothing waits for a leader that a crashed majority cannot elect', async () => {
+    const crashes = [2, 5, 1].map((id) => scriptItemAtMs(0, crashServer(id)))
+    const { run, frame, click, wait, waiting, script } = await open({ script: crashes })
+    await wait(10)
+    expect(findServerToRestart(frame(), run.state.getState().scenario)).toBe(1)
+    for (const action of ['crashLeader', 'send', 'split'] as const) await click(action)
+    expect(waiting()).toEqual([])
+    expect(script().slice(3)).toMatchObject([{ kind: 'Command', server: null }, { kind: 'Partition' }])
+  })
+
+  test.each<[string, (run: Run) => unknown]>([
+    ['cancelling', cancelWaitingActions],
+    ['rewinding', (run) => seekToTime(run, 0)],
+    ['undoing', undoEdit],
+    ['opening a scenario', (run) => run.open({ ...FRESH_SCENARIO, seed: 5 })],
+  ])('%s drops a waiting action', async (_, leave) => {
+    const { run, act, click, wait, waiting } = await open()
+    await click('send')
+    await wait(30)
+    await click('split')
+    expect(waiting()).toEqual(['split'])
+    await act(() => leave(run))
+    expect(waiting()).toEqual([])
+  })
+})
+
+test('each suggested command has a new value, also after rewinding', async () => {
+  const { run, act, click, wait, script } = await open()
+  const suggested: string[] = []
+  for (const rewinds of [false, false, true, true, false]) {
+    if (rewinds) await act(() => seekToTime(run, 0))
+    const command = suggestCommand(run.state.getState().scenario)
+    await wait(10)
+    await click('send')
+    expect(script().at(-1)).toMatchObject({ command })
+    suggested.push(formatCommandAsInLog(command))
+  }
+  expect(suggested).toEqual(['x←1', 'y←2', 'x←3', 'y←4', 'x←5'])
+})
+
+describe('in a fresh cluster', () => {
+  test('the first entry is the user’s own command', async () => {
+    const { frame, click, wait } = await open()
+    await wait(400)
+    expect(frame().servers.map(({ lastIndex }) => lastIndex)).toEqual([0, 0, 0, 0, 0])
+    await click('send')
+    await wait(100)
+    expect(frame().committed).toBe(1)
+    expect(frame().clients[0]?.done).toMatchObject([{ command: { kind: 'Put' }, state: 'answered' }])
+  })
+
+  test('a server can be added, after a command that lets the leader commit in its term', async () => {
+    const { run, frame, act, wait, waitUntil, script } = await open()
+    await wait(400)
+    for (const id of [6, 7].map(serverId)) {
+      await act(() => addServerToCluster(run))
+      await waitUntil(() => frame().clients[0]?.open.length === 0)
+      expect(currentLeader(frame().servers)?.members.voters).toContain(id)
+    }
+    expect(script().map(({ kind }) => kind)).toEqual(['Command', 'ChangeMembers', 'ChangeMembers'])
+  })
+})

@@ -1,0 +1,126 @@
+// What the one-click actions suggest in a given state: which command to send and to whom, which servers to cut
+// off, and which server to restart.
+
+import { dequal } from 'dequal'
+import {
+  type ClusterSummary,
+  canSendMessage,
+  canServerReachQuorum,
+  clusterConfiguration,
+  currentLeader,
+  runningLeaders,
+} from '#analysis/queries/cluster.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import type { KeyValueCommand } from '#core/raft/model/commands.ts'
+import { hasQuorum, isVoter } from '#core/raft/model/configuration.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { ClientOperation } from '#core/simulation/clients.ts'
+import type { Intervention } from '#core/simulation/script.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+
+/** A command that sets a key. */
+export type PutCommand = Extract<KeyValueCommand, { kind: 'Put' }>
+
+/** The largest value that suggestions count on from. Longer values would not fit in an entry. */
+const MAX_COUNTED_VALUE = 99
+/** The largest value that the workload client writes. */
+const MAX_WORKLOAD_VALUE = 9
+
+/**
+ * Returns a write whose value occurs nowhere in the scenario, including the part after the playhead: x←1, y←2,
+ * x←3 and so on.
+ */
+export function suggestCommand({ script, initial, settings }: Scenario): PutCommand {
+  const commands = [
+    ...script.flatMap(({ act }) => (act.kind === 'Command' ? [act.command] : [])),
+    ...(initial ?? []).flatMap(({ log }) => log.map(({ command }) => command)),
+  ]
+  const used = new Set(commands.flatMap((command) => ('value' in command ? [Number(command.value)] : [])))
+  const hasWorkload =
+    settings.clientRate > 0 || script.some(({ act }) => act.kind === 'Change' && act.settings.clientRate)
+  const counted = [...used].filter((value) => Number.isInteger(value) && value <= MAX_COUNTED_VALUE)
+  let value = Math.max(hasWorkload ? MAX_WORKLOAD_VALUE : 0, ...counted) + 1
+  while (used.has(value)) value++
+  return { kind: 'Put', key: value % 2 === 1 ? 'x' : 'y', value: String(value) }
+}
+
+/**
+ * Builds the intervention that sends a command to `server`, or wherever the client likes if that is `null`. A
+ * write to a leader that cannot commit it is sent only once, because a retry elsewhere would hide its loss.
+ */
+export function buildCommandIntervention(
+  cluster: ClusterSummary,
+  server: ServerId | null,
+  command: KeyValueCommand,
+): Intervention {
+  const isLeader = runningLeaders(cluster.servers).some(({ id }) => id === server)
+  const isOnce = isLeader && server !== findWorkingLeader(cluster) && command.kind !== 'Get'
+  return { kind: 'Command', server, command, ...(isOnce && { once: true }) }
+}
+
+/** Returns the running leader with the highest term among those that can reach a quorum, or `null`. */
+export const findWorkingLeader = (cluster: ClusterSummary): ServerId | null =>
+  runningLeaders(cluster.servers).find((leader) => canServerReachQuorum(cluster, leader))?.id ?? null
+
+/**
+ * Lists the two recipients that the user must choose between, older leader first, or none if there is no choice.
+ * `majority` stands for the leader that the other side of a partition has yet to elect.
+ */
+export function listRivalRecipients(cluster: ClusterSummary): readonly (ServerId | 'majority')[] {
+  const [newest, older] = runningLeaders(cluster.servers)
+  if (newest === undefined) return []
+  if (older !== undefined) return [older.id, newest.id]
+  const isLeftBehind =
+    !canServerReachQuorum(cluster, newest) &&
+    cluster.servers.some(
+      (server) => canServerReachQuorum(cluster, server) && !canSendMessage(cluster, newest.id, server.id),
+    )
+  return isLeftBehind ? [newest.id, 'majority'] : []
+}
+
+/**
+ * Chooses the smaller side of a split: the leader, or else the first running server, and its next neighbors on the
+ * ring. It is the largest minority that leaves the other side enough running servers to elect a leader.
+ */
+export function chooseMinority({ servers }: ClusterSummary): readonly ServerId[] {
+  const members = clusterConfiguration(servers)
+  const running = servers
+    .filter(({ id, state }) => state === 'up' && isVoter(members, id))
+    .map(({ id }) => id)
+  const first = currentLeader(servers)?.id ?? running[0] ?? servers[0]?.id
+  if (first === undefined) return []
+  const minority = [first]
+  for (const next of [...running.filter((id) => id > first), ...running.filter((id) => id < first)]) {
+    if (!hasQuorum(members, (id) => id !== next && running.includes(id) && !minority.includes(id))) break
+    minority.push(next)
+  }
+  return minority.sort((a, b) => a - b)
+}
+
+/** Returns the crashed server that went down last, or `null` if none is down. */
+export function findServerToRestart({ servers, scriptDone }: Frame, { script }: Scenario): ServerId | null {
+  const down = servers.filter(({ state }) => state === 'down').map(({ id }) => id)
+  if (down.length < 2) return down[0] ?? null
+  const crashed = script.slice(0, scriptDone).flatMap(({ act }) => (act.kind === 'Crash' ? [act.server] : []))
+  return crashed.findLast((id) => down.includes(id)) ?? down[0] ?? null
+}
+
+/**
+ * Returns the oldest write that was sent once and is lost or given up, or `null`. It is no longer offered once the
+ * user has retried it or has moved on to a new command.
+ */
+export function findCommandToRetry({ clients: [client] }: Pick<Frame, 'clients'>): PutCommand | null {
+  const operations = [...(client?.done ?? []), ...(client?.open ?? [])].sort((a, b) => a.serial - b.serial)
+  const isRetry = (operation: ClientOperation) => operations.some((other) => repeats(operation, other))
+  for (const operation of operations) {
+    const { once, command, lostIn, state, cause } = operation
+    const failedIn = lostIn ?? (state === 'given up' ? cause : null)
+    if (!once || failedIn === null || command.kind !== 'Put') continue
+    const hasMovedOn = operations.some((other) => other.issuedIn > failedIn && !isRetry(other))
+    if (!hasMovedOn && !operations.some((other) => repeats(other, operation))) return command
+  }
+  return null
+}
+
+const repeats = ({ serial, command }: ClientOperation, earlier: ClientOperation): boolean =>
+  serial > earlier.serial && dequal(command, earlier.command)

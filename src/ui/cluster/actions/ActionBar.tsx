@@ -1,0 +1,55 @@
+import { canEditRun } from '#services/actions/edit.ts'
+import { resetStageTool } from '#services/selection/selection.ts'
+import { ToastErrorBoundary } from '../../errors/boundaries.tsx'
+import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
+import { isMessageSelected } from '../selectors/messages.ts'
+import { QuickActions } from './QuickActions.tsx'
+import { LinkToolbar, MessageToolbar, SiteToolbar } from './SelectionToolbar.tsx'
+import { ServerToolbar } from './ServerToolbar.tsx'
+import { ToolControls } from './ToolControls.tsx'
+import './action-bar.css'
+
+interface Props {
+  /** Whether the view has a side panel that can show the details of a server or message. Defaults to true. */
+  readonly hasDetails?: boolean
+}
+
+/**
+ * The one place for acting on the cluster. It shows the controls of the active tool, or the actions for whatever
+ * is selected, or else the one-click actions. Its height never changes, so it never moves the picture. Renders
+ * nothing for a read-only run.
+ */
+export function ActionBar({ hasDetails = true }: Props) {
+  const run = useRun()
+  const tool = useRunState((state) => state.tool)
+  if (!canEditRun(run)) return null
+  return (
+    <div className="action-bar">
+      <ToastErrorBoundary key={tool} onError={() => resetStageTool(run)}>
+        {tool === 'select' ? (
+          <SelectionOrQuickActions hasDetails={hasDetails} />
+        ) : (
+          <ToolControls tool={tool} />
+        )}
+      </ToastErrorBoundary>
+    </div>
+  )
+}
+
+function SelectionOrQuickActions({ hasDetails }: Required<Props>) {
+  const server = useRunState(({ selection, frame }) =>
+    selection?.kind === 'server' ? frame?.servers[selection.server - 1]?.id : undefined,
+  )
+  const flight = useThrottledRunState(({ frame, selection }) =>
+    frame?.inFlightMessages.find(({ name }) => isMessageSelected(selection, name)),
+  )
+  const link = useRunState(({ selection, selectedLink }) => (selection === null ? selectedLink : null))
+  const site = useRunState(({ selection, selectedSite, frame }) =>
+    selection === null ? frame?.topology.sites.find(({ name }) => name === selectedSite) : undefined,
+  )
+  if (server !== undefined) return <ServerToolbar id={server} hasDetails={hasDetails} />
+  if (flight !== undefined) return <MessageToolbar flight={flight} hasDetails={hasDetails} />
+  if (link !== null) return <LinkToolbar link={link} />
+  if (site !== undefined) return <SiteToolbar site={site} />
+  return <QuickActions />
+}

@@ -1,0 +1,167 @@
+import { ChevronDown } from 'lucide-react'
+import { useStore } from 'zustand'
+import { useShallow } from 'zustand/shallow'
+import { currentLeader } from '#analysis/queries/cluster.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
+import {
+  canElectLeader,
+  getWaitingActionsStore,
+  type QuickAction,
+  requestQuickAction,
+  restartServerAndPlay,
+  sendCommandAndPlay,
+} from '#services/actions/quick-actions.ts'
+import {
+  findCommandToRetry,
+  findServerToRestart,
+  listRivalRecipients,
+} from '#services/actions/suggestions.ts'
+import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
+import { Button, type ButtonProps } from '../../components/Button.tsx'
+import { CommandMenuItem, DropdownMenu, Menu } from '../../components/DropdownMenu.tsx'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
+
+/** Three things to try, each of which turns into its natural sequel in place, and a menu with the rest. */
+export function QuickActions() {
+  return (
+    <div className="action-row quick-actions" role="toolbar" aria-label={t('Actions')}>
+      <div className="quick-actions-send">
+        <SendButtons />
+      </div>
+      <CrashButton />
+      <NetworkButton />
+      <MoreMenu />
+    </div>
+  )
+}
+
+/** Sends a new command. The button splits in two to offer a choice of leaders, or a retry of a lost write. */
+function SendButtons() {
+  const run = useRun()
+  const [older, newer] = useThrottledRunState(
+    useShallow(({ frame }) => (frame ? listRivalRecipients(frame) : [])),
+  )
+  const lost = useThrottledRunState(useShallow(({ frame }) => frame && findCommandToRetry(frame)))
+  if (older !== undefined && newer !== undefined)
+    return [older, newer].map((recipient, i) => (
+      <ActionButton
+        // Keyed by position, so that the focus stays when a label changes.
+        key={String(i)}
+        variant="primary"
+        {...(recipient === 'majority'
+          ? { action: 'sendToMajority' }
+          : { onClick: () => sendCommandAndPlay(run, recipient) })}
+      >
+        {recipient === 'majority'
+          ? t('Send to the majority')
+          : t('Send to {server}', { server: formatNodeName(recipient) })}
+      </ActionButton>
+    ))
+  return [
+    <ActionButton key="0" variant="primary" action="send">
+      {t('Send a command')}
+    </ActionButton>,
+    lost !== null && (
+      <ActionButton key="1" singleClick onClick={() => sendCommandAndPlay(run, null, lost)}>
+        {t('Retry {command}', { command: formatCommandAsInLog(lost) })}
+      </ActionButton>
+    ),
+  ]
+}
+
+function CrashButton() {
+  const run = useRun()
+  const down = useThrottledRunState(({ frame, scenario }) => frame && findServerToRestart(frame, scenario))
+  const isLeaderless = useThrottledRunState(
+    ({ frame }) => frame !== null && currentLeader(frame.servers) === null && !canElectLeader(frame),
+  )
+  const isWaiting = useIsWaiting('crashLeader')
+  if (down !== null && !isWaiting)
+    return (
+      <ActionButton singleClick onClick={() => restartServerAndPlay(run, down)}>
+        {t('Restart {server}', { server: formatNodeName(down) })}
+      </ActionButton>
+    )
+  return (
+    <ActionButton
+      singleClick
+      action="crashLeader"
+      disabledReason={isLeaderless ? t('There is no leader.') : null}
+    >
+      {t('Crash the leader')}
+    </ActionButton>
+  )
+}
+
+function NetworkButton() {
+  const isCut = useThrottledRunState(({ frame }) => frame !== null && frame.cuts.length > 0)
+  const isAlone = useThrottledRunState(({ frame }) => frame?.servers.length === 1)
+  const isWaiting = useIsWaiting('split')
+  if (isCut && !isWaiting)
+    return (
+      <ActionButton singleClick action="heal">
+        {t('Heal the network')}
+      </ActionButton>
+    )
+  return (
+    <ActionButton singleClick action="split" disabledReason={isAlone ? t('There is no other server.') : null}>
+      {t('Split the network')}
+    </ActionButton>
+  )
+}
+
+function useIsWaiting(action: QuickAction | undefined): boolean {
+  return useStore(getWaitingActionsStore(useRun()), ({ actions }) =>
+    actions.some((other) => other === action),
+  )
+}
+
+interface ActionButtonProps extends ButtonProps {
+  /** The action to request, in place of `onClick`. While it waits, the label says what for. */
+  readonly action?: QuickAction
+}
+
+function ActionButton({ action, disabledReason = null, children, ...props }: ActionButtonProps) {
+  const run = useRun()
+  const isWaiting = useIsWaiting(action)
+  const hasEnded = useThrottledRunState(({ frame }) => frame !== null && frame.end !== null)
+  const waitingLabel = action === 'heal' ? t('Healing after the write…') : t('Waiting for a leader…')
+  return (
+    <Button
+      {...props}
+      {...(action !== undefined && { onClick: () => requestQuickAction(run, action) })}
+      {...(isWaiting && { className: 'waiting', title: t('Press Esc to cancel') })}
+      disabledReason={hasEnded ? t('The run has ended.') : disabledReason}
+    >
+      {isWaiting ? waitingLabel : children}
+    </Button>
+  )
+}
+
+function MoreMenu() {
+  const presenting = useUiState(isPresenting)
+  const trigger = (
+    <Button aria-label={t('More actions')}>
+      {t('More')}
+      <ChevronDown aria-hidden="true" />
+    </Button>
+  )
+  return (
+    <DropdownMenu trigger={trigger} side="top">
+      <CommandMenuItem command="tool.command" label={t('Type a command…')} showsShortcut />
+      <CommandMenuItem command="tool.crash" label={t('Crash or restart servers…')} showsShortcut />
+      <CommandMenuItem command="tool.timeout" label={t('Time out a server…')} showsShortcut />
+      <CommandMenuItem command="tool.partition" label={t('Draw a partition…')} showsShortcut />
+      <CommandMenuItem command="tool.members" label={t('Change the members…')} showsShortcut />
+      {/* Present mode has no other button for the settings. */}
+      {presenting && <CommandMenuItem command="dialog.settings" label={t('Settings…')} />}
+      <Menu.Separator className="menu-separator" />
+      {/* Their buttons may be showing a sequel. */}
+      <CommandMenuItem command="cluster.crashLeader" />
+      <CommandMenuItem command="cluster.split" />
+      <CommandMenuItem command="cluster.heal" showsShortcut />
+    </DropdownMenu>
+  )
+}

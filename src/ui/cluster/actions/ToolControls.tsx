@@ -1,0 +1,93 @@
+import { X } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { currentLeader } from '#analysis/queries/cluster.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { ClusterDiagramTool } from '#engine/client/run/state.ts'
+import { applyDraftPartition, resetStageTool, toPartitionGroups } from '#services/selection/selection.ts'
+import { Button } from '../../components/Button.tsx'
+import { CommandButton } from '../../components/CommandButton.tsx'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { CommandBox } from '../clients/CommandBox.tsx'
+import { MembershipControls } from './MembershipControls.tsx'
+
+/** The active tool's hint or controls, with a button to dismiss it. */
+export function ToolControls({ tool }: { tool: Exclude<ClusterDiagramTool, 'select'> }) {
+  const run = useRun()
+  return (
+    <div className="action-row tool-controls">
+      {TOOL_CONTENT[tool]}
+      <Button variant="quiet" label={t('Close the tool')} hotkey="Esc" onClick={() => resetStageTool(run)}>
+        <X aria-hidden="true" />
+      </Button>
+    </div>
+  )
+}
+
+const TOOL_CONTENT: Readonly<Record<Exclude<ClusterDiagramTool, 'select'>, ReactNode>> = {
+  crash: <CrashControls />,
+  timeout: <p>{t('Click a server to make it start an election now.')}</p>,
+  point: (
+    <p>
+      {t(
+        'Click servers, links, messages or log entries to highlight them. Click again to remove a highlight.',
+      )}
+    </p>
+  ),
+  partition: <PartitionControls />,
+  command: <ClientCommand />,
+  members: <MembershipControls />,
+}
+
+/** The crash tool's hint, and a button that crashes all servers or, once they are all down, restarts them. */
+function CrashControls() {
+  const isAllDown = useRunState(({ frame }) => frame?.servers.every(({ state }) => state === 'down') === true)
+  return (
+    <>
+      <p>{t(/* id: crashToolHelp */ 'Click a server to crash or restart it.')}</p>
+      <CommandButton command={isAllDown ? 'cluster.restartAll' : 'cluster.powerCut'}>
+        {isAllDown ? t('Restart all') : t('Power cut')}
+      </CommandButton>
+    </>
+  )
+}
+
+/** An input that sends a client command to the selected server, or else to the leader if there is one. */
+function ClientCommand() {
+  const run = useRun()
+  const server = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : null))
+  const leader = useRunState(({ frame }) => (frame && currentLeader(frame.servers)?.id) ?? null)
+  const submitLabel =
+    server !== null
+      ? t('Send to {server}', { server: formatNodeName(server) })
+      : leader === null
+        ? t('Send to any server')
+        : t('Send to the leader')
+  return (
+    <CommandBox
+      server={server ?? leader}
+      name={t('Command')}
+      submitLabel={submitLabel}
+      onEscape={() => resetStageTool(run)}
+    />
+  )
+}
+
+/** Shows the groups chosen so far, and a button that applies the partition. */
+function PartitionControls() {
+  const run = useRun()
+  const groups = useRunState((state) => state.draftPartition)
+  const chosen = toPartitionGroups(groups)
+  const text =
+    chosen === null
+      ? t('Click the servers on one side of the partition.')
+      : chosen.map((side) => side.map(formatNodeName).join(' ')).join(' | ')
+  return (
+    <>
+      <p>{text}</p>
+      <Button variant="primary" disabled={chosen === null} onClick={() => applyDraftPartition(run)}>
+        {t('Partition')}
+      </Button>
+    </>
+  )
+}
