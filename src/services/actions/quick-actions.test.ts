@@ -22,8 +22,10 @@ import {
   requestQuickAction,
   sendCommandAndPlay,
 } from './quick-actions.ts'
+import { listEpisodes } from './replay.ts'
 import {
   findCommandToRetry,
+  findRepairToReplay,
   findServerToRestart,
   listRivalRecipients,
   suggestCommand,
@@ -88,6 +90,11 @@ async function tellStory(session: Session, pausesMs: readonly number[], isMinori
     await wait(pausesMs[i] ?? 0)
     await next()
   }
+  await waitUntil(() => frame().cuts.length === 0)
+  // The button must not turn back into Split the network under a pointer that is waiting to replay.
+  const offered = () => findRepairToReplay(frame(), run.state.getState().scenario, listEpisodes(run))
+  await waitUntil(() => offered() !== 'under way')
+  expect(offered()).toMatchObject({ kind: 'repair', isComplete: true })
   await waitUntil(() => findCommandToRetry(frame()) !== null)
 }
 

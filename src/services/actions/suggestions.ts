@@ -1,7 +1,8 @@
 // What the one-click actions suggest in a given state: which command to send and to whom, which servers to cut
-// off, and which server to restart.
+// off, which server to restart, and which repair to replay.
 
 import { dequal } from 'dequal'
+import type { Episode } from '#analysis/episodes/episode.ts'
 import {
   type ClusterSummary,
   canSendMessage,
@@ -95,6 +96,40 @@ export function chooseMinority({ servers }: ClusterSummary): readonly ServerId[]
     minority.push(next)
   }
   return minority.sort((a, b) => a - b)
+}
+
+/**
+ * Returns the repair that followed the latest healing of the network, `'under way'` until the playhead has passed
+ * its end, or `null` if there is none. It is no longer offered once the user has intervened after it.
+ */
+export function findRepairToReplay(
+  frame: Frame,
+  { script }: Scenario,
+  episodes: readonly Episode[],
+): Episode | 'under way' | null {
+  const done = script.slice(0, frame.scriptDone)
+  const heal = done.findLast(({ act }) => act.kind === 'Heal')
+  if (heal === undefined || frame.cuts.length > 0) return null
+  const lastActAt = done.at(-1)?.at ?? heal.at
+  const repair = episodes.find(({ kind, end }) => kind === 'repair' && end.at >= lastActAt)
+  if (repair?.isComplete && repair.end.event < frame.events) return repair
+  const hasBegun = repair !== undefined && repair.start.event < frame.events
+  return hasBegun || isOverwriteDue(frame) ? 'under way' : null
+}
+
+/** Whether an unanswered command still has its entry, although the leader has one from a later term. */
+function isOverwriteDue({ servers, clients: [client] }: Frame): boolean {
+  const leader = currentLeader(servers)
+  return [...(client?.open ?? []), ...(client?.done ?? [])].some(
+    ({ entry, result, lostIn }) =>
+      entry !== undefined &&
+      result === null &&
+      lostIn === undefined &&
+      servers.some(
+        ({ state, lastTerm }) =>
+          state === 'up' && lastTerm === entry.term && lastTerm < (leader?.lastTerm ?? 0),
+      ),
+  )
 }
 
 /** Returns the crashed server that went down last, or `null` if none is down. */

@@ -12,13 +12,13 @@ import {
   useRef,
   useState,
 } from 'react'
+import { useStore } from 'zustand'
 import type { UiCommandId } from '#services/commands/command.ts'
+import { preferencesStore } from '#services/ui-state/preferences.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { executeUiCommand, findUiCommand, getShortcutHint } from '../extensions/command-table.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { queueKeyPresses } from '../lazy/key-queue.ts'
-import { useStore } from 'zustand'
-import { preferencesStore } from '#services/ui-state/preferences.ts'
 import { KeyHint } from './Button.tsx'
 import './menu.css'
 

@@ -195,7 +195,7 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost'> = {
   },
   CommandLost: ({ command, index, term }, client) => ({
     summary: [
-      claim('commandWasLost', '{command} is lost.', { command }),
+      claim('commandWasLost', 'The command {command} is lost.', { command }),
       claim('commandWasLost', 'It was never committed, and {client} got no reply.', {
         client,
       }),

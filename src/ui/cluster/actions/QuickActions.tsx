@@ -13,8 +13,10 @@ import {
   restartServerAndPlay,
   sendCommandAndPlay,
 } from '#services/actions/quick-actions.ts'
+import { listEpisodes, replayEpisode } from '#services/actions/replay.ts'
 import {
   findCommandToRetry,
+  findRepairToReplay,
   findServerToRestart,
   listRivalRecipients,
 } from '#services/actions/suggestions.ts'
@@ -96,13 +98,30 @@ function CrashButton() {
 }
 
 function NetworkButton() {
+  const run = useRun()
   const isCut = useThrottledRunState(({ frame }) => frame !== null && frame.cuts.length > 0)
   const isAlone = useThrottledRunState(({ frame }) => frame?.servers.length === 1)
+  // Compared runs play on one shared clock, which a replay would leave.
+  const repair = useThrottledRunState(({ frame, scenario }) =>
+    frame === null || run.keepsLaterInterventions
+      ? null
+      : findRepairToReplay(frame, scenario, listEpisodes(run)),
+  )
   const isWaiting = useIsWaiting('split')
   if (isCut && !isWaiting)
     return (
       <ActionButton singleClick action="heal">
         {t('Heal the network')}
+      </ActionButton>
+    )
+  if (repair !== null && !isWaiting)
+    return (
+      <ActionButton
+        singleClick
+        disabledReason={repair === 'under way' ? t('The repair is still under way.') : null}
+        onClick={() => repair !== 'under way' && replayEpisode(run, repair)}
+      >
+        {t('Replay the repair')}
       </ActionButton>
     )
   return (
