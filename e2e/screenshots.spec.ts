@@ -13,6 +13,7 @@ import {
   HEADER_DIALOGS,
   libraryScenarioWithoutTour,
   openApp,
+  openHeaderDialog,
   openPanelTab,
   readTimeMs,
   scenarioLinkAt,
@@ -72,10 +73,10 @@ for (const theme of ['light', 'dark'] as const) {
           else await openPanelTab(page, 'Events')
           await save(name)
         }
-        for (const [button, title] of HEADER_DIALOGS) {
-          await page.getByRole('button', { name: button, exact: true }).click()
-          await expect(dialogByTitle(page, title)).toBeVisible()
-          await save(title)
+        for (const dialog of HEADER_DIALOGS) {
+          const { title } = dialog
+          await openHeaderDialog(page, dialog)
+          await save(dialog.tab ?? title)
           await page.keyboard.press('Escape')
           await expect(dialogByTitle(page, title)).toBeHidden()
         }
@@ -93,7 +94,7 @@ for (const theme of ['light', 'dark'] as const) {
     test('the end of a run', async ({ page }) => {
       await injectSafetyViolation(page, 360)
       await go(page, STATES[1][1], 360)
-      await openPanelTab(page, /^Safety/)
+      await openPanelTab(page, 'Safety')
       await expect(page.getByText(sourceText('runStops'))).toBeVisible()
       await shot(page, `${theme} end of a run`)
     })

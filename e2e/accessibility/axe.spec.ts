@@ -7,6 +7,7 @@ import {
   HEADER_DIALOGS,
   libraryScenarioWithoutTour,
   openApp,
+  openHeaderDialog,
   openPanelTab,
   readTimeMs,
   scenarioLinkAt,
@@ -58,9 +59,9 @@ test.describe('no axe violations in either theme', () => {
   test('in dialogs', async ({ page }) => {
     test.slow()
     await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('figure-7'), 100))
-    for (const [button, title] of HEADER_DIALOGS) {
-      await page.getByRole('button', { name: button, exact: true }).click()
-      await expect(dialogByTitle(page, title)).toBeVisible()
+    for (const dialog of HEADER_DIALOGS) {
+      const { title } = dialog
+      await openHeaderDialog(page, dialog)
       await expectNoAxeViolations(page, title, '[role=dialog]')
       await page.keyboard.press('Escape')
       await expect(dialogByTitle(page, title)).toBeHidden()
@@ -93,7 +94,7 @@ test.describe('no axe violations in either theme', () => {
     await injectSafetyViolation(page)
     await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 900))
     await expect(page.getByText(sourceText('runStops'))).toBeVisible()
-    await openPanelTab(page, /^Safety/)
+    await openPanelTab(page, 'Safety')
     await expectNoAxeViolations(page, 'the end of a run')
   })
 

@@ -181,11 +181,12 @@ test('Tab reaches every area of the page, and focus is always visible', async ({
 
 test('each dialog holds focus and restores it on close', async ({ page }) => {
   await openWithLeader(page)
-  for (const [name, title] of HEADER_DIALOGS) {
+  for (const { title, button, item } of HEADER_DIALOGS.filter(({ tab }) => tab === undefined)) {
     await test.step(title, async () => {
-      const opener = page.getByRole('button', { name, exact: true })
+      const opener = page.getByRole('button', { name: button, exact: true })
       await tabTo(page, opener)
       await press(page, 'Enter')
+      if (item !== undefined) await page.getByRole('menuitem', { name: item }).press('Enter')
       await expect(dialogByTitle(page, title)).toBeVisible()
       const inside = () =>
         dialogByTitle(page, title).evaluate((element) => element.contains(document.activeElement))
@@ -241,7 +242,7 @@ test('tabs, logs and the playhead handle arrow keys themselves', async ({ page }
   await press(page, ' ')
   await expectPaused(page)
   await tabTo(page, page.getByRole('tab', { name: 'Algorithm' }))
-  for (const tab of ['Events', 'Queue', 'Details', 'Ask', 'Safety']) {
+  for (const tab of ['Events', 'Inspect']) {
     await press(page, 'ArrowRight')
     await expect(page.getByRole('tab', { name: tab })).toHaveAttribute('aria-selected', 'true')
     await expect(page.getByRole('tab', { name: tab })).toBeFocused()

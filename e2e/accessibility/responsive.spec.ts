@@ -11,6 +11,7 @@ import {
   libraryScenarioWithoutTour,
   logGrid,
   openApp,
+  openHeaderDialog,
   openPanelTab,
   playbackControls,
   playheadSlider,
@@ -99,8 +100,9 @@ for (const [width, height] of [
 
     test('dialogs fit the screen', async ({ page }) => {
       await openApp(page, link)
-      for (const [button, title] of HEADER_DIALOGS) {
-        await page.getByRole('button', { name: button, exact: true }).tap()
+      for (const dialog of HEADER_DIALOGS) {
+        const { title } = dialog
+        await openHeaderDialog(page, dialog)
         const box = await dialogByTitle(page, title).boundingBox()
         expect(box?.x).toBeGreaterThanOrEqual(0)
         expect((box?.x ?? 0) + (box?.width ?? 0)).toBeLessThanOrEqual(width)

@@ -1,10 +1,12 @@
 import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
+  debuggerPanel,
   dialogByTitle,
   expectPaused,
   libraryScenarioWithoutTour,
   logGrid,
   openApp,
+  openPanelTab,
   scenarioLinkAt,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
@@ -15,8 +17,8 @@ import { expect, test } from '../support/test.ts'
 test('an entry on a majority can still be lost, and the page shows how @journey', async ({ page }) => {
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('figure-8'), 350))
   await expectPaused(page)
-  await page.getByRole('tab', { name: 'Ask' }).click()
-  const panel = page.getByRole('tabpanel', { name: 'Ask' })
+  await openPanelTab(page, 'Ask')
+  const panel = debuggerPanel(page, 'Ask')
 
   await panel.getByRole('button', { name: 'Who can win an election now?' }).click()
   await expect(panel).toContainText(sourceText('canWin', { winners: 'S1, S2 and S3' }))

@@ -11,6 +11,7 @@ import {
   findTextSmallerThan,
   leaderButton,
   openApp,
+  openPanelTab,
   readTimeMs,
   runCommand,
   serverButton,
@@ -164,7 +165,7 @@ test('the scenario in the simulator becomes an experiment, and can be edited fro
 
 test('the Ask tab and the Scenarios dialog both lead to an experiment', async ({ page }) => {
   await openApp(page, '#/scenario/leader-crash')
-  await page.getByRole('tab', { name: 'Ask' }).click()
+  await openPanelTab(page, 'Ask')
   await page.getByRole('button', { name: 'Run an experiment' }).click()
   await expect(plot(page)).toBeVisible()
   await page.goBack()

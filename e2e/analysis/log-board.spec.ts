@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { clickLastTourStep, clusterStage, serverButton, tourBar } from '../support/app.ts'
+import { clickLastTourStep, clusterStage, openTool, serverButton, tourBar } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -23,7 +23,7 @@ async function openBoard(page: Page, logs = ''): Promise<void> {
 
 test('logs can be analyzed, replayed and edited @journey', async ({ page }) => {
   await page.goto('/#/learn')
-  await page.getByRole('link', { name: 'Log board' }).click()
+  await openTool(page, 'Log board')
   await expect(answers(page)).toContainText(REACHABLE, WORKER_STARTUP)
   await expect(answers(page)).toContainText(loses('S4', 'S1, S2 and S3', 3))
   await expect(answers(page)).toContainText(

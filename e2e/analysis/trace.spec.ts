@@ -3,7 +3,7 @@ import { pathToFileURL } from 'node:url'
 import { gzipSync } from 'node:zlib'
 import type { Page } from '@playwright/test'
 import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { openApp } from '../support/app.ts'
+import { openApp, openPanelTab, openTool } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 import { holdWorkerMessages } from '../support/worker-faults.ts'
@@ -57,7 +57,7 @@ test('the example trace shows its first violation, the offending line and the se
   page,
 }) => {
   await page.goto('/#/learn')
-  await page.getByRole('link', { name: 'Check your Raft' }).click()
+  await openTool(page, 'Check your Raft')
   await expect(page.getByText(sourceText('traceStaysLocal'))).toBeVisible()
   await expectNoAxeViolations(page, 'the start page')
   await page.getByRole('button', { name: 'Try an example' }).click()
@@ -250,7 +250,7 @@ test('unknown state is shown as unknown, and a corrected convention is applied a
   await expect(
     page.getByRole('button', { name: 'S2, role unknown, term unknown, log unknown' }),
   ).toBeVisible()
-  await page.getByRole('tab', { name: 'Safety' }).click()
+  await openPanelTab(page, 'Safety')
   await expect(page.getByRole('listitem').filter({ hasText: 'Log Matching' })).toContainText(
     'not fully checked',
   )

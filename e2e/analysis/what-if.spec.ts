@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
+  chooseClusterOption,
   expectPaused,
   findTextSmallerThan,
   leaderButton,
@@ -41,7 +42,7 @@ test('a what-if crash can be added, moved, applied and undone without affecting 
   await page.setViewportSize({ width: 1280, height: 720 })
   await openWithLeader(page)
   const id = await readLeaderId(page)
-  await page.getByRole('button', { name: 'What if…' }).click()
+  await chooseClusterOption(page, 'What if…')
   await expect(servers(page, 'What if')).toHaveCount(5)
   const before = await labels(page, 'Original')
   expect(await labels(page, 'What if')).toEqual(before)
@@ -96,7 +97,7 @@ test('a what-if crash can be added, moved, applied and undone without affecting 
 test('both runs show their logs, and exactly the entries that differ are marked', async ({ page }) => {
   await openApp(page, await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 900))
   const id = await readLeaderId(page)
-  await page.getByRole('button', { name: 'What if…' }).click()
+  await chooseClusterOption(page, 'What if…')
   await servers(page, 'What if')
     .nth(id - 1)
     .click()
@@ -154,7 +155,7 @@ test('both runs show their logs, and exactly the entries that differ are marked'
 
 test('Escape returns to the time at which the comparison started', async ({ page }) => {
   await openWithLeader(page)
-  await page.getByRole('button', { name: 'What if…' }).click()
+  await chooseClusterOption(page, 'What if…')
   await expect(servers(page, 'What if')).toHaveCount(5)
   await expectNoAxeViolations(page, 'two runs')
   await page.keyboard.press('Space')
@@ -198,7 +199,7 @@ test('two library scenarios play side by side, and a link opens both', async ({
 test('a reload preserves the comparison and its undo history', async ({ page }) => {
   await openWithLeader(page)
   const id = await readLeaderId(page)
-  await page.getByRole('button', { name: 'What if…' }).click()
+  await chooseClusterOption(page, 'What if…')
   await servers(page, 'What if')
     .nth(id - 1)
     .click()

@@ -123,6 +123,17 @@ test('elects a leader, replicates a command, replaces a crashed leader, reloads,
   await expect.poll(() => read(SERVERS)).toEqual(servers)
 })
 
+test('opens and closes the debugger', async () => {
+  await open(site)
+  await click('Debugger')
+  await expectShown('.state-table')
+  await click('Inspect')
+  await expectShown('.side-page .ask-panel')
+  await click('Debugger')
+  await expectGone('.side-panel')
+  await expectShown(SERVERS)
+})
+
 test('opens a link after an edit and a visit to another site', async () => {
   await open(`${site}#/learn/two-leaders/1`)
   await expectShown(SERVERS)
@@ -221,7 +232,8 @@ test('exports a video with every frame', async () => {
       reader.readAsDataURL(blob)
       return ''
     }`)
-  await click('Export')
+  await click('Share')
+  await click('Image or video')
   await expectShown('.export-preview img')
   await driver.findElement(By.xpath('//label[normalize-space()="Video"]')).click()
   // At full speed, the video is little more than the second for which it holds the last frame.

@@ -2,11 +2,11 @@ import { cp, mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import {
-  dialogByTitle,
   expectPaused,
   HEADER_DIALOGS,
   leaderButton,
   libraryScenarioWithoutTour,
+  openHeaderDialog,
   readTimeMs,
   scenarioLinkAt,
   serverButton,
@@ -28,9 +28,8 @@ test('the build works from a subdirectory and requests nothing outside it', asyn
     await expectPaused(page)
     await expect.poll(() => readTimeMs(page)).toBe(700)
     await expect(serverButton(page, 3)).toBeVisible()
-    for (const [name, title] of HEADER_DIALOGS) {
-      await page.getByRole('button', { name, exact: true }).click()
-      await expect(dialogByTitle(page, title)).toBeVisible()
+    for (const dialog of HEADER_DIALOGS) {
+      await openHeaderDialog(page, dialog)
       await page.keyboard.press('Escape')
     }
     await setSlowdown(page, 1)

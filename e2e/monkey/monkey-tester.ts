@@ -99,8 +99,8 @@ export class MonkeyTester {
   }
 
   private async pressKey(): Promise<void> {
-    // Features import style sheets, so their commands cannot be loaded here.
-    const featureKeys = [...'rfpqs?'].map((key) => [key])
+    // Features and views import style sheets, so their commands cannot be loaded here.
+    const featureKeys = [...'rfpqsd?'].map((key) => [key])
     const coreKeys = BUILT_IN_UI_COMMANDS.flatMap(({ keys, run }) => (keys && run ? [keys] : []))
     const name = this.pick(this.pick([...coreKeys, ...featureKeys]))
     const times = this.pick([1, 1, 1, 2, 8])

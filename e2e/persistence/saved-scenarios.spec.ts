@@ -10,6 +10,7 @@ import {
   leaderButton,
   libraryScenarioWithoutTour,
   openApp,
+  openPanelTab,
   playheadSlider,
   readDisplayedState,
   readShareLink,
@@ -35,7 +36,7 @@ async function crashFirstServer(page: Page): Promise<readonly string[]> {
 
 /** Like `readDisplayedState`, but first opens the Events tab, which a reload closes. */
 async function readStateWithEvents(page: Page): Promise<readonly string[]> {
-  await page.getByRole('tab', { name: 'Events' }).click()
+  await openPanelTab(page, 'Events')
   return readDisplayedState(page)
 }
 

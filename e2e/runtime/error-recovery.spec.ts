@@ -4,10 +4,12 @@ import {
   clickPause,
   clickPlay,
   clusterStage,
+  debuggerPanel,
   expectPaused,
   failurePanel,
   leaderButton,
   openApp,
+  openExport,
   playbackControls,
   playheadSlider,
   readTimeMs,
@@ -222,9 +224,9 @@ test.describe('a chunk that fails to load', () => {
   test.use({ expectedErrors: /404|dynamically imported|lazy|Dialog/ })
 
   test('leaves the rest of the page working', async ({ page }) => {
-    await page.route('**/assets/ExportDialog-*.js', (route) => route.fulfill({ status: 404 }))
+    await page.route('**/assets/ExportPanel-*.js', (route) => route.fulfill({ status: 404 }))
     await openApp(page)
-    await page.getByRole('button', { name: 'Export' }).click()
+    await openExport(page)
     await expect(page.getByText(sourceText('partNotLoaded'))).toBeVisible()
     await setSlowdown(page, 1)
     await expect(leaderButton(page)).toBeVisible()
@@ -275,7 +277,7 @@ test('a violation stops the run, names the property, and clears on rewind', asyn
   await expect(playbackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeDisabled()
   await expect(playbackControls(page).getByRole('button', { name: 'Next event' })).toBeDisabled()
   await banner.getByRole('button', { name: 'Details' }).click()
-  const safety = page.getByRole('tabpanel', { name: /Safety/ })
+  const safety = debuggerPanel(page, 'Safety')
   await expect(safety).toContainText('4 of 5 safety properties hold')
   await expect(safety).toContainText(sourceText('propertyViolated', { property: 'Election Safety' }))
   await expect(page.getByRole('button', { name: /^1 violated/ })).toBeVisible()

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import {
+  chooseClusterOption,
   clickPause,
   clickPlay,
   openApp,
@@ -46,7 +47,7 @@ test('no animation frames are requested while paused or hidden', async ({ page }
   await expectAnimating(page)
   await clickPause(page)
   await expectIdle(page)
-  await page.getByRole('button', { name: 'What if…' }).click()
+  await chooseClusterOption(page, 'What if…')
   await expect(page.getByRole('region', { name: 'What if', exact: true })).toBeVisible()
   await expectIdle(page)
 })

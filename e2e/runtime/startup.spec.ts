@@ -53,7 +53,9 @@ test('the default cluster does not flash before a saved scenario', async ({ page
   await serverButton(page, 2).click()
   await page.keyboard.press('x')
   await expect(serverButton(page, 2, 'crashed')).toBeVisible()
-  await expect.poll(() => page.evaluate(() => localStorage.length)).toBe(1)
+  await expect
+    .poll(() => page.evaluate(() => Object.keys(localStorage).filter((key) => key !== 'whitewater.debugger')))
+    .toHaveLength(1)
   const release = await delayChunks(page, 'main')
   await page.reload({ waitUntil: 'commit' })
   await expect(page.locator('#root')).toBeEmpty()

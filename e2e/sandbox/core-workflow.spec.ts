@@ -12,6 +12,7 @@ import {
   leaderButton,
   logGrid,
   openApp,
+  openPanelTab,
   openTimeline,
   playbackControls,
   readDisplayedState,
@@ -83,7 +84,7 @@ test('playback can be paused, stepped in both directions, and scrubbed @journey'
   await openWithLeader(page)
   await expectPaused(page)
   // Two events can show the same time and servers, but not the same row in this list.
-  await page.getByRole('tab', { name: 'Events' }).click()
+  await openPanelTab(page, 'Events')
   const here = await readDisplayedState(page)
   await clickControl(page, 'Next event')
   await expect.poll(() => readDisplayedState(page)).not.toEqual(here)
@@ -146,7 +147,7 @@ async function hashOf(link: string): Promise<number | null> {
 
 test('a minority leader’s log is repaired after a partition heals @journey', async ({ page }) => {
   const old = await openAfterFirstCommit(page)
-  await page.getByRole('tab', { name: 'Events' }).click()
+  await openPanelTab(page, 'Events')
   const follower = (old % 5) + 1
   await expect(serverButton(page, old, 'committed to 1')).toBeVisible()
   await test.step('split the network', async () => {
@@ -212,7 +213,7 @@ test('a minority leader’s log is repaired after a partition heals @journey', a
 test('an empty command box sends the command that it suggests', async ({ page }) => {
   const leader = await openWithLeader(page)
   await sendCommand(page, leader, '')
-  await page.getByRole('tab', { name: 'Events' }).click()
+  await openPanelTab(page, 'Events')
   await expect(currentEventRows(page).first()).toContainText(
     sourcePattern('clientSent', { command: 'x←3', server: `S${leader}` }),
   )
@@ -230,7 +231,7 @@ test('a copied link reproduces the same state in another browser profile @journe
   await expect(serverButton(page, first, 'committed to 2')).toBeVisible()
   await clickPause(page)
   await serverButton(page, 2).click()
-  await page.getByRole('tab', { name: 'Events' }).click()
+  await openPanelTab(page, 'Events')
   await page.getByRole('button', { name: 'Share', exact: true }).click()
   await dialogByTitle(page, 'Share').getByRole('button', { name: 'Copy link' }).click()
   await expect(page.getByRole('status').getByText('Link copied')).toBeVisible()
@@ -243,7 +244,7 @@ test('a copied link reproduces the same state in another browser profile @journe
   await other.goto(link)
   await waitForCluster(other)
   await expectPaused(other)
-  await other.getByRole('tab', { name: 'Events' }).click()
+  await openPanelTab(other, 'Events')
   await expect.poll(() => readDisplayedState(other)).toEqual(state)
   await expect(serverButton(other, 2)).toHaveAttribute('aria-pressed', 'true')
   await expect(other.getByRole('button', { name: 'Fresh cluster' })).toBeVisible()

@@ -14,35 +14,40 @@ import {
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
-test.use({ viewport: { width: 1366, height: 650 } })
+test.use({ viewport: { width: 1366, height: 650 }, debuggerOpen: false })
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
+const menuItem = (page: Page, name: string) => page.getByRole('menuitem', { name })
 const tab = (page: Page, name: string) => page.getByRole('tab', { name })
 
 /** Each task's clicks in order, and what is on screen once it is done. */
 const TASKS: Record<string, (page: Page) => { clicks: Locator[]; result: Locator }> = {
   'read a votedFor': (page) => ({
-    clicks: [],
+    clicks: [button(page, 'Debugger')],
     result: page.getByRole('table', { name: 'Variables' }).getByRole('row', { name: /^S1.*S3/ }),
   }),
   'compare state machines': (page) => ({
-    clicks: [tab(page, 'State machines')],
+    clicks: [button(page, 'Debugger'), tab(page, 'State machines')],
     result: page.getByRole('table', { name: 'State machines' }).getByRole('row', { name: /^S5/ }),
   }),
   'change to seven servers': (page) => ({
-    clicks: [button(page, '5 servers'), page.getByRole('menuitem', { name: '7 servers' })],
+    clicks: [button(page, 'Cluster options'), menuItem(page, '5 servers'), menuItem(page, '7 servers')],
     result: serverButton(page, 7),
   }),
   'break a rule': (page) => ({
-    clicks: [button(page, 'Break a rule…'), page.getByRole('radio', { name: 'Broken' }).first()],
+    clicks: [
+      button(page, 'Cluster options'),
+      menuItem(page, 'Break a rule…'),
+      page.getByRole('radio', { name: 'Broken' }).first(),
+    ],
     result: button(page, /^1 rule broken/),
   }),
   'export a picture': (page) => ({
-    clicks: [button(page, 'Export')],
-    result: dialogByTitle(page, 'Export').getByAltText('Export preview'),
+    clicks: [button(page, 'Share'), tab(page, 'Image or video')],
+    result: dialogByTitle(page, 'Share').getByAltText('Export preview'),
   }),
   'check a trace': (page) => ({
-    clicks: [page.getByRole('link', { name: 'Check your Raft' }), button(page, 'Try an example')],
+    clicks: [button(page, 'Tools'), menuItem(page, 'Check your Raft'), button(page, 'Try an example')],
     result: page.getByText(sourcePattern('traceViolation')),
   }),
 }
@@ -61,6 +66,7 @@ test('make a log diverge and pause at its truncation within twelve clicks', asyn
   const old = await readLeaderId(page)
   const stage = clusterStage(page)
   const algorithm = page.getByRole('tabpanel', { name: 'Algorithm' })
+  await button(page, 'Debugger').click()
   await button(page, 'Pause').click()
   await algorithm.getByRole('button', { name: 'AppendEntries', exact: true }).click()
   await algorithm

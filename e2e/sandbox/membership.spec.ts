@@ -8,6 +8,7 @@ import {
   expectPaused,
   leaderButton,
   openApp,
+  openPanelTab,
   readDisplayedState,
   readLeaderId,
   readShareLink,
@@ -25,7 +26,7 @@ const members = (page: Page) => clusterStage(page).getByRole('group', { name: 'M
 /** Opens the app, pauses after the first commit, and returns the leader's ID. */
 async function openWithLeader(page: Page, fragment = ''): Promise<number> {
   await openApp(page, fragment)
-  await page.getByRole('tab', { name: 'Events' }).click()
+  await openPanelTab(page, 'Events')
   await setSlowdown(page, 1)
   await expect(leaderButton(page)).toHaveCount(1)
   await expect(leaderButton(page)).toHaveAccessibleName(/committed to 1/)
@@ -67,7 +68,7 @@ test('a server is added, becomes a member, and is removed again', async ({ page,
     await other.goto(link)
     await waitForCluster(other)
     await expectPaused(other)
-    await other.getByRole('tab', { name: 'Events' }).click()
+    await openPanelTab(other, 'Events')
     await expect.poll(() => readDisplayedState(other)).toEqual(shown)
   })
   await test.step('its menu removes it, and undo restores it', async () => {
@@ -133,7 +134,7 @@ test('only the leader’s menu can transfer leadership, and it opens by keyboard
   await clickPlay(page)
   await expect(serverButton(page, successor, 'leader')).toBeVisible()
   await clickPause(page)
-  await page.getByRole('tab', { name: 'Events' }).click()
+  await openPanelTab(page, 'Events')
   await expect(
     eventList(page).getByText(sourcePattern('sentTimeoutNowStatement', { target: `S${successor}` })),
   ).toBeVisible()
@@ -144,7 +145,7 @@ test('a server’s disk can be wiped and slowed down', async ({ page }) => {
   const other = (id % 5) + 1
   await page.keyboard.press(`${other}`)
   await clickMenuItem(page, other, 'Restart with an empty disk')
-  await page.getByRole('tab', { name: 'Events' }).click()
+  await openPanelTab(page, 'Events')
   await expect(eventList(page).getByText(sourcePattern('diskWiped'))).toBeVisible()
   await clusterStage(page)
     .getByRole('button', { name: `More for S${other}` })

@@ -1,5 +1,6 @@
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
+  chooseClusterOption,
   clickPause,
   clickPlay,
   currentEventRows,
@@ -7,6 +8,7 @@ import {
   eventList,
   leaderButton,
   openApp,
+  openPanelTab,
   readShareLink,
   runCommand,
   serverButton,
@@ -17,11 +19,11 @@ import { expect, test } from '../support/test.ts'
 
 test('enabling PreVote takes effect and survives a reload and a link', async ({ page, newIsolatedPage }) => {
   await openApp(page)
-  await page.getByRole('tab', { name: 'Events' }).click()
+  await openPanelTab(page, 'Events')
   await setSlowdown(page, 1)
   await expect(leaderButton(page)).toBeVisible()
   await clickPause(page)
-  await page.getByRole('button', { name: 'Settings', exact: true }).click()
+  await chooseClusterOption(page, 'Settings')
   await page.getByRole('button', { name: 'Raft options' }).click()
   const preVote = dialogByTitle(page, 'Settings').getByRole('radiogroup', { name: 'PreVote' })
   await expect(preVote.getByRole('radio', { name: 'off' })).toBeChecked()
@@ -42,7 +44,7 @@ test('enabling PreVote takes effect and survives a reload and a link', async ({ 
   }
   await page.keyboard.press('1')
   await page.keyboard.press('t')
-  await page.getByRole('tab', { name: 'Events' }).click()
+  await openPanelTab(page, 'Events')
   await expect(currentEventRows(page)).toContainText(sourcePattern('startedPreVote', { term: 2 }))
   await setSlowdown(page, 1)
   await clickPlay(page)
@@ -58,7 +60,7 @@ test('enabling PreVote takes effect and survives a reload and a link', async ({ 
 test('an unsafe setting is flagged in the dialog and in the toolbar', async ({ page }) => {
   await openApp(page)
   await clickPause(page)
-  await page.getByRole('button', { name: 'Settings', exact: true }).click()
+  await chooseClusterOption(page, 'Settings')
   await page
     .getByRole('navigation', { name: 'Settings' })
     .getByRole('button', { name: 'Raft options' })
@@ -80,7 +82,7 @@ test('a link preserves unsafe rules, and the warning stays until they are reset'
 }) => {
   await openApp(page)
   await clickPause(page)
-  await page.getByRole('button', { name: 'Break a rule…' }).click()
+  await chooseClusterOption(page, 'Break a rule…')
   const section = dialogByTitle(page, 'Break a rule')
   await expect(section.getByRole('radio', { name: 'Broken', checked: true })).toHaveCount(0)
   const rule = (name: string) => section.getByRole('radiogroup', { name })

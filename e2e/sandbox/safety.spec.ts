@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickPlay,
+  debuggerPanel,
   expectPaused,
   libraryScenarioWithoutTour,
   logGrid,
@@ -15,7 +16,7 @@ import {
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
-const panel = (page: Page) => page.getByRole('tabpanel', { name: /Safety/ })
+const panel = (page: Page) => debuggerPanel(page, 'Safety')
 const row = (page: Page, name: string) => panel(page).getByRole('listitem').filter({ hasText: name })
 const chip = (page: Page) => page.getByRole('button', { name: /safety properties hold/ })
 const STALE_VALUE = sourceText('onlyPossibleValues', { key: 'x', values: '2' })

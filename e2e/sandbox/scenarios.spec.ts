@@ -148,7 +148,7 @@ test('scrolling up in a busy event list shows the most recent events', async ({ 
     ...longTimeouts,
   })
   await openApp(page, await scenarioLinkAt(crowd, 5000, { slowdown: 10 }))
-  await page.getByRole('tab', { name: 'Events' }).click()
+  await openPanelTab(page, 'Events')
   // The list is also short while its events are loading.
   await expect.poll(() => eventList(page).getByRole('listitem').count()).toBeGreaterThanOrEqual(24)
   await page.keyboard.press('Space')

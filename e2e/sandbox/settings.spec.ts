@@ -1,11 +1,13 @@
 import { sourceText } from '#tooling/testing/source-text.ts'
 import {
+  chooseClusterOption,
   clickPause,
   clickPlay,
   currentEventRows,
   dialogByTitle,
   leaderButton,
   openApp,
+  openPanelTab,
   setSlowdown,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
@@ -14,11 +16,11 @@ test('a heartbeat slower than the election timeout shows a warning, takes effect
   page,
 }) => {
   await openApp(page)
-  await page.getByRole('tab', { name: 'Events' }).click()
+  await openPanelTab(page, 'Events')
   await setSlowdown(page, 1)
   await expect(leaderButton(page)).toBeVisible()
   await clickPause(page)
-  await page.getByRole('button', { name: 'Settings', exact: true }).click()
+  await chooseClusterOption(page, 'Settings')
   const settings = dialogByTitle(page, 'Settings')
   const heartbeat = settings.getByRole('textbox', { name: 'Heartbeat interval' })
   const defaultValue = await heartbeat.inputValue()
@@ -46,9 +48,9 @@ test('a heartbeat slower than the election timeout shows a warning, takes effect
 
 test('a slider commits its value on release, and out-of-range input is rejected', async ({ page }) => {
   await openApp(page)
-  await page.getByRole('tab', { name: 'Events' }).click()
+  await openPanelTab(page, 'Events')
   await clickPause(page)
-  await page.getByRole('button', { name: 'Settings', exact: true }).click()
+  await chooseClusterOption(page, 'Settings')
   const settings = dialogByTitle(page, 'Settings')
   const loss = settings.getByRole('slider', { name: 'Loss' })
   await loss.focus()

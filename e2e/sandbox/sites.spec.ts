@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
+  chooseClusterOption,
   clickPause,
   clickPlay,
   clusterStage,
@@ -23,7 +24,7 @@ const site = (page: Page, name: string) => clusterStage(page).getByRole('button'
 
 test('two data centers take three clicks, and can then be edited and shared', async ({ page }) => {
   await openApp(page)
-  await page.getByRole('button', { name: 'Settings', exact: true }).click()
+  await chooseClusterOption(page, 'Settings')
   const settings = dialogByTitle(page, 'Settings')
   await settings.getByRole('button', { name: 'Sites', exact: true }).click()
   await settings.getByRole('button', { name: 'Two data centers' }).click()
@@ -87,7 +88,7 @@ test('a client next to an isolated server loses its requests to the others', asy
   await clickPause(page)
   await runCommand(page, 'S2: Isolate')
   await openPanelTab(page, 'Events')
-  await page.getByRole('tab', { name: 'Clients' }).click()
+  await openPanelTab(page, 'Clients')
   await page.getByRole('combobox', { name: 'Location of C1' }).selectOption('next to S2')
   await expect(page.getByRole('button', { name: /^Client C1 next to S2/ })).toBeVisible()
   await page.getByRole('combobox', { name: 'Send to' }).selectOption('S4')

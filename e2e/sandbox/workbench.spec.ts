@@ -1,7 +1,9 @@
 import type { Locator, Page } from '@playwright/test'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import {
+  chooseClusterOption,
   clusterStage,
+  debuggerToggle,
   dialogByTitle,
   expectPaused,
   jumpTo,
@@ -81,21 +83,22 @@ test('every page has the same navigation, with its own section marked', async ({
     ['#/learn', 'Learn'],
     ['#/learn/two-leaders', 'Learn'],
     ['#/lectures', 'Teach'],
-    ['#/experiments', 'Experiments'],
-    ['#/board', 'Log board'],
-    ['#/trace', 'Check your Raft'],
+    ['#/experiments', 'Tools'],
+    ['#/board', 'Tools'],
+    ['#/trace', 'Tools'],
   ] as const) {
     await page.goto(`/${fragment}`)
     const navigation = page.getByRole('navigation', { name: 'Site' })
-    await expect(navigation.locator('[aria-current=page]')).toHaveText(section)
-    await expect(navigation.getByRole('link')).toHaveText([
-      'Explore',
-      'Learn',
-      'Teach',
+    await expect(navigation.locator('[aria-current]')).toHaveText(section)
+    await expect(navigation.getByRole('link')).toHaveText(['Explore', 'Learn', 'Teach'])
+    await navigation.getByRole('button', { name: 'Tools' }).click()
+    await expect(page.getByRole('menu').locator('a')).toHaveText([
       'Experiments',
       'Log board',
       'Check your Raft',
     ])
+    await page.keyboard.press('Escape')
+    await expect(page.getByRole('menu')).toBeHidden()
     await page.getByRole('button', { name: 'Search', exact: true }).click()
     await expect(dialogByTitle(page, 'Command palette').getByRole('combobox')).toBeFocused()
     await page.keyboard.press('Escape')
@@ -114,21 +117,13 @@ test('panes resize and collapse, and a reload keeps the layout', async ({ page }
   await page.mouse.move(handle.x + 120, handle.y + 100, { steps: 4 })
   await page.mouse.up()
   await expect.poll(() => widthOf(clusterStage(page))).toBeCloseTo(before + 120, -1)
-  await page.getByRole('button', { name: 'Show or hide the side panel' }).click()
-  await expect(sidePanel(page)).toHaveCount(0)
   await openTimeline(page)
-  const changed = await widthOf(clusterStage(page))
-  expect(changed).toBeGreaterThan(before + 200)
 
   await page.reload()
   await waitForCluster(page)
-  expect(await widthOf(clusterStage(page))).toBeCloseTo(changed, -1)
+  await expect.poll(() => widthOf(clusterStage(page))).toBeCloseTo(before + 120, -1)
   await expect(page.locator('.timeline')).toBeVisible()
-  await expectNoAxeViolations(page, 'a collapsed side panel')
-  await page.getByRole('button', { name: 'Settings', exact: true }).click()
-  await expect(dialogByTitle(page, 'Settings').getByText('Heartbeat interval')).toBeInViewport()
-  await page.keyboard.press('Escape')
-  await expect(sidePanel(page)).toHaveCount(0)
+  await expectNoAxeViolations(page, 'resized panes')
 
   await runCommand(page, 'Reset the layout')
   await expect.poll(() => widthOf(clusterStage(page))).toBeCloseTo(before, -1)
@@ -136,19 +131,15 @@ test('panes resize and collapse, and a reload keeps the layout', async ({ page }
   await page.getByRole('separator', { name: 'Resize the logs and variables' }).press('End')
   await page.getByRole('button', { name: 'Show the logs and variables' }).click()
   await expect(logGrid(page)).toBeVisible()
-})
-
-test('the timeline starts open in a tall window', async ({ page }) => {
-  await page.setViewportSize({ width: 1920, height: 1080 })
-  await openApp(page)
-  await expect(page.locator('.timeline')).toBeInViewport({ ratio: 0.99 })
+  await page.getByRole('separator', { name: 'Resize the side panel' }).press('End')
+  await expect(debuggerToggle(page)).toHaveAttribute('aria-pressed', 'false')
 })
 
 test('changing the cluster size keeps the settings and saves the edited scenario', async ({ page }) => {
   await openApp(page, await scenarioLinkAt(scenarioWithServers(5, { voteTwice: true }), 400))
   await runCommand(page, 'S2: Crash')
   await expect(serverButton(page, 2, 'crashed')).toBeVisible()
-  await page.getByRole('button', { name: '5 servers' }).click()
+  await chooseClusterOption(page, '5 servers')
   await page.getByRole('menuitem', { name: '7 servers' }).click()
   await expect(serverButton(page, 7)).toBeVisible()
   await expect(page.getByRole('button', { name: /^1 rule broken/ })).toBeVisible()

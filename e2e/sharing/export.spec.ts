@@ -1,13 +1,19 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { dialogByTitle, libraryScenarioWithoutTour, openApp, scenarioLinkAt } from '../support/app.ts'
+import {
+  dialogByTitle,
+  libraryScenarioWithoutTour,
+  openApp,
+  openExport,
+  scenarioLinkAt,
+} from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
 /** Clicks Save and returns the downloaded file. */
 async function download(page: Page): Promise<Buffer> {
   const [file] = await Promise.all([
     page.waitForEvent('download'),
-    dialogByTitle(page, 'Export').getByRole('button', { name: 'Save' }).click(),
+    dialogByTitle(page, 'Share').getByRole('button', { name: 'Save' }).click(),
   ])
   return readFile(await file.path())
 }
@@ -37,8 +43,7 @@ test('the current view exports as self-contained images @journey', async ({ page
   test.slow()
   // A candidate has asked for votes, and there is a partition.
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 372))
-  await page.getByRole('button', { name: 'Export' }).click()
-  const exportDialog = dialogByTitle(page, 'Export')
+  const exportDialog = await openExport(page)
   await expect(exportDialog.getByAltText('Export preview')).toBeVisible()
 
   const light = (await download(page)).toString()

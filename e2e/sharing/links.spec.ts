@@ -12,6 +12,7 @@ import {
   leaderButton,
   libraryScenarioWithoutTour,
   openApp,
+  openPanelTab,
   readDisplayedState,
   readShareLink,
   readTimeMs,
@@ -97,7 +98,7 @@ test('opening a link preserves the user’s edits', async ({ page }) => {
   await page.keyboard.press('1')
   await page.keyboard.press('x')
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-  await page.getByRole('tab', { name: 'Events' }).click()
+  await openPanelTab(page, 'Events')
   const state = await readDisplayedState(page)
 
   await page.evaluate((link) => {

@@ -193,10 +193,57 @@ export async function clickLastTourStep(page: Page): Promise<number> {
   return count
 }
 
-/** Opens a side panel by its tab name and waits for its content. */
-export async function openPanelTab(page: Page, name: string | RegExp): Promise<void> {
-  await page.getByRole('tab', { name }).click()
-  await expect(page.getByRole('tabpanel', { name })).not.toBeEmpty()
+/** Locates the header's button that opens and closes the debugger. */
+export const debuggerToggle = (page: Page): Locator =>
+  page.getByRole('button', { name: 'Debugger', exact: true })
+
+/** Opens the debugger unless it is open, and waits for it. */
+export async function openDebugger(page: Page): Promise<void> {
+  if ((await debuggerToggle(page).getAttribute('aria-pressed')) === 'false')
+    await debuggerToggle(page).click()
+  await expect(page.getByRole('tablist', { name: 'Panels' })).toBeVisible()
+}
+
+/** The tabs that hold the panels without a tab of their own. A trace has its Safety panel in the Trace tab. */
+const TAB_BY_PANEL: Readonly<Record<string, RegExp>> = {
+  Queue: /^Events/,
+  Details: /^Inspect/,
+  Ask: /^Inspect/,
+  Safety: /^(Inspect|Trace)/,
+}
+
+/** Locates the content of the debugger's tab that holds a panel, such as Events, Queue, Safety or Clients. */
+export const debuggerPanel = (page: Page, name: string): Locator =>
+  page.getByRole('tabpanel', { name: TAB_BY_PANEL[name] ?? name })
+
+/** Opens the debugger at a panel, such as Events, Queue, Details, Ask, Safety or Clients, and waits for it. */
+export async function openPanelTab(page: Page, name: string): Promise<void> {
+  await openDebugger(page)
+  await page.getByRole('tab', { name: TAB_BY_PANEL[name] ?? name }).click()
+  const panel = debuggerPanel(page, name)
+  await expect(panel).not.toBeEmpty()
+  const opener = panel.getByRole('button', { name: name === 'Queue' ? 'Queue' : 'Cluster', exact: true })
+  const isClosed = name === 'Queue' && (await opener.getAttribute('aria-expanded')) === 'false'
+  if (isClosed || (['Ask', 'Safety'].includes(name) && (await opener.count()) > 0)) await opener.click()
+}
+
+/** Chooses an item, such as "Settings" or "What if…", from the menu beside the scenario's name. */
+export async function chooseClusterOption(page: Page, item: string): Promise<void> {
+  await page.getByRole('button', { name: 'Cluster options' }).click()
+  await page.getByRole('menuitem', { name: item }).click()
+}
+
+/** Follows a link in the header's Tools menu, such as "Log board". */
+export async function openTool(page: Page, name: string): Promise<void> {
+  await page.getByRole('navigation', { name: 'Site' }).getByRole('button', { name: 'Tools' }).click()
+  await page.getByRole('menuitem', { name }).click()
+}
+
+/** Opens the Share dialog at the tab that exports an image or a video, and returns the dialog. */
+export async function openExport(page: Page): Promise<Locator> {
+  await page.getByRole('button', { name: 'Share', exact: true }).click()
+  await page.getByRole('tab', { name: 'Image or video' }).click()
+  return dialogByTitle(page, 'Share')
 }
 
 /** Opens the Share dialog, which pauses playback, closes it again, and returns its URL. */
@@ -235,14 +282,37 @@ export const findTextSmallerThan = (page: Page, minPx: number): Promise<string[]
     return found
   }, minPx)
 
-/** The dialogs that the first screen has buttons for, in tab order, as [button name, dialog title] pairs. */
-export const HEADER_DIALOGS = [
-  ['Export', 'Export'],
-  ['Share', 'Share'],
-  [/^Scenarios/, 'Scenarios'],
-  ['Break a rule…', 'Break a rule'],
-  ['Settings', 'Settings'],
-] as const
+/** A dialog that the header leads to. After its `button` comes its menu `item` or its `tab`, if it has one. */
+interface HeaderDialog {
+  readonly title: string
+  readonly button: string | RegExp
+  readonly item?: string
+  readonly tab?: string
+}
+
+/** The dialogs that the header leads to, in tab order. */
+export const HEADER_DIALOGS: readonly HeaderDialog[] = [
+  { title: 'Scenarios', button: /^Scenarios/ },
+  { title: 'Settings', button: 'Cluster options', item: 'Settings' },
+  { title: 'Break a rule', button: 'Cluster options', item: 'Break a rule…' },
+  { title: 'Share', button: 'Share' },
+  { title: 'Share', button: 'Share', tab: 'Image or video' },
+]
+
+/** Opens one of `HEADER_DIALOGS` with the pointer, waits for its content and returns it. */
+export async function openHeaderDialog(
+  page: Page,
+  { title, button, item, tab }: HeaderDialog,
+): Promise<Locator> {
+  await page.getByRole('button', { name: button, exact: true }).click()
+  if (item !== undefined) await page.getByRole('menuitem', { name: item }).click()
+  if (tab !== undefined) {
+    await page.getByRole('tab', { name: tab }).click()
+    await expect(page.getByRole('tabpanel', { name: tab })).not.toBeEmpty()
+  }
+  await expect(dialogByTitle(page, title)).toBeVisible()
+  return dialogByTitle(page, title)
+}
 
 /** Chooses the first result for `query` in the command palette. */
 export async function runCommand(page: Page, query: string): Promise<void> {
@@ -254,7 +324,7 @@ export async function runCommand(page: Page, query: string): Promise<void> {
   await expect(palette).toBeHidden()
 }
 
-/** Expands the timeline, which starts collapsed in the default viewport. */
+/** Expands the timeline, which starts collapsed. */
 export async function openTimeline(page: Page): Promise<void> {
   await playbackControls(page).getByRole('button', { name: 'Timeline', expanded: false }).click()
   await expect(page.locator('.timeline canvas').first()).toBeVisible()

@@ -21,6 +21,8 @@ const TEST_HOST = '127.0.0.1'
 interface Options {
   /** Matches the errors and warnings that a test causes on purpose. */
   readonly expectedErrors: RegExp | null
+  /** Whether a new profile starts with the debugger open, as most tests need. A real first visit has it closed. */
+  readonly debuggerOpen: boolean
 }
 
 interface Fixtures {
@@ -34,17 +36,20 @@ interface Fixtures {
  */
 export const test = base.extend<Fixtures & Options>({
   expectedErrors: [null, { option: true }],
-  context: async ({ context, expectedErrors }, use) => {
+  debuggerOpen: [true, { option: true }],
+  context: async ({ context, expectedErrors, debuggerOpen }, use) => {
+    if (debuggerOpen) await rememberOpenDebugger(context)
     const errors = collectErrors(context)
     await use(context)
     expect(unexpected(errors, expectedErrors)).toEqual([])
   },
-  newIsolatedPage: async ({ browser, baseURL, expectedErrors }, use) => {
+  newIsolatedPage: async ({ browser, baseURL, expectedErrors, debuggerOpen }, use) => {
     const contexts: BrowserContext[] = []
     const errors: string[][] = []
     await use(async (options = {}) => {
       const context = await browser.newContext(baseURL === undefined ? options : { ...options, baseURL })
       contexts.push(context)
+      if (debuggerOpen) await rememberOpenDebugger(context)
       errors.push(collectErrors(context))
       return context.newPage()
     })
@@ -54,6 +59,17 @@ export const test = base.extend<Fixtures & Options>({
 })
 
 export { expect }
+
+/** Makes the profile one whose user has opened the debugger before, unless it already has a preference. */
+export async function rememberOpenDebugger(context: BrowserContext): Promise<void> {
+  await context.addInitScript(() => {
+    try {
+      localStorage['whitewater.debugger'] ??= 'open'
+    } catch {
+      // Blank pages and sandboxed frames have no storage.
+    }
+  })
+}
 
 const unexpected = (errors: readonly string[], expectedErrors: RegExp | null): string[] =>
   errors.filter((error) => expectedErrors?.test(error) !== true)

@@ -112,7 +112,7 @@ test('switching the language asks before it discards graded files', async ({ pag
     .locator('input[type=file]')
     .setInputFiles({ name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('notes') })
   await expect(rows(page, 'Files not counted')).toHaveCount(1)
-  await button(page, /^Language$/).click()
+  await button(page, /^Language/).click()
   await page.getByRole('menuitemradio', { name: '简体中文' }).click()
   await expect(button(page, 'Switch anyway')).toBeVisible()
   await expect(rows(page, 'Files not counted')).toHaveCount(1)

@@ -1,4 +1,4 @@
-import { Image, Presentation } from 'lucide-react'
+import { Presentation } from 'lucide-react'
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
@@ -7,21 +7,20 @@ import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
 import { ViolationBanner } from '#ui/cluster/safety/ViolationBanner.tsx'
 import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
-import { Timeline } from '#ui/cluster/timeline/Timeline.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useTour } from '#ui/hooks/use-tour.ts'
 import { useFocusRecovery } from '#ui/keyboard/focus.ts'
-import { listSimulationTabs } from '#ui/workspace/SidePanel.tsx'
+import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import { Workbench } from '#ui/workspace/Workbench.tsx'
 import { DialogAndFileDropOverlays, DisplayModeRouter } from '#ui/workspace/Workspace.tsx'
 import { CaptionBar } from './caption-bar/CaptionBar.tsx'
 import { useTourEndAction } from './caption-bar/end-actions.ts'
 import { TourBar } from './caption-bar/TourBar.tsx'
-import { ScenarioToolbar } from './ScenarioToolbar.tsx'
+import { ScenarioPicker } from './ScenarioPicker.tsx'
 import { WelcomePrompt } from './WelcomePrompt.tsx'
 import './forced-colors.css'
 
@@ -38,16 +37,10 @@ export function SimulatorPage() {
     <DisplayModeRouter endAction={endAction} onExplore={null}>
       <Workbench
         header={<Header />}
-        toolbar={
-          <PanelErrorBoundary name={t('The toolbar')}>
-            <ScenarioToolbar />
-          </PanelErrorBoundary>
-        }
         stage={<Stage />}
         actions={<ActionBar />}
         caption={<Caption hasTour={hasTour} />}
         timeline={<TimelineWithCurve />}
-        sideTabs={listSimulationTabs()}
         prompt={hasTour || hasChallenge ? null : <WelcomePrompt />}
       />
       <DialogAndFileDropOverlays />
@@ -56,20 +49,19 @@ export function SimulatorPage() {
 }
 
 const Header = () => (
-  <SiteHeader>
-    <CommandButton
-      command="dialog.export"
-      hideShortcut
-      aria-label={t('Export')}
-      title={t('Export an image or video')}
-    >
-      <Image className="narrow-only" aria-hidden="true" />
-      <span className="wide-only">{t('Export')}</span>
-    </CommandButton>
-    <CommandButton command="presentation.toggle" hideShortcut aria-label={t('Present')}>
-      <Presentation className="narrow-only" aria-hidden="true" />
-      <span className="wide-only">{t('Present')}</span>
-    </CommandButton>
+  <SiteHeader
+    subject={
+      <PanelErrorBoundary name={t('The toolbar')}>
+        <ScenarioPicker />
+      </PanelErrorBoundary>
+    }
+    secondaryAction={
+      <CommandButton command="presentation.toggle" hideShortcut aria-label={t('Present')}>
+        <Presentation className="narrow-only" aria-hidden="true" />
+        <span className="wide-only">{t('Present')}</span>
+      </CommandButton>
+    }
+  >
     <CommandButton command="dialog.share" variant="primary">
       {t('Share')}
     </CommandButton>
@@ -103,6 +95,10 @@ function Caption({ hasTour }: { hasTour: boolean }) {
     </PanelErrorBoundary>
   )
 }
+
+const Timeline = lazyComponent(() =>
+  import('#ui/cluster/timeline/Timeline.tsx').then((module) => module.Timeline),
+)
 
 function TimelineWithCurve() {
   const showsProbabilityCurve = useRunState((state) => state.showsProbabilityCurve)

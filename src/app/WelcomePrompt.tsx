@@ -1,4 +1,5 @@
 import { X } from 'lucide-react'
+import { useState } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import { courseProgressStore, dismissWelcomePrompt } from '#services/persistence/progress.ts'
@@ -10,17 +11,19 @@ import './welcome-prompt.css'
 /** Offers the introductory lesson until the user accepts or dismisses it. */
 export function WelcomePrompt() {
   const isWelcomed = useStore(courseProgressStore, (state) => state.isWelcomed)
-  if (isWelcomed) return null
+  const [wasOffered] = useState(!isWelcomed)
+  // On a phone, the picture would otherwise grow into the prompt's row.
+  if (isWelcomed) return wasOffered ? <div className="welcome-prompt" /> : null
   const startIntroLesson = () => {
     dismissWelcomePrompt()
     navigate(lessonUrlFragment('raft-in-three-minutes'))
   }
   return (
     <section className="welcome-prompt" aria-label={t('New to Raft?')}>
-      <b>{t('New to Raft?')}</b>
-      <Button variant="primary" onClick={startIntroLesson}>
+      <span>{t('New to Raft?')}</span>
+      <button type="button" className="welcome-link" onClick={startIntroLesson}>
         {t('Take the 3-minute tour')}
-      </Button>
+      </button>
       <Button variant="quiet" small label={t('Not now')} onClick={dismissWelcomePrompt}>
         <X aria-hidden="true" />
       </Button>

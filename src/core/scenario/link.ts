@@ -4,7 +4,7 @@ import { t } from '../i18n/translate.ts'
 import { DecodeError } from './encoding/bytes.ts'
 import { decodeUrlFragment, encodeUrlFragment } from './encoding/url-fragment.ts'
 import type { Scenario } from './scenario.ts'
-import { decodeScenarioBytes, encodeScenarioBytes } from './scenario-codec.ts'
+import { decodeScenarioBytes, encodeScenarioBytes, type LinkOptions } from './scenario-codec.ts'
 import { validateScenario } from './validate.ts'
 
 /** The longest URL, in characters, that is safe to share. Some chat apps truncate messages at 2,000. */
@@ -14,7 +14,7 @@ type LinkProblem = 'cut short' | 'newer version' | 'not a scenario'
 
 /** The scenario and expected state hash decoded from a share URL, or an error message to show to the user. */
 export type ScenarioLinkDecodeResult =
-  | { readonly ok: true; readonly scenario: Scenario; readonly stateHash: number | null }
+  | ({ readonly ok: true; readonly scenario: Scenario; readonly stateHash: number | null } & LinkOptions)
   | { readonly ok: false; readonly problem: LinkProblem; readonly sentence: string }
 
 /** Whether a complete URL is short enough to send in a chat message. */
@@ -24,8 +24,11 @@ export const fitsShareUrlLimit = (link: string): boolean => link.length <= MAX_S
  * Encodes a scenario as a URL fragment such as `#w1.…`. `stateHash` is the world's hash at `scenario.view`,
  * or `null` if unknown. It lets the recipient verify that the scenario replays identically.
  */
-export const encodeScenarioLink = (scenario: Scenario, stateHash: number | null): Promise<string> =>
-  encodeUrlFragment('w', encodeScenarioBytes(scenario, stateHash))
+export const encodeScenarioLink = (
+  scenario: Scenario,
+  stateHash: number | null,
+  options?: LinkOptions,
+): Promise<string> => encodeUrlFragment('w', encodeScenarioBytes(scenario, stateHash, options))
 
 /** Decodes and validates a fragment from `encodeScenarioLink`. Errors are returned, not thrown. */
 export async function decodeScenarioLink(fragment: string): Promise<ScenarioLinkDecodeResult> {
@@ -38,10 +41,10 @@ export async function decodeScenarioLink(fragment: string): Promise<ScenarioLink
 
 function decodePayload(payload: Uint8Array): ScenarioLinkDecodeResult {
   try {
-    const { scenario, stateHash } = decodeScenarioBytes(payload)
+    const { scenario, ...rest } = decodeScenarioBytes(payload)
     const checked = validateScenario(scenario)
     if (!checked.ok) return failure('not a scenario', checked.sentence)
-    return { ok: true, scenario: checked.scenario, stateHash }
+    return { ok: true, scenario: checked.scenario, ...rest }
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error
     return failure(error.reason === 'newer' ? 'newer version' : 'not a scenario')

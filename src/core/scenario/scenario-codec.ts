@@ -69,6 +69,8 @@ const STATE_HASH_TAG = 9
 const INITIAL_VOLATILE_STATE_TAG = 11
 /** Precedes, for each server in `initial`, whether it is down and its name, which is empty by default. */
 const INITIAL_STATUS_AND_NAME_TAG = 12
+/** Has no value. Says that the sender had the debugger open. */
+const OPENS_DEBUGGER_TAG = 20
 const FIELD_NAMES = Object.keys(FIELD_TAGS) as (keyof Scenario)[]
 
 /**
@@ -76,11 +78,21 @@ const FIELD_NAMES = Object.keys(FIELD_TAGS) as (keyof Scenario)[]
  */
 const OMITTED_VALUES: Partial<Scenario> = { engine: 1, ...SCENARIO_FORMAT_DEFAULTS }
 
+/** What a link says about the page, apart from its scenario. */
+export interface LinkOptions {
+  /** Whether the link opens the debugger. Other links leave it as the recipient has it. */
+  readonly opensDebugger?: boolean
+}
+
 /**
  * Encodes a scenario as the bytes of a share URL. `stateHash` is the world's hash at `scenario.view`, or
  * `null`.
  */
-export function encodeScenarioBytes(scenario: Scenario, stateHash: number | null): Uint8Array<ArrayBuffer> {
+export function encodeScenarioBytes(
+  scenario: Scenario,
+  stateHash: number | null,
+  { opensDebugger }: LinkOptions = {},
+): Uint8Array<ArrayBuffer> {
   const writer = new ByteWriter()
   for (const name of FIELD_NAMES) {
     if (JSON.stringify(scenario[name]) === JSON.stringify(OMITTED_VALUES[name])) continue
@@ -98,6 +110,7 @@ export function encodeScenarioBytes(scenario: Scenario, stateHash: number | null
     writer.varint(INITIAL_STATUS_AND_NAME_TAG)
     for (const { isDown, name = '' } of scenario.initial) writer.varint(isDown ? 1 : 0).text(name)
   }
+  if (opensDebugger) writer.varint(OPENS_DEBUGGER_TAG)
   if (stateHash !== null) writer.varint(STATE_HASH_TAG).uint32(stateHash)
   return writer.toBytes()
 }
@@ -106,15 +119,19 @@ export function encodeScenarioBytes(scenario: Scenario, stateHash: number | null
  * Reverses `encodeScenarioBytes`. The caller must still validate the scenario.
  * @throws DecodeError if the bytes are malformed or come from a newer version.
  */
-export function decodeScenarioBytes(bytes: Uint8Array): { scenario: unknown; stateHash: number | null } {
+export function decodeScenarioBytes(
+  bytes: Uint8Array,
+): { scenario: unknown; stateHash: number | null } & LinkOptions {
   const reader = new ByteReader(bytes)
   const scenario: Record<string, unknown> = { ...OMITTED_VALUES }
   let stateHash: number | null = null
+  let options: LinkOptions = {}
   while (!reader.atEnd) {
     const tag = reader.varint()
     const name = FIELD_NAMES.find((field) => FIELD_TAGS[field] === tag)
     if (name !== undefined) scenario[name] = SCENARIO_FIELD_CODECS[name].read(reader)
     else if (tag === STATE_HASH_TAG) stateHash = reader.uint32()
+    else if (tag === OPENS_DEBUGGER_TAG) options = { opensDebugger: true }
     else if (tag === INITIAL_VOLATILE_STATE_TAG && Array.isArray(scenario['initial']))
       scenario['initial'] = scenario['initial'].map((disk) => withVolatileState(disk, reader.varint()))
     else if (tag === INITIAL_STATUS_AND_NAME_TAG && Array.isArray(scenario['initial']))
@@ -123,7 +140,7 @@ export function decodeScenarioBytes(bytes: Uint8Array): { scenario: unknown; sta
       )
     else throw new DecodeError('newer')
   }
-  return { scenario, stateHash }
+  return { scenario, stateHash, ...options }
 }
 
 const withVolatileState = (disk: object, value: number): object => ({

@@ -9,6 +9,7 @@ import { memoizePerRun, type Run, viewStateToSeekPosition } from '#engine/client
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
+import { isDebuggerOpen } from '#services/ui-state/debugger-visibility.ts'
 import { activeComparison, isPresenting, startComparison, uiStore } from '#services/ui-state/ui-store.ts'
 
 /**
@@ -53,9 +54,11 @@ export const getClusterQuestionsStore = memoizePerRun(() =>
   createErrorIsolatingStore<ClusterQuestionsState>(INITIAL_STATE),
 )
 
-/** Whether the side panel currently shows the questions about the cluster (the "Ask" tab). */
-export const isClusterQuestionsPanelVisible = (): boolean => {
-  return uiStore.getState().panel === 'ask' && !isPresenting() && activeComparison() === null
+/** Whether the Inspect tab currently shows the questions about the cluster. */
+export function isClusterQuestionsPanelVisible(run: Run): boolean {
+  const { panel } = uiStore.getState()
+  const isChosen = panel === 'ask' || (panel === 'details' && run.state.getState().selection === null)
+  return isChosen && isDebuggerOpen(run) && !isPresenting() && activeComparison() === null
 }
 
 /** Selects the log entry to ask about. If a question about an entry is expanded, answers it again. */

@@ -15,18 +15,14 @@ export const clusterQuestionsFeatureModule: FeatureModule = {
       import('./ClusterQuestionsPanel.tsx').then((module) => module.ClusterQuestionsDialog),
     ),
   },
-  panels: [
-    {
-      id: 'ask',
-      label: t('Ask'),
-      Body: lazyComponent(() =>
-        import('./ClusterQuestionsPanel.tsx').then((module) => module.ClusterQuestionsPanel),
-      ),
-    },
-  ],
-  slots: { tourToolbar: ClusterQuestionsButton },
+  slots: {
+    clusterQuestions: lazyComponent(() =>
+      import('./ClusterQuestionsPanel.tsx').then((module) => module.ClusterQuestionsPanel),
+    ),
+    tourToolbar: ClusterQuestionsButton,
+  },
   onLogEntryClick(run, entry) {
-    if (!isClusterQuestionsPanelVisible()) return false
+    if (!isClusterQuestionsPanelVisible(run)) return false
     selectLogEntryForQuestion(run, entry)
     return true
   },

@@ -1,13 +1,15 @@
 import { Play, Radar, Square } from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
 import { useStore } from 'zustand'
+import { useShallow } from 'zustand/react/shallow'
+import { shallow } from 'zustand/shallow'
 import { NO_CLIENT_SESSIONS_VARIANT_ID } from '#analysis/search/bugs.ts'
 import { SAFETY_PROPERTY_TEXT } from '#content/narration/safety/safety.ts'
 import { unreachable } from '#core/base/assert.ts'
 import type { SafetyPropertyId } from '#core/check/properties.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
-import { describeActiveUnsafeVariants } from '#services/actions/settings.ts'
+import { listBrokenRuleNames } from '#services/actions/settings.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { formatInteger } from '#ui/components/format.ts'
@@ -33,7 +35,7 @@ const OTHER_PROPERTIES = ALL_PROPERTIES.filter((id) => !FIGURE_3_PROPERTIES.incl
 export function FindViolationDialog() {
   const run = useRun()
   const [target, setTarget] = useState<ViolationSearchTarget>('best')
-  const currentlyBroken = useThrottledRunState(describeActiveUnsafeVariants)
+  const currentlyBroken = useThrottledRunState(useShallow(listBrokenRuleNames))
   // Results refer to the settings with which the search started, which may have changed since.
   const input = useSearchState((state) => state.input)
   const broken = input?.brokenRuleNames ?? currentlyBroken
@@ -57,7 +59,7 @@ export function FindViolationDialog() {
       footer={<SearchButton kind={kind} onStart={() => startViolationSearch(run, target)} />}
     >
       <div className="find">
-        {input !== null && broken !== currentlyBroken && (
+        {input !== null && !shallow(broken, currentlyBroken) && (
           <p className="find-note">
             {t(
               'Your cluster has changed since the search began. These results are for the earlier settings.',
@@ -65,12 +67,17 @@ export function FindViolationDialog() {
           </p>
         )}
         <BrokenRuleList heading={t('Currently broken rules')} names={broken} />
-        <TargetSelect value={target} anyBroken={broken !== ''} disabled={isBusy} onChange={changeTarget} />
-        <SearchStatus anyBroken={broken !== ''} isBest={target === 'best'} />
+        <TargetSelect
+          value={target}
+          anyBroken={broken.length > 0}
+          disabled={isBusy}
+          onChange={changeTarget}
+        />
+        <SearchStatus anyBroken={broken.length > 0} isBest={target === 'best'} />
         <SearchMetrics />
         {!sessions && !dependsOnSessions(target) && (
           <p className="find-note">
-            {broken === ''
+            {broken.length === 0
               ? t(
                   /* id: searchIgnoresDuplicates */ 'Client sessions are off, so a retried command can be applied twice (§8). The search does not count that, or any other anomaly that clients see, as a violation.',
                 )
@@ -105,7 +112,7 @@ export function RuleCounterexampleDialog() {
       footer={<SearchButton kind={kind} onStart={() => startViolationSearch(run, target, bug)} />}
     >
       <div className="find">
-        <BrokenRuleList heading={t('Broken for this search')} names={bug?.title ?? ''} />
+        <BrokenRuleList heading={t('Broken for this search')} names={bug ? [bug.title] : []} />
         <SearchStatus anyBroken isBest />
         <SearchMetrics />
       </div>
@@ -134,16 +141,15 @@ const dependsOnSessions = (target: ViolationSearchTarget): boolean =>
 /** How many broken Raft rules a long list shows before "and N more". */
 const MAX_LISTED_RULES = 4
 
-function BrokenRuleList({ heading, names }: { heading: string; names: string }) {
-  const all = names.split('\n')
+function BrokenRuleList({ heading, names }: { heading: string; names: readonly string[] }) {
   const [first, rest] =
-    all.length > MAX_LISTED_RULES + 1
-      ? [all.slice(0, MAX_LISTED_RULES), all.slice(MAX_LISTED_RULES)]
-      : [all, []]
+    names.length > MAX_LISTED_RULES + 1
+      ? [names.slice(0, MAX_LISTED_RULES), names.slice(MAX_LISTED_RULES)]
+      : [names, []]
   return (
     <section className="find-unsafe-rules" aria-label={heading}>
       <h3>{heading}</h3>
-      {names === '' ? (
+      {names.length === 0 ? (
         <p>
           {t(
             /* id: noBrokenRules */ 'None, so this cluster should be safe. Use “Break a rule” to introduce a bug.',

@@ -13,7 +13,7 @@ import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { startWorkerPool, type WorkerPool, workerPoolSize } from '#engine/client/workers/worker-pool.ts'
 import { openWorkerPort } from '#engine/client/workers/worker-port.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
-import { describeActiveUnsafeVariants } from '#services/actions/settings.ts'
+import { listBrokenRuleNames } from '#services/actions/settings.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
 import { closeDialog, notifyChunkLoadError, openDialog } from '#services/ui-state/ui-store.ts'
 import type { ViolationSearchRequest, ViolationSearchWorkerMessage } from './worker/search-messages.ts'
@@ -46,7 +46,7 @@ interface SearchInput {
   readonly ownSettings: Settings
   readonly clocks: readonly number[]
   /** The names of the Raft rules that the user has deliberately broken, one per line. */
-  readonly brokenRuleNames: string
+  readonly brokenRuleNames: readonly string[]
 }
 
 /** The status and progress of a counterexample search, as shown in its dialog. */
@@ -258,7 +258,7 @@ export function startViolationSearch(run: Run, wanted: ViolationSearchTarget, bu
   stopCoordinator(run)
   const own = captureSearchInput(run, wanted)
   const input = bug
-    ? { ...own, settings: settingsWithBugs([bug]), clocks: [], brokenRuleNames: bug.title }
+    ? { ...own, settings: settingsWithBugs([bug]), clocks: [], brokenRuleNames: [bug.title] }
     : own
   const { kind, input: last, tried } = getViolationSearchStore(run).getState()
   const isContinuation = kind === 'stopped' && JSON.stringify(last) === JSON.stringify(input)
@@ -279,7 +279,7 @@ function captureSearchInput(run: Run, wanted: ViolationSearchTarget): SearchInpu
     settings,
     ownSettings: settings,
     clocks,
-    brokenRuleNames: describeActiveUnsafeVariants(state),
+    brokenRuleNames: listBrokenRuleNames(state),
   }
 }
 

@@ -1,9 +1,9 @@
 import { t } from '#core/i18n/translate.ts'
 import { createDialogCommand } from '#services/commands/command.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
+import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
 
-/** Registers the image and video export dialog, which loads on demand because its font data is large. */
+/** Registers the image and video export of the Share dialog, which loads on demand because its font data is large. */
 export const exportFeatureModule: FeatureModule = {
   commands: [
     {
@@ -11,7 +11,7 @@ export const exportFeatureModule: FeatureModule = {
       keywords: [t('picture'), t('screenshot'), 'SVG', 'PNG', 'GIF'],
     },
   ],
-  dialogs: {
-    export: lazyDialog(() => import('./ExportDialog.tsx').then((module) => module.ExportDialog)),
+  slots: {
+    imageExport: lazyComponent(() => import('./ExportPanel.tsx').then((module) => module.ExportPanel)),
   },
 }

@@ -33,8 +33,7 @@ import { listServerActions } from '#ui/cluster/actions/server-actions.ts'
 import { openAndScrollToSidePanel, openAndScrollToStateTab } from '#ui/cluster/panels/show-panel.ts'
 import { executeUiCommand, listUiCommandStates } from '#ui/extensions/command-table.ts'
 import { tryLeaveComparison } from '#ui/workspace/leave-comparison.ts'
-import { listSimulationTabs } from '#ui/workspace/SidePanel.tsx'
-import { SIMULATION_STATE_TABS } from '#ui/workspace/StatePane.tsx'
+import { SIDE_PANELS, STATE_TABS } from '#ui/workspace/panel-names.ts'
 
 /** The kinds of palette items. They stay in English as identifiers, and are shown with `t`. */
 const CATEGORIES = [
@@ -200,15 +199,16 @@ function listPlaceItems(run: Run): PaletteItem[] {
 /** Lists the tabs of the simulator's workbench, and the sizes that its cluster can have. */
 function listWorkbenchItems(run: Run): PaletteItem[] {
   return [
-    ...listSimulationTabs().map(
-      ({ id, label }): PaletteItem => ({
+    ...SIDE_PANELS.map(
+      ({ id, label, keywords = [] }): PaletteItem => ({
         category: 'Panel',
         label,
+        keywords,
         run: () => openAndScrollToSidePanel(id),
       }),
     ),
-    ...SIMULATION_STATE_TABS.map(
-      ({ id, label, keywords }): PaletteItem => ({
+    ...STATE_TABS.map(
+      ({ id, label, keywords = [] }): PaletteItem => ({
         category: 'Panel',
         label,
         keywords,

@@ -14,18 +14,57 @@ import {
   createShareLink,
   type ShareLink,
 } from '#services/sharing/share.ts'
-import { closeDialog, showToast } from '#services/ui-state/ui-store.ts'
+import { canOpenDialog, closeDialog, showToast, uiStore } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { formatInteger, formatMillisWithoutUnit, formatPlaybackSpeed } from '#ui/components/format.ts'
 import { tRich } from '#ui/components/rich-message.ts'
+import { Tabs } from '#ui/components/Tabs.tsx'
+import { listUiCommandStates } from '#ui/extensions/command-table.ts'
+import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { downloadRunHistory } from './history-file.ts'
+import '#ui/cluster/panels/panels.css'
 import './share-dialog.css'
 
-/** Dialog with a link to the scenario at the current position, and other ways to share or export it. */
+const SHARE_TABS = [
+  { id: 'share', label: t('Link') },
+  { id: 'export', label: t('Image or video') },
+] as const
+
+/**
+ * The dialog behind both `share` and `export`, which choose its first tab. Lessons and comparisons have links of
+ * their own, so there it only exports.
+ */
 export function ShareDialog() {
+  const run = useRun()
+  const [tab, setTab] = useState<'share' | 'export'>(
+    uiStore.getState().dialog === 'export' ? 'export' : 'share',
+  )
+  const [hasLink] = useState(
+    () =>
+      tab === 'share' ||
+      (canOpenDialog('share') && listUiCommandStates(run).some(({ id }) => id === 'dialog.share')),
+  )
+  const panel = tab === 'share' ? <LinkPanel /> : <FeatureSlot name="imageExport" />
+  return (
+    <DialogFrame title={hasLink ? t('Share') : t('Export')} shape={tab === 'share' ? 'small' : 'wide'}>
+      {hasLink ? (
+        <div className="share-tabs">
+          <Tabs name={t('Share')} tabs={SHARE_TABS} open={tab} onOpen={setTab}>
+            {panel}
+          </Tabs>
+        </div>
+      ) : (
+        panel
+      )}
+    </DialogFrame>
+  )
+}
+
+/** A link to the scenario at the current position, and other ways to pass the scenario on. */
+function LinkPanel() {
   const run = useRun()
   const [link, setLink] = useState<ShareLink | null>(null)
   useEffect(() => {
@@ -40,18 +79,15 @@ export function ShareDialog() {
     }
   }, [run])
   return (
-    <DialogFrame
-      title={t('Share')}
-      description={t('The link opens the same cluster at the same moment.')}
-      shape="small"
-    >
+    <>
+      <p className="share-description">{t('The link opens the same cluster at the same moment.')}</p>
       <LinkField link={link} />
       {link !== null && !link.fits && <LongLinkWarning link={link} />}
       <LinkSummary />
       <HistoryExportSection />
       {/* Other sites cannot embed a local file. */}
       {link !== null && location.protocol !== 'file:' && <EmbedSection url={link.url} />}
-    </DialogFrame>
+    </>
   )
 }
 

@@ -1,11 +1,9 @@
 import { Columns2, FolderOpen, X } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
-import { LeaderChip } from '#ui/cluster/stage/ClusterStatusChips.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
-import { TraceOutcomeChip } from './problem-indicators.tsx'
 import { downloadTraceReport } from './report/html-report.tsx'
 import { formatTraceSize } from './report/report-sections.tsx'
 import { startReferenceSimulation } from './state/reference-run.ts'
@@ -20,10 +18,14 @@ export function TraceHeader() {
   const currentProblem = useCurrentTraceProblem()
   const [first] = useTraceProblems()
   return (
-    <SiteHeader>
-      <CommandButton command="presentation.toggle" hideShortcut>
-        {t('Present')}
-      </CommandButton>
+    <SiteHeader
+      subject={<TraceTitle />}
+      secondaryAction={
+        <CommandButton command="presentation.toggle" hideShortcut>
+          {t('Present')}
+        </CommandButton>
+      }
+    >
       {trace.result !== null && (
         <Button
           variant="primary"
@@ -36,8 +38,8 @@ export function TraceHeader() {
   )
 }
 
-/** Shows the trace's name, size and verdict, with actions to compare it, open another or close it. */
-export function TraceToolbar() {
+/** Shows the trace's name and size, with actions to compare it, open another or close it. */
+function TraceTitle() {
   const run = useRun()
   const { name, playback, result } = useTrace()
   const { input, choose } = useTraceFilePicker()
@@ -45,13 +47,9 @@ export function TraceToolbar() {
   const runs = result?.runStarts.length ?? 1
   return (
     <>
-      <h1 title={name}>
-        <span className="trace-name">{name}</span>
-      </h1>
-      <span className="chip toolbar-optional">{formatTraceSize(names.length, events, runs)}</span>
-      <div className="workbench-status">
-        <LeaderChip />
-        <TraceOutcomeChip />
+      <div className="trace-title">
+        <h1 title={name}>{name}</h1>
+        <p>{formatTraceSize(names.length, events, runs)}</p>
       </div>
       <Button
         variant="quiet"
@@ -60,7 +58,7 @@ export function TraceToolbar() {
         onClick={() => void startReferenceSimulation(run, { runs, hasSends })}
       >
         <Columns2 aria-hidden="true" />
-        <span className="toolbar-label">{t('Open as scenario')}</span>
+        <span className="trace-compare-label">{t('Open as scenario')}</span>
       </Button>
       {input}
       <Button variant="quiet" label={t('Open another trace')} onClick={choose}>

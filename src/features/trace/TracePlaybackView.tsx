@@ -7,29 +7,35 @@ import type { Run } from '#engine/client/run/run.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { isPresenting, stopPresenting, useUiState } from '#services/ui-state/ui-store.ts'
+import { EventListPanel } from '#ui/cluster/events/EventListPanel.tsx'
 import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
 import { timelineCamera } from '#ui/cluster/timeline/camera.ts'
 import { Timeline } from '#ui/cluster/timeline/Timeline.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { RunContext, useRun } from '#ui/hooks/run-context.ts'
-import { EVENTS_PANEL, type SidePanelTabs } from '#ui/workspace/SidePanel.tsx'
+import { PageWithSafety, type SidePanelTabs } from '#ui/workspace/SidePanel.tsx'
 import { Workbench } from '#ui/workspace/Workbench.tsx'
 import { TraceOutcomeChip, TraceProblemBar, TraceProblemMarkers } from './problem-indicators.tsx'
 import { referenceSimulationStore, stopReferenceSimulation } from './state/reference-run.ts'
 import { TraceAlgorithmPanel } from './TraceAlgorithmPanel.tsx'
-import { TraceHeader, TraceToolbar } from './TraceHeader.tsx'
+import { TraceHeader } from './TraceHeader.tsx'
 import { TracePanel } from './TracePanel.tsx'
 import { TracePresentationView } from './TracePresentationView.tsx'
 import { TraceSafetyPanel } from './TraceSafetyPanel.tsx'
 import { type PlayableTrace, TraceContext } from './trace-context.ts'
 import './trace-workspace.css'
 
+const TraceTab = () => (
+  <PageWithSafety safety={<TraceSafetyPanel />}>
+    <TracePanel />
+  </PageWithSafety>
+)
+
 const PANELS: SidePanelTabs = [
-  { id: 'trace', label: t('Trace'), Body: TracePanel },
+  { id: 'trace', label: t('Trace'), Body: TraceTab, parts: ['safety'] },
   { id: 'algorithm', label: t('Algorithm'), Body: TraceAlgorithmPanel },
-  EVENTS_PANEL,
-  { id: 'safety', label: t('Safety'), Body: TraceSafetyPanel },
+  { id: 'events', label: t('Events'), Body: EventListPanel },
 ]
 
 /** Plays back a recorded trace in the cluster diagram and timeline, next to the lines of the trace file. */
@@ -73,10 +79,9 @@ function WorkspaceLayout({ mainRun }: { mainRun: Run }) {
     <Workbench
       className="trace-workspace"
       header={<TraceHeader />}
-      toolbar={<TraceToolbar />}
       stage={
         referenceRun === null ? (
-          <ClusterStage />
+          <ClusterStage safetyChip={<TraceOutcomeChip />} />
         ) : (
           <ReferenceComparison referenceRun={referenceRun} mainRun={mainRun} />
         )

@@ -66,11 +66,9 @@ export const countUnsafeSettings = ({ frame, scenario }: RunState): number =>
     frame?.servers.map(({ clockRate }) => clockRate),
   ).length
 
-/** Returns the labels of the unsafe Raft variants enabled at the displayed position, one per line. */
-export const describeActiveUnsafeVariants = ({ frame, scenario }: RunState): string =>
+/** Returns the labels of the unsafe Raft variants enabled at the displayed position. */
+export const listBrokenRuleNames = ({ frame, scenario }: RunState): readonly string[] =>
   listActiveUnsafeVariants(
     frame?.settings ?? scenario.settings,
     frame?.servers.map(({ clockRate }) => clockRate) ?? [],
-  )
-    .map(({ label }) => label)
-    .join('\n')
+  ).map(({ label }) => label)

@@ -208,7 +208,7 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
     }),
   ),
   { id: 'pane.state', label: t('Show or hide the logs and variables') },
-  { id: 'pane.side', label: t('Show or hide the side panel') },
+  { id: 'pane.side', label: t('Show or hide the debugger'), keys: ['d'], group: 'page', order: 5 },
   { id: 'pane.timeline', label: t('Show or hide the timeline') },
   { id: 'pane.reset', label: t('Reset the layout') },
   // Lessons have these too, but the workbench has its own panes.

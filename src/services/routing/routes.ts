@@ -171,6 +171,8 @@ export interface SiteSection {
   readonly keywords: readonly string[]
   /** The kinds of route that belong to the section. */
   readonly routes: readonly Route['kind'][]
+  /** Set if the header lists the section under Tools. */
+  readonly isTool?: true
 }
 
 /** The sections of the site, in the order of the header's links. */
@@ -197,18 +199,21 @@ export const SITE_SECTIONS: readonly SiteSection[] = [
     label: t('Experiments'),
     fragment: EXPERIMENTS_URL_FRAGMENT,
     routes: ['experiments'],
+    isTool: true,
     keywords: [t('many runs'), t('plots'), t('statistics'), t('percentiles')],
   },
   {
     label: t('Log board'),
     fragment: LOG_BOARD_URL_FRAGMENT,
     routes: ['board'],
+    isTool: true,
     keywords: [t('edit logs'), t('puzzles')],
   },
   {
     label: t('Check your Raft'),
     fragment: TRACE_CHECKER_URL_FRAGMENT,
     routes: ['trace'],
+    isTool: true,
     keywords: [t('check a trace'), t('debug my implementation')],
   },
 ]

@@ -7,6 +7,7 @@ import type { ClusterDiagramTool, ServerPair } from '#engine/client/run/state.ts
 import { crashOrRestartServer, getLinkCut, setLinkCut, triggerElectionTimeout } from '../actions/cluster.ts'
 import { addIntervention } from '../actions/edit.ts'
 import { toggleTourStepHighlight } from '../tour/step-editing.ts'
+import { isDebuggerOpen } from '../ui-state/debugger-visibility.ts'
 import { leaveDetailsTab, selectSidePanelTab, showToast } from '../ui-state/ui-store.ts'
 
 /** Returns the id of the selected server, or `null` if no server is selected. */
@@ -28,13 +29,13 @@ export function selectServer(run: Run, id: number | null): void {
 }
 
 /**
- * Selects a server or message and opens its side panel. If the user is picking the highlights of a tour step,
+ * Selects a server or message, and shows its details if the debugger is open. If the user is picking the highlights of a tour step,
  * it toggles that highlight instead.
  */
 export function selectAndOpenSidePanel(run: Run, selection: SelectedServerOrMessage): void {
   if (run.state.getState().tool === 'point') return toggleTourStepHighlight(run, selection)
   run.state.setState({ selection, selectedLink: null, selectedSite: null })
-  selectSidePanelTab('details')
+  if (isDebuggerOpen(run)) selectSidePanelTab('details')
 }
 
 /** Cuts a working link in both directions, or restores one that is cut in either, and selects the link. */

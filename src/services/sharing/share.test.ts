@@ -8,6 +8,7 @@ import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-wor
 import { sourcePattern } from '#tooling/testing/source-text.ts'
 import { resumePlayback, seekToStart, seekToTime } from '../actions/playback.ts'
 import { parseScenarioLink } from '../routing/routes.ts'
+import { isDebuggerOpen, setDebuggerOpen } from '../ui-state/debugger-visibility.ts'
 import { describeMissingStep } from './link-notices.ts'
 import { createShareLink, openScenarioLink } from './share.ts'
 
@@ -48,6 +49,19 @@ beforeEach(async () => {
     return port
   })
   await port.respondToAll()
+})
+
+test('a link opens the debugger if its sender had it open, and otherwise leaves it alone', async () => {
+  const openLinkSentWith = async (isSendersOpen: boolean, isRecipientsOpen: boolean) => {
+    setDebuggerOpen(run, isSendersOpen)
+    const { url } = await respondUntil(createShareLink(run))
+    setDebuggerOpen(run, isRecipientsOpen)
+    await respondUntil(openScenarioLink(run, parseScenarioLink(new URL(url).hash)))
+    return isDebuggerOpen(run)
+  }
+  expect(await openLinkSentWith(true, false)).toBe(true)
+  expect(await openLinkSentWith(false, true)).toBe(true)
+  expect(await openLinkSentWith(false, false)).toBe(false)
 })
 
 test('a link waits for the pending seek and opens at its target', async () => {

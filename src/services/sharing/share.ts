@@ -13,6 +13,7 @@ import { pausePlayback } from '../actions/playback.ts'
 import { openScenario } from '../persistence/open-scenario.ts'
 import { currentBrowserNavigation, toAbsoluteUrl } from '../routing/navigation.ts'
 import type { ScenarioLink } from '../routing/routes.ts'
+import { isDebuggerOpen, setDebuggerOpen } from '../ui-state/debugger-visibility.ts'
 import { reloadPage } from '../ui-state/reload.ts'
 import { openDialog, showToast, startComparison } from '../ui-state/ui-store.ts'
 import { loadLinkedScenario } from './library-links.ts'
@@ -27,13 +28,15 @@ export interface ShareLink {
 }
 
 /**
- * Creates a link to the run's scenario, position, selection and speed. It includes a state hash to verify the
- * replay.
+ * Creates a link to the run's scenario, position, selection and speed, which opens the debugger if it is open now.
+ * It includes a state hash to verify the replay.
  */
 export async function createShareLink(run: Run): Promise<ShareLink> {
   const scenario = await waitForScenarioToExport(run)
   const stateHash = await fetchStateHash(run, scenario)
-  const url = toAbsoluteUrl(await encodeScenarioLink(scenario, stateHash))
+  const url = toAbsoluteUrl(
+    await encodeScenarioLink(scenario, stateHash, { opensDebugger: isDebuggerOpen(run) }),
+  )
   return { url, fits: fitsShareUrlLimit(url), maxLength: MAX_SHARE_URL_LENGTH }
 }
 
@@ -106,6 +109,7 @@ export async function openScenarioLink(run: Run, link: ScenarioLink, signal?: Ab
     return false
   }
   const { scenario, stateHash } = decoded
+  if (decoded.opensDebugger) setDebuggerOpen(run, true)
   // Stay at the shared position or tour step.
   if (scenario.view.at > 0 || scenario.stops.length > 0) pausePlayback(run)
   const shown = openScenario(run, scenario, link.fragment)

@@ -8,6 +8,7 @@ export type PaneId = (typeof PANE_IDS)[number]
 
 /** What the user chose for one pane. A missing field means that the layout's default applies. */
 export interface PanePreference {
+  /** Does not apply to the side panel, which is shown whenever the debugger is open. */
   readonly isOpen?: boolean
   /** The pane's size while open, as a percentage of the space that it shares with its neighbor. */
   readonly percent?: number

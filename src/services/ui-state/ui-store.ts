@@ -15,7 +15,7 @@ export interface ToastMessage {
   readonly action: { readonly label: string; readonly run: () => void } | null
 }
 
-/** Identifies a tab of the side panel. */
+/** Identifies a tab of the side panel, or a part of one: Events has `queue`, and Inspect has `ask` and `safety`. */
 export type SidePanelId = 'algorithm' | 'trace' | 'events' | 'queue' | 'details' | 'ask' | 'safety'
 /** Identifies a tab below the logs. */
 export type StateTabId = 'variables' | 'stateMachines' | 'clients'

@@ -123,6 +123,8 @@ async function frames(): Promise<void> {
   report('frames/s, default view, slow', inDefaultView, { min: 1.2, relative: true })
   for (const scenario of [STEADY, CROWDED]) {
     const rates = await alternatePages(3, async (page, checkout) => {
+      // A build without the Debugger button ignores this, and always shows the panels.
+      await page.addInitScript(() => localStorage.setItem('whitewater.debugger', 'open'))
       await playFrom(page, checkout, scenario, millis(5000))
       await page.getByRole('tabpanel', { name: 'Algorithm' }).waitFor()
       return measureSlow(page)

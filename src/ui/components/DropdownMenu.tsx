@@ -128,11 +128,13 @@ interface CommandMenuItemProps {
   readonly command: UiCommandId
   /** Replaces the command's own label. */
   readonly label?: string
+  /** A line of explanation below the label. */
+  readonly detail?: string
   readonly showsShortcut?: boolean
 }
 
 /** A menu item that runs a UI command. Renders nothing for an unregistered command. */
-export function CommandMenuItem({ command: id, label, showsShortcut = false }: CommandMenuItemProps) {
+export function CommandMenuItem({ command: id, label, detail, showsShortcut = false }: CommandMenuItemProps) {
   const run = useRun()
   const command = findUiCommand(id)
   const disabled = useRunState(() => command?.enabled?.(run) === false)
@@ -143,6 +145,7 @@ export function CommandMenuItem({ command: id, label, showsShortcut = false }: C
     <Menu.Item className="menu-item" disabled={disabled} onClick={() => executeUiCommand(run, id)}>
       {label ?? command.label}
       {shortcut !== undefined && <KeyHint>{shortcut}</KeyHint>}
+      {detail !== undefined && <small>{detail}</small>}
     </Menu.Item>
   )
 }

@@ -9,15 +9,13 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { UiCommand } from '#services/commands/command.ts'
-import type { ComparisonOptions, DialogId, SidePanelId } from '#services/ui-state/ui-store.ts'
+import type { ComparisonOptions, DialogId } from '#services/ui-state/ui-store.ts'
 
-/** The commands, dialogs, panels and hooks that one feature module plugs into the shared UI. */
+/** The commands, dialogs, slots and hooks that one feature module plugs into the shared UI. */
 export interface FeatureModule {
   /** The UI commands that the feature adds, with their labels and keyboard shortcuts. */
   readonly commands?: readonly UiCommand[]
   readonly dialogs?: { readonly [Id in NonNullable<DialogId>]?: ComponentType }
-  /** Extra tabs in the side panel of a simulation. */
-  readonly panels?: readonly SidePanelTabDefinition[]
   readonly slots?: { readonly [Name in keyof FeatureSlotProps]?: ComponentType<FeatureSlotProps[Name]> }
   /** Extra items for a server's More menu. */
   readonly serverActions?: (run: Run, server: ServerViewModel) => readonly ServerAction[]
@@ -41,6 +39,8 @@ export interface FeatureSlotProps {
   remoteControl: object
   /** Slot for icon buttons in the header of a lesson and the footer of presentation mode. */
   tourToolbar: object
+  /** Slot for the tab of the Share dialog that exports an image or a video. */
+  imageExport: object
   /** Slot for overlays that work on every page. */
   pageOverlay: object
   /** Slot directly above the timeline, rendered while `RunState.showsProbabilityCurve` is set. */
@@ -53,17 +53,12 @@ export interface FeatureSlotProps {
   quorumLossActions: object
   /** Slot for buttons under a rule in the Algorithm panel. `variant` is the `UnsafeRaftVariant` that breaks it. */
   ruleActions: { variant: string }
+  /** Slot for the questions about the whole cluster in the Inspect tab. */
+  clusterQuestions: object
   /** Slot for content at the bottom of the safety panel. */
   safetyPanelFooter: object
   /** Slot for buttons below a safety violation. `event` is the index of the event that caused it. */
   violationActions: { event: number }
-}
-
-/** A tab of the side panel. */
-export interface SidePanelTabDefinition {
-  readonly id: SidePanelId
-  readonly label: string
-  readonly Body: ComponentType
 }
 
 /** An operation on one server, shown on the stage while that server is selected. */

@@ -1,55 +1,44 @@
-import type { ReactNode } from 'react'
+import { type ComponentType, type ReactNode, useLayoutEffect, useRef } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { type SidePanelId, selectSidePanelTab, useUiState } from '#services/ui-state/ui-store.ts'
-import { AlgorithmPanel } from '../cluster/algorithm/AlgorithmPanel.tsx'
-import { EventListPanel } from '../cluster/events/EventListPanel.tsx'
-import { MessagePanel } from '../cluster/inspector/MessagePanel.tsx'
-import { ServerPanel } from '../cluster/inspector/ServerPanel.tsx'
-import { SafetyPanel } from '../cluster/safety/SafetyPanel.tsx'
-import { UpcomingEventsPanel } from '../cluster/upcoming/UpcomingEventsPanel.tsx'
-import { type TabDefinition, Tabs } from '../components/Tabs.tsx'
+import { Tabs } from '../components/Tabs.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '../errors/boundaries.tsx'
-import { listFeatureModules, type SidePanelTabDefinition } from '../extensions/registry.ts'
-import { useRunState, useThrottledRunState } from '../hooks/run-context.ts'
-import '../cluster/panels/panels.css'
+import { useElementSize } from '../hooks/browser.ts'
+import { useThrottledRunState } from '../hooks/run-context.ts'
 
-/** The side panel tab that lists past events. */
-export const EVENTS_PANEL: SidePanelTabDefinition = { id: 'events', label: t('Events'), Body: EventListPanel }
+interface SidePanelTab {
+  readonly id: SidePanelId
+  readonly label: string
+  readonly Body: ComponentType
+  /** The other panels that are parts of this tab. */
+  readonly parts?: readonly SidePanelId[]
+}
 
 /** Tabs in display order. The first is the default. */
-export type SidePanelTabs = readonly [SidePanelTabDefinition, ...SidePanelTabDefinition[]]
+export type SidePanelTabs = readonly [SidePanelTab, ...SidePanelTab[]]
 
-/** Returns the side panel tabs of a simulation, including those that features add. */
-export const listSimulationTabs = (): SidePanelTabs => [
-  { id: 'algorithm', label: t('Algorithm'), Body: AlgorithmPanel },
-  EVENTS_PANEL,
-  { id: 'queue', label: t('Queue'), Body: UpcomingEventsPanel },
-  { id: 'details', label: t('Details'), Body: SelectionDetails },
-  ...listFeatureModules().flatMap(({ panels }) => panels ?? []),
-  { id: 'safety', label: t('Safety'), Body: SafetyPanel },
-]
-
-/** The tabbed column at the side of the workbench, with `children` below. Side dialogs open on top of it. */
-export const SidePanel = ({ tabs, children }: { tabs: SidePanelTabs; children: ReactNode }) => (
-  <aside className="panels side-panel" aria-label={t('Side panel')} data-side-dialog-container>
+/** The debugger's tabbed column. */
+export const SidePanel = ({ tabs }: { tabs: SidePanelTabs }) => (
+  <aside className="panels side-panel" aria-label={t('Side panel')}>
     <PanelErrorBoundary name={t('The panel')}>
-      <Panels panels={tabs} />
+      <SideTabs tabs={tabs} />
     </PanelErrorBoundary>
-    {children}
   </aside>
 )
 
-function Panels({ panels }: { panels: SidePanelTabs }) {
-  const requested = useUiState((state) => state.panel)
+function SideTabs({ tabs }: { tabs: SidePanelTabs }) {
+  const findTab = (panel: SidePanelId) => tabs.find(({ id, parts }) => id === panel || parts?.includes(panel))
+  const { id: open, Body } = findTab(useUiState((state) => state.panel)) ?? tabs[0]
   const warning = useThrottledRunState(({ frame }) => frame && getSafetyWarning(frame))
-  const tabs = panels.map(
-    (panel): TabDefinition<SidePanelId> =>
-      panel.id === 'safety' ? { ...panel, warning: warning ?? undefined } : panel,
-  )
-  const { id: open, Body } = panels.find(({ id }) => id === requested) ?? panels[0]
+  const warnedTab = warning === null ? undefined : findTab('safety')
   return (
-    <Tabs name={t('Panels')} tabs={tabs} open={open} onOpen={selectSidePanelTab}>
+    <Tabs
+      name={t('Panels')}
+      tabs={tabs.map((tab) => (tab === warnedTab ? { ...tab, warning: warning ?? undefined } : tab))}
+      open={open}
+      onOpen={(id) => selectSidePanelTab(id === warnedTab?.id ? 'safety' : id)}
+    >
       <ToastErrorBoundary>
         <Body />
       </ToastErrorBoundary>
@@ -57,12 +46,25 @@ function Panels({ panels }: { panels: SidePanelTabs }) {
   )
 }
 
-/** Shows the selected message or server. */
-function SelectionDetails() {
-  return useRunState(({ selection }) => selection?.kind === 'message') ? <MessagePanel /> : <ServerPanel />
-}
-
 function getSafetyWarning({ end, safety, events }: Frame): string | null {
   if (end !== null) return t('The run ends here')
   return safety.pauseEvents.includes(events - 1) ? t('A safety property is violated here') : null
+}
+
+/** One scrolling page with `children` above the safety properties. It scrolls to those when they are requested. */
+export function PageWithSafety({ safety, children }: { safety: ReactNode; children: ReactNode }) {
+  const page = useRef<HTMLDivElement>(null)
+  const firstPart = useRef<HTMLDivElement>(null)
+  const showsSafety = useUiState((state) => state.panel === 'safety')
+  // The first part may have to load.
+  const hasLoaded = useElementSize(firstPart, {}).height > 0
+  useLayoutEffect(() => {
+    if (hasLoaded) page.current?.scrollTo({ top: showsSafety ? (firstPart.current?.offsetHeight ?? 0) : 0 })
+  }, [showsSafety, hasLoaded])
+  return (
+    <div className="side-page" ref={page}>
+      <div ref={firstPart}>{children}</div>
+      <section aria-label={t('Safety')}>{safety}</section>
+    </div>
+  )
 }

@@ -1,85 +1,160 @@
-import { Menu as MenuIcon, Moon, Search, Sun } from 'lucide-react'
-import { type ReactNode, useId, useState } from 'react'
+import { Bug, ChevronDown, Menu as MenuIcon, Search } from 'lucide-react'
+import { type MouseEvent, type ReactNode, useId, useState } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { currentRoute } from '#services/routing/navigation.ts'
-import { getSiteSection, SITE_SECTIONS } from '#services/routing/routes.ts'
+import { getSiteSection, SITE_SECTIONS, type SiteSection } from '#services/routing/routes.ts'
 import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
+import { CommandMenuItem, DropdownMenu, Menu } from '../components/DropdownMenu.tsx'
 import { ToastRegion } from '../components/ToastRegion.tsx'
-import { IS_APPLE_DEVICE } from '../hooks/browser.ts'
-import { LanguageMenu } from './LanguageMenu.tsx'
+import { IS_APPLE_DEVICE, useIsSmallScreen, useMediaQuery } from '../hooks/browser.ts'
+import { useIsDebuggerOpen } from '../hooks/debugger-context.ts'
+import { AppearanceMenu } from './AppearanceMenu.tsx'
 import { tryLeaveComparison } from './leave-comparison.ts'
 import './header.css'
 
 interface Props {
   /** The page's main actions, such as Share, shown at the end of the header. */
   readonly children?: ReactNode
+  /** What a workbench has open, shown in the middle of the header. On a small screen it replaces the logo. */
+  readonly subject?: ReactNode
+  /** An action that precedes `children`, and moves into the menu when a phone needs the room for `subject`. */
+  readonly secondaryAction?: ReactNode
   /** The page's title and controls. They get a second row, except on a phone, where they replace the logo. */
   readonly toolbar?: ReactNode
 }
 
 /** The header of every page: the logo, links to the sections of the site, toasts and the search button. */
-export function SiteHeader({ children, toolbar }: Props) {
+export function SiteHeader({ children, subject, secondaryAction, toolbar }: Props) {
   const navigationId = useId()
   const [isMenuOpen, setMenuOpen] = useState(false)
-  const current = getSiteSection(currentRoute())
+  const isSmallScreen = useIsSmallScreen()
+  const isCrowded = useMediaQuery('(max-width: 560px)') && subject !== undefined
+  const kind = subject !== undefined ? ' with-subject' : toolbar !== undefined ? ' with-toolbar' : ''
+  const linkTo = (section: SiteSection) => ({
+    href: section.fragment,
+    'aria-current': section === getSiteSection(currentRoute()) ? ('page' as const) : undefined,
+    children: section.label,
+    onClick(event: MouseEvent) {
+      setMenuOpen(false)
+      if (!tryLeaveComparison()) event.preventDefault()
+    },
+  })
   return (
-    <header className={toolbar === undefined ? 'header' : 'header with-toolbar'}>
+    <header className={`header${kind}`}>
       <div className="header-site">
-        <span className="header-logo">
-          <svg width="24" height="24" viewBox="0 0 24 24" aria-hidden="true">
-            <path d="M2 17c2.5 0 2.5-1.7 5-1.7S9.5 17 12 17s2.5-1.7 5-1.7 2.5 1.7 5 1.7" />
-            <path d="M5 11.5h14M7 7h10" />
-          </svg>
-          <span>Whitewater</span>
-        </span>
-        <Button
-          variant="quiet"
-          className="header-menu-button"
-          label={t('Menu')}
-          aria-expanded={isMenuOpen}
-          aria-controls={navigationId}
-          onClick={() => setMenuOpen(!isMenuOpen)}
-        >
-          <MenuIcon aria-hidden="true" />
-        </Button>
-        <nav
-          id={navigationId}
-          className="header-nav"
-          aria-label={tInContext('website', 'Site')}
-          data-open={isMenuOpen || undefined}
-        >
-          {SITE_SECTIONS.map((section) => (
-            <a
-              key={section.fragment}
-              href={section.fragment}
-              aria-current={section === current ? 'page' : undefined}
-              onClick={(event) => {
-                setMenuOpen(false)
-                if (!tryLeaveComparison()) event.preventDefault()
-              }}
-            >
-              {section.label}
-            </a>
-          ))}
-          <LanguageMenu className="header-nav-language" />
-        </nav>
+        <div className="header-start">
+          <Logo />
+          <Button
+            variant="quiet"
+            className="header-menu-button"
+            label={t('Menu')}
+            aria-expanded={isMenuOpen}
+            aria-controls={navigationId}
+            onClick={() => setMenuOpen(!isMenuOpen)}
+          >
+            <MenuIcon aria-hidden="true" />
+          </Button>
+          <nav
+            id={navigationId}
+            className="header-nav"
+            aria-label={tInContext('website', 'Site')}
+            data-open={isMenuOpen || undefined}
+          >
+            {SITE_SECTIONS.filter(({ isTool }) => isSmallScreen || !isTool).map((section) => (
+              <a key={section.fragment} {...linkTo(section)} />
+            ))}
+            {isSmallScreen ? (
+              <AppearanceMenu />
+            ) : (
+              <ToolsMenu>
+                {SITE_SECTIONS.filter(({ isTool }) => isTool).map((section) => (
+                  <Menu.LinkItem
+                    key={section.fragment}
+                    className="menu-item"
+                    closeOnClick
+                    {...linkTo(section)}
+                  />
+                ))}
+              </ToolsMenu>
+            )}
+            {isCrowded && (
+              <div className="header-overflow" onClickCapture={() => setMenuOpen(false)}>
+                <SearchButton />
+                {secondaryAction}
+              </div>
+            )}
+          </nav>
+        </div>
         <ToastRegion />
-        <LanguageMenu className="header-language icon" />
-        <CommandButton command="page.theme" variant="quiet" className="header-theme" iconOnly>
-          <Sun className="header-sun" aria-hidden="true" />
-          <Moon className="header-moon" aria-hidden="true" />
-        </CommandButton>
-        <CommandButton command="dialog.palette" className="header-search" aria-label={t('Search')}>
-          <Search aria-hidden="true" />
-          <span className="wide-only">{t('Search')}</span>
-          <span className="key" aria-hidden="true">
-            {IS_APPLE_DEVICE ? '⌘K' : 'Ctrl K'}
-          </span>
-        </CommandButton>
-        {children}
+        {subject !== undefined && <div className="header-subject">{subject}</div>}
+        <div className="header-end">
+          {!isSmallScreen && <AppearanceMenu />}
+          {!isCrowded && <SearchButton />}
+          {subject !== undefined && <DebuggerToggle />}
+          {!isCrowded && secondaryAction}
+          {children}
+        </div>
       </div>
       {toolbar !== undefined && <div className="header-toolbar">{toolbar}</div>}
     </header>
   )
 }
+
+const Logo = () => (
+  <span className="header-logo">
+    <svg width="24" height="24" viewBox="0 0 24 24" aria-hidden="true">
+      <path d="M2 17c2.5 0 2.5-1.7 5-1.7S9.5 17 12 17s2.5-1.7 5-1.7 2.5 1.7 5 1.7" />
+      <path d="M5 11.5h14M7 7h10" />
+    </svg>
+    <span>Whitewater</span>
+  </span>
+)
+
+/** Lists the links in `children` and, in the simulator, the help. */
+function ToolsMenu({ children }: { children: ReactNode }) {
+  const route = currentRoute()
+  const trigger = (
+    <button type="button" className="header-tools" aria-current={getSiteSection(route)?.isTool}>
+      {t('Tools')} <ChevronDown aria-hidden="true" />
+    </button>
+  )
+  return (
+    <DropdownMenu trigger={trigger}>
+      {children}
+      {route.kind === 'cluster' && (
+        <>
+          <Menu.Separator className="menu-separator" />
+          <CommandMenuItem command="dialog.shortcuts" label={t('Help')} />
+        </>
+      )}
+    </DropdownMenu>
+  )
+}
+
+const SearchButton = () => (
+  <CommandButton
+    command="dialog.palette"
+    variant="quiet"
+    className="header-search"
+    aria-label={t('Search')}
+    title={t('{label} ({hotkey})', { label: t('Search'), hotkey: IS_APPLE_DEVICE ? '⌘K' : 'Ctrl+K' })}
+  >
+    <Search aria-hidden="true" />
+    <span>{t('Search')}</span>
+  </CommandButton>
+)
+
+const DebuggerToggle = () => (
+  <CommandButton
+    command="pane.side"
+    hideShortcut
+    className="header-debugger"
+    aria-label={t('Debugger')}
+    aria-pressed={useIsDebuggerOpen()}
+    title={t('Show or hide the algorithm, the variables and the events')}
+  >
+    <Bug className="narrow-only" aria-hidden="true" />
+    <span className="wide-only">{t('Debugger')}</span>
+  </CommandButton>
+)

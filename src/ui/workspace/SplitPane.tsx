@@ -22,6 +22,8 @@ export interface PaneDefinition {
 interface Props {
   readonly pane: PaneDefinition
   readonly isOpen: boolean
+  /** Called when the user drags the pane shut. By default, `paneStore` records that. */
+  readonly onCollapse?: () => void
   /** The content that takes the space not used by the pane. */
   readonly neighbor: ReactNode
   /** The pane's content, which is unmounted while the pane is collapsed. */
@@ -32,7 +34,7 @@ interface Props {
 const COLLAPSED_WIDTH_PX = 24
 
 /** Lays out a pane and its neighbor with a draggable separator, and saves the user's changes in `paneStore`. */
-export function SplitPane({ pane, isOpen, neighbor, children }: Props) {
+export function SplitPane({ pane, isOpen, onCollapse, neighbor, children }: Props) {
   const { id, name, orientation, defaultSize, minSizePx, neighborMinSizePx } = pane
   const isColumn = orientation === 'horizontal'
   const collapsedSize = isColumn ? COLLAPSED_WIDTH_PX : 0
@@ -52,7 +54,9 @@ export function SplitPane({ pane, isOpen, neighbor, children }: Props) {
       onLayoutChanged={(layout, { isUserInteraction }) => {
         const dragged = layout[`pane-${id}`]
         if (!isUserInteraction || dragged === undefined) return
-        updatePane(id, panel.current?.isCollapsed() ? { isOpen: false } : { isOpen: true, percent: dragged })
+        if (!panel.current?.isCollapsed()) updatePane(id, { isOpen: true, percent: dragged })
+        else if (onCollapse) onCollapse()
+        else updatePane(id, { isOpen: false })
       }}
     >
       <Panel id={`beside-${id}`} className="pane" minSize={neighborMinSizePx} style={CLIP}>

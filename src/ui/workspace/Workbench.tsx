@@ -1,163 +1,103 @@
 import { ChevronDown, ChevronUp } from 'lucide-react'
-import { type ReactNode, useLayoutEffect } from 'react'
+import { type CSSProperties, type ReactNode, useEffect, useLayoutEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
-import type { ViewCommandHandler } from '#services/commands/command.ts'
-import { debuggerVisibilityStore, isDebuggerOpen } from '#services/ui-state/debugger-visibility.ts'
-import { PANE_IDS, type PaneId, paneStore, resetPanes, updatePane } from '#services/ui-state/panes.ts'
-import { isSideDialog, selectSidePanelTab, useUiState } from '#services/ui-state/ui-store.ts'
+import {
+  debuggerVisibilityStore,
+  isDebuggerOpen,
+  setDebuggerOpen,
+} from '#services/ui-state/debugger-visibility.ts'
+import { paneStore, resetPanes, updatePane } from '#services/ui-state/panes.ts'
+import {
+  isSideDialog,
+  notifyChunkLoadError,
+  selectSidePanelTab,
+  useUiState,
+} from '#services/ui-state/ui-store.ts'
 import { ScreenReaderAnnouncer } from '../cluster/events/ScreenReaderAnnouncer.tsx'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
+import { openAndScrollToDebugger } from '../cluster/panels/show-panel.ts'
 import { PlaybackBar } from '../cluster/playback/PlaybackBar.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
-import { useIsSmallScreen, useMediaQuery } from '../hooks/browser.ts'
+import { useIsSmallScreen } from '../hooks/browser.ts'
 import { DebuggerOpenContext } from '../hooks/debugger-context.ts'
 import { useRun, useRunState, useThrottledRunState } from '../hooks/run-context.ts'
 import { useKeyboardCommands } from '../keyboard/use-keyboard-commands.ts'
-import { SidePanel, type SidePanelTabs } from './SidePanel.tsx'
-import { type PaneDefinition, SplitPane } from './SplitPane.tsx'
-import { StatePane, StateTabs } from './StatePane.tsx'
+import type { SidePanelTabs } from './SidePanel.tsx'
+import { SIDE_PANE_SIZE, type WorkbenchParts } from './workbench-parts.ts'
+import '../cluster/panels/panels.css'
 import './workbench.css'
 
 interface Props {
   readonly className?: string
   readonly header: ReactNode
-  /** The content of the bar above the stage, which names the run and holds its actions. */
-  readonly toolbar: ReactNode
   readonly stage: ReactNode
   /** Whether the stage needs extra width because it shows two clusters. */
   readonly isStageWide?: boolean
-  /** The bar with which the user acts on the cluster. */
+  /** The bar below the logs. */
   readonly actions?: ReactNode
   readonly caption: ReactNode
   readonly timeline: ReactNode
-  readonly sideTabs: SidePanelTabs
-  /** A dismissible prompt, shown below the side panel or, on a small screen, below the logs. */
+  /** The tabs of the debugger's side panel. Defaults to those of a simulation. */
+  readonly sideTabs?: SidePanelTabs
+  /** A dismissible prompt, shown beside the caption or, on a small screen, below the playback bar. */
   readonly prompt?: ReactNode
 }
 
-const SIDE_PANE: PaneDefinition = {
-  id: 'side',
-  name: t('the side panel'),
-  orientation: 'horizontal',
-  defaultSize: '26.5%',
-  minSizePx: 316,
-  neighborMinSizePx: 580,
-}
-const STATE_PANE: PaneDefinition = {
-  id: 'state',
-  name: t('the logs and variables'),
-  orientation: 'horizontal',
-  defaultSize: '50%',
-  minSizePx: 250,
-  neighborMinSizePx: 320,
-}
-const NARROW_STATE_PANE: PaneDefinition = { ...STATE_PANE, defaultSize: '30%' }
-const TIMELINE_PANE: PaneDefinition = {
-  id: 'timeline',
-  name: t('the timeline'),
-  orientation: 'vertical',
-  defaultSize: '190px',
-  minSizePx: 120,
-  neighborMinSizePx: 360,
-}
-
-/** Windows in which the timeline would take height that the logs and variables need. */
-const SHORT_WINDOW_QUERY = '(max-height: 879px)'
-
 /**
- * The layout shared by the simulator and the trace viewer: the stage, the logs and variables, a tabbed side
- * panel, the caption, the playback bar and the timeline. It also installs the view's keyboard shortcuts.
+ * The layout shared by the simulator and the trace viewer: the stage beside the logs, above the caption and the
+ * playback bar. The debugger adds the variables and a side panel. It also installs the view's keyboard shortcuts.
  */
 export function Workbench(props: Props) {
-  const { className = '', header, toolbar, stage, isStageWide, caption, timeline, sideTabs, prompt } = props
+  const { className = '', header, isStageWide = false, sideTabs, prompt } = props
   const isSmallScreen = useIsSmallScreen()
-  const isOpen = useOpenPanes()
-  const run = useRun()
-  const hasDebugger = useStore(debuggerVisibilityStore, (visibility) => isDebuggerOpen(run, visibility))
+  const { hasDebugger, hasLogs, hasTimeline } = useOpenPanes()
+  const { debuggerModule, isRestoring } = useDebuggerModule(hasDebugger)
   const hasBegun = useThrottledRunState(({ frame }) => frame !== null && frame.events > 0)
-  const toggles = (isSmallScreen ? (['timeline'] as const) : PANE_IDS).map(
-    (id): ViewCommandHandler => ({ id: `pane.${id}`, run: () => updatePane(id, { isOpen: !isOpen[id] }) }),
-  )
-  useKeyboardCommands({ bindings: [...toggles, { id: 'pane.reset', run: () => resetPanes() }] })
-
-  const top = <div className="workbench-toolbar">{toolbar}</div>
-  const cluster = (
-    <div className="app-stage">
-      {stage}
-      {props.actions}
-    </div>
-  )
-  const playback = (
-    <div className="workbench-playback">
-      <PanelErrorBoundary name={t('The playback bar')}>
-        <PlaybackBar>
-          <CommandButton
-            command="pane.timeline"
-            className="workbench-timeline-toggle"
-            aria-label={t('Timeline')}
-            aria-expanded={isOpen.timeline}
-          >
-            <span>{t('Timeline')}</span>
-            {isOpen.timeline ? <ChevronDown aria-hidden="true" /> : <ChevronUp aria-hidden="true" />}
-          </CommandButton>
-        </PlaybackBar>
-      </PanelErrorBoundary>
-    </div>
-  )
-  const lanes = <div className="workbench-timeline">{timeline}</div>
-  const side = <SidePanel tabs={sideTabs}>{!isSmallScreen && prompt}</SidePanel>
+  const hasSideDialog = useUiState(({ dialog }) => isSideDialog(dialog))
+  const sidePercent = useStore(paneStore, ({ side }) => side.percent ?? SIDE_PANE_SIZE.defaultPercent)
+  const servers = useRunState(({ frame, scenario }) => frame?.servers.length ?? scenario.servers)
+  const { minPx, neighborMinPx } = SIDE_PANE_SIZE
+  const sizes = {
+    '--servers': servers,
+    '--side-width': `clamp(${minPx}px, ${sidePercent}vw, 100vw - ${neighborMinPx}px)`,
+  }
+  const parts: WorkbenchParts = {
+    stage: <div className="app-stage">{props.stage}</div>,
+    logs: (hasLogs || isSmallScreen) && <Logs />,
+    actions: props.actions && <div className="workbench-actions">{props.actions}</div>,
+    caption: (
+      <div className="workbench-caption">
+        {props.caption}
+        {!isSmallScreen && !hasDebugger && !hasSideDialog && prompt}
+      </div>
+    ),
+    playback: <Playback hasTimeline={hasTimeline} />,
+    timeline: hasTimeline && <div className="workbench-timeline">{props.timeline}</div>,
+  }
   return (
     <DebuggerOpenContext value={hasDebugger}>
-      <div className={`workbench ${className}`}>
+      <div
+        className={`workbench ${className}`}
+        style={sizes as CSSProperties}
+        aria-busy={hasDebugger && !debuggerModule}
+      >
         {header}
         {isSmallScreen ? (
           <main className="workbench-column">
-            <div className="workbench-first-screen">
-              {top}
-              {cluster}
-              {caption}
-              {playback}
-              {isOpen.timeline && lanes}
-              <PanelErrorBoundary name={t('The log view')}>
-                <LogMatrix maxRowsHeightPx={0} />
-              </PanelErrorBoundary>
-              {prompt}
-            </div>
-            <StateTabs />
-            {side}
+            <FirstScreen parts={parts} prompt={prompt} />
+            {parts.timeline}
+            {debuggerModule && <debuggerModule.DebuggerSections sideTabs={sideTabs} />}
           </main>
         ) : (
-          <main className="workbench-panes">
-            <SplitPane
-              pane={SIDE_PANE}
-              isOpen={isOpen.side}
-              neighbor={
-                <SplitPane
-                  pane={TIMELINE_PANE}
-                  isOpen={isOpen.timeline}
-                  neighbor={
-                    <div className="workbench-center">
-                      {top}
-                      <SplitPane
-                        pane={isStageWide ? NARROW_STATE_PANE : STATE_PANE}
-                        isOpen={isOpen.state}
-                        neighbor={cluster}
-                      >
-                        <StatePane />
-                      </SplitPane>
-                      {caption}
-                      {playback}
-                    </div>
-                  }
-                >
-                  {lanes}
-                </SplitPane>
-              }
-            >
-              {side}
-            </SplitPane>
+          <main className="workbench-panes" data-drawer={hasSideDialog || undefined}>
+            {debuggerModule ? (
+              <debuggerModule.DebuggerPanes parts={parts} sideTabs={sideTabs} isStageWide={isStageWide} />
+            ) : (
+              !isRestoring && <PictureLayout parts={parts} isStageWide={isStageWide} />
+            )}
+            <div className="workbench-drawer" data-side-dialog-container />
           </main>
         )}
         {hasBegun && <ScreenReaderAnnouncer />}
@@ -166,12 +106,83 @@ export function Workbench(props: Props) {
   )
 }
 
-/** Returns which panes are open. A pane opens by itself when something is about to be shown in it. */
-function useOpenPanes(): Record<PaneId, boolean> {
-  const panes = useStore(paneStore)
-  const isShortWindow = useMediaQuery(SHORT_WINDOW_QUERY)
+/** The layout of a large screen while the debugger is closed. */
+function PictureLayout({ parts, isStageWide }: { parts: WorkbenchParts; isStageWide: boolean }) {
+  const { stage, logs, actions, caption, playback, timeline } = parts
+  return (
+    <div className="workbench-center">
+      <div className="workbench-picture" data-stage={logs ? (isStageWide ? 'wide' : 'normal') : 'alone'}>
+        {stage}
+        {logs}
+        {actions}
+      </div>
+      {caption}
+      {playback}
+      {timeline}
+    </div>
+  )
+}
+
+/** What a small screen shows without scrolling. */
+function FirstScreen({ parts, prompt }: { parts: WorkbenchParts; prompt: ReactNode }) {
+  return (
+    <div className="workbench-first-screen">
+      {parts.stage}
+      {parts.logs}
+      {parts.actions}
+      {parts.caption}
+      {parts.playback}
+      {prompt}
+    </div>
+  )
+}
+
+const Logs = () => (
+  <div className="workbench-logs">
+    <PanelErrorBoundary name={t('The log view')}>
+      <LogMatrix />
+    </PanelErrorBoundary>
+  </div>
+)
+
+const Playback = ({ hasTimeline }: { hasTimeline: boolean }) => (
+  <div className="workbench-playback">
+    <PanelErrorBoundary name={t('The playback bar')}>
+      <PlaybackBar>
+        <CommandButton
+          command="pane.timeline"
+          variant="quiet"
+          className="workbench-timeline-toggle"
+          aria-label={t('Timeline')}
+          aria-expanded={hasTimeline}
+        >
+          <span>{t('Timeline')}</span>
+          {hasTimeline ? <ChevronDown aria-hidden="true" /> : <ChevronUp aria-hidden="true" />}
+        </CommandButton>
+      </PlaybackBar>
+    </PanelErrorBoundary>
+  </div>
+)
+
+/**
+ * Returns which panes are open, and binds the commands that toggle them. A pane opens by itself when something is
+ * about to be shown in it.
+ */
+function useOpenPanes() {
+  const run = useRun()
   const isSmallScreen = useIsSmallScreen()
-  const hasSideDialog = useUiState(({ dialog }) => isSideDialog(dialog))
+  const hasDebugger = useStore(debuggerVisibilityStore, (visibility) => isDebuggerOpen(run, visibility))
+  const hasLogs = useStore(paneStore, ({ state }) => state.isOpen ?? true)
+  const hasTimeline = useStore(paneStore, ({ timeline }) => timeline.isOpen ?? false)
+  const toggleLogs = { id: 'pane.state', run: () => updatePane('state', { isOpen: !hasLogs }) } as const
+  useKeyboardCommands({
+    bindings: [
+      ...(isSmallScreen ? [] : [toggleLogs]),
+      { id: 'pane.side', run: () => (hasDebugger ? setDebuggerOpen(run, false) : openAndScrollToDebugger()) },
+      { id: 'pane.timeline', run: () => updatePane('timeline', { isOpen: !hasTimeline }) },
+      { id: 'pane.reset', run: () => resetPanes() },
+    ],
+  })
   const showsProbabilityCurve = useRunState((state) => state.showsProbabilityCurve)
   useLayoutEffect(() => {
     if (showsProbabilityCurve) updatePane('timeline', { isOpen: true })
@@ -180,11 +191,33 @@ function useOpenPanes(): Record<PaneId, boolean> {
   useLayoutEffect(() => {
     if (breakpointHit === null) return
     selectSidePanelTab('algorithm')
-    updatePane('side', { isOpen: true })
-  }, [breakpointHit])
-  return {
-    state: panes.state.isOpen ?? true,
-    side: hasSideDialog || (panes.side.isOpen ?? true),
-    timeline: panes.timeline.isOpen ?? !(isShortWindow || isSmallScreen),
-  }
+    setDebuggerOpen(run, true)
+  }, [run, breakpointHit])
+  return { hasDebugger, hasLogs, hasTimeline }
+}
+
+let loadedDebugger: typeof import('./DebuggerLayout.tsx') | null = null
+
+/**
+ * Downloads the debugger when it is first opened, and returns it while it is open. `isRestoring` is set while a
+ * page that starts with the debugger open is waiting for it, so that the other layout does not flash.
+ */
+function useDebuggerModule(isOpen: boolean) {
+  const run = useRun()
+  const [module, setModule] = useState(loadedDebugger)
+  const [startsOpen] = useState(isOpen)
+  useEffect(() => {
+    if (!isOpen || module !== null) return
+    import('./DebuggerLayout.tsx').then(
+      (loaded) => {
+        loadedDebugger = loaded
+        setModule(loaded)
+      },
+      () => {
+        setDebuggerOpen(run, false)
+        notifyChunkLoadError()
+      },
+    )
+  }, [run, isOpen, module])
+  return { debuggerModule: isOpen ? module : null, isRestoring: isOpen && startsOpen }
 }

@@ -3,12 +3,11 @@ import { formatNodeName } from '#core/base/ids.ts'
 import { formatList, joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
-import { selectServer } from '#services/selection/selection.ts'
 import { selectSidePanelTab } from '#services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { termColor } from '../../components/format.ts'
 import { tRich } from '../../components/rich-message.ts'
-import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
+import { useThrottledRunState } from '../../hooks/run-context.ts'
 import { describeMembershipSource, getMembershipStatus } from '../selectors/members.ts'
 import { ROLE_TITLES } from '../selectors/roles.ts'
 import { logIndexesInViolation, serversInViolation } from '../selectors/violations.ts'
@@ -27,17 +26,14 @@ import {
 } from './ServerStateSections.tsx'
 import './inspector.css'
 
-/**
- * Side panel with the selected server's full state. Without a selection, it offers a server
- * picker.
- */
+/** Side panel with the selected server's full state. */
 export function ServerPanel() {
   const frame = useThrottledRunState((state) => state.frame)
   const selection = useThrottledRunState((state) => state.selection)
   if (frame === null) return null
   const id = selection?.kind === 'server' ? selection.server : null
   const server = frame.servers.find((candidate) => candidate.id === id)
-  return server === undefined ? <ServerPicker frame={frame} /> : <Inspector frame={frame} server={server} />
+  return server === undefined ? null : <Inspector frame={frame} server={server} />
 }
 
 function Inspector({ frame, server }: { frame: Frame; server: ServerViewModel }) {
@@ -121,25 +117,4 @@ function describeRole({ servers }: Frame, server: ServerViewModel): string {
     return role === 'follower' ? t('Not a member') : joinPhrases(name, t('not a member'))
   if (countedBy.length === 0) return name
   return joinPhrases(name, t('member per {source}', { source: describeMembershipSource(id, countedBy) }))
-}
-
-function ServerPicker({ frame }: { frame: Frame }) {
-  const run = useRun()
-  return (
-    <div className="panel">
-      <div className="panel-empty">
-        <p>
-          <b>{t('No server is selected.')}</b>
-          {t('Select one here or in the diagram to see its state and actions.')}
-        </p>
-        <span className="panel-actions">
-          {frame.servers.map(({ id }) => (
-            <Button key={id} small onClick={() => selectServer(run, id)}>
-              {formatNodeName(id)}
-            </Button>
-          ))}
-        </span>
-      </div>
-    </div>
-  )
 }

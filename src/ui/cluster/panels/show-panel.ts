@@ -1,3 +1,4 @@
+import { setDebuggerOpen } from '#services/ui-state/debugger-visibility.ts'
 import { updatePane } from '#services/ui-state/panes.ts'
 import {
   type SidePanelId,
@@ -6,21 +7,37 @@ import {
   selectStateTab,
 } from '#services/ui-state/ui-store.ts'
 import { smoothScrollIntoView } from '../../components/dom.ts'
+import { getActiveViewRun, listUiCommandStates } from '../../extensions/command-table.ts'
 
-/** Opens a tab of the side panel, and expands the panel or scrolls to it if necessary. */
+/** Opens the debugger at one of its side panels, and scrolls to it on a small screen. */
 export function openAndScrollToSidePanel(panel: SidePanelId): void {
   selectSidePanelTab(panel)
-  updatePane('side', { isOpen: true })
-  scrollAfterLayout('.side-panel')
+  openAndScrollToDebugger()
 }
 
-/** Opens one of the tabs below the logs, and expands its pane or scrolls to it if necessary. */
+/** Opens the debugger at one of the tabs below the logs, and scrolls to it on a small screen. */
 export function openAndScrollToStateTab(tab: StateTabId): void {
   selectStateTab(tab)
   updatePane('state', { isOpen: true })
-  scrollAfterLayout('.state-tabs')
+  openAndScrollToDebugger('.state-tabs')
 }
 
-function scrollAfterLayout(selector: string): void {
-  requestAnimationFrame(() => smoothScrollIntoView(document.querySelector(selector), 'nearest'))
+/** The selector of the panel to scroll to, which may have to wait for the debugger's code. */
+let requestedPanel: string | null = null
+
+/** Opens the debugger and scrolls to `selector`. Does nothing in a view without one, such as a lesson. */
+export function openAndScrollToDebugger(selector = '.side-panel'): void {
+  const run = getActiveViewRun()
+  if (run === null || !listUiCommandStates(run).some(({ id }) => id === 'pane.side')) return
+  setDebuggerOpen(run, true)
+  requestedPanel = selector
+  requestAnimationFrame(scrollToRequestedPanel)
+}
+
+/** Scrolls to the panel that was opened last, once it is on the page. */
+export function scrollToRequestedPanel(): void {
+  const panel = requestedPanel === null ? null : document.querySelector(requestedPanel)
+  if (panel === null) return
+  requestedPanel = null
+  smoothScrollIntoView(panel, 'nearest')
 }

@@ -1,3 +1,4 @@
+import { useShallow } from 'zustand/react/shallow'
 import type { SafetyCheckSummary } from '#analysis/queries/safety.ts'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { RAFT_PAPER_URL } from '#content/narration/paper-sections.ts'
@@ -19,7 +20,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { undoEdit } from '#services/actions/edit.ts'
 import { resumePlayback, seekToEvent } from '#services/actions/playback.ts'
-import { describeActiveUnsafeVariants } from '#services/actions/settings.ts'
+import { listBrokenRuleNames } from '#services/actions/settings.ts'
 import {
   findCauseOfFrameViolation,
   isHaltOrGuaranteeViolation,
@@ -253,9 +254,8 @@ function ViolationText({ frame }: { frame: Frame }) {
 
 /** Lists the Raft rules that were deliberately broken in `frame`. */
 function BrokenRules({ frame }: { frame: Frame }) {
-  const broken = useThrottledRunState((state) => describeActiveUnsafeVariants({ ...state, frame }))
-  if (broken === '') return null
-  const names = broken.split('\n')
+  const names = useThrottledRunState(useShallow((state) => listBrokenRuleNames({ ...state, frame })))
+  if (names.length === 0) return null
   return (
     <p className="safety-explanation">
       {t('{count, plural, one {Rule} other {Rules}} broken on purpose: {rules}.', {

@@ -1,19 +1,10 @@
-import {
-  type CSSProperties,
-  type ReactNode,
-  useEffect,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react'
+import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { FLAT_TOPOLOGY } from '#core/simulation/topology.ts'
 import { requestRedraw } from '#engine/client/run/frame-loop.ts'
 import type { Frame, Position } from '#engine/protocol/protocol.ts'
 import { canEditRun } from '#services/actions/edit.ts'
 import { cancelSeekAndPause } from '#services/actions/playback.ts'
-import { countUnsafeSettings } from '#services/actions/settings.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
@@ -22,14 +13,12 @@ import { RunErrorBoundary } from '../../errors/boundaries.tsx'
 import { FatalErrorScreen } from '../../errors/FatalErrorScreen.tsx'
 import { reducedMotionQuery, useElementSize } from '../../hooks/browser.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
-import { describeRequiredMajority } from '../selectors/members.ts'
 import { ClusterStatusChips } from './ClusterStatusChips.tsx'
 import { LiveClusterDiagram, type SideBySideStageOptions } from './diagram/LiveClusterDiagram.tsx'
 import { MIN_FONT_SIZE_PX } from './layout/glyph-metrics.ts'
 import {
   defaultStageInsets,
   interpolateStageLayout,
-  NARROW_STAGE_WIDTH_PX,
   presentationMinFontSize,
   presentationStageInsets,
   type StageLayout,
@@ -78,39 +67,23 @@ function StageContent({ isLesson, sideBySide, safetyChip }: Required<Props>) {
     ({ frame }) => frame !== null && getStageContents(frame).hasOutsideClient,
   )
   const presenting = useUiState(isPresenting)
-  const narrow = size.width < NARROW_STAGE_WIDTH_PX
-  const [chipsHeight, setChipsHeight] = useState(0)
-  const chipRows = useRunState((state) => {
-    const { frame } = state
-    if (frame === null) return 0
-    const hasMajorityChip = describeRequiredMajority(frame.servers) !== ''
-    const isBroken = frame.end !== null || frame.safety.violatedProperties.length > 0
-    const hasStall = frame.servers.some(({ stalledUntil }) => stalledUntil !== null)
-    const hasChips =
-      hasStall || hasMajorityChip || isBroken || frame.cuts.length > 0 || countUnsafeSettings(state) > 0
-    // A row of chips is 2.5 em high, including the gap.
-    if (presenting)
-      return hasChips ? Math.max(1, Math.ceil(chipsHeight / (2.5 * presentationMinFontSize()))) : 0
-    // A short stage flattens a large ring, which then reaches the corner where the cut links are counted.
-    return Number(hasMajorityChip || (frame.cuts.length > 0 && servers > 5 && size.height < SHORT_STAGE_PX))
-  })
   const isSideBySide = sideBySide !== null
   const isEditable = sideBySide?.isEditable !== false && canEditRun(run)
-  // Side by side, a phone has no room for chips, and a presentation needs both rings to be the same size.
-  const showsChips = !(isLesson && narrow) && !(isSideBySide && (narrow || presenting))
   const target = useMemo(() => {
     const contents = { servers, topology, hasOutsideClient }
     if (presenting)
       return layOutStage(contents, size.width, size.height, {
-        ...presentationStageInsets(servers, showsChips ? chipRows : 0, presentationMinFontSize()),
+        ...presentationStageInsets(servers, 0, presentationMinFontSize()),
         // Side by side, there are no tools or legend at the top.
         ...(isSideBySide && { top: MIN_INSET_PX }),
         toolbarHeight: MIN_INSET_PX,
       })
-    // Side by side, a row of chips names the leader. In a lesson, the majority chip fits beside S1.
-    const insets = defaultStageInsets(isLesson || !showsChips ? 0 : chipRows + Number(isSideBySide))
-    return layOutStage(contents, size.width, size.height, { ...insets, bottom: MIN_INSET_PX, hintHeight: 0 })
-  }, [servers, topology, hasOutsideClient, size, presenting, chipRows, isSideBySide, isLesson, showsChips])
+    return layOutStage(contents, size.width, size.height, {
+      ...defaultStageInsets(0),
+      bottom: MIN_INSET_PX,
+      hintHeight: 0,
+    })
+  }, [servers, topology, hasOutsideClient, size, presenting, isSideBySide])
   const layout = useAnimatedLayout(target, useInitialServerCount())
   const { hoveredLink, handlers } = useStagePointer(layout, {
     pausesOnMessage: !isLesson || presenting,
@@ -120,7 +93,6 @@ function StageContent({ isLesson, sideBySide, safetyChip }: Required<Props>) {
     <section
       className={servers > 5 ? 'stage full' : 'stage'}
       ref={box}
-      style={{ '--chip-rows': chipRows } as CSSProperties}
       aria-label={sideBySide?.label ?? t('Cluster')}
       // Receives focus when the focused element is removed.
       tabIndex={-1}
@@ -138,21 +110,12 @@ function StageContent({ isLesson, sideBySide, safetyChip }: Required<Props>) {
           <StageAnimationLayer layout={layout} stageId={sideBySide?.name} />
         </>
       )}
-      {showsChips && (
-        <ClusterStatusChips
-          isEditable={isEditable}
-          isSideBySide={isSideBySide}
-          safetyChip={safetyChip}
-          onHeight={setChipsHeight}
-        />
-      )}
+      <ClusterStatusChips isLesson={isLesson} isSideBySide={isSideBySide} safetyChip={safetyChip} />
       {!isLesson && !isSideBySide && <StageLegend hasRoom={hasRoomForLegend(layout)} />}
       <SeekProgressOverlay />
     </section>
   )
 }
-
-const SHORT_STAGE_PX = 350
 
 /** The width of the open legend, including its margins. */
 const LEGEND_WIDTH_PX = 190

@@ -1,16 +1,18 @@
 import { Check, TriangleAlert, X } from 'lucide-react'
-import { type ReactNode, useCallback } from 'react'
+import type { ReactNode } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { listLeaders, type ServerStatus } from '#analysis/queries/cluster.ts'
-import { joinPhrases } from '#core/i18n/join.ts'
+import { formatList, joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { healAllLinks } from '#services/actions/cluster.ts'
-import { countUnsafeSettings, describeActiveUnsafeVariants } from '#services/actions/settings.ts'
-import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
+import { countUnsafeSettings, listBrokenRuleNames } from '#services/actions/settings.ts'
+import { hasUnrevealedAnswer } from '#services/tour/questions.ts'
+import { openDialog } from '#services/ui-state/ui-store.ts'
 import { formatServerName } from '../../components/format.ts'
 import { tRich } from '../../components/rich-message.ts'
+import { useIsDebuggerOpen, useIsInWorkbench } from '../../hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { useTour } from '../../hooks/use-tour.ts'
 import { openAndScrollToSidePanel } from '../panels/show-panel.ts'
 import { describeRequiredMajority } from '../selectors/members.ts'
 import './status-chips.css'
@@ -19,83 +21,94 @@ import './status-chips.css'
 export const SAFETY_PROPERTY_COUNT = 5
 
 interface Props {
-  readonly isEditable: boolean
+  readonly isLesson: boolean
   readonly isSideBySide: boolean
   /** Replaces the chip that counts the safety properties. */
   readonly safetyChip?: ReactNode
-  /** Called with the status chips' height in CSS pixels, which is 0 outside presentation mode. */
-  readonly onHeight: (height: number) => void
 }
 
 /**
- * The chips on the stage: cut links, stalled disks, the required majority, and warnings for which present mode has no other
- * place. A stage beside another also shows its leader and safety, which the workbench shows in its toolbar.
+ * What the picture does not show, in the corner of the stage: a violation, broken rules, stalled disks and the
+ * required majority. "Safe" appears only in the debugger and in comparisons.
  */
-export function ClusterStatusChips({ isEditable, isSideBySide, safetyChip, onHeight }: Props) {
-  const observeHeight = useCallback(
-    (element: HTMLDivElement) => {
-      const observer = new ResizeObserver(() => onHeight(element.offsetHeight))
-      observer.observe(element)
-      return () => observer.disconnect()
-    },
-    [onHeight],
-  )
+export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip }: Props) {
+  const run = useRun()
   const majority = useRunState(({ frame }) => (frame === null ? '' : describeRequiredMajority(frame.servers)))
-  const isBroken = useRunState(
-    ({ frame }) => frame !== null && (frame.end !== null || frame.safety.violatedProperties.length > 0),
+  const isBroken = useRunState(({ frame }) => describeSafety(frame).isBroken)
+  const stalled = useRunState(
+    useShallow(({ frame }) =>
+      (frame?.servers ?? []).flatMap(({ id, stalledUntil }) => (stalledUntil === null ? [] : [id])),
+    ),
   )
-  const hasCuts = useRunState(({ frame }) => frame !== null && frame.cuts.length > 0)
-  const stalled = useRunState(({ frame }) =>
-    (frame?.servers ?? [])
-      .flatMap(({ id, stalledUntil }) => (stalledUntil === null ? [] : [formatServerName(id)]))
-      .join(', '),
-  )
-  const presenting = useUiState(isPresenting)
-  const isUnsafe = useRunState(countUnsafeSettings) > 0 && presenting
+  const showsSafe = useIsDebuggerOpen() || isSideBySide
+  // A lesson may be asking what is about to go wrong.
+  const hidesWarnings = useTour(hasUnrevealedAnswer) && isLesson
+  const isUnsafe = useRunState(countUnsafeSettings) > 0 && !run.isRecorded
   return (
-    <div className="status-chips" ref={observeHeight}>
-      {isSideBySide && <LeaderChip />}
-      {safetyChip ?? ((isSideBySide || (presenting && isBroken)) && <SafetyChip />)}
-      {hasCuts && <CutLinksChip isEditable={isEditable} />}
-      {stalled !== '' && (
-        <span className="chip unsafe">{t('Disk stalled: {servers}', { servers: stalled })}</span>
+    <div className="status-chips">
+      {safetyChip ?? (!hidesWarnings && (showsSafe || isBroken) && <SafetyChip />)}
+      {isUnsafe && !hidesWarnings && <BrokenRulesChip />}
+      {stalled.length > 0 && (
+        <span className="chip unsafe">
+          {t('Disk stalled: {servers}', { servers: joinPhrases(...stalled.map(formatServerName)) })}
+        </span>
       )}
-      {isUnsafe && <BrokenRulesChip />}
       {majority !== '' && (
         <span className="chip majority">{tRich('Majority <b>{majority}</b>', { majority })}</span>
       )}
+      <ScreenReaderSummary />
     </div>
   )
 }
 
-/** Shows the cluster's highest term and its leaders. */
-export function LeaderChip() {
-  const { term, leaders } = useRunState(
+/** Tells a screen reader what the picture shows at a glance: the highest term, the leaders and the cut links. */
+function ScreenReaderSummary() {
+  const { term, leaders, cuts } = useRunState(
     useShallow(({ frame }) =>
-      frame === null ? { term: '–', leaders: '–' } : describeLeadership(frame.servers),
+      frame === null
+        ? { term: '–', leaders: '–', cuts: '' }
+        : { ...describeLeadership(frame.servers), cuts: describeCuts(frame) },
     ),
   )
   return (
-    <span className="chip leader toolbar-optional">
-      {tRich('Term <b>{term}</b> · Leader <b>{leaders}</b>', { term, leaders })}
-    </span>
+    <>
+      <p className="visually-hidden">
+        {tRich('Term <b>{term}</b> · Leader <b>{leaders}</b>', { term, leaders })}
+      </p>
+      {cuts !== '' && <p className="visually-hidden">{cuts}</p>}
+    </>
   )
 }
 
-/** Says whether the checkers have found a safety violation so far. Clicking it opens the Safety tab. */
-export function SafetyChip() {
+interface ChipProps {
+  readonly className: string
+  /** The full text, of which the chip shows a summary. */
+  readonly label: string
+  readonly onClick: () => void
+  readonly children: ReactNode
+}
+
+/** A chip that opens its details in a workbench. Other views have no place for them, so there it is plain text. */
+function ChipWithDetails({ label, onClick, ...props }: ChipProps) {
+  return useIsInWorkbench() ? (
+    <button type="button" aria-label={label} title={label} onClick={onClick} {...props} />
+  ) : (
+    <span title={label} {...props} />
+  )
+}
+
+/** Says whether the checkers have found a safety violation so far. */
+function SafetyChip() {
   const { isBroken, short, full } = useRunState(useShallow(({ frame }) => describeSafety(frame)))
   return (
-    <button
-      type="button"
+    <ChipWithDetails
       className={`chip safety ${isBroken ? 'bad' : 'good'}`}
-      aria-label={t('{status}: {details}', { status: short, details: full })}
-      title={full}
+      label={t('{status}: {details}', { status: short, details: full })}
       onClick={() => openAndScrollToSidePanel('safety')}
     >
       {isBroken ? <X size={13} aria-hidden="true" /> : <Check size={13} aria-hidden="true" />}
       {short}
-    </button>
+    </ChipWithDetails>
   )
 }
 
@@ -143,27 +156,9 @@ export function formatLeaders(servers: readonly ServerStatus[], term: number): s
   return texts.length === 0 ? t('none') : joinPhrases(...texts)
 }
 
-/** Shows how many links are cut, with a "Heal all" button if the run is editable. */
-function CutLinksChip({ isEditable }: { isEditable: boolean }) {
-  const run = useRun()
-  const text = useRunState(({ frame }) => (frame === null ? '' : describeCuts(frame)))
-  if (text === '') return null
-  return (
-    <span className="chip cuts">
-      {text}
-      {isEditable && (
-        <button type="button" onClick={() => healAllLinks(run)} title={t('Heal all links (H)')}>
-          {t('Heal all')}
-        </button>
-      )}
-    </span>
-  )
-}
-
 /** Summarizes the cuts: "6 links cut", "1 link cut one way", or "6 links cut, 1 one way". */
 function describeCuts({ cuts }: Frame): string {
-  const backwards = new Set(cuts.map(([from, to]) => `${to}>${from}`))
-  const oneWay = cuts.filter(([from, to]) => !backwards.has(`${from}>${to}`)).length
+  const oneWay = cuts.filter(([from, to]) => !cuts.some(([a, b]) => a === to && b === from)).length
   const both = (cuts.length - oneWay) / 2
   if (oneWay === 0)
     return both === 0 ? '' : t('{count, plural, one {# link} other {# links}} cut', { count: both })
@@ -175,21 +170,21 @@ function describeCuts({ cuts }: Frame): string {
       })
 }
 
-const MAX_RULE_NAMES = 2
-
-/** A warning chip, shown in presentation mode, that names the unsafe Raft variants that are enabled. */
+/** Counts the rules that are broken on purpose. It names a single one if the stage has room. */
 function BrokenRulesChip() {
-  const names = useRunState(describeActiveUnsafeVariants).split('\n')
-  const isMany = names.length > MAX_RULE_NAMES
+  const names = useRunState(useShallow(listBrokenRuleNames))
+  const summary = t('{count, plural, one {# rule broken} other {# rules broken}}', { count: names.length })
   return (
-    <span className="chip unsafe" title={names.join('\n')}>
+    <ChipWithDetails
+      className="chip unsafe"
+      label={t('{summary}: {rules}', { summary, rules: formatList(names) })}
+      onClick={() => openDialog('rules')}
+    >
       <TriangleAlert size={13} aria-hidden="true" />
       <span>
-        {tRich('{count, plural, one {Rule broken} other {# rules broken}}<b>: {rules}</b>', {
-          count: names.length,
-          rules: joinPhrases(...(isMany ? [names[0] ?? '', '…'] : names)),
-        })}
+        {summary}
+        {names.length === 1 && <small>{names[0]}</small>}
       </span>
-    </span>
+    </ChipWithDetails>
   )
 }

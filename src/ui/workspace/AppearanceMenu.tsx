@@ -1,19 +1,26 @@
 import { Languages } from 'lucide-react'
+import { useStore } from 'zustand'
 import { DEFAULT_LANGUAGE, LANGUAGES } from '#content/locales/languages.ts'
 import { activeCatalog, t } from '#core/i18n/translate.ts'
 import { requestLanguageSwitch } from '#services/ui-state/language-switch.ts'
+import { preferencesStore, toggleTheme } from '#services/ui-state/preferences.ts'
 import { Button } from '../components/Button.tsx'
 import { DropdownMenu, Menu } from '../components/DropdownMenu.tsx'
 
-/** A menu of the available languages, each named in its own language. Choosing one reloads the page. */
-export function LanguageMenu({ className }: { readonly className: string }) {
+/**
+ * A menu of the theme and the languages. Its icon and each language's own name need no English. Choosing a language
+ * reloads the page.
+ */
+export function AppearanceMenu() {
   const { locale: current } = activeCatalog()
+  const isDark = useStore(preferencesStore, ({ dark }) => dark)
+  const label = t('Language and theme')
   return (
     <DropdownMenu
       trigger={
-        <Button variant="quiet" className={className} aria-label={t('Language')} title={t('Language')}>
+        <Button variant="quiet" className="header-appearance" aria-label={label} title={label}>
           <Languages aria-hidden="true" />
-          <span>{t('Language')}</span>
+          <span>{label}</span>
         </Button>
       }
     >
@@ -30,6 +37,11 @@ export function LanguageMenu({ className }: { readonly className: string }) {
           </Menu.RadioItem>
         ))}
       </Menu.RadioGroup>
+      <Menu.Separator className="menu-separator" />
+      <Menu.CheckboxItem className="menu-item" checked={isDark} onCheckedChange={toggleTheme} closeOnClick>
+        {t('Dark theme')}
+        <Menu.CheckboxItemIndicator className="menu-indicator">✓</Menu.CheckboxItemIndicator>
+      </Menu.CheckboxItem>
     </DropdownMenu>
   )
 }

@@ -7,7 +7,6 @@ import { downloadFile } from '#services/persistence/files.ts'
 import { formatScenarioTitle, toScenarioFileName } from '#services/persistence/names.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { formatMillisWithoutUnit } from '#ui/components/format.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { rasterizeToPng, type SvgImage, svgToDataUrl } from '#ui/images/svg-image.ts'
@@ -29,7 +28,7 @@ import {
   validateVideoRange,
 } from './VideoRangeFields.tsx'
 import { canEncodeVideo, renderVideo, type VideoExportOptions } from './video.ts'
-import './export-dialog.css'
+import './export-panel.css'
 
 const SECTION_LABELS = { stage: t('Servers'), logs: t('Logs'), timeline: t('Timeline') } as const
 const THEME_LABELS = { light: t('Light'), dark: t('Dark'), black: t('Black on white') } as const
@@ -50,8 +49,8 @@ let lastOptions: ExportOptions = { sections: ['stage', 'logs'], theme: 'light', 
 
 const MAX_LOG_COLUMNS = 24
 
-/** Dialog that exports the current state as SVG or PNG, or a time range as a video or GIF. */
-export function ExportDialog() {
+/** The part of the Share dialog that exports the current state as SVG or PNG, or a time range as a video or GIF. */
+export function ExportPanel() {
   const run = useRun()
   const source = usePausedState(run)
   const [options, setOptions] = useState(lastOptions)
@@ -73,7 +72,7 @@ export function ExportDialog() {
   }
   // One button both starts and cancels a video export, so that it keeps the focus.
   const actions = (
-    <div className="export-actions">
+    <div className="dialog-footer export-actions">
       {progress !== null && <progress value={progress.done} aria-label={t('Rendering the video')} />}
       <Button
         key="main"
@@ -92,7 +91,7 @@ export function ExportDialog() {
     </div>
   )
   return (
-    <DialogFrame title={t('Export')} shape="wide" footer={actions}>
+    <>
       <div className="export-layout">
         <div className="export-preview">
           {progress !== null ? (
@@ -135,7 +134,8 @@ export function ExportDialog() {
           {isVideo && source !== null && <VideoRangeFields range={range} onChange={setRange} />}
         </fieldset>
       </div>
-    </DialogFrame>
+      {actions}
+    </>
   )
 }
 

@@ -1,0 +1,163 @@
+import type { Page } from '@playwright/test'
+import {
+  chooseClusterOption,
+  clickPlay,
+  clusterStage,
+  debuggerPanel,
+  debuggerToggle,
+  dialogByTitle,
+  expectStable,
+  leaderButton,
+  libraryScenarioWithoutTour,
+  openApp,
+  playbackControls,
+  readShareLink,
+  runCommand,
+  runEndAlert,
+  scenarioLinkAt,
+  scenarioWithServers,
+  serverButton,
+  waitForCluster,
+} from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
+import { expect, test } from '../support/test.ts'
+
+test.use({ debuggerOpen: false, viewport: { width: 1366, height: 650 } })
+
+const MAX_CONTROLS = 24
+const SIZES = [
+  { width: 1366, height: 650 },
+  { width: 1920, height: 1080 },
+  { width: 390, height: 844 },
+  { width: 683, height: 325 },
+]
+
+const steady = await scenarioLinkAt(scenarioWithServers(5), 700)
+const sidePanel = (page: Page) => page.getByRole('complementary', { name: 'Side panel' })
+const logs = (page: Page) => page.getByRole('region', { name: 'Logs' })
+const measurePicture = (page: Page) =>
+  Promise.all([clusterStage(page).boundingBox(), logs(page).boundingBox()])
+
+/** Names the visible controls, apart from the servers, the client and the entries that the picture is made of. */
+const listControls = (page: Page) =>
+  page
+    .locator(
+      'a[href], button, input, select, summary, [role=button], [role=slider], [role=separator], [role=tab]',
+    )
+    .filter({ visible: true })
+    .evaluateAll((controls) =>
+      controls
+        .filter((control) => control.closest('.stage svg, .workbench-logs [role=grid]') === null)
+        .map((control) => control.getAttribute('aria-label') ?? control.textContent ?? '')
+        .filter((name) => !/^S\d\b/.test(name)),
+    )
+
+test(`a newcomer sees the picture and at most ${MAX_CONTROLS} controls at any size @journey`, async ({
+  page,
+}) => {
+  await openApp(page)
+  await expect(leaderButton(page)).toBeVisible()
+  await expect(page.getByRole('region', { name: 'New to Raft?' })).toBeInViewport()
+  for (const size of SIZES) {
+    await page.setViewportSize(size)
+    await expect(async () => {
+      const controls = await listControls(page)
+      expect(controls).toContain('Debugger')
+      expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(MAX_CONTROLS)
+    }).toPass({ timeout: 15_000 })
+    const actions = page.locator('.workbench-actions')
+    const caption = page.getByRole('region', { name: 'Now' })
+    for (const part of [clusterStage(page), logs(page), actions, caption, playbackControls(page)])
+      await expect(part).toBeInViewport({ ratio: 0.98 })
+    await expect(page.getByRole('tab').or(page.locator('.timeline'))).toHaveCount(0)
+  }
+})
+
+test('the first screen and its menus pass the accessibility checks', async ({ page }) => {
+  await openApp(page, steady)
+  await expectNoAxeViolations(page, 'the first screen')
+  for (const name of ['Tools', 'Cluster options', 'Language and theme']) {
+    await page.getByRole('banner').getByRole('button', { name }).click()
+    await expect(page.getByRole('menu')).toBeVisible()
+    await expectNoAxeViolations(page, name, '[data-base-ui-portal]')
+    await page.keyboard.press('Escape')
+    await expect(page.getByRole('menu')).toBeHidden()
+  }
+})
+
+for (const viewport of SIZES)
+  test(`dismissing the introduction or selecting a server moves nothing at ${viewport.width}×${viewport.height}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport)
+    await openApp(page, steady)
+    const before = await measurePicture(page)
+    await serverButton(page, 2).click()
+    await expect(serverButton(page, 2)).toHaveAttribute('aria-pressed', 'true')
+    await page.getByRole('button', { name: 'Not now' }).click()
+    await expect(page.getByRole('region', { name: 'New to Raft?' })).toHaveCount(0)
+    await page.evaluate(() => scrollTo(0, 0))
+    await expectStable(page, 300, async () => expect(await measurePicture(page)).toEqual(before))
+    await expect(debuggerToggle(page)).toHaveAttribute('aria-pressed', 'false')
+  })
+
+test('the debugger opens in one click, is remembered, and travels with a link @journey', async ({
+  page,
+  newIsolatedPage,
+}) => {
+  await openApp(page, steady)
+  const calmLink = await readShareLink(page)
+  await debuggerToggle(page).click()
+  await expect(sidePanel(page).getByRole('tab')).toHaveText(['Algorithm', 'Events', 'Inspect'])
+  await expect(page.getByRole('table', { name: 'Variables' })).toBeInViewport()
+  await page.reload()
+  await expect(debuggerPanel(page, 'Algorithm')).toBeVisible()
+  const debuggerLink = await readShareLink(page)
+
+  const recipient = await newIsolatedPage()
+  await recipient.goto(calmLink)
+  await waitForCluster(recipient)
+  await expect(debuggerToggle(recipient)).toHaveAttribute('aria-pressed', 'false')
+  await recipient.goto(debuggerLink)
+  await expect(debuggerPanel(recipient, 'Algorithm')).toBeVisible()
+  await recipient.keyboard.press('d')
+  await expect(sidePanel(recipient)).toHaveCount(0)
+})
+
+test('a side dialog makes room for itself, and a panel opens the debugger', async ({ page }) => {
+  await openApp(page, steady)
+  await chooseClusterOption(page, 'Settings')
+  await expect(async () => {
+    const [picture, dialog] = [
+      await logs(page).boundingBox(),
+      await dialogByTitle(page, 'Settings').boundingBox(),
+    ]
+    expect((picture?.x ?? 0) + (picture?.width ?? Infinity)).toBeLessThanOrEqual((dialog?.x ?? 0) + 1)
+  }).toPass()
+  await page.keyboard.press('Escape')
+  await expect(sidePanel(page)).toHaveCount(0)
+  await runCommand(page, 'Safety')
+  await expect(sidePanel(page).getByRole('heading', { name: /safety properties hold/ })).toBeInViewport()
+})
+
+test('a broken rule and its violation stay visible after playing on, on a phone and when presenting', async ({
+  page,
+}) => {
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('stale-read'), 600, { slowdown: 5 }))
+  const [rule, violation] = [
+    clusterStage(page).getByText('1 rule broken'),
+    clusterStage(page).getByText('1 violated'),
+  ]
+  await expect(rule).toBeInViewport()
+  await expect(violation).toHaveCount(0)
+  await clickPlay(page)
+  await runEndAlert(page).getByRole('button', { name: 'Continue' }).click()
+  await expect(runEndAlert(page)).toBeHidden()
+  for (const size of SIZES) {
+    await page.setViewportSize(size)
+    for (const chip of [rule, violation]) await expect(chip).toBeInViewport()
+  }
+  await page.keyboard.press('p')
+  await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeAttached()
+  for (const chip of [rule, violation]) await expect(chip).toBeInViewport()
+})

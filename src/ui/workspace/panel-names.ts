@@ -1,0 +1,32 @@
+// The names of the debugger's panels, apart from their code, so that the command palette can list them.
+
+import { t } from '#core/i18n/translate.ts'
+import type { SidePanelId, StateTabId } from '#services/ui-state/ui-store.ts'
+
+interface PanelName<Id> {
+  readonly id: Id
+  readonly label: string
+  /** Other words that find the panel in the command palette. */
+  readonly keywords?: readonly string[]
+}
+
+/** Everything that the side panel of a simulation can show. */
+export const SIDE_PANELS: readonly PanelName<SidePanelId>[] = [
+  { id: 'algorithm', label: t('Algorithm') },
+  { id: 'events', label: t('Events') },
+  { id: 'queue', label: t('Queue') },
+  { id: 'details', label: t('Inspect'), keywords: [t('Details')] },
+  { id: 'ask', label: t('Ask') },
+  { id: 'safety', label: t('Safety') },
+]
+
+/** The tabs below the logs. */
+export const STATE_TABS: readonly PanelName<StateTabId>[] = [
+  {
+    id: 'variables',
+    label: t('Variables'),
+    keywords: ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied', 'nextIndex', 'matchIndex'],
+  },
+  { id: 'stateMachines', label: t('State machines'), keywords: [t('key-value store'), t('compare')] },
+  { id: 'clients', label: t('Clients'), keywords: [t('commands'), t('replies')] },
+]
