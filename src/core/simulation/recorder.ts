@@ -1,4 +1,4 @@
-import { lastIndex, lastTerm } from '../raft/model/log.ts'
+import { recordMessage } from './message-news.ts'
 import type { InFlightMessage } from './network.ts'
 import {
   buildMessageOutcome,
@@ -7,7 +7,6 @@ import {
   plannedMessageOutcome,
   RunRecords,
   type ServerStatusChange,
-  toMessageRecord,
 } from './records.ts'
 import type { World } from './world.ts'
 
@@ -30,14 +29,12 @@ export class RunRecorder extends RunRecords {
     this.completeFromEvent = world.events
     this.end = world.events
     this.facts.push(...initialFacts)
-    this.messages.push(
-      ...listUndeliveredMessages(world).map((flight) => toMessageRecord(flight, isNews(flight, world))),
-    )
+    this.messages.push(...listUndeliveredMessages(world).map((flight) => recordMessage(flight, world)))
     this.recordStatusChanges(world)
   }
 
   sent(flight: InFlightMessage, world: World): void {
-    this.messages.push(toMessageRecord(flight, isNews(flight, world)))
+    this.messages.push(recordMessage(flight, world))
   }
 
   ended(flight: InFlightMessage, outcome: 'arrived' | 'lost', { now }: World): void {
@@ -84,30 +81,6 @@ export class RunRecorder extends RunRecords {
       this.latest[server] = status
     }
   }
-}
-
-/**
- * Whether a message is worth watching. Heartbeats that tell a follower nothing new are not, nor are their replies,
- * nor the entries that a leader keeps resending to a follower that it cannot reach or hear from.
- */
-function isNews({ message, lost }: InFlightMessage, { hosts, network }: World): boolean {
-  if (message.kind === 'AppendEntriesReply')
-    return lost !== 'Cut' && (!message.success || message.lastVouchedIndex > message.prevLogIndex)
-  if (message.kind !== 'AppendEntries' && message.kind !== 'InstallSnapshot') return true
-  const host = hosts[message.to - 1]
-  if (host === undefined || !host.up || host.paused || lost === 'Cut') return false
-  const { log, currentTerm, leaderId, commitIndex } = host.server
-  const isReplyCut = network.isCut(message.to, message.from)
-  if (isReplyCut && log.length === hosts[message.from - 1]?.server.log.length) return false
-  return (
-    message.kind === 'InstallSnapshot' ||
-    message.entries.length > 0 ||
-    message.term !== currentTerm ||
-    message.from !== leaderId ||
-    message.prevLogIndex > lastIndex(log) ||
-    (message.prevLogIndex === lastIndex(log) && message.prevLogTerm !== lastTerm(log)) ||
-    Math.min(message.leaderCommit, message.prevLogIndex) > commitIndex
-  )
 }
 
 /** Returns the messages that are in flight or queued at paused servers, in sending order. */

@@ -99,6 +99,11 @@ export interface MessageRecord extends MessageOutcome {
   readonly routine: boolean
   /** How long the message was due to take when it was sent, in µs. Set only if it tells its recipient something new. */
   readonly newsTransitTime?: number
+  /**
+   * Set for an AppendEntries that did not match its recipient's log when it was sent: the number of entries that the
+   * recipient lacked, plus twice the number that it had to erase.
+   */
+  readonly repairSize?: number
   readonly sentAt: Micros
   /** The index of the event that sent the message. */
   readonly event: number

@@ -55,6 +55,8 @@ export class PlaybackSchedule {
   private endMs = 0
   /** The viewing time for which simulated time has stood still. */
   private stillMs = 0
+  /** The latest probe of the follower with the most to repair, and by when the next one will have left, in µs. */
+  private mainProbe = { to: 0, repairSize: 0, dueAt: -1 }
 
   /** @param settings The settings at the start of the run. */
   constructor(settings: PaceSettings) {
@@ -127,10 +129,13 @@ export class PlaybackSchedule {
     this.addForecast()
   }
 
-  private readMessage({ sentAt, newsTransitTime = 0 }: MessageRecord): void {
+  private readMessage({ to, sentAt, newsTransitTime = 0, repairSize = 0 }: MessageRecord): void {
     if (newsTransitTime <= 0) return
     this.travelTo(sentAt)
     this.pace.addNews(newsTransitTime)
+    const { mainProbe } = this
+    const isMain = repairSize > mainProbe.repairSize || to === mainProbe.to || sentAt > mainProbe.dueAt
+    if (repairSize > 0 && isMain) this.mainProbe = { to, repairSize, dueAt: sentAt + 3 * newsTransitTime }
   }
 
   /** Reads all the facts of one event. */
@@ -141,9 +146,25 @@ export class PlaybackSchedule {
     this.travelTo(at)
     for (const { fact } of facts) if (fact.kind === 'SettingsChanged') this.pace.changeSettings(fact.settings)
     const travelMs = this.endMs - this.stillMs
-    if (this.grouper.join(subject, facts, travelMs)) {
-      if (getKeyEventTraits(subject.topic).showsEveryTransition) this.hold(event, TRANSITION_MS)
-    } else if (this.grouper.start(subject, facts, travelMs)) this.startGroup(subject, facts)
+    const isJoining = this.grouper.join(subject, facts, travelMs)
+    if (!isJoining && !this.grouper.start(subject, facts, travelMs)) return
+    if (!isJoining) this.startGroup(subject, facts)
+    const holdMs = this.chooseHoldMs(subject, facts, isJoining)
+    if (holdMs > 0) this.hold(event, holdMs)
+  }
+
+  private chooseHoldMs(
+    { topic, reason }: KeyEventSubject,
+    facts: readonly FactRecord[],
+    isJoining: boolean,
+  ): number {
+    const { to, dueAt } = this.mainProbe
+    // A round of probes holds where the eye is: at the follower with the most to repair, even if others refuse first.
+    if (topic === 'appendRefused' && reason === undefined && this.at <= dueAt)
+      return facts.some(({ fact }) => fact.kind === 'AppendRefused' && fact.server === to) ? HOLD_MS : 0
+    const { showsEveryTransition, isBrief } = getKeyEventTraits(topic)
+    if (isJoining) return showsEveryTransition ? TRANSITION_MS : 0
+    return isBrief ? TRANSITION_MS : HOLD_MS
   }
 
   private startGroup(subject: KeyEventSubject, facts: readonly FactRecord[]): void {
@@ -152,7 +173,6 @@ export class PlaybackSchedule {
     const waitMs = (this.groups.at(-1)?.viewingMs ?? -Infinity) + MIN_SUBJECT_MS - this.endMs
     if (waitMs > 0) this.standStill({ events: event, isHold: false }, waitMs)
     this.groups.push({ ...subject, event, at, viewingMs: this.endMs, facts })
-    this.hold(event, getKeyEventTraits(subject.topic).isBrief ? TRANSITION_MS : HOLD_MS)
   }
 
   private hold(event: number, ms: number): void {
