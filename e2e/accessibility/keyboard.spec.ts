@@ -41,8 +41,9 @@ const press = async (page: Page, ...keys: readonly string[]) => {
 
 async function openWithLeader(page: Page): Promise<number> {
   await openApp(page)
-  await press(page, ']', ']', ']')
-  await expect(playbackControls(page).getByRole('button', { name: 'Speed 1×' })).toBeVisible()
+  await press(page, '[')
+  await expect(playbackControls(page).getByRole('button', { name: 'Speed 2×' })).toBeVisible()
+  await press(page, ']')
   await expect(leaderButton(page)).toHaveCount(1)
   await press(page, ' ')
   await expectPaused(page)

@@ -123,6 +123,7 @@ export async function setSlowdown(page: Page, slowdown: number): Promise<void> {
   await playbackControls(page)
     .getByRole('button', { name: /^Speed/ })
     .click()
+  await page.getByRole('menuitem', { name: 'Fixed speed' }).press('ArrowRight')
   await page.getByRole('menuitemradio', { name: slowdown === 1 ? 'real time' : `1/${slowdown}×` }).click()
   await expect(page.getByRole('menu')).toHaveCount(0)
 }

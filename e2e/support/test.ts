@@ -23,6 +23,8 @@ interface Options {
   readonly expectedErrors: RegExp | null
   /** Whether a new profile starts with the debugger open, as most tests need. A real first visit has it closed. */
   readonly debuggerOpen: boolean
+  /** The multiple of Auto speed that pages start with. It is the fastest unless a test is about the pace itself. */
+  readonly autoRate: number
 }
 
 interface Fixtures {
@@ -37,18 +39,21 @@ interface Fixtures {
 export const test = base.extend<Fixtures & Options>({
   expectedErrors: [null, { option: true }],
   debuggerOpen: [true, { option: true }],
-  context: async ({ context, expectedErrors, debuggerOpen }, use) => {
+  autoRate: [4, { option: true }],
+  context: async ({ context, expectedErrors, debuggerOpen, autoRate }, use) => {
+    await context.addInitScript(presetAutoRate, autoRate)
     if (debuggerOpen) await rememberOpenDebugger(context)
     const errors = collectErrors(context)
     await use(context)
     expect(unexpected(errors, expectedErrors)).toEqual([])
   },
-  newIsolatedPage: async ({ browser, baseURL, expectedErrors, debuggerOpen }, use) => {
+  newIsolatedPage: async ({ browser, baseURL, expectedErrors, debuggerOpen, autoRate }, use) => {
     const contexts: BrowserContext[] = []
     const errors: string[][] = []
     await use(async (options = {}) => {
       const context = await browser.newContext(baseURL === undefined ? options : { ...options, baseURL })
       contexts.push(context)
+      await context.addInitScript(presetAutoRate, autoRate)
       if (debuggerOpen) await rememberOpenDebugger(context)
       errors.push(collectErrors(context))
       return context.newPage()
@@ -69,6 +74,15 @@ export async function rememberOpenDebugger(context: BrowserContext): Promise<voi
       // Blank pages and sandboxed frames have no storage.
     }
   })
+}
+
+/** Runs in the page: chooses a playback speed as if it had been chosen before a reload. */
+function presetAutoRate(rate: number): void {
+  try {
+    sessionStorage['whitewater.autoRate'] ??= rate
+  } catch {
+    // Blank pages and sandboxed frames have no storage.
+  }
 }
 
 const unexpected = (errors: readonly string[], expectedErrors: RegExp | null): string[] =>

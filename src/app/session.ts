@@ -21,6 +21,7 @@ import {
   shouldOpenDefaultScenario,
 } from '#services/persistence/startup.ts'
 import {
+  keepAutoRateInTab,
   loadScenarioFromSessionStorage,
   replaceScenarioHistoryEntry,
   savePresentingFlag,
@@ -53,6 +54,7 @@ export async function openInitialScenarioWithAutosave(run: Run): Promise<void> {
   const isFresh = shouldOpenDefaultScenario()
   if (isFresh) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())
   if (wasPresentingBeforeReload()) startPresenting()
+  keepAutoRateInTab(run)
   enableAutosave(run)
   watchProgress()
   onNavigation((next) => void handleNavigation(run, next))

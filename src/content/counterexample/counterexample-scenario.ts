@@ -6,7 +6,7 @@ import type {
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
-import { choosePlaybackSlowdown, ENGINE_VERSION, type Scenario } from '#core/scenario/scenario.ts'
+import { ENGINE_VERSION, type Scenario } from '#core/scenario/scenario.ts'
 import {
   MAX_HIGHLIGHT_TARGETS,
   MAX_TOUR_STEP_TEXT_LENGTH,
@@ -41,7 +41,7 @@ export function buildCounterexampleScenario(
     at,
     skip: replayToViolation(counterexample).eventsNow,
     selection: server === undefined ? null : ({ kind: 'server', server } as const),
-    slowdown: choosePlaybackSlowdown(at),
+    slowdown: 'auto' as const,
   }
   const { seed, servers: size, settings, initial, script } = setup
   const name = formatCounterexampleName(title, summarizeFoundViolation(finding))

@@ -146,7 +146,7 @@ export const createLessonScene = (
     ...buildScenario({
       ...definition,
       name: '',
-      view: { at: micros(0), skip: null, selection: null, slowdown: 20 },
+      view: { at: micros(0), skip: null, selection: null, slowdown: 'auto' },
     }),
     stops: steps.map(({ step }) => step),
   },

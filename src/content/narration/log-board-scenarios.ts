@@ -11,12 +11,7 @@ import { type LeaderHistoryReplay, listVotersByTerm } from '#analysis/log-board/
 import { formatNodeName, logIndex, MAX_SERVER_NAME_LENGTH, micros, term } from '#core/base/ids.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import {
-  choosePlaybackSlowdown,
-  DEFAULT_SCENARIO,
-  ENGINE_VERSION,
-  type Scenario,
-} from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO, ENGINE_VERSION, type Scenario } from '#core/scenario/scenario.ts'
 import type { TourStep } from '#core/scenario/tour-step.ts'
 import { MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID } from '#core/simulation/clients.ts'
 import { describeLeaderActionsInTerm } from './log-board.ts'
@@ -29,7 +24,7 @@ export function buildScenarioProducingLogs(board: LogBoardState, replay: LeaderH
   const names = nameSimulatedServers(board)
   const { setup, end, termEnds } = replay
   const voters = listVotersByTerm(replay)
-  const view = { at: end, skip: null, selection: null, slowdown: choosePlaybackSlowdown(end) }
+  const view = { at: end, skip: null, selection: null, slowdown: 'auto' as const }
   const stops = termEnds.map(
     ({ at, leaderTerm }): TourStep => ({
       at,
@@ -88,8 +83,8 @@ export function buildEntryLossScenario(
 ): Scenario {
   // The entry can be lost only if the current leader stops before it replicates anything more.
   const initial = start.initial?.map(({ isLeader: _, ...server }) => server) ?? null
-  const { setup, end } = simulateEntryLoss(board, initial, loss)
-  const view = { at: micros(0), skip: null, selection: null, slowdown: choosePlaybackSlowdown(end) }
+  const { setup } = simulateEntryLoss(board, initial, loss)
+  const view = { at: micros(0), skip: null, selection: null, slowdown: 'auto' as const }
   const term = board[cell.server - 1]?.log[cell.index - 1] ?? 0
   const name = t('How entry {index} from term {term} is lost', {
     index: toShownIndex(board, cell.index),

@@ -15,7 +15,7 @@ import {
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { choosePlaybackSlowdown, ENGINE_VERSION, type Scenario } from '#core/scenario/scenario.ts'
+import { ENGINE_VERSION, type Scenario } from '#core/scenario/scenario.ts'
 import { highlightServers, type TourStep } from '#core/scenario/tour-step.ts'
 import { describePracticeQuestion, explainPracticeSolution } from './question-text.ts'
 
@@ -85,6 +85,6 @@ function toScenario(
     { ...step, at: before, text: introduction, targets: [...targets, ...inFlight] },
     { ...step, at: after, text: conclusion, targets },
   ]
-  const view = { at: before, skip: null, selection: null, slowdown: choosePlaybackSlowdown(after) }
+  const view = { at: before, skip: null, selection: null, slowdown: 'auto' as const }
   return { ...setup, engine: ENGINE_VERSION, name: t('Practice question'), view, stops }
 }

@@ -25,20 +25,11 @@ export const MAX_SCRIPT_LENGTH = 2000
 /** The maximum length of a scenario or lecture name, in UTF-16 code units. */
 export const MAX_SCENARIO_NAME_LENGTH = 80
 
-/** The playback speeds that the user can choose, as slowdown factors: 1 is real time, 1000 is the slowest. */
+/** The fixed playback speeds that the user can choose, as slowdown factors: 1 is real time, 1000 is the slowest. */
 export const PLAYBACK_SLOWDOWNS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000] as const
 
 /** A playback speed: a divisor of real time, or `'auto'` for a speed that adapts to what is happening. */
 export type PlaybackSlowdown = number | 'auto'
-
-const MAX_PLAYBACK_MICROS = 20_000_000
-
-/**
- * Picks the slowest playback speed that shows a simulated duration within 20 seconds, but never faster than
- * real time.
- */
-export const choosePlaybackSlowdown = (duration: Micros): number =>
-  PLAYBACK_SLOWDOWNS.findLast((slowdown) => duration * slowdown <= MAX_PLAYBACK_MICROS) ?? 1
 
 /** The server or message that the user has selected. */
 export type SelectedServerOrMessage =

@@ -11,6 +11,7 @@ import { preferencesStore } from '#services/ui-state/preferences.ts'
 import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
 import { RunErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { FatalErrorScreen, ReloadButton } from '#ui/errors/FatalErrorScreen.tsx'
+import { reducedMotionQuery } from '#ui/hooks/browser.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { EmbeddedPlayer } from './EmbeddedPlayer.tsx'
 import { EmbedSession } from './embed-session.ts'
@@ -112,7 +113,7 @@ function useIsVisible(options: EmbedOptions): boolean {
  * time.
  */
 function usePlayWhileVisible(run: Run | null, isVisible: boolean, { autoplay, to }: EmbedOptions): void {
-  const shouldResume = useRef(autoplay)
+  const shouldResume = useRef(autoplay && !reducedMotionQuery().matches)
   useEffect(() => {
     if (run === null || !isVisible) return
     let isWaitingToResume = shouldResume.current

@@ -1,8 +1,9 @@
 import { formatNodeName, type LogIndex, type Micros, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
-import { PLAYBACK_SLOWDOWNS, type PlaybackSlowdown } from '#core/scenario/scenario.ts'
+import { PLAYBACK_SLOWDOWNS } from '#core/scenario/scenario.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
+import { AUTO_RATES } from '#engine/client/run/state.ts'
 import type { Landmark, WorkerRequestParams } from '#engine/protocol/protocol.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 
@@ -28,22 +29,26 @@ export function togglePlayback(run: Run): void {
   else resumePlayback(run)
 }
 
-/** Sets the playback speed to 1/`slowdown` of real time, or to Auto. */
-export function setPlaybackSlowdown(run: Run, slowdown: PlaybackSlowdown): void {
+/** Plays at 1/`slowdown` of real time, without holding at key events. */
+export function setFixedSpeed(run: Run, slowdown: number): void {
   run.state.setState({ slowdown })
 }
 
-/** The fixed speeds nearest to the rates of Auto when it is idle and when it is busy, at the default latency. */
-const AUTO_SLOWDOWN_RANGE = { fastest: 10, slowest: 50 } as const
-
-/** Switches to the next slower (+1) or faster (−1) fixed playback speed, if there is one. */
-export function stepPlaybackSpeed(run: Run, by: 1 | -1): void {
-  const { slowdown } = run.state.getState()
-  const current = slowdown === 'auto' ? AUTO_SLOWDOWN_RANGE[by === 1 ? 'slowest' : 'fastest'] : slowdown
-  const at = PLAYBACK_SLOWDOWNS.findIndex((step) => step >= current)
-  const next = PLAYBACK_SLOWDOWNS[Math.max(0, Math.min(PLAYBACK_SLOWDOWNS.length - 1, at + by))]
-  if (next !== undefined) setPlaybackSlowdown(run, next)
+/** Plays by the schedule, at `autoRate` times Auto speed. */
+export function setAutoSpeed(run: Run, autoRate = 1): void {
+  run.state.setState({ slowdown: 'auto', autoRate })
 }
+
+/** Switches to the next slower (+1) or faster (−1) multiple of Auto, or fixed speed if one is in use. */
+export function stepPlaybackSpeed(run: Run, by: 1 | -1): void {
+  const { slowdown, autoRate } = run.state.getState()
+  if (slowdown === 'auto') setAutoSpeed(run, findAdjacentStep(AUTO_RATES, autoRate, -by))
+  else setFixedSpeed(run, findAdjacentStep(PLAYBACK_SLOWDOWNS, slowdown, by))
+}
+
+/** Returns the next larger (1) or smaller (−1) of the ascending `steps`, or `current` if there is none. */
+const findAdjacentStep = (steps: readonly number[], current: number, direction: number): number =>
+  (direction > 0 ? steps.find((step) => step > current) : steps.findLast((step) => step < current)) ?? current
 
 /** Cancels a long seek and any edits that wait for it, and pauses at the time simulated so far. */
 export function cancelSeekAndPause(run: Run): void {

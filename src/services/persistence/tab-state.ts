@@ -1,3 +1,5 @@
+import type { Run } from '#engine/client/run/run.ts'
+import { AUTO_RATES } from '#engine/client/run/state.ts'
 import {
   cancelNavigation,
   currentRoute,
@@ -81,3 +83,15 @@ export function savePresentingFlag(presenting: boolean): void {
 /** Whether this tab was in present mode before it was reloaded. */
 export const wasPresentingBeforeReload = (): boolean =>
   getHistoryEntryScenarioId() !== null && safeSessionStorage.get(PRESENTING_KEY) !== null
+
+/** The sessionStorage key of this tab's playback speed, as a multiple of Auto. */
+const AUTO_RATE_KEY = `${PREFIX}autoRate`
+
+/** Restores the multiple of Auto speed that was last chosen in this tab, and remembers later choices. */
+export function keepAutoRateInTab({ state }: Run): void {
+  const saved = AUTO_RATES.find((rate) => `${rate}` === safeSessionStorage.get(AUTO_RATE_KEY))
+  if (saved !== undefined) state.setState({ autoRate: saved })
+  state.subscribe(({ autoRate }, before) => {
+    if (autoRate !== before.autoRate) safeSessionStorage.set(AUTO_RATE_KEY, `${autoRate}`)
+  })
+}

@@ -139,7 +139,7 @@ function createScenarioTour(
 }
 
 /** The longest that a tour plays from one step to the next, in milliseconds. A longer way is sped up. */
-const MAX_STEP_ANIMATION_MS = 20_000
+const MAX_STEP_ANIMATION_MS = 30_000
 
 /**
  * Starts a tour through the given parts at step `index` (0-based across all parts, clamped). Resolves when

@@ -182,6 +182,12 @@ export class Player {
     return frame === null ? 0 : this.clock.getTime(frame, this.now)
   }
 
+  /** Skips the rest of the displayed transition. Call it when pausing to show the result of an event. */
+  finishTransition(): void {
+    this.clock.displayedMs = null
+    requestRedraw()
+  }
+
   /** Seeks to `position`, with its transition finished. Resolves when it, or a later seek's target, is displayed. */
   seek(position: Position): Promise<void> {
     return this.queueSeek(() => this.externalClock?.seek(position) ?? this.requestPosition(position))
@@ -200,7 +206,7 @@ export class Player {
     return new Promise((resolve) =>
       this.run.afterQueuedActions(() => {
         this.endAnimatedSeek()
-        if (this.companion !== null) this.companion.clock.displayedMs = null
+        this.companion?.finishTransition()
         resolve(seek())
       }),
     )
@@ -243,7 +249,7 @@ export class Player {
   private finishAnimatedSeek({ position, resolve }: AnimatedSeek): void {
     this.animatedSeek = null
     this.state.setState({ playing: false })
-    if (this.companion !== null) this.companion.clock.displayedMs = null
+    this.companion?.finishTransition()
     void this.requestPosition(position).then(resolve)
   }
 
@@ -411,7 +417,7 @@ export class Player {
   private advanceAtFixedSpeed(frame: Frame, deltaMicros: number): void {
     const goal = this.now + deltaMicros
     this.clock.displayedMs = null
-    if (this.companion !== null) this.companion.clock.displayedMs = null
+    this.companion?.finishTransition()
     if (goal < frame.until) {
       this.now = goal
     } else {
@@ -474,10 +480,22 @@ export class Player {
     const { schedule } = this
     const viewingMs = requested !== null && requested === this.seekTarget ? this.clock.requestedMs : null
     if (viewingMs !== null && this.retryIfMissed(frame, schedule.pointAt(viewingMs))) return
-    const pauseAt =
+    let pauseAt =
       requested === this.playbackTarget && requested === this.seekTarget && requested !== null
         ? (this.findViolationStop(frame) ?? (frame.breakpoint ? frame.events : null))
         : null
+    if (pauseAt === frame.events && !frame.breakpoint && viewingMs !== null) {
+      // A violation is shown happening before playback pauses at it.
+      const { at, events } = frame
+      if (schedule.pointAt(viewingMs).transition < 1) {
+        this.animatedSeek = {
+          position: { kind: 'events', events },
+          plan: { at, events, speedup: 1 },
+          resolve() {},
+        }
+        pauseAt = null
+      }
+    }
     if (pauseAt !== null) {
       this.playbackTarget = null
       this.state.setState({ playing: false })

@@ -4,6 +4,9 @@ import type { PlaybackSlowdown, Scenario, SelectedServerOrMessage } from '#core/
 import type { Frame } from '../../protocol/protocol.ts'
 import { createEditHistory, type EditHistory } from './edit-history.ts'
 
+/** The playback speeds that the user can choose, as multiples of Auto speed. */
+export const AUTO_RATES = [0.25, 0.5, 1, 2, 4] as const
+
 /** The health of a run's worker. */
 type RunStatus =
   | { readonly kind: 'starting' }

@@ -1,6 +1,7 @@
 import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { DEFAULT_SCENARIO, PLAYBACK_SLOWDOWNS } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import type { Settings } from '#core/simulation/settings.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { connectFrameSource, type FrameSourcePort } from '#engine/client/workers/simulation-client.ts'
@@ -145,11 +146,14 @@ export function unloadTraceFile(): void {
   setCheck({ kind: 'none' })
 }
 
-/**
- * The least wall-clock time that a typical message should stay on screen. Sets a trace's initial playback
- * speed.
- */
-const MIN_VISIBLE_LATENCY_MICROS = 250_000
+/** Returns settings that tell the playback schedule a trace's time scale. `latencyMicros` is 0 if unknown. */
+function estimateSettings(latencyMicros: number): Settings {
+  const { settings } = DEFAULT_SCENARIO
+  if (latencyMicros === 0) return settings
+  const latency = Math.ceil(latencyMicros) as Micros
+  const electionTimeoutMin = Math.max(settings.electionTimeoutMin, 10 * latency) as Micros
+  return { ...settings, latencyMin: latency, latencyMax: latency, electionTimeoutMin }
+}
 
 /** Creates a paused run that plays back a trace from `engine`. */
 function createRecordedRun(
@@ -157,15 +161,14 @@ function createRecordedRun(
   { names, events, latencyMicros }: TraceMetadata,
   engine: FrameSourcePort,
 ): Run {
-  const slowdown =
-    PLAYBACK_SLOWDOWNS.find((factor) => factor * Math.max(1, latencyMicros) >= MIN_VISIBLE_LATENCY_MICROS) ??
-    1000
-  const view = { at: 0 as Micros, skip: null, selection: null, slowdown: latencyMicros === 0 ? 10 : slowdown }
-  const run = new Run({ ...DEFAULT_SCENARIO, name, servers: names.length, view }, true)
+  const settings = estimateSettings(latencyMicros)
+  const run = new Run({ ...DEFAULT_SCENARIO, name, servers: names.length, settings }, true)
   pausePlayback(run)
   // Pause at the end of the trace.
   run.state.subscribe(({ frame, playing }) => {
-    if (playing && frame !== null && frame.events >= events) pausePlayback(run)
+    if (!playing || frame === null || frame.events < events) return
+    pausePlayback(run)
+    run.player.finishTransition()
   })
   run.start(() => engine)
   return run

@@ -98,7 +98,7 @@ export const hasRunEnded = ({ state }: Run): boolean => (state.getState().frame?
 const positionAt = (at: Micros) => ({ kind: 'time', at, skip: null }) as const
 
 /** The longest that the original run plays to the end of a lesson's comparison, in milliseconds. */
-const MAX_PLAYBACK_MS = 15_000
+const MAX_PLAYBACK_MS = 30_000
 
 function sharedClock(original: Run, variant: Run): SharedPlaybackClock {
   return {
@@ -172,8 +172,10 @@ const pauseOnViolation = (original: Run, variant: Run): (() => void) =>
       frame !== null &&
       frame.epoch === before.frame?.epoch &&
       frame.safety.pauseEvents.length > previousViolations
-    )
+    ) {
       pausePlayback(original)
+      variant.player.finishTransition()
+    }
   })
 
 /** Ends the comparison when the original scenario is edited or replaced. */

@@ -1,16 +1,14 @@
 import { ChevronDown, ChevronLeft, ChevronRight, Ellipsis, Pause, Play, Redo2, Undo2 } from 'lucide-react'
 import { type ReactNode, useRef } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import { PLAYBACK_SLOWDOWNS, type PlaybackSlowdown } from '#core/scenario/scenario.ts'
 import { canEditRun } from '#services/actions/edit.ts'
-import { setPlaybackSlowdown } from '#services/actions/playback.ts'
 import { Button } from '../../components/Button.tsx'
 import { CommandButton } from '../../components/CommandButton.tsx'
 import { CommandMenuItem, DropdownMenu, Menu } from '../../components/DropdownMenu.tsx'
-import { formatPlaybackSpeed } from '../../components/format.ts'
 import { SimulationClock } from '../../components/SimulationClock.tsx'
 import { useElementSize } from '../../hooks/browser.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { formatRunSpeed, SpeedMenuItems } from './SpeedMenuItems.tsx'
 import { TermSeekBar } from './TermSeekBar.tsx'
 import './playback-bar.css'
 
@@ -70,12 +68,8 @@ function StepButtons() {
   )
 }
 
-const SPEEDS: readonly PlaybackSlowdown[] = ['auto', ...PLAYBACK_SLOWDOWNS]
-
 function SpeedMenu() {
-  const run = useRun()
-  const current = useRunState((state) => state.slowdown)
-  const name = formatPlaybackSpeed(current)
+  const name = useRunState(formatRunSpeed)
   const trigger = (
     <Button
       className="playback-speed"
@@ -88,15 +82,7 @@ function SpeedMenu() {
   )
   return (
     <DropdownMenu trigger={trigger} side="top">
-      <Menu.RadioGroup value={current} onValueChange={(speed) => setPlaybackSlowdown(run, speed)}>
-        {SPEEDS.map((speed) => (
-          <Menu.RadioItem key={speed} className="menu-item" value={speed} closeOnClick>
-            {speed === 1 ? t('1× (real time)') : formatPlaybackSpeed(speed)}
-            <Menu.RadioItemIndicator className="menu-indicator">✓</Menu.RadioItemIndicator>
-            {speed === 'auto' && <small>{t('Slows down for important messages')}</small>}
-          </Menu.RadioItem>
-        ))}
-      </Menu.RadioGroup>
+      <SpeedMenuItems />
     </DropdownMenu>
   )
 }
