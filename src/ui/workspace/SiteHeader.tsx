@@ -1,4 +1,4 @@
-import { Bug, ChevronDown, Menu as MenuIcon, Search } from 'lucide-react'
+import { Bug, ChevronDown, CircleHelp, Menu as MenuIcon, Search } from 'lucide-react'
 import { type MouseEvent, type ReactNode, useId, useState } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { currentRoute } from '#services/routing/navigation.ts'
@@ -16,7 +16,7 @@ import './header.css'
 interface Props {
   /** The page's main actions, such as Share, shown at the end of the header. */
   readonly children?: ReactNode
-  /** What a workbench has open, shown in the middle of the header. On a small screen it replaces the logo. */
+  /** What a workbench has open, shown in the middle of the header. On a phone it replaces the logo. */
   readonly subject?: ReactNode
   /** An action that precedes `children`, and moves into the menu when a phone needs the room for `subject`. */
   readonly secondaryAction?: ReactNode
@@ -78,10 +78,15 @@ export function SiteHeader({ children, subject, secondaryAction, toolbar }: Prop
                 ))}
               </ToolsMenu>
             )}
-            {isCrowded && (
-              <div className="header-overflow" onClickCapture={() => setMenuOpen(false)}>
-                <SearchButton />
-                {secondaryAction}
+            {isSmallScreen && (
+              <div onClickCapture={() => setMenuOpen(false)}>
+                {isCrowded && <SearchButton />}
+                {isCrowded && secondaryAction}
+                {currentRoute().kind === 'cluster' && (
+                  <CommandButton command="dialog.shortcuts" hideShortcut>
+                    <CircleHelp aria-hidden="true" /> {t('Help')}
+                  </CommandButton>
+                )}
               </div>
             )}
           </nav>

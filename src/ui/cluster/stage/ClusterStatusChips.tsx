@@ -49,7 +49,7 @@ export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip }: Props
       {safetyChip ?? (!hidesWarnings && (showsSafe || isBroken) && <SafetyChip />)}
       {isUnsafe && !hidesWarnings && <BrokenRulesChip />}
       {stalled.length > 0 && (
-        <span className="chip unsafe">
+        <span className="chip unsafe stalled">
           {t('Disk stalled: {servers}', { servers: joinPhrases(...stalled.map(formatServerName)) })}
         </span>
       )}
