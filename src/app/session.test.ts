@@ -152,7 +152,7 @@ test('never saves the target of an unfinished seek as the position', async () =>
   const busy = { ...named('Far'), settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 } }
   void openScenario(run, { ...busy, view: { ...busy.view, at: millis(1e9) } })
   for (let i = 0; i < 4; i++) await port.respond()
-  const reached = run.player.now
+  const reached = run.state.getState().seekProgress?.time ?? 0
   renameScenario(run, 'Mine')
   await port.respond()
   saveOpenScenario(run)

@@ -199,15 +199,46 @@ describe('interventions made faster than frames arrive', () => {
   })
 })
 
-describe('edits made while a seek displays earlier moments', () => {
+describe('a slow worker, which simulates its way there from an earlier moment', () => {
+  /** Runs an action, and returns the times in ms that are displayed until it has finished. */
+  async function listDisplayedTimes(action: () => unknown): Promise<number[]> {
+    const times = new Set<number>()
+    const progress = new Set<number>()
+    const unsubscribe = run.state.subscribe(({ seekProgress }) => {
+      times.add(frame().time / 1000).add(run.player.now / 1000)
+      if (seekProgress !== null) progress.add(seekProgress.time)
+    })
+    port.clockStepMs = 50
+    action()
+    await port.respondToAll()
+    unsubscribe()
+    expect(progress.size).toBeGreaterThan(0)
+    expect(run.state.getState().seekProgress).toBeNull()
+    return [...times]
+  }
+
+  beforeEach(() => show(5000))
+
+  test('shows no earlier state after an edit or its undo', async () => {
+    expect(await listDisplayedTimes(() => addIntervention(run, crash(1)))).toEqual([5000])
+    expect(await listDisplayedTimes(() => undoEdit(run))).toEqual([5000])
+  })
+
+  test('goes straight to the moment at which a scenario opens', async () => {
+    const late = { ...other, view: { ...other.view, at: millis(9000) } }
+    expect(await listDisplayedTimes(() => run.open(late))).toEqual([5000, 9000])
+  })
+})
+
+describe('edits made during a slow seek', () => {
   const acts = () => script().map(({ at, act }) => [at / 1000, act.kind])
 
-  /** Makes the worker so slow that it reports its progress, and stops at the first such frame. */
+  /** Makes the worker so slow that it reports its progress, and stops at the first such report. */
   async function respondUntilPartialFrame(): Promise<void> {
     port.clockStepMs = 50
     do await port.respond()
-    while (frame().reached || !run.isCurrentFrame(frame()))
-    expect(run.player.now).toBeLessThan(5_000_000)
+    while (run.state.getState().seekProgress === null)
+    expect(run.state.getState().seekProgress?.time).toBeLessThan(5_000_000)
     port.clockStepMs = 0.05
   }
 

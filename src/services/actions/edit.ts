@@ -101,9 +101,11 @@ const showUndoToast = (run: Run, text: string): void =>
 export function renameScenario(run: Run, name: string): void {
   // A name does not depend on the position, so it need not wait for a seek, which may be long.
   run.afterQueuedActions(() => {
-    const { frame, scenario, positionAfterEdit } = run.state.getState()
+    const { frame, scenario, positionAfterEdit, seekProgress } = run.state.getState()
     if (frame === null || name === scenario.name) return
-    const here = run.isCurrentFrame(frame) ? run.player.currentPosition(frame) : positionAfterEdit
+    // Undo must not return to the target of a seek that may never finish.
+    const loading = seekProgress === null ? positionAfterEdit : { at: seekProgress.time, skip: null }
+    const here = run.isCurrentFrame(frame) ? run.player.currentPosition(frame) : loading
     const recipe = (draft: Draft<Scenario>) => {
       draft.name = name
     }

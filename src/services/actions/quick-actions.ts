@@ -122,7 +122,7 @@ export const getWaitingActionsStore = memoizePerRun((run) => {
 const hasLeft = ({ scenario, redoable, frame }: RunState, before: RunState, since: number): boolean =>
   scenario.view !== before.scenario.view ||
   redoable.length > before.redoable.length ||
-  (frame?.reached === true && (frame.events < since || frame.end !== null))
+  (frame !== null && (frame.events < since || frame.end !== null))
 
 function performNextWaitingAction(run: Run): void {
   const store = getWaitingActionsStore(run)

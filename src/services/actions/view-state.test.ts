@@ -57,9 +57,11 @@ test('saves the opening position while loading, but never an unreached seek targ
   const view = { ...DEFAULT_SCENARIO.view, at: millis(60_000) }
   const [run, port] = [new Run({ ...DEFAULT_SCENARIO, view }), new InProcessSimulationWorker()]
   run.start(() => port)
-  while (run.state.getState().frame === null) await port.respond()
+  while (run.state.getState().seekProgress === null) await port.respond()
   expect(run.player.seekTarget).not.toBeNull()
   expect(getViewStateToSave(run).at).toBe(view.at)
-  seekToTime(run, millis(50_000))
-  expect(getViewStateToSave(run).at).toBeLessThan(millis(50_000))
+  await port.respondToAll()
+  seekToTime(run, millis(500_000))
+  await port.respond()
+  expect(getViewStateToSave(run).at).toBeLessThan(millis(500_000))
 })

@@ -82,6 +82,8 @@ export class Player {
   private window: LogWindow = { first: 'head', columns: 10 }
   /** Whether the pending frame request belongs to a cancelled seek, so its result must not be displayed. */
   private isCancelled = false
+  /** The latest state that the current seek has passed on its way, whether or not it is displayed. */
+  private unfinishedFrame: Frame | null = null
   private stopLoop: (() => void) | null = null
   private readonly listeners = new Set<PlaybackTickListener>()
   private settleCallbacks: (() => void)[] = []
@@ -268,8 +270,17 @@ export class Player {
     return this.settled()
   }
 
-  /** Cancels the current seek, including the request in flight, and stays at the displayed time. */
+  /**
+   * Cancels the current seek, including the request in flight, and stays at the displayed time.
+   * If that belongs to an earlier version of the scenario, it shows how far the seek has come instead.
+   */
   cancelSeek(): void {
+    const frame = this.unfinishedFrame
+    if (frame?.epoch === this.epoch && this.state.getState().frame?.epoch !== this.epoch) {
+      this.now = frame.time
+      this.clock.displayedMs = null
+      this.state.setState({ frame })
+    }
     this.isCancelled = this.state.getState().frame !== null
     this.endAnimatedSeek()
     this.seekTarget = null
@@ -476,6 +487,9 @@ export class Player {
     }
     // Skip intermediate frames while catching up with the external clock.
     if (this.externalClock !== null && !frame.reached) return
+    if (!frame.reached && this.isSeeking()) this.setUnfinishedFrame(frame)
+    // The worker simulates forward from a saved state, which can lie well before the displayed one.
+    if (!frame.reached && !this.isAheadOfDisplay(frame)) return
     if (requested !== null && requested === this.playbackTarget && requested !== this.seekTarget) return
     const { schedule } = this
     const viewingMs = requested !== null && requested === this.seekTarget ? this.clock.requestedMs : null
@@ -515,9 +529,20 @@ export class Player {
       ruleStop: { rule: frame.breakpoint, event: frame.events - 1, isBreakpoint: true },
     }
     this.state.setState({ frame, status: { kind: 'ready' }, ...stop })
-    // Long seeks and large record sets take several responses. Partial results are shown meanwhile.
+    // Long seeks and large record sets take several responses. A seek forward shows its progress.
     if (requested === this.seekTarget && (frame.reached || pauseAt !== null)) this.seekTarget = null
     if (frame.recordDelta.unfinished) this.stale = true
+  }
+
+  private isAheadOfDisplay({ epoch, events }: Frame): boolean {
+    const displayed = this.state.getState().frame
+    return displayed?.epoch === epoch && displayed.events <= events
+  }
+
+  private setUnfinishedFrame(frame: Frame | null): void {
+    if (frame === this.unfinishedFrame) return
+    this.unfinishedFrame = frame
+    this.state.setState({ seekProgress: frame && { time: frame.time, events: frame.events } })
   }
 
   /**
@@ -570,6 +595,7 @@ export class Player {
   }
 
   private notifySettled(): void {
+    this.setUnfinishedFrame(null)
     const waiting = this.settleCallbacks
     this.settleCallbacks = []
     for (const resolve of waiting) resolve()

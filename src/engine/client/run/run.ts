@@ -125,8 +125,8 @@ export class Run {
 
   /**
    * Calls `action` with the displayed frame, once that frame reflects every earlier edit and seek. This is usually
-   * immediate. Edits must go through it, because a seek displays earlier moments on its way, and an intervention
-   * inserted at one of those would discard the rest of the script. Waiting actions run in order, and are dropped
+   * immediate. Edits must go through it, because the frame that is displayed during a seek may be outdated, and
+   * an intervention inserted there could discard the rest of the script. Waiting actions run in order, and are dropped
    * if another scenario is opened first.
    */
   withSettledFrame(action: (frame: Frame) => void): void {

@@ -36,6 +36,8 @@ export interface RunState extends EditHistory {
   readonly edited: boolean
   /** The displayed frame; `null` until the worker's first response. */
   readonly frame: Frame | null
+  /** How far an unfinished seek has simulated, in µs and in events, or `null` if none has reported progress. */
+  readonly seekProgress: Pick<Frame, 'time' | 'events'> | null
   readonly playing: boolean
   /** Simulated time runs at 1/slowdown of real time, or follows the `PlaybackSchedule`. */
   readonly slowdown: PlaybackSlowdown
@@ -75,6 +77,7 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   restartCount: 0,
   edited: false,
   frame: null,
+  seekProgress: null,
   playing: true,
   slowdown: scenario.view.slowdown ?? 'auto',
   autoRate: 1,

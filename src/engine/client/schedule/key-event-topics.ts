@@ -98,6 +98,7 @@ const TOPIC_OF_FACT: Partial<Record<Fact['kind'], KeyEventTopic>> = {
   TransferStarted: 'transfer',
   TransferRefused: 'transfer',
   TransferAbandoned: 'transfer',
+  CommandLost: 'lostWrite',
   ClientGaveUp: 'lostWrite',
   ClientLostSession: 'lostWrite',
   Committed: 'commit',

@@ -2,7 +2,8 @@ import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState }
 import { t } from '#core/i18n/translate.ts'
 import { FLAT_TOPOLOGY } from '#core/simulation/topology.ts'
 import { requestRedraw } from '#engine/client/run/frame-loop.ts'
-import type { Frame, Position } from '#engine/protocol/protocol.ts'
+import type { RunState } from '#engine/client/run/state.ts'
+import type { Position } from '#engine/protocol/protocol.ts'
 import { canEditRun } from '#services/actions/edit.ts'
 import { cancelSeekAndPause } from '#services/actions/playback.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
@@ -189,10 +190,8 @@ const PROGRESS_DELAY_MS = 300
 
 /** Shows the progress of a long seek, with a button to stop it. */
 function SeekProgressOverlay() {
-  const run = useRun()
   const isSeeking = useRunState(
-    ({ status, frame }) =>
-      status.kind === 'ready' && frame?.reached === false && run.player.seekTarget !== null,
+    ({ status, seekProgress }) => status.kind === 'ready' && seekProgress !== null,
   )
   const [isLong, setLong] = useState(false)
   useEffect(() => {
@@ -208,7 +207,7 @@ function SeekProgressOverlay() {
 
 function Progress() {
   const run = useRun()
-  const text = useRunState(({ frame }) => progressText(run.player.seekTarget, frame))
+  const text = useRunState(({ seekProgress }) => progressText(run.player.seekTarget, seekProgress))
   return (
     <div className="simulating">
       <p>
@@ -221,7 +220,7 @@ function Progress() {
   )
 }
 
-function progressText(target: Position | null, frame: Frame | null): string {
+function progressText(target: Position | null, frame: RunState['seekProgress']): string {
   if (target === null || frame === null) return ''
   if (target.kind === 'events')
     return t('{done} of {total} events', {
