@@ -47,7 +47,7 @@ test.describe('no axe violations in either theme', () => {
     await page.keyboard.press('m')
     await expect(page.getByRole('button', { name: 'Add S6' })).toBeVisible()
     await page.keyboard.press('3')
-    await expectNoAxeViolations(page, 'members', '.stage')
+    await expectNoAxeViolations(page, 'members', '.stage, .action-bar')
     await page.getByRole('button', { name: 'Close the tool' }).click()
     await page.getByRole('button', { name: 'More for S3' }).click()
     await page.getByRole('menuitem', { name: 'Disk latency' }).click()

@@ -1,14 +1,15 @@
 import type { Locator, Page } from '@playwright/test'
 import {
+  actionBar,
   clusterStage,
   dialogByTitle,
   expectPaused,
   openApp,
   playbackControls,
+  quickActions,
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
-  stageToolbar,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -29,30 +30,30 @@ const FOCUS_LOSS_CASES: readonly [string, (page: Page) => Promise<void>, (page: 
   [
     'Escape in the command box',
     async (page) => {
-      await activate(page, stageToolbar(page).getByRole('button', { name: 'Send command' }))
-      await expect(clusterStage(page).getByRole('textbox', { name: 'Command' })).toBeFocused()
+      await activate(page, quickActions(page).getByRole('button', { name: 'More actions' }))
+      await activate(page, page.getByRole('menuitem', { name: 'Type a command' }))
+      await expect(actionBar(page).getByRole('textbox', { name: 'Command' })).toBeFocused()
       await page.keyboard.press('Escape')
     },
-    (page) => stageToolbar(page).getByRole('button', { name: 'Send command' }),
+    (page) => quickActions(page).getByRole('button', { name: 'More actions' }),
   ],
   [
     'Escape in a server’s menu',
     async (page) => {
       await activate(page, serverButton(page, 2))
-      await activate(page, clusterStage(page).getByRole('button', { name: 'More for S2' }))
+      await activate(page, actionBar(page).getByRole('button', { name: 'More for S2' }))
       await expect(page.getByRole('menu')).toBeVisible()
       await page.keyboard.press('ArrowDown')
       await page.keyboard.press('Escape')
       await expect(page.getByRole('menu')).toBeHidden()
     },
-    (page) => clusterStage(page).getByRole('button', { name: 'More for S2' }),
+    (page) => actionBar(page).getByRole('button', { name: 'More for S2' }),
   ],
   [
     'a partition',
     async (page) => {
       await page.keyboard.press('c')
-      // Until the apply button appears, this locator matches the toolbar button of the same name.
-      const apply = clusterStage(page).getByRole('button', { name: 'Partition', exact: true }).first()
+      const apply = actionBar(page).getByRole('button', { name: 'Partition', exact: true })
       await expect(apply).toBeDisabled()
       await activate(page, serverButton(page, 1))
       await activate(page, apply)
@@ -65,10 +66,10 @@ const FOCUS_LOSS_CASES: readonly [string, (page: Page) => Promise<void>, (page: 
     async (page) => {
       await activate(page, serverButton(page, 1))
       await page.keyboard.press('i')
-      await activate(page, clusterStage(page).getByRole('button', { name: 'Heal all', exact: true }))
+      await activate(page, actionBar(page).getByRole('button', { name: 'Heal all links' }))
       await expect(clusterStage(page).getByText('4 links cut')).toBeHidden()
     },
-    (page) => serverButton(page, 1),
+    (page) => actionBar(page).getByRole('button', { name: 'Isolate S1' }),
   ],
   [
     'present mode, and leaving it',
@@ -110,7 +111,7 @@ test.describe('Space', () => {
   test('activates a button or checkbox that was focused by keyboard', async ({ page }) => {
     await openPaused(page)
     await page.keyboard.press('m')
-    const box = clusterStage(page).getByRole('checkbox', { name: 'S5' })
+    const box = actionBar(page).getByRole('checkbox', { name: 'S5' })
     await box.focus()
     await page.keyboard.press(' ')
     await expect(box).not.toBeChecked()

@@ -8,7 +8,6 @@ const MARKS = [
   ['the playhead', '.timeline-playhead', '::before'],
   ['a commit index', '.logs-mark.commit', undefined],
   ['a match index', '.logs-mark.match', undefined],
-  ['the active tool', '.tools [aria-pressed=true]', undefined],
   ['the open tab', '[role=tab][aria-selected=true]', undefined],
 ] as const
 

@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
+  actionBar,
   clusterStage,
   currentEventRows,
   dialogByTitle,
@@ -81,27 +82,26 @@ test('the main workflow needs only a keyboard @journey', async ({ page }) => {
   })
   await test.step('a command', async () => {
     await press(page, 'Enter')
-    await expect(clusterStage(page).getByRole('textbox', { name: 'Command' })).toBeFocused()
+    await expect(actionBar(page).getByRole('textbox', { name: 'Command' })).toBeFocused()
     await page.keyboard.type('put x')
     await press(page, 'Enter')
-    await expect(clusterStage(page).getByRole('alert')).toHaveText(sourceText('putNeedsValue'))
+    await expect(actionBar(page).getByRole('alert')).toHaveText(sourceText('putNeedsValue'))
     await page.keyboard.type(' 3')
     await press(page, 'Enter')
     await expect(currentEventRows(page).first()).toContainText('x←3')
     await press(page, 'Escape')
-    await expect(clusterStage(page).getByRole('textbox', { name: 'Command' })).toBeHidden()
+    await expect(actionBar(page).getByRole('textbox', { name: 'Command' })).toBeHidden()
     await press(page, ' ')
-    // Index 1 is the leader's no-op.
-    await expect(serverButton(page, first, 'committed to 2')).toBeVisible()
+    await expect(serverButton(page, first, 'committed to 1')).toBeVisible()
     await press(page, ' ')
     await expectPaused(page)
   })
   await test.step('a partition', async () => {
     await press(page, 'c', `${first}`, `${follower}`)
     await expect(
-      clusterStage(page).getByText(`S${Math.min(first, follower)} S${Math.max(first, follower)}`),
+      actionBar(page).getByText(`S${Math.min(first, follower)} S${Math.max(first, follower)}`),
     ).toBeVisible()
-    await tabTo(page, clusterStage(page).getByRole('button', { name: 'Partition', exact: true }).first())
+    await tabTo(page, actionBar(page).getByRole('button', { name: 'Partition', exact: true }))
     await press(page, 'Enter')
     await expect(clusterStage(page).getByText('6 links cut')).toBeVisible()
     await press(page, 'h')
@@ -135,7 +135,6 @@ test('the main workflow needs only a keyboard @journey', async ({ page }) => {
     await press(page, 'PageDown')
     const caption = page.getByRole('region', { name: 'What happened' })
     await expect(caption).toContainText(sourcePattern('becameCandidate'))
-    // The caption describes the election, not the no-op entry that follows it.
     const votes = ['S5', 'S4', 'S2', 'S1'].map((server) => sourcePattern('votedStatement', { server }))
     for (const sentence of [...votes, sourcePattern('wasElectedByOthers', { server: 'S3' })]) {
       await press(page, 'PageDown')
@@ -226,12 +225,12 @@ test('single-key shortcuts stay disabled after a reload', async ({ page }) => {
   await expect(playbackControls(page)).toBeVisible()
   await press(page, 'm', '?')
   await press(page, ' ')
-  await expect(clusterStage(page).getByRole('button', { name: 'Add S6' })).toBeHidden()
+  await expect(actionBar(page).getByRole('button', { name: 'Add S6' })).toBeHidden()
   await expect(dialogByTitle(page, 'Keyboard shortcuts')).toBeHidden()
   await runCommand(page, 'Show keyboard shortcuts')
   await choice.getByRole('radio', { name: 'on' }).check()
   await press(page, 'Escape', 'm')
-  await expect(clusterStage(page).getByRole('button', { name: 'Add S6' })).toBeVisible()
+  await expect(actionBar(page).getByRole('button', { name: 'Add S6' })).toBeVisible()
 })
 
 test('tabs, logs and the playhead handle arrow keys themselves', async ({ page }) => {
@@ -239,7 +238,7 @@ test('tabs, logs and the playhead handle arrow keys themselves', async ({ page }
   await press(page, 'Enter')
   await page.keyboard.type('put x 3')
   await press(page, 'Enter', 'Escape', ' ')
-  await expect(serverButton(page, first, 'committed to 2')).toBeVisible()
+  await expect(serverButton(page, first, 'committed to 1')).toBeVisible()
   await press(page, ' ')
   await expectPaused(page)
   await tabTo(page, page.getByRole('tab', { name: 'Algorithm' }))

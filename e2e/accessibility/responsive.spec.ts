@@ -2,7 +2,8 @@ import type { Page } from '@playwright/test'
 import { millis, serverId } from '#core/base/ids.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
-  clusterStage,
+  actionBar,
+  chooseAction,
   dialogByTitle,
   expectPaused,
   expectStable,
@@ -15,10 +16,10 @@ import {
   openPanelTab,
   playbackControls,
   playheadSlider,
+  quickActions,
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
-  stageToolbar,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -34,7 +35,7 @@ async function assertFitsWidth(page: Page, width: number): Promise<void> {
   for (const part of [
     serverButton(page, 1),
     serverButton(page, 5),
-    stageToolbar(page),
+    quickActions(page),
     playbackControls(page),
     logGrid(page),
     playheadSlider(page),
@@ -59,38 +60,29 @@ for (const [width, height] of [
       await expectFitsWidth(page, width)
       await serverButton(page, 2).tap()
       await expect(serverButton(page, 2)).toHaveAttribute('aria-pressed', 'true')
-      await clusterStage(page).getByRole('button', { name: 'Crash S2' }).tap()
+      await actionBar(page).getByRole('button', { name: 'Crash S2' }).tap()
       await expect(serverButton(page, 2, 'crashed')).toBeVisible()
       await jumpTo(page, 'Undo')
       await expect(serverButton(page, 2, 'crashed')).toBeHidden()
       await serverButton(page, 2).tap()
 
-      await stageToolbar(page).getByRole('button', { name: 'Crash', exact: true }).tap()
+      await chooseAction(page, 'Crash or restart servers')
       await serverButton(page, 4).tap()
       await expect(serverButton(page, 4, 'crashed')).toBeVisible()
-      await stageToolbar(page).getByRole('button', { name: 'Send command' }).tap()
-      await clusterStage(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
+      await actionBar(page).getByRole('button', { name: 'Close the tool' }).tap()
+      await chooseAction(page, 'Type a command')
+      await actionBar(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
       await expectFitsWidth(page, width)
-      // The cluster moves gradually to make room for the command box.
-      await expect(async () => {
-        const box = await clusterStage(page).getByRole('textbox', { name: 'Command' }).boundingBox()
-        const client = await clusterStage(page)
-          .getByRole('button', { name: /^Client C1/ })
-          .boundingBox()
-        expect((client?.y ?? 0) + (client?.height ?? 0), 'the client is not covered').toBeLessThan(
-          box?.y ?? 0,
-        )
-      }).toPass()
-      await clusterStage(page).getByRole('textbox', { name: 'Command' }).press('Enter')
-      await clusterStage(page).getByRole('textbox', { name: 'Command' }).fill('put x')
-      await clusterStage(page).getByRole('button', { name: 'Send to the leader' }).tap()
-      const error = await clusterStage(page).getByRole('alert').boundingBox()
+      await actionBar(page).getByRole('textbox', { name: 'Command' }).press('Enter')
+      await actionBar(page).getByRole('textbox', { name: 'Command' }).fill('put x')
+      await actionBar(page).getByRole('button', { name: 'Send to the leader' }).tap()
+      const error = await actionBar(page).getByRole('alert').boundingBox()
       expect((error?.x ?? 0) + (error?.width ?? 0), 'the error is not clipped').toBeLessThanOrEqual(width)
       expect(error?.height).toBeLessThan(50)
-      await clusterStage(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
-      await clusterStage(page).getByRole('button', { name: 'Send to the leader' }).tap()
-      await expect(clusterStage(page).getByRole('textbox', { name: 'Command' })).toHaveValue('')
-      await stageToolbar(page).getByRole('button', { name: 'Select', exact: true }).tap()
+      await actionBar(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
+      await actionBar(page).getByRole('button', { name: 'Send to the leader' }).tap()
+      await expect(actionBar(page).getByRole('textbox', { name: 'Command' })).toHaveValue('')
+      await actionBar(page).getByRole('button', { name: 'Close the tool' }).tap()
 
       for (const panel of ['Queue', 'Ask', 'Details', 'State machines', 'Clients', 'Safety', 'Events']) {
         await openPanelTab(page, panel)
@@ -125,13 +117,7 @@ async function findOverlaps(page: Page): Promise<readonly string[]> {
     const all = (selector: string) => [...document.querySelectorAll(`.stage ${selector}`)].map(boxOf)
     const discs = all('.server-disc')
     const labels = all('.server-role')
-    const others = [
-      ...all('.stage-dock'),
-      ...all('.tools-help'),
-      ...all('.status-chips .chip'),
-      ...all('.legend summary'),
-      ...all('.client > rect'),
-    ]
+    const others = [...all('.status-chips .chip'), ...all('.legend summary'), ...all('.client > rect')]
     const [stage] = [...document.querySelectorAll('.stage')].map(boxOf)
     const intersects = (a: (typeof discs)[0], b: (typeof discs)[0]) =>
       a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
@@ -302,7 +288,7 @@ test('the presentation toolbar needs no scrollbar', async ({ page }) => {
   await openApp(page)
   await page.keyboard.press('p')
   const overflow = await page
-    .locator('.presentation .tools')
+    .locator('.presentation .quick-actions')
     .evaluate((bar) => [bar.scrollWidth - bar.clientWidth, bar.scrollHeight - bar.clientHeight])
   expect(overflow).toEqual([0, 0])
 })

@@ -108,7 +108,7 @@ test('elects a leader, replicates a command, replaces a crashed leader, reloads,
   await press(']', ']', Key.ENTER)
   await expectShown('input:focus')
   await find('input:focus').sendKeys('put x 7', Key.ENTER, Key.ESCAPE)
-  await expectShown(`${LEADER}[aria-label*="committed to 2"]`)
+  await expectShown(`${LEADER}[aria-label*="committed to 1"]`)
   const [first = ''] = await read(LEADER)
   await press(first.charAt(1), 'x')
   await expectShown(`${LEADER}:not([aria-label^="${first.slice(0, 2)}"])`)

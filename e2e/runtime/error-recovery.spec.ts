@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import {
+  actionBar,
   clickPause,
   clickPlay,
   clusterStage,
@@ -244,7 +245,7 @@ test('playback continues after servers are added in quick succession', async ({ 
   await openApp(page)
   await setSlowdown(page, 20)
   await page.keyboard.press('m')
-  const add = clusterStage(page).getByRole('button', { name: /^Add S\d/ })
+  const add = actionBar(page).getByRole('button', { name: /^Add S\d/ })
   for (let i = 0; i < 3; i++) await add.click()
   await expect(serverButton(page, 8)).toBeVisible()
   const at = await readTimeMs(page)

@@ -2,6 +2,8 @@ import type { Page } from '@playwright/test'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { inOrder, sourcePattern } from '#tooling/testing/source-text.ts'
 import {
+  actionBar,
+  chooseAction,
   clickPause,
   clickPlay,
   clusterStage,
@@ -23,7 +25,6 @@ import {
   scenarioWithServers,
   serverButton,
   setSlowdown,
-  stageToolbar,
   waitForCluster,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
@@ -51,10 +52,10 @@ async function openAfterFirstCommit(page: Page): Promise<number> {
 
 async function sendCommand(page: Page, id: number, text: string): Promise<void> {
   await serverButton(page, id).click()
-  await clusterStage(page)
+  await actionBar(page)
     .getByRole('button', { name: `Send a command to S${id}` })
     .click()
-  const box = clusterStage(page).getByRole('textbox', { name: 'Command' })
+  const box = actionBar(page).getByRole('textbox', { name: 'Command' })
   await box.fill(text)
   await box.press('Enter')
   await expect(box).toHaveValue('')
@@ -151,8 +152,8 @@ test('a minority leader’s log is repaired after a partition heals @journey', a
   const follower = (old % 5) + 1
   await expect(serverButton(page, old, 'committed to 1')).toBeVisible()
   await test.step('split the network', async () => {
-    await stageToolbar(page).getByRole('button', { name: 'Partition' }).click()
-    const apply = clusterStage(page).getByRole('button', { name: 'Partition', exact: true }).first()
+    await chooseAction(page, 'Draw a partition')
+    const apply = actionBar(page).getByRole('button', { name: 'Partition', exact: true })
     await expect(apply).toBeDisabled()
     await serverButton(page, old).click()
     await serverButton(page, follower).click()
@@ -163,13 +164,8 @@ test('a minority leader’s log is repaired after a partition heals @journey', a
   await test.step('a command to the leader in the minority is not committed', async () => {
     await sendCommand(page, old, 'put x 3')
     await clickPlay(page)
-    // Every client retry appends another entry.
-    await expect(
-      serverButton(page, old, 'log ends at ([2-9]|1\\d), known to be committed to [01]'),
-    ).toBeVisible()
-    await expect(
-      serverButton(page, follower, 'log ends at ([2-9]|1\\d), known to be committed to [01]'),
-    ).toBeVisible()
+    await expect(serverButton(page, old, 'log ends at 2, known to be committed to [01]')).toBeVisible()
+    await expect(serverButton(page, follower, 'log ends at 2, known to be committed to [01]')).toBeVisible()
   })
   await test.step('the majority elects its own leader, and commits', async () => {
     await expect(leaderButton(page)).toHaveCount(2)
@@ -185,8 +181,7 @@ test('a minority leader’s log is repaired after a partition heals @journey', a
   await test.step('the network heals: the old leader’s entry is struck out, and erased', async () => {
     await page.getByRole('button', { name: 'Key', exact: true }).click()
     await clickPause(page)
-    await clusterStage(page).getByRole('button', { name: 'Heal all' }).click()
-    await clickPlay(page)
+    await actionBar(page).getByRole('button', { name: 'Heal the network' }).click()
     const deletion = eventList(page)
       .getByText(
         inOrder(
@@ -198,7 +193,6 @@ test('a minority leader’s log is repaired after a partition heals @journey', a
     await expect(deletion).toBeVisible()
     await expect(serverButton(page, old, 'follower.*committed to [1-9]')).toBeVisible()
     await expect(serverButton(page, follower, 'follower.*committed to [1-9]')).toBeVisible()
-    // New entries keep arriving, so the logs are only intermittently equal.
     await expect.poll(() => termsInLogs(page)).toEqual([expect.stringMatching(/^1( [2-9])+$/)])
     await clickPause(page)
     await expect(leaderButton(page)).toHaveCount(1)
@@ -215,7 +209,7 @@ test('an empty command box sends the command that it suggests', async ({ page })
   await sendCommand(page, leader, '')
   await openPanelTab(page, 'Events')
   await expect(currentEventRows(page).first()).toContainText(
-    sourcePattern('clientSent', { command: 'x←3', server: `S${leader}` }),
+    sourcePattern('clientSent', { command: 'x←1', server: `S${leader}` }),
   )
 })
 
@@ -228,7 +222,7 @@ test('a copied link reproduces the same state in another browser profile @journe
   const first = await openWithLeader(page)
   await sendCommand(page, first, 'put x 3')
   await clickPlay(page)
-  await expect(serverButton(page, first, 'committed to 2')).toBeVisible()
+  await expect(serverButton(page, first, 'committed to 1')).toBeVisible()
   await clickPause(page)
   await serverButton(page, 2).click()
   await openPanelTab(page, 'Events')
@@ -238,7 +232,7 @@ test('a copied link reproduces the same state in another browser profile @journe
   const link = await page.evaluate(() => navigator.clipboard.readText())
   await page.keyboard.press('Escape')
   const state = await readDisplayedState(page)
-  expect(state.join()).toContain('S3, entry 2: x←3')
+  expect(state.join()).toContain('S3, entry 1: x←3')
 
   const other = await newIsolatedPage()
   await other.goto(link)

@@ -9,6 +9,7 @@ import {
 import type { Settings } from '#core/simulation/settings.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import {
+  chooseAction,
   clickPlay,
   logGrid,
   openApp,
@@ -17,7 +18,6 @@ import {
   scenarioWithServers,
   serverButton,
   setSlowdown,
-  stageToolbar,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
@@ -37,8 +37,8 @@ test('a power cut loses unsynced entries, and the page blames the setting', asyn
     await scenarioLinkAt(afterOneWrite({ replyBeforeFsync: true, flushDelay: millis(5000) }), 300),
   )
   await expect(logGrid(page).getByLabel(/entry 2: .*not on its disk yet/)).toHaveCount(3)
-  await stageToolbar(page).getByRole('button', { name: 'Crash' }).click()
-  await expectNoAxeViolations(page, 'the crash tool', '.tools-container')
+  await chooseAction(page, 'Crash or restart servers')
+  await expectNoAxeViolations(page, 'the crash tool', '.action-bar')
   await page.getByRole('button', { name: 'Power cut' }).click()
   await expect(logGrid(page).getByLabel(/entry 2:/)).toHaveCount(0)
   await page.getByRole('button', { name: 'Restart all' }).click()

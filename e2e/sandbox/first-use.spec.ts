@@ -4,13 +4,13 @@ import type { Locator, Page } from '@playwright/test'
 import { RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import { inOrder, sourcePattern } from '#tooling/testing/source-text.ts'
 import {
-  clusterStage,
+  actionBar,
   dialogByTitle,
   expectPaused,
-  leaderButton,
   openApp,
   readLeaderId,
   serverButton,
+  setSlowdown,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -62,9 +62,8 @@ for (const [name, describeTask] of Object.entries(TASKS))
 
 test('make a log diverge and pause at its truncation within twelve clicks', async ({ page }) => {
   await openApp(page)
-  await expect(leaderButton(page)).toHaveAccessibleName(/committed to 1/)
   const old = await readLeaderId(page)
-  const stage = clusterStage(page)
+  const actions = actionBar(page)
   const algorithm = page.getByRole('tabpanel', { name: 'Algorithm' })
   await button(page, 'Debugger').click()
   await button(page, 'Pause').click()
@@ -72,18 +71,17 @@ test('make a log diverge and pause at its truncation within twelve clicks', asyn
   await algorithm
     .getByRole('button', { name: inOrder(/^Breakpoint/, RULE_TEXT['appendEntries.truncate'].text) })
     .click()
-  await serverButton(page, old).click()
-  await stage.getByRole('button', { name: /^Isolate/ }).click()
-  await stage.getByRole('button', { name: /^Send a command/ }).click()
-  await stage.getByRole('button', { name: `Send to S${old}` }).click()
-  await button(page, 'Play').click()
-  await expect(
-    stage.getByRole('button', { name: /^S\d, leader, term [2-9].*committed to [2-9]/ }),
-  ).toBeVisible({ timeout: 60_000 })
-  await button(page, 'Heal all').first().click()
+  await setSlowdown(page, 10)
+  await actions.getByRole('button', { name: 'Split the network' }).click()
+  await actions.getByRole('button', { name: `Send to S${old}` }).click()
+  await actions
+    .getByRole('button', { name: /^Send to/ })
+    .last()
+    .click()
+  await actions.getByRole('button', { name: 'Heal the network' }).click()
   await expect(algorithm.locator('[aria-current=step]')).toContainText('Paused at this breakpoint', {
     timeout: 60_000,
   })
-  await expect(algorithm.getByRole('heading', { level: 2 })).toContainText(`S${old} handles AppendEntries`)
+  await expect(algorithm.getByRole('heading', { level: 2 })).toContainText(/S\d handles AppendEntries/)
   await expectPaused(page)
 })

@@ -1,6 +1,8 @@
 import type { Page } from '@playwright/test'
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
+  actionBar,
+  chooseAction,
   clickPause,
   clickPlay,
   clusterStage,
@@ -16,34 +18,35 @@ import {
   scenarioWithServers,
   serverButton,
   setSlowdown,
-  stageToolbar,
   waitForCluster,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
-const members = (page: Page) => clusterStage(page).getByRole('group', { name: 'Members of the cluster' })
+const members = (page: Page) => actionBar(page).getByRole('group', { name: 'Members of the cluster' })
 
-/** Opens the app, pauses after the first commit, and returns the leader's ID. */
+/** Opens the app, pauses after the first election, and returns the leader's ID. */
 async function openWithLeader(page: Page, fragment = ''): Promise<number> {
   await openApp(page, fragment)
   await openPanelTab(page, 'Events')
   await setSlowdown(page, 1)
   await expect(leaderButton(page)).toHaveCount(1)
-  await expect(leaderButton(page)).toHaveAccessibleName(/committed to 1/)
+  await expect(
+    clusterStage(page).getByRole('button', { name: /^S\d, follower, term [1-9]/ }),
+  ).not.toHaveCount(0)
   await clickPause(page)
   return readLeaderId(page)
 }
 
 async function clickMenuItem(page: Page, id: number, name: string | RegExp): Promise<void> {
   const item = page.getByRole('menuitem', { name })
-  const more = clusterStage(page).getByRole('button', { name: `More for S${id}` })
+  const more = actionBar(page).getByRole('button', { name: `More for S${id}` })
   if (!(await item.isVisible())) await more.click()
   await item.click()
 }
 
 test('a server is added, becomes a member, and is removed again', async ({ page, newIsolatedPage }) => {
   await openWithLeader(page)
-  await stageToolbar(page).getByRole('button', { name: 'Members' }).click()
+  await chooseAction(page, 'Change the members')
   await members(page).getByRole('button', { name: 'Add S6' }).click()
   await expect(serverButton(page, 6)).toBeVisible()
   await expect(members(page).getByRole('checkbox', { name: 'S6' })).not.toBeChecked()
@@ -115,7 +118,7 @@ test('only the leader’s menu can transfer leadership, and it opens by keyboard
   const id = await openWithLeader(page)
   const successor = (id % 5) + 1
   await page.keyboard.press(`${successor}`)
-  await clusterStage(page)
+  await actionBar(page)
     .getByRole('button', { name: `More for S${successor}` })
     .click()
   await expect(page.getByRole('menuitem', { name: 'Transfer leadership to' })).toContainText(
@@ -124,7 +127,7 @@ test('only the leader’s menu can transfer leadership, and it opens by keyboard
   await page.keyboard.press('Escape')
   await expect(page.getByRole('menu')).toBeHidden()
   await page.keyboard.press(`${id}`)
-  await clusterStage(page)
+  await actionBar(page)
     .getByRole('button', { name: `More for S${id}` })
     .focus()
   await page.keyboard.press('Enter')
@@ -147,7 +150,7 @@ test('a server’s disk can be wiped and slowed down', async ({ page }) => {
   await clickMenuItem(page, other, 'Restart with an empty disk')
   await openPanelTab(page, 'Events')
   await expect(eventList(page).getByText(sourcePattern('diskWiped'))).toBeVisible()
-  await clusterStage(page)
+  await actionBar(page)
     .getByRole('button', { name: `More for S${other}` })
     .click()
   await page.getByRole('menuitem', { name: 'Disk latency' }).click()

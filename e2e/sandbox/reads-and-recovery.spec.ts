@@ -11,6 +11,8 @@ import {
 import type { Settings } from '#core/simulation/settings.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
+  actionBar,
+  chooseAction,
   clickPause,
   clickPlay,
   clusterStage,
@@ -53,7 +55,7 @@ test('a learner is added, shown in the legend and promoted', async ({ page }) =>
   await clickPause(page)
   await expect(clusterStage(page).locator('.legend')).toContainText('Learner')
   await expectNoAxeViolations(page, 'a learner')
-  await clusterStage(page).getByRole('button', { name: 'More for S4' }).click()
+  await actionBar(page).getByRole('button', { name: 'More for S4' }).click()
   await page.getByRole('menuitem', { name: 'Promote to voter' }).click()
   await clickPlay(page)
   await expect(serverButton(page, 4, 'follower')).toBeVisible()
@@ -62,7 +64,7 @@ test('a learner is added, shown in the legend and promoted', async ({ page }) =>
 
 test('the Members tool adds a learner and promotes it', async ({ page }) => {
   await openAt(page, 300, START)
-  await clusterStage(page).getByRole('button', { name: 'Members' }).click()
+  await chooseAction(page, 'Change the members')
   await page.getByRole('button', { name: 'Add learner' }).click()
   await clickPlay(page)
   await expect(serverButton(page, 4, 'learner.*committed to 3')).toBeVisible()

@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test'
 import { millis, serverId } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import {
+  actionBar,
   clickPlay,
   clusterStage,
   expectPaused,
@@ -10,18 +11,18 @@ import {
   openApp,
   playbackControls,
   playheadSlider,
+  quickActions,
   readTimeMs,
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
-  stageToolbar,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 
 test.use({ viewport: { width: 1366, height: 650 } })
 
-const toolbar = (page: Page, name: string) => clusterStage(page).getByRole('toolbar', { name })
+const toolbar = (page: Page, name: string) => actionBar(page).getByRole('toolbar', { name })
 const cutLinks = (page: Page) => clusterStage(page).locator('.link.cut')
 
 async function serverCenter(page: Page, id: number) {
@@ -68,7 +69,7 @@ test.describe('links', () => {
     await page.mouse.click(...point)
     const actions = toolbar(page, 'Link between S3 and S4')
     await expect(actions.getByRole('button', { pressed: true })).toHaveText('Cut both')
-    await expectNoAxeViolations(page, 'a selected link', '.stage')
+    await expectNoAxeViolations(page, 'a selected link', '.stage, .action-bar')
     await actions.getByRole('button', { name: 'Cut S4→S3' }).click()
     await expect(actions.getByRole('button', { pressed: true })).toHaveText('Cut S4→S3')
     await page.mouse.click(...point)
@@ -78,7 +79,7 @@ test.describe('links', () => {
       await expect(actions.getByRole('button', { pressed: true })).toHaveText(state)
     }
     await page.keyboard.press('Escape')
-    await expect(stageToolbar(page)).toBeVisible()
+    await expect(quickActions(page)).toBeVisible()
   })
 
   test('a click near a crossing cuts the nearer link', async ({ page }) => {
@@ -136,10 +137,10 @@ test.describe('messages', () => {
     await expect(toolbar(page, 'Message')).toContainText('S1 → S2 RequestVote')
     for (const name of ['Drop', 'Hold', 'Duplicate', 'Deliver'])
       await expect(page.getByRole('button', { name, exact: true })).toHaveCount(1)
-    await expectNoAxeViolations(page, 'a selected message', '.stage')
+    await expectNoAxeViolations(page, 'a selected message', '.stage, .action-bar')
     await toolbar(page, 'Message').getByRole('button', { name: 'Deliver' }).click()
     await expect(serverButton(page, 2, 'voted for S1')).toBeVisible()
-    await expect(stageToolbar(page)).toBeVisible()
+    await expect(quickActions(page)).toBeVisible()
   })
 
   test('pointing slows time until the pointer leaves', async ({ page }) => {
@@ -198,11 +199,13 @@ test('the seek bar and the Speed menu control playback', async ({ page }) => {
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('labeled server actions replace the tools without moving the servers', async ({ page }) => {
+  test('labeled server actions replace the one-click actions without moving the servers', async ({
+    page,
+  }) => {
     await openApp(page, quiet)
     expect((await playbackControls(page).boundingBox())?.height).toBeLessThanOrEqual(52)
-    const [tools, s4] = [await stageToolbar(page).boundingBox(), await serverCenter(page, 4)]
-    expect(tools?.height).toBeLessThan(50)
+    const [tools, s4] = [await quickActions(page).boundingBox(), await serverCenter(page, 4)]
+    expect(tools?.height).toBeLessThanOrEqual(56)
     await serverButton(page, 2).tap()
     await expect(toolbar(page, 'S2').getByRole('button')).toHaveText([
       'Crash',
@@ -211,6 +214,7 @@ test.describe('on a phone', () => {
       'Isolate',
       'Command',
       'More',
+      'Details',
       '',
     ])
     await expect(page.getByRole('button', { name: 'Crash' })).toHaveCount(1)
@@ -223,9 +227,9 @@ test.describe('on a phone', () => {
     const point = await pointOnLink(page, 3, 4)
     await serverButton(page, 2).tap()
     await page.touchscreen.tap(...point)
-    await expect(stageToolbar(page)).toBeVisible()
+    await expect(quickActions(page)).toBeVisible()
     await page.touchscreen.tap(...point)
     await expect(cutLinks(page)).toHaveCount(1)
-    expect((await toolbar(page, 'Link').boundingBox())?.height).toBeLessThan(50)
+    expect((await toolbar(page, 'Link').boundingBox())?.height).toBeLessThanOrEqual(56)
   })
 })

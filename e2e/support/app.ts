@@ -29,8 +29,10 @@ export const failurePanel = (page: Page): Locator =>
 /** Locates the banner that says why playback has stopped, or why the run has ended. */
 export const runEndAlert = (page: Page): Locator =>
   page.getByRole('alert').filter({ hasText: anyOf(sourceText('runStops'), sourceText('playbackStops')) })
-/** Locates the stage's tools, such as Crash and Partition. */
-export const stageToolbar = (page: Page): Locator => page.getByRole('toolbar', { name: 'Tools' })
+/** Locates the bar with the one-click actions, the actions for the selection, or the active tool's controls. */
+export const actionBar = (page: Page): Locator => page.locator('.action-bar')
+/** Locates the one-click actions, which show while nothing is selected and no tool is active. */
+export const quickActions = (page: Page): Locator => page.getByRole('toolbar', { name: 'Actions' })
 /** Locates the rows of the event list that describe the current event. */
 export const currentEventRows = (page: Page): Locator => eventList(page).locator('[aria-current=step]')
 
@@ -47,7 +49,7 @@ export const leaderButton = (page: Page): Locator =>
 
 /**
  * Opens the app, optionally at a URL fragment (including the `#`), and waits for the cluster to render. For a
- * link to a later moment, it also waits for the seek, which shows earlier moments on its way.
+ * link to a later moment, it also waits for the seek.
  */
 export async function openApp(page: Page, fragment = ''): Promise<void> {
   await page.goto(`/${fragment}`)
@@ -107,6 +109,13 @@ export const scenarioWithServers = (servers: number, settings: Partial<Settings>
   servers,
   settings: { ...DEFAULT_SCENARIO.settings, ...settings },
 })
+
+/** Chooses an item, such as "Draw a partition", from the action bar's More menu. */
+export async function chooseAction(page: Page, item: string): Promise<void> {
+  await quickActions(page).getByRole('button', { name: 'More actions' }).click()
+  await page.getByRole('menuitem', { name: item }).click()
+  await expect(page.getByRole('menu')).toHaveCount(0)
+}
 
 /** Clicks the Play button. Playback must be paused. */
 export const clickPlay = (page: Page): Promise<void> =>
@@ -273,8 +282,7 @@ export const findTextSmallerThan = (page: Page, minPx: number): Promise<string[]
         !parent.checkVisibility({ visibilityProperty: true })
       )
         continue
-      const isScreenReaderOnly =
-        parent.closest('.visually-hidden, .tools-name, .tools .key, title, script, noscript') !== null
+      const isScreenReaderOnly = parent.closest('.visually-hidden, title, script, noscript') !== null
       const scale =
         parent instanceof SVGGraphicsElement ? (parent.getScreenCTM()?.a ?? 1) : parent.currentCSSZoom
       const size = Number.parseFloat(getComputedStyle(parent).fontSize) * scale

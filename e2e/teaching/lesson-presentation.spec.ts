@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { clusterStage, dialogByTitle, serverButton, tourBar } from '../support/app.ts'
+import { actionBar, clusterStage, dialogByTitle, serverButton, tourBar } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { getLesson, listLessonSteps, waitForTourStep } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
@@ -99,7 +99,7 @@ test('dropping a message takes two clicks, and one key returns to the lesson', a
   await pointAtMessage(page, 3, 4)
   await page.mouse.down()
   await page.mouse.up()
-  await clusterStage(page).getByRole('button', { name: 'Drop' }).click()
+  await actionBar(page).getByRole('button', { name: 'Drop' }).click()
   await expect(tourBar(page)).toContainText(sourceText('leftTour'))
   // Playback resumes to show the consequences.
   await expect(serverButton(page, 3, 'leader')).toBeVisible()
@@ -163,7 +163,7 @@ test('clicking a server answers a question about servers', async ({ page }) => {
   await expect(tourBar(page).getByRole('listitem')).toHaveCount(4)
   // Once the answer is revealed, a click selects the server as usual.
   await serverButton(page, 2).click()
-  await expect(clusterStage(page).getByRole('button', { name: 'Crash S2' })).toBeVisible()
+  await expect(actionBar(page).getByRole('button', { name: 'Crash S2' })).toBeVisible()
 })
 
 test('typing a number jumps to that step, regardless of focus and earlier experiments', async ({ page }) => {

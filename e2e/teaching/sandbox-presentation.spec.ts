@@ -1,6 +1,7 @@
 import { millis, serverId } from '#core/base/ids.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
+  actionBar,
   clusterStage,
   expectPaused,
   findTextSmallerThan,
@@ -9,7 +10,6 @@ import {
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
-  stageToolbar,
 } from '../support/app.ts'
 import { listLessonSteps } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
@@ -32,8 +32,8 @@ test.beforeEach(async ({ page }) => {
 })
 
 test('a selected message is dropped', async ({ page }) => {
-  await expect(clusterStage(page).getByText('S3 → S1 RequestVote')).toBeVisible()
-  await clusterStage(page).getByRole('button', { name: 'Drop' }).click()
+  await expect(actionBar(page).getByText('S3 → S1 RequestVote')).toBeVisible()
+  await actionBar(page).getByRole('button', { name: 'Drop' }).click()
   await expect(page.getByRole('region', { name: 'What happened' })).toContainText(
     sourcePattern('messageDropped'),
   )
@@ -42,15 +42,11 @@ test('a selected message is dropped', async ({ page }) => {
 test('a tool can be selected, used and dismissed', async ({ page }) => {
   await page.keyboard.press('Escape')
   await page.keyboard.press('x')
-  await expect(stageToolbar(page).getByRole('button', { name: 'Crash' })).toHaveAttribute(
-    'aria-pressed',
-    'true',
-  )
-  await expect(clusterStage(page).getByText(sourceText('crashToolHelp'))).toBeVisible()
+  await expect(actionBar(page).getByText(sourceText('crashToolHelp'))).toBeVisible()
   await serverButton(page, 1).click()
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-  await clusterStage(page).getByRole('button', { name: 'Close the tool' }).click()
-  await expect(clusterStage(page).getByText(sourceText('crashToolHelp'))).toBeHidden()
+  await actionBar(page).getByRole('button', { name: 'Close the tool' }).click()
+  await expect(actionBar(page).getByText(sourceText('crashToolHelp'))).toBeHidden()
 })
 
 test('the network is partitioned, and single links are cut', async ({ page }) => {
@@ -58,12 +54,12 @@ test('the network is partitioned, and single links are cut', async ({ page }) =>
   await page.keyboard.press('c')
   await serverButton(page, 1).click()
   await serverButton(page, 2).click()
-  await expect(clusterStage(page).getByText('S3 S4 S5 | S1 S2')).toBeVisible()
-  await clusterStage(page).getByRole('button', { name: 'Partition', exact: true }).first().click()
+  await expect(actionBar(page).getByText('S3 S4 S5 | S1 S2')).toBeVisible()
+  await actionBar(page).getByRole('button', { name: 'Partition', exact: true }).click()
   await expect(clusterStage(page).getByText('6 links cut')).toBeVisible()
-  await clusterStage(page).getByRole('button', { name: 'Heal all' }).click()
+  await page.keyboard.press('h')
   await serverButton(page, 1).click()
-  await clusterStage(page).getByRole('button', { name: 'More for S1' }).click()
+  await actionBar(page).getByRole('button', { name: 'More for S1' }).click()
   await page.getByRole('menuitem', { name: 'Cut or restore links' }).click()
   await page.getByRole('menuitemcheckbox', { name: 'S1 → S4' }).click()
   await expect(clusterStage(page).getByText('1 link cut one way')).toBeVisible()
@@ -72,8 +68,8 @@ test('the network is partitioned, and single links are cut', async ({ page }) =>
 test('a command is sent to a server', async ({ page }) => {
   await page.keyboard.press('Escape')
   await serverButton(page, 3).click()
-  await clusterStage(page).getByRole('button', { name: 'Send a command to S3' }).click()
-  await clusterStage(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
+  await actionBar(page).getByRole('button', { name: 'Send a command to S3' }).click()
+  await actionBar(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
   await page.keyboard.press('Enter')
   await expect(clusterStage(page).getByRole('button', { name: 'Client C1, 1 command pending' })).toBeVisible()
 })

@@ -66,7 +66,7 @@ test('the speaker window shows the logs, and its commands act on the audience wi
   await command('Show or hide the variables').click()
   await expect(page.getByRole('table', { name: 'Variables' })).toBeVisible()
 
-  await command('Send a client command').click()
+  await command('Type a client command').click()
   await speaker.getByRole('textbox', { name: 'Command' }).fill('put q 1')
   await speaker.keyboard.press('Enter')
   await command('Play or pause').click()
