@@ -196,7 +196,8 @@ describe('a long seek', () => {
     void run.open(far)
     await port.respond()
     await port.respond()
-    const shown = [run.player.now, frame().events]
+    const { seekProgress } = run.state.getState()
+    const shown = [seekProgress?.time, seekProgress?.events]
     expect(port.requests).toHaveLength(1)
     cancelSeekAndPause(run)
     await port.respond()
