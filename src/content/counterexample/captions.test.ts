@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { findCausalChain, findEventsBehindViolation } from '#analysis/causes/causal-events.ts'
 import { findInjectableBugByName, settingsWithBugs } from '#analysis/search/bugs.ts'
 import type { SearchableViolationKind } from '#analysis/search/counterexample.ts'
 import { CounterexampleSearch } from '#analysis/search/search.ts'
@@ -8,7 +9,7 @@ import { SimulationHistory } from '#core/simulation/history.ts'
 import { DEFAULT_SETTINGS } from '#core/simulation/settings.ts'
 import { anyOf, inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { formatEventSentenceAsText } from '../narration/sentence.ts'
-import { buildCausalChainCaptions, buildCounterexampleCaptions } from './captions.ts'
+import { captionCausalEvents } from './captions.ts'
 
 const history = () =>
   new SimulationHistory(
@@ -27,7 +28,7 @@ test('a causal chain leads from an intervention to the given event', () => {
   run.seek(60)
   const elected = run.recording.facts.find(({ fact }) => fact.kind === 'BecameLeader')
   if (elected === undefined) throw new Error('nobody was elected')
-  const chain = buildCausalChainCaptions(run, elected.event)
+  const chain = captionCausalEvents(findCausalChain(run, elected.event))
   expect(chain).toHaveLength(3)
   expect(chain.map(({ sentences }) => sentences.map(formatEventSentenceAsText).join(' '))).toEqual([
     expect.stringMatching(
@@ -43,7 +44,7 @@ test('a causal chain leads from an intervention to the given event', () => {
 test('routine facts are captioned when an event has no others', () => {
   const run = history()
   run.seek(200)
-  const descriptions = buildCausalChainCaptions(run, 199)
+  const descriptions = captionCausalEvents(findCausalChain(run, 199))
   expect(descriptions.length).toBeGreaterThan(0)
   for (const { sentences } of descriptions)
     for (const sentence of sentences) expect(formatEventSentenceAsText(sentence)).not.toBe('')
@@ -99,9 +100,8 @@ test.each<[string, SearchableViolationKind, readonly RegExp[]]>([
   const settings = settingsWithBugs([bug])
   const { found } = new CounterexampleSearch({ settings, wanted: [kind], seed: 1 }).step(400)
   if (found === null) throw new Error('nothing is found')
-  const captions = buildCounterexampleCaptions(
-    new SimulationHistory(found.setup, () => NULL_CHECKER),
-    found.finding,
+  const captions = captionCausalEvents(
+    findEventsBehindViolation(new SimulationHistory(found.setup, () => NULL_CHECKER), found.finding),
   )
   expect(captions.map(({ event }) => event)).toEqual(
     captions.map(({ event }) => event).toSorted((a, b) => a - b),

@@ -1,23 +1,17 @@
+import { findEventsBehindViolation } from '#analysis/causes/causal-events.ts'
 import type {
   Counterexample,
   FoundViolation,
   SearchableViolationKind,
 } from '#analysis/search/counterexample.ts'
-import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { ENGINE_VERSION, type Scenario } from '#core/scenario/scenario.ts'
-import {
-  MAX_HIGHLIGHT_TARGETS,
-  MAX_TOUR_STEP_TEXT_LENGTH,
-  MAX_TOUR_STEPS,
-  type TourStep,
-} from '#core/scenario/tour-step.ts'
 import { SimulationHistory } from '#core/simulation/history.ts'
 import { hashWorldState } from '#core/simulation/state-hash.ts'
 import { World } from '#core/simulation/world.ts'
-import type { EventSentence } from '../narration/sentence.ts'
-import { buildCounterexampleCaptions, type CaptionedEvent } from './captions.ts'
+import { type CaptionedEvent, captionCausalEvents } from './captions.ts'
+import { captionsToTourSteps } from './tour-steps.ts'
 
 /** A counterexample packaged as an ordinary scenario, with a tour that leads up to the violation. */
 export interface CounterexampleScenario {
@@ -45,7 +39,9 @@ export function buildCounterexampleScenario(
   }
   const { seed, servers: size, settings, initial, script } = setup
   const name = formatCounterexampleName(title, summarizeFoundViolation(finding))
-  const captions = buildCounterexampleCaptions(new SimulationHistory(setup, () => NULL_CHECKER), finding)
+  const captions = captionCausalEvents(
+    findEventsBehindViolation(new SimulationHistory(setup, () => NULL_CHECKER), finding),
+  )
   const stops = captionsToTourSteps(captions)
   const scenario = {
     engine: ENGINE_VERSION,
@@ -84,51 +80,6 @@ const NULL_CHECKER = {
 /** Formats a scenario name as `Title: Summary`, or just `Summary` if `title` is empty. */
 export function formatCounterexampleName(title: string, summary: string): string {
   return title === '' ? summary : t('{rule}: {violation}', { rule: title, violation: summary })
-}
-
-/**
- * Converts the important captions of a counterexample to guided tour steps. Simultaneous events share one
- * step.
- */
-export function captionsToTourSteps(captions: readonly CaptionedEvent[]): TourStep[] {
-  const steps: TourStep[] = []
-  for (const { at, skip, sentences, targets, isStep } of captions) {
-    if (!isStep) continue
-    const notable = sentences.filter(({ importance }) => importance === 'notable')
-    const before = steps.at(-1)?.at === at ? steps.pop() : undefined
-    const texts = (notable.length > 0 ? notable : sentences).map(formatStepText)
-    const text = joinWithinLimit([...(before === undefined ? [] : [before.text]), ...texts])
-    const all = new Map(
-      [...(before?.targets ?? []), ...targets].map((target) => [JSON.stringify(target), target]),
-    )
-    steps.push({
-      at,
-      skip,
-      text,
-      targets: [...all.values()].slice(0, MAX_HIGHLIGHT_TARGETS),
-      shows: [],
-      question: null,
-      notes: '',
-    })
-  }
-  // If there are too many, keep the steps closest to the violation.
-  return steps.slice(-MAX_TOUR_STEPS + 1)
-}
-
-/**
- * Returns an event's text for a tour step: its beginner-friendly summary or, without one, its technical
- * sentence.
- */
-function formatStepText({ summary: [headline, reason = ''], parts, rule }: EventSentence): string {
-  const technical = parts.map(({ text, strong }) => (strong === true ? `**${text}**` : text)).join('')
-  // The citation stays in English, so that it becomes a link in every language.
-  return joinSentences(...(headline === undefined ? [technical] : [`**${headline}**`, reason]), rule ?? '')
-}
-
-/** Joins `sentences`, dropping them from the end until the text fits in `MAX_TOUR_STEP_TEXT_LENGTH`. */
-function joinWithinLimit(sentences: readonly string[]): string {
-  const text = joinSentences(...sentences)
-  return text.length <= MAX_TOUR_STEP_TEXT_LENGTH ? text : joinWithinLimit(sentences.slice(0, -1))
 }
 
 const FINDING_SUMMARIES: Readonly<Record<SearchableViolationKind, string>> = {

@@ -1,5 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { replayEvent } from '#analysis/causes/causal-events.ts'
+import { findEventCauses } from '#analysis/causes/event-causes.ts'
 import { explainTimeout } from '#analysis/causes/timeouts.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
@@ -27,8 +29,7 @@ import { SimulationHistory } from '#core/simulation/history.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/script.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
 import { formatSentenceForSnapshot } from '../narration/facts/testing/format-sentence.ts'
-import { replayEvent } from './captions.ts'
-import { buildEventCauses } from './event-causes.ts'
+import { captionCausalEvents } from './captions.ts'
 
 type Script = readonly (readonly [ms: number, act: Intervention])[]
 
@@ -52,7 +53,7 @@ function findCauses(setup: SimulationConfig, matches = isTimeout, nth = 0) {
   history.goTo({ kind: 'time', at: millis(2000), skip: null })
   const record = history.recording.facts.filter(({ fact }) => matches(fact)).at(nth)
   if (record === undefined) return null
-  return buildEventCauses(history, record.event).map(({ event, sentences, origin }) => {
+  return captionCausalEvents(findEventCauses(history, record.event)).map(({ event, sentences, origin }) => {
     const facts = replayEvent(history, event)?.facts ?? []
     const text = sentences.map((sentence) => formatSentenceForSnapshot(sentence, facts)).join('; ')
     return origin === undefined ? text : `[${origin}] ${text}`
@@ -121,7 +122,9 @@ test('an earlier fault that was repaired, or a later one elsewhere, is not blame
   const history = simulate(configure(script))
   history.goTo({ kind: 'time', at: millis(1000), skip: null })
   const timeout = history.recording.facts.find(({ fact }) => isTimeout(fact))?.event ?? -1
-  const interventions = buildEventCauses(history, timeout).filter(({ origin }) => origin !== undefined)
+  const interventions = captionCausalEvents(findEventCauses(history, timeout)).filter(
+    ({ origin }) => origin !== undefined,
+  )
   expect(interventions.map(({ at }) => at)).toEqual([millis(300)])
 })
 
@@ -218,7 +221,7 @@ test('in random runs, every election timeout has a cause, and each cause agrees 
         }
         expect(holds(), `${where}: ${JSON.stringify(timeoutCause)}`).toBe(true)
       }
-      const chain = buildEventCauses(history, event)
+      const chain = captionCausalEvents(findEventCauses(history, event))
       expect(
         chain.slice(1).every((link) => link.event < event),
         where,

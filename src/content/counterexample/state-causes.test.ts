@@ -1,5 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { replayEvent } from '#analysis/causes/causal-events.ts'
+import { findEventCauses } from '#analysis/causes/event-causes.ts'
 import { findStateCauses } from '#analysis/causes/state-causes.ts'
 import {
   READ_AFTER_POWER_CUT,
@@ -30,8 +32,7 @@ import type { Intervention, SimulationConfig } from '#core/simulation/script.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 import { formatEventSentenceAsText } from '../narration/sentence.ts'
-import { replayEvent } from './captions.ts'
-import { buildEventCauses } from './event-causes.ts'
+import { captionCausalEvents } from './captions.ts'
 
 type Script = readonly (readonly [ms: number, act: Intervention])[]
 
@@ -57,7 +58,7 @@ function askWhy(setup: SimulationConfig, kind: FactKind, ms = 1500) {
   while (history.nextEventTime() <= millis(ms))
     if (replayEvent(history, history.world.events)?.facts.some((fact) => fact.kind === kind))
       event = history.world.event
-  return buildEventCauses(history, event)
+  return captionCausalEvents(findEventCauses(history, event))
 }
 
 const interventionTimes = (chain: ReturnType<typeof askWhy>) =>

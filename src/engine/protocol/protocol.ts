@@ -2,16 +2,15 @@
 
 import type { ClusterQuestion, ClusterQuestionAnswer } from '#analysis/ask/ask.ts'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
+import type { CausalEvent } from '#analysis/causes/causal-events.ts'
 import type { RunDifferences } from '#analysis/compare/run-diff.ts'
 import type { SafetyCheckSummary } from '#analysis/queries/safety.ts'
-import type { CaptionedEvent } from '#content/counterexample/captions.ts'
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '#core/base/ids.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { PendingFollowerRead, PendingRead, Role } from '#core/raft/model/server.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { TourStep } from '#core/scenario/tour-step.ts'
 import type { ClientOperation } from '#core/simulation/clients.ts'
 import type { Fact } from '#core/simulation/facts.ts'
 import type { ForcedConfigurationPreview } from '#core/simulation/forced-configuration.ts'
@@ -58,13 +57,10 @@ export interface FrameSource {
    */
   origin(request: { events: number; server: ServerId; index: LogIndex }): { event: number }
   /**
-   * Returns the events that led to the violation at `event`, oldest first, as captions and as tour steps. With
-   * `of: 'event'`, returns the event itself and its chain of causes instead, newest first and without steps.
+   * Returns the events that led to the violation at `event`, oldest first. With
+   * `of: 'event'`, returns the event itself and its chain of causes instead, newest first.
    */
-  causes(request: { event: number; of?: 'violation' | 'event' }): {
-    links: readonly CaptionedEvent[]
-    stops: readonly TourStep[]
-  }
+  causes(request: { event: number; of?: 'violation' | 'event' }): { links: readonly CausalEvent[] }
 }
 
 /** The requests that the simulation worker answers. `load` must be sent first. */

@@ -1,31 +1,18 @@
+import { type CausalEvent, findEventsBehindViolation } from '#analysis/causes/causal-events.ts'
 import { findViolationAtEvent } from '#analysis/queries/safety.ts'
-import { buildCounterexampleCaptions, type CaptionedEvent } from '#content/counterexample/captions.ts'
-import { captionsToTourSteps } from '#content/counterexample/counterexample-scenario.ts'
 import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
 import type { SafetyCheckedSimulationHistory } from '#core/check/checked-history.ts'
 import { type Log, termAt } from '#core/raft/model/log.ts'
-import type { WorkerResponseMap } from '../protocol/protocol.ts'
 
-/**
- * Lists the events that led to the safety violation at the given event index, if any, both as captions and as
- * tour steps.
- */
-export function findViolationCauses(
-  history: SafetyCheckedSimulationHistory,
-  event: number,
-): WorkerResponseMap['causes'] {
-  const links = buildCausalChain(history, event)
-  return { links, stops: captionsToTourSteps(links) }
-}
-
-function buildCausalChain(history: SafetyCheckedSimulationHistory, event: number): readonly CaptionedEvent[] {
+/** Lists the events that led to the safety violation at the given event index, if any. */
+export function findViolationCauses(history: SafetyCheckedSimulationHistory, event: number): CausalEvent[] {
   const violation = findViolationAtEvent(history, event)
-  if (violation !== null) return buildCounterexampleCaptions(history, { ...violation, violation })
+  if (violation !== null) return findEventsBehindViolation(history, { ...violation, violation })
   const { end } = history
   if (end?.event !== event || end.fact?.kind !== 'Impossible') return []
   const { at } = end
   const { server, what } = end.fact
-  return buildCounterexampleCaptions(history, {
+  return findEventsBehindViolation(history, {
     kind: what.kind,
     at,
     event,

@@ -1,14 +1,13 @@
 import { answerClusterQuestion } from '#analysis/ask/ask.ts'
 import { forecastElections } from '#analysis/ask/elections.ts'
 import { SimulationForkPoint } from '#analysis/ask/forked-simulation.ts'
+import { findEventCauses } from '#analysis/causes/event-causes.ts'
 import { findRunDifferences } from '#analysis/compare/run-diff.ts'
-import { buildEventCauses } from '#content/counterexample/event-causes.ts'
-import { setServerNames } from '#core/base/ids.ts'
 import {
   createSafetyCheckedHistory,
   type SafetyCheckedSimulationHistory,
 } from '#core/check/checked-history.ts'
-import { listServerNames, type Scenario } from '#core/scenario/scenario.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import { previewForcedConfiguration } from '#core/simulation/forced-configuration.ts'
 import type { SimulationHistoryMemoryLimits } from '#core/simulation/history.ts'
 import type { RunPosition } from '#core/simulation/position.ts'
@@ -61,8 +60,6 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     } else {
       this.history = createSafetyCheckedHistory(scenario, this.budget)
     }
-    // Some captions are written here, and the page's names do not reach a worker.
-    setServerNames(listServerNames(scenario.initial))
     this.hashes.clear()
     this.scenario = scenario
     this.epoch = epoch
@@ -130,8 +127,8 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
   }
 
   causes({ event, of }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
-    if (of === 'event') return { links: buildEventCauses(this.requireHistory(), event), stops: [] }
-    return findViolationCauses(this.requireHistory(), event)
+    const find = of === 'event' ? findEventCauses : findViolationCauses
+    return { links: find(this.requireHistory(), event) }
   }
 
   winners({ position }: WorkerRequestParams['winners']): WorkerResponseMap['winners'] {

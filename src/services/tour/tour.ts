@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
+import { captionsToTourSteps } from '#content/counterexample/tour-steps.ts'
 import type { Lesson, LessonSource } from '#content/lessons/lesson.ts'
 import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -12,6 +13,7 @@ import type { RunState } from '#engine/client/run/state.ts'
 import type { Position } from '#engine/protocol/protocol.ts'
 import { redoEdit, undoEdit } from '../actions/edit.ts'
 import { pausePlayback, seekToAdjacentEventOfKind, setPlaying } from '../actions/playback.ts'
+import { requestCauses } from '../actions/request-causes.ts'
 import { isPresenting } from '../ui-state/ui-store.ts'
 
 /** The state of a guided tour, which steps through one or more scenarios. */
@@ -182,7 +184,7 @@ export function endTourDetour(run: Run): boolean {
  */
 export async function startViolationTour(run: Run, event: number): Promise<boolean> {
   const { scenario } = run.state.getState()
-  const stops = (await run.request({ kind: 'causes', event }))?.stops ?? []
+  const stops = captionsToTourSteps((await requestCauses(run, event, 'violation')) ?? [])
   if (stops.length === 0 || run.state.getState().scenario !== scenario) return false
   const tour = createScenarioTour({ ...scenario, name: t('How it happened'), stops })
   getTourStore(run).setState({ ...tour, ...singleScene(scenario) }, true)

@@ -257,6 +257,3 @@ export function memoizePerRun<T>(make: (run: Run) => T): (run: Run) => T {
     return found.value
   }
 }
-
-/** The events that led to a safety violation or to another event, each with a caption. */
-export type CausalChain = WorkerResponseMap['causes']['links']

@@ -13,6 +13,7 @@ import type { MessageRecord } from '#core/simulation/records.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { ServerViewModel, TraceFileLine } from '#engine/protocol/protocol.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
+import { requestCauses } from '#services/actions/request-causes.ts'
 import { downloadFile } from '#services/persistence/files.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { formatMillisWithoutUnit, formatServerName } from '#ui/components/format.ts'
@@ -57,9 +58,9 @@ async function collectReportData(
   const { events } = problem
   pausePlayback(run)
   await run.player.seek({ kind: 'events', events })
-  const links = (await run.request({ kind: 'causes', event: events - 1 }))?.links
+  const links = await requestCauses(run, events - 1, 'violation')
   const { frame } = run.state.getState()
-  if (links === undefined || result === null || frame?.events !== events) return null
+  if (links === null || result === null || frame?.events !== events) return null
   const steps = await Promise.all(
     links.map(async ({ event, at, sentences }): Promise<ReportStep> => {
       const response = await run.request({ kind: 'lines', events: event + 1, around: 0 })

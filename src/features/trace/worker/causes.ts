@@ -1,16 +1,16 @@
+import type { CausalEvent } from '#analysis/causes/causal-events.ts'
 import type { TraceEvent } from '#analysis/trace/event.ts'
 import { isReplyMessage } from '#analysis/trace/parsed-line.ts'
 import { deriveReplayFacts } from '#analysis/trace/replay/facts.ts'
 import type { TraceReplay } from '#analysis/trace/replay/replay.ts'
-import { buildEventCaption, type CaptionedEvent } from '#content/counterexample/captions.ts'
 
 const MAX_CRASHES = 6
 
 /**
- * Returns captions for the events that led to a trace event, oldest first. They also cover recent crashes,
+ * Returns the events that led to a trace event, oldest first. They also cover recent crashes,
  * and explain why the server last changed its log or vote.
  */
-export function describeTraceEventCauses(replay: TraceReplay, event: number): CaptionedEvent[] {
+export function findTraceEventCauses(replay: TraceReplay, event: number): CausalEvent[] {
   const anchors = [event, lastChangeBefore(replay, event)]
   const steps = new Set([
     ...anchors.flatMap((anchor) => chainTo(replay, anchor)),
@@ -19,22 +19,25 @@ export function describeTraceEventCauses(replay: TraceReplay, event: number): Ca
   return [...steps]
     .sort((a, b) => a - b)
     .map((step) => {
-      const caption = captionStep(replay, step)
-      return anchors.includes(step) ? { ...caption, isStep: true } : caption
+      const link = toCausalEvent(replay, step)
+      return anchors.includes(step) ? { ...link, isStep: true } : link
     })
-    .filter(({ sentences }) => sentences.length > 0)
 }
 
-/** Returns captions for a trace event and its chain of causes, newest first. */
-export const describeTraceCausalChain = (replay: TraceReplay, event: number): CaptionedEvent[] =>
-  chainTo(replay, event)
-    .map((step) => captionStep(replay, step))
-    .filter(({ sentences }) => sentences.length > 0)
+/** Returns a trace event and its chain of causes, newest first. */
+export const findTraceCausalChain = (replay: TraceReplay, event: number): CausalEvent[] =>
+  chainTo(replay, event).map((step) => toCausalEvent(replay, step))
 
-function captionStep(replay: TraceReplay, step: number): CaptionedEvent {
+function toCausalEvent(replay: TraceReplay, step: number): CausalEvent {
   const at = replay.timeOf(step)
   const skip = step + 1 - replay.stepsBy(at - 1)
-  return buildEventCaption({ event: step, at, facts: deriveReplayFacts(replay, step) }, skip, false)
+  return {
+    event: step,
+    at,
+    skip,
+    subject: { kind: 'facts', facts: deriveReplayFacts(replay, step) },
+    isStep: false,
+  }
 }
 
 /** Returns `event` followed by its transitive causes, newest first. */

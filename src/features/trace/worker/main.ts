@@ -1,5 +1,5 @@
 import { TraceReplay } from '#analysis/trace/replay/replay.ts'
-import { MAX_SERVERS, setServerNames } from '#core/base/ids.ts'
+import { MAX_SERVERS } from '#core/base/ids.ts'
 import { createWorkerRequestHandler } from '#engine/worker/dispatcher.ts'
 import { generateExampleTrace } from './example-trace.ts'
 import type { TraceWorkerRequest, TraceWorkerResponse } from './protocol.ts'
@@ -22,8 +22,6 @@ self.onmessage = async ({ data: job, ports: [port] }: MessageEvent<TraceWorkerRe
     const canPlay = events.length > 0 && names.length <= MAX_SERVERS
     const session = canPlay ? new TraceReplaySession(new TraceReplay(trace), lines) : null
     if (session !== null && port !== undefined) {
-      // Captions for a problem's causes are written here, and the page's names do not reach a worker.
-      setServerNames(session.summary.names)
       port.onmessage = createWorkerRequestHandler(session, (reply) => port.postMessage(reply))
       respond({ kind: 'parsed', metadata: session.summary })
     }

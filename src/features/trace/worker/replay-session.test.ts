@@ -3,6 +3,7 @@ import { checkTrace } from '#analysis/trace/checks/checker.ts'
 import { TraceParser } from '#analysis/trace/parsing/parser.ts'
 import { deriveReplayFacts } from '#analysis/trace/replay/facts.ts'
 import { TraceReplay } from '#analysis/trace/replay/replay.ts'
+import { captionCausalEvents } from '#content/counterexample/captions.ts'
 import { formatSentenceForSnapshot } from '#content/narration/facts/testing/format-sentence.ts'
 import { logIndex, NEVER, serverId } from '#core/base/ids.ts'
 import { generateExampleTrace } from './example-trace.ts'
@@ -17,7 +18,7 @@ const session = new TraceReplaySession(replay, new TraceLineStore(), () => 0)
 
 test('the causes of a problem are derived from the trace', () => {
   const event = replay.stepsThroughLine(checkTrace(recording).findings[0]?.line ?? 0) - 1
-  const { links } = session.causes({ event })
+  const links = captionCausalEvents(session.causes({ event }).links)
   expect(
     links.map(({ event, isStep, sentences }) => [
       isStep,

@@ -32,7 +32,7 @@ import {
 } from '#engine/protocol/protocol.ts'
 import { getTermsOfLastLogEntries } from '#engine/worker/frame.ts'
 import { RunRecordsBatcher } from '#engine/worker/record-sync.ts'
-import { describeTraceCausalChain, describeTraceEventCauses } from './causes.ts'
+import { findTraceCausalChain, findTraceEventCauses } from './causes.ts'
 import type { TraceLinePosition, TraceMetadata } from './protocol.ts'
 import { InFlightMessageIndex, TraceTimelineCache } from './replay-records.ts'
 import type { TraceLineStore } from './trace-file.ts'
@@ -79,8 +79,8 @@ export class TraceReplaySession implements TraceWorkerApi {
   }
 
   causes({ event, of }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
-    const describe = of === 'event' ? describeTraceCausalChain : describeTraceEventCauses
-    return { links: describe(this.replay, event), stops: [] }
+    const find = of === 'event' ? findTraceCausalChain : findTraceEventCauses
+    return { links: find(this.replay, event) }
   }
 
   scenario(): WorkerResponseMap['scenario'] {

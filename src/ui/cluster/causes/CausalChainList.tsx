@@ -1,13 +1,16 @@
 import { useEffect, useRef, useState } from 'react'
+import type { CaptionedEvent } from '#content/counterexample/captions.ts'
 import { emphasizeLeadingName } from '#content/narration/sentence.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { CausalChain } from '#engine/client/run/run.ts'
 import { seekToEvent } from '#services/actions/playback.ts'
+import { requestCauses } from '#services/actions/request-causes.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
 import { NarrationSentenceText } from '../../components/rich-text.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 import './causal-chain.css'
+
+type CausalChain = readonly CaptionedEvent[]
 
 interface Props {
   readonly event: number
@@ -56,8 +59,8 @@ export function useCausalChain(event: number, of: 'violation' | 'event'): Causal
   const [links, setLinks] = useState<CausalChain | null>(null)
   useEffect(() => {
     let isCurrent = true
-    void run.request({ kind: 'causes', event, of }).then((response) => {
-      if (isCurrent) setLinks(response?.links ?? [])
+    void requestCauses(run, event, of).then((found) => {
+      if (isCurrent) setLinks(found ?? [])
     })
     return () => {
       isCurrent = false
