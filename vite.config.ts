@@ -9,6 +9,7 @@ import {
   embedScriptPlugin,
   serviceWorkerPlugin,
 } from './src/tooling/vite/script-plugins.ts'
+import { compileHintPlugin, startupBudgetPlugin } from './src/tooling/vite/startup-plugins.ts'
 
 const ISOLATED_LAYERS = '{engine/client,services,ui,features,app,tooling}'
 const testsIn = (folders: string) => [`src/${folders}/**/*.test.{ts,tsx}`]
@@ -24,6 +25,8 @@ export default defineConfig({
     embedScriptPlugin(),
     browserSupportPlugin(),
     preloadPlugin(),
+    compileHintPlugin(),
+    startupBudgetPlugin(),
     linkPreviewPlugin(),
     contentSecurityPolicyPlugin(),
     serviceWorkerPlugin(),
@@ -35,7 +38,7 @@ export default defineConfig({
     sourcemap: false,
     assetsInlineLimit: 0, // The Content Security Policy forbids data-URL fonts.
     minify: 'oxc',
-    chunkSizeWarningLimit: 1400, // kB; the main chunk holds the whole sandbox
+    chunkSizeWarningLimit: 1400, // kB; `startupBudgetPlugin` limits the chunks that matter
     modulePreload: { polyfill: false },
     rolldownOptions: { input: ['index.html', 'embed.html'] },
   },

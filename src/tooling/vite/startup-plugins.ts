@@ -1,0 +1,62 @@
+import { gzipSync } from 'node:zlib'
+import type { Plugin, Rolldown } from 'vite'
+import { listChunksOf, listStyleSheets, MAIN_MODULE } from './chunks.ts'
+
+/** The limit on what the home page downloads before it runs: scripts, styles, fonts and the simulation worker. */
+const MAX_STARTUP_GZIP_BYTES = 600_000
+/** The simulation worker and the fonts. */
+const STARTUP_ASSETS = /^assets\/(worker-.+\.js|.+\.woff2)$/
+/** Large modules that the first screen does not need. */
+const ON_DEMAND_MODULES = [
+  /\/@base-ui\/react\/(menu|dialog|popover|autocomplete)\//,
+  /\/src\/content\/(lessons\/course\/|library\/library\.ts)/,
+  /\/src\/core\/simulation\/world\.ts/,
+]
+
+/** Fails the build if the home page downloads too much before it runs, or imports something that should load on demand. */
+export const startupBudgetPlugin = (): Plugin => ({
+  name: 'whitewater-startup-budget',
+  apply: 'build',
+  writeBundle(_, bundle) {
+    const chunks = listChunksOf(MAIN_MODULE, bundle)
+    const modules = chunks.flatMap(({ moduleIds }) => moduleIds)
+    for (const importer of modules.filter((id) => !isOnDemand(id))) {
+      const imports = this.getModuleInfo(importer)?.importedIds ?? []
+      const found = imports.find((id) => isOnDemand(id))
+      if (found !== undefined)
+        this.error(`${importer} is loaded at startup, so it must not import ${found} statically`)
+    }
+    const names = [
+      ...chunks.map(({ fileName }) => fileName),
+      ...listStyleSheets(chunks),
+      ...Object.keys(bundle).filter((name) => STARTUP_ASSETS.test(name)),
+    ]
+    const bytes = names.reduce((sum, name) => sum + gzipSize(bundle[name]), 0)
+    if (bytes > MAX_STARTUP_GZIP_BYTES)
+      this.error(
+        `startup takes ${bytes} gzipped bytes, and the limit is ${MAX_STARTUP_GZIP_BYTES}: see "Performance" in CONTRIBUTING.md`,
+      )
+  },
+})
+
+const isOnDemand = (id: string): boolean => ON_DEMAND_MODULES.some((pattern) => pattern.test(id))
+
+const gzipSize = (file: Rolldown.OutputBundle[string] | undefined): number =>
+  file === undefined ? 0 : gzipSync(file.type === 'chunk' ? file.code : file.source).length
+
+/**
+ * Asks V8 to compile the main script in the background while it downloads, instead of function by function on the
+ * main thread (https://v8.dev/blog/explicit-compile-hints). Other engines ignore the comment.
+ */
+export const compileHintPlugin = (): Plugin => ({
+  name: 'whitewater-compile-hint',
+  apply: 'build',
+  generateBundle: {
+    // The hint must precede the code that Vite prepends.
+    order: 'post',
+    handler(_, bundle) {
+      for (const chunk of listChunksOf(MAIN_MODULE, bundle))
+        chunk.code = `//# allFunctionsCalledOnLoad\n${chunk.code}`
+    },
+  },
+})
