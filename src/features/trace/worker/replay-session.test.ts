@@ -128,7 +128,7 @@ test('a frame lists the known variables that differ from the previous frame', ()
 
 test('Why? follows a trace from an election win back to the timeout, newest first', () => {
   const elected = Number(session.find({ what: 'election', from: 0, direction: 1 }).events)
-  const { links } = session.causes({ event: elected - 1, of: 'event' })
+  const links = captionCausalEvents(session.causes({ event: elected - 1, of: 'event' }).links)
   const kinds = links.map(({ event }) => deriveReplayFacts(replay, event).at(-1)?.kind)
   expect(kinds).toEqual(['BecameLeader', 'VoteGranted', 'BecameCandidate'])
 })
