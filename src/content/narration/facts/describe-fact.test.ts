@@ -8,7 +8,12 @@ import {
 } from '../sentence.ts'
 import { formatClaim } from './claim.ts'
 import { describeEventWithoutFacts, describeFact } from './describe-fact.ts'
-import { SAMPLE_FACTS, SAMPLE_TRIGGERS, SAMPLE_UPDATES } from './testing/claim-samples.ts'
+import {
+  SAMPLE_FACTS,
+  SAMPLE_GROUP_SUMMARIES,
+  SAMPLE_TRIGGERS,
+  SAMPLE_UPDATES,
+} from './testing/claim-samples.ts'
 
 /** The number of characters that fit on one line below the stage. */
 const MAX_SUMMARY_LENGTH = 70
@@ -25,6 +30,10 @@ it('every sentence matches the reviewed snapshot', async () => {
         .map(formatSample),
     ]),
     ['Events without facts', ...SAMPLE_TRIGGERS.map(describeEventWithoutFacts).map(formatSample)],
+    [
+      'Groups of facts',
+      ...new Set(SAMPLE_GROUP_SUMMARIES.map((summary) => `  ${summary.map(formatClaim).join(' ')}`)),
+    ],
     ['Updates to a summary', ...SAMPLE_UPDATES.map((update) => `  ${formatClaim(update)}`)],
   ]
   await expect(`${blocks.map((lines) => lines.join('\n')).join('\n\n')}\n`).toMatchFileSnapshot(

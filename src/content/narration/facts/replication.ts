@@ -57,7 +57,9 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
   AppendRefused: describeAppendRejection,
   HeartbeatAccepted: ({ leader, upTo }, server) => ({
     statement: claim('gotHeartbeat', '{server} got {leader}’s heartbeat.', { server, leader }),
-    explanation: [claim('gotHeartbeat', 'Their logs match up to entry {index}.', { index: upTo })],
+    explanation: [
+      upTo === 0 ? null : claim('gotHeartbeat', 'Their logs match up to entry {index}.', { index: upTo }),
+    ],
   }),
   EntriesErased: ({ leader, first, last, mine, theirs }, server) => {
     const values = {

@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import { clientId, micros, serverId } from '#core/base/ids.ts'
 import { BREAKABLE_RULES } from '#core/raft/model/settings.ts'
 import type { SimulationEventTrigger } from '#core/simulation/event-context.ts'
@@ -6,6 +7,7 @@ import { CAPTION_UPDATES } from '../caption-updates.ts'
 import type { Claim } from '../claim.ts'
 import { listClaimsWithoutFacts, listFactClaims } from '../describe-fact.ts'
 import type { FactDescription } from '../fact-description.ts'
+import { summarizeFactGroup } from '../groups.ts'
 import { FACT_SAMPLES } from './fact-samples.ts'
 
 const RuleBroken = BREAKABLE_RULES.map((broken) => ({ server: 2, rule: '§5.2', broken }))
@@ -27,6 +29,13 @@ export const SAMPLE_UPDATES: readonly Claim[] = Object.values(CAPTION_UPDATES).m
   typeof update === 'function' ? update(serverId(1)) : update,
 )
 
+/** Each distinct caption for one or several servers, with and without a command. */
+export const SAMPLE_GROUP_SUMMARIES: readonly (readonly Claim[])[] = SAMPLE_FACTS.flatMap((fact) =>
+  [[2], [2, 3, 4]].flatMap((ids) =>
+    [null, 'x←3'].map((command) => summarizeFactGroup({ fact, servers: ids.map(serverId), command })),
+  ),
+).filter((summary, i, all) => summary.length > 0 && all.findIndex((other) => dequal(other, summary)) === i)
+
 const listSentences = ({ summary = [], statement, explanation = [] }: FactDescription) =>
   [...summary, statement, ...explanation].filter((sentence) => sentence !== null)
 
@@ -40,4 +49,5 @@ export const SAMPLE_CLAIMS: readonly (Claim & { readonly kind?: FactKind })[] = 
   ),
   ...SAMPLE_TRIGGERS.map(listClaimsWithoutFacts).flatMap(listSentences),
   ...SAMPLE_UPDATES,
+  ...SAMPLE_GROUP_SUMMARIES.flat(),
 ]

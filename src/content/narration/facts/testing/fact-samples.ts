@@ -142,7 +142,10 @@ const REPLICATION_FACT_SAMPLES = {
     { ...fromS3, why: { kind: 'LogTooShort', prevLogIndex: 6, lastLogIndex: 4 }, heldFor: [3] },
     { ...fromS3, why: { kind: 'LogTooShort', prevLogIndex: 6, lastLogIndex: 0 }, staleMatchIndex: 6 },
   ],
-  HeartbeatAccepted: [{ ...fromS3, upTo: 6 }],
+  HeartbeatAccepted: [
+    { ...fromS3, upTo: 6 },
+    { ...fromS3, upTo: 0 },
+  ],
   EntriesErased: [
     { ...fromS3, mine: 2, theirs: 3 },
     { ...fromS3, mine: 2, theirs: null },

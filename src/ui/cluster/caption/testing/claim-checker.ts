@@ -5,6 +5,7 @@ import {
   listClaimsWithoutFacts,
   listFactClaims,
 } from '#content/narration/facts/describe-fact.ts'
+import { summarizeFactGroup } from '#content/narration/facts/groups.ts'
 import { isServer, logIndex, type NodeId, serverId } from '#core/base/ids.ts'
 import type { NonFatalCheckerFinding, SafetyViolation } from '#core/check/properties.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
@@ -22,12 +23,15 @@ import type { RunRecordsDelta } from '#engine/protocol/protocol.ts'
 import { buildFrame } from '#engine/worker/frame.ts'
 import { combineSimultaneousFacts } from '../combine-facts.ts'
 import { listCurrentClaims } from '../describe-caption.ts'
+import { groupSimilarFacts } from '../group-facts.ts'
 import { Evidence, type ObservedEvent, type Oracle } from './evidence.ts'
 import { ORACLES } from './oracles/oracles.ts'
 import { REPORT_ORACLES } from './oracles/reports.ts'
 
 /** During playback, a caption stays on screen although newer notable events have happened. */
 const LINGERING_CAPTIONS = 3
+/** More facts than ever share a caption in a cluster of nine. */
+const MAX_GROUP_SPAN = 30
 
 /** Checks every sentence that runs produce, and remembers which it has seen. */
 export class ClaimChecker {
@@ -51,6 +55,8 @@ export class ClaimChecker {
     const history = new ObservedHistory(setup, (world) => new RunChecker(world))
     let captions: { record: FactRecord; event: ObservedEvent }[] = []
     let simultaneous: FactRecord[] = []
+    const recorded: FactRecord[] = []
+    const events: ObservedEvent[] = []
     for (const event of history.observe(limit)) {
       const { after, what } = event
       const { facts = [], cause = -1 } = history.lastEvent ?? {}
@@ -66,6 +72,11 @@ export class ClaimChecker {
       }
       const records = facts.map((fact) => ({ event: after.events - 1, at: after.now, cause, fact }))
       simultaneous = [...simultaneous.filter(({ at }) => at === after.now), ...records]
+      events[after.events - 1] = event
+      for (const record of records.filter(({ fact }) => factImportance(fact) !== 'quiet')) {
+        recorded.push(record)
+        this.checkGroup(record, recorded, events)
+      }
       const combined = records.map((record) => combineSimultaneousFacts(record, simultaneous).fact)
       for (const fact of [...new Set([...facts, ...combined])].flatMap(addTraceVariants)) {
         const { summary, statement, explanation = [] } = listFactClaims(fact)
@@ -105,6 +116,28 @@ export class ClaimChecker {
       const oracle = REPORT_ORACLES[claim?.id ?? '']
       if (claim && oracle) this.checkClaim(claim, oracle(fact), sourceOf(fact))
     }
+  }
+
+  /** Checks the caption that `record` shares with recent facts like it against each of their events. */
+  private checkGroup(
+    record: FactRecord,
+    recorded: readonly FactRecord[],
+    events: readonly ObservedEvent[],
+  ): void {
+    const group = groupSimilarFacts(record, recorded.slice(-MAX_GROUP_SPAN), recorded)
+    const members = group.records.map(({ fact, event }) => {
+      const observed = events[event] as ObservedEvent
+      return new Evidence(observed, findFactSubject(fact) ?? serverId(1), observed.after)
+    })
+    const servers = [...new Set(members.map(({ id }) => id))]
+    for (const claim of summarizeFactGroup(group))
+      for (const evidence of claim.id === null ? [] : members) {
+        const results = [ORACLES[claim.id ?? '']?.(evidence)].flat()
+        const named = results.map(
+          (values) => values && { servers, count: servers.length, ...(values !== true && values) },
+        )
+        this.checkClaim(claim, named, { subject: null })
+      }
   }
 
   private check(

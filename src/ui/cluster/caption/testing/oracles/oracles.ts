@@ -4,6 +4,7 @@ import { COMBINED_ORACLES } from './combined.ts'
 import { COMMIT_ORACLES, NEW_ENTRY_ORACLES, OLD_ENTRY_ORACLES } from './commitment.ts'
 import { CANDIDATE_ORACLES, TERM_ORACLES, VOTER_ORACLES } from './elections.ts'
 import { FAULT_ORACLES, NO_EFFECT_ORACLES } from './faults.ts'
+import { GROUP_ORACLES } from './groups.ts'
 import { CONFIGURATION_ORACLES, MEMBERSHIP_CHANGE_ORACLES, TRANSFER_ORACLES } from './membership.ts'
 import { NETWORK_ORACLES, SITE_ORACLES } from './network.ts'
 import { FOLLOWER_ORACLES, LEADER_ORACLES, PERFORMANCE_ORACLES } from './replication.ts'
@@ -32,4 +33,5 @@ export const ORACLES: Oracles = {
   ...NETWORK_ORACLES,
   ...SITE_ORACLES,
   ...COMBINED_ORACLES,
+  ...GROUP_ORACLES,
 }

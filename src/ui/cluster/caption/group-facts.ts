@@ -1,0 +1,86 @@
+import { dequal } from 'dequal'
+import type { FactGroup } from '#content/narration/facts/groups.ts'
+import { countLeadingMatches } from '#core/base/count-while.ts'
+import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
+import { isKeyValueCommand } from '#core/raft/model/commands.ts'
+import type { Fact } from '#core/simulation/facts.ts'
+import type { FactRecord } from '#core/simulation/records.ts'
+
+/** How many facts back to look for the command in an entry. */
+const MAX_LOOKBACK = 2000
+
+/**
+ * Finds the servers that did the same as in `record`, and the command that it was about.
+ * @param neighbors The records that share a caption with `record`, including itself.
+ * @param facts All the records of the run.
+ */
+export function groupSimilarFacts(
+  record: FactRecord,
+  neighbors: readonly FactRecord[],
+  facts: readonly FactRecord[],
+): FactGroup & { readonly records: readonly FactRecord[] } {
+  const deed = identifyDeed(record.fact)
+  const records =
+    deed === null
+      ? [record]
+      : neighbors.filter(({ fact }) => fact.kind === record.fact.kind && dequal(identifyDeed(fact), deed))
+  const servers = new Set(records.flatMap(({ fact }) => ('server' in fact ? fact.server : [])))
+  const [command = null, ...others] = records.map((member) => findCommand(member, facts))
+  return {
+    fact: record.fact,
+    records,
+    servers: [...servers].sort((a, b) => a - b),
+    command: others.every((other) => other === command) ? command : null,
+  }
+}
+
+/** Returns what facts of one kind must have in common to share a sentence, or `null` if this one stands alone. */
+function identifyDeed(fact: Fact): readonly unknown[] | null {
+  switch (fact.kind) {
+    case 'BecameCandidate':
+      return [fact.term]
+    case 'VoteGranted':
+      return fact.broke?.length || fact.mayHaveVoted ? null : [fact.candidate, fact.term]
+    case 'VoteRefused':
+      return [fact.candidate, fact.term, fact.why.kind]
+    case 'AppendRefused':
+      return fact.why.kind === 'StaleTerm' || fact.staleMatchIndex !== undefined ? null : [fact.leader]
+    case 'EntriesErased':
+      return fact.theirs === null ? null : [fact.leader]
+    default:
+      return null
+  }
+}
+
+/** An entry, identified by its index and either its term or the leader whose log it is in. */
+interface EntryQuery {
+  readonly index: LogIndex
+  readonly term?: Term
+  readonly leader?: ServerId
+}
+
+function identifyOnlyEntry(fact: Fact): EntryQuery | null {
+  if (!('first' in fact) || fact.first !== fact.last) return null
+  const index = fact.last
+  if (fact.kind === 'EntriesErased') return { index, term: fact.mine }
+  const isPlainCommit =
+    fact.kind === 'Committed' && fact.lostBy === undefined && fact.committedBefore === undefined
+  return isPlainCommit ? { index, leader: fact.server } : null
+}
+
+/** Returns the command in the only entry that a fact is about, if its leader's append is on record. */
+function findCommand(record: FactRecord, facts: readonly FactRecord[]): FactGroup['command'] {
+  const entry = identifyOnlyEntry(record.fact)
+  if (entry === null) return null
+  const end = countLeadingMatches(facts, ({ event }) => event <= record.event)
+  for (let i = end - 1; i >= Math.max(0, end - MAX_LOOKBACK); i--) {
+    const { fact } = facts[i] as FactRecord
+    if (fact.kind === 'BecameLeader' && fact.server === entry.leader) return null
+    if ((fact.kind !== 'CommandAppended' && fact.kind !== 'EntryAdded') || fact.index !== entry.index)
+      continue
+    if (fact.server !== entry.leader && fact.term !== entry.term) continue
+    if (fact.kind === 'EntryAdded') return fact.text || null
+    return isKeyValueCommand(fact.command) ? fact.command : null
+  }
+  return null
+}
