@@ -1,6 +1,7 @@
 import { dequal } from 'dequal'
 import type { ClientId, LogIndex, ServerId } from '#core/base/ids.ts'
 import { type ClientCommand, isKeyValueCommand } from '#core/raft/model/commands.ts'
+import type { FactKind } from '#core/simulation/facts.ts'
 import type { FactRecord } from '#core/simulation/records.ts'
 import { type Episode, type EpisodeBoundary, toEpisodeBoundary } from './episode.ts'
 
@@ -11,13 +12,15 @@ interface OpenCommand {
   end: EpisodeBoundary
 }
 
+const OUTCOMES: readonly FactKind[] = ['ClientAnswered', 'ClientGaveUp', 'ClientLostSession', 'CommandLost']
+
 /** Finds the commands and membership changes of a run or a trace. */
 export const findCommandEpisodes = (facts: readonly FactRecord[]): Episode[] => [
   ...followClientRequests(facts),
   ...followTraceEntries(facts),
 ]
 
-/** Follows each request until its client has a reply or gives up. Equal requests of a client end in order. */
+/** Follows each request until it is answered, given up or lost. Equal requests of a client end in order. */
 function followClientRequests(facts: readonly FactRecord[]): Episode[] {
   const episodes: Episode[] = []
   const open: (OpenCommand & { readonly client: ClientId })[] = []
@@ -33,7 +36,7 @@ function followClientRequests(facts: readonly FactRecord[]): Episode[] {
     const request = open.find((other) => other.client === client && dequal(other.command, command))
     if (request === undefined) continue
     request.end = end
-    if (fact.kind === 'ClientAnswered' || fact.kind === 'ClientGaveUp' || fact.kind === 'ClientLostSession') {
+    if (OUTCOMES.includes(fact.kind)) {
       open.splice(open.indexOf(request), 1)
       episodes.push(toEpisode(request, true))
     }

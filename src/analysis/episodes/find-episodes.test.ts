@@ -62,18 +62,20 @@ function observe(setup: SimulationConfig, limit: { events?: number; ms?: number 
     }
     const what = history.lastEvent?.what
     if (what?.kind === 'Arrival') observeArrival(seen, { event, flight: what.flight, before, after })
-    for (const [i, { done }] of after.clients.entries())
-      for (const { serial, command, attempt } of done)
-        if (
-          command.kind !== 'OpenSession' &&
-          attempt > 0 &&
-          !before.clients[i]?.done.some((old) => old.serial === serial)
-        )
-          seen.outcomes.push(event)
+    for (const [i, client] of after.clients.entries()) {
+      const earlier = listSettledSerials(before.clients[i])
+      for (const serial of listSettledSerials(client))
+        if (!earlier.includes(serial)) seen.outcomes.push(event)
+    }
     before = after
   }
   return { seen, episodes: findEpisodes(history.recording), events: world.events }
 }
+
+const listSettledSerials = (client: WorldState['clients'][number] | undefined): number[] =>
+  [...(client?.done ?? []), ...(client?.open ?? []).filter(({ lostIn }) => lostIn !== undefined)]
+    .filter(({ command, attempt }) => command.kind !== 'OpenSession' && attempt > 0)
+    .map(({ serial }) => serial)
 
 function observeArrival(
   seen: Observations,

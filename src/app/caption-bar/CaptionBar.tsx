@@ -16,7 +16,7 @@ export function CaptionBar() {
   const hasChallenge = useStore(getChallengeStore(useRun()), (attempt) => attempt.challenge !== null)
   return (
     <section className="live-caption" aria-label={tInContext('heading', 'Now')}>
-      <EventCaption />
+      <EventCaption invitesAction={!hasChallenge} />
       {hasChallenge ? (
         <ChallengeBar />
       ) : (

@@ -37,16 +37,6 @@ export function findMostImportantFact(facts: readonly Fact[]): Fact | undefined 
   return found
 }
 
-/**
- * Whether a fact is too important to skip during playback: an invariant violation, a broken rule, a new leader
- * or erased entries.
- */
-export const mustBeNarrated = (fact: Fact): boolean => rankOf(fact) <= PRIORITY_ORDER.indexOf('EntriesErased')
-
-/** Whether a new fact should immediately replace the one being narrated. */
-export const shouldInterruptNarration = (fact: Fact, other: Fact): boolean =>
-  mustBeNarrated(fact) && rankOf(fact) < rankOf(other)
-
 /** Returns a fact's priority, where 0 is the most important. */
 function rankOf(fact: Fact): number {
   const importance = factImportance(fact)

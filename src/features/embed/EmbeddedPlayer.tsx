@@ -1,7 +1,9 @@
 import { ChevronLeft, ChevronRight, ExternalLink, Pause, Play } from 'lucide-react'
 import { type ReactNode, useLayoutEffect } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
+import { ScreenReaderAnnouncer } from '#ui/cluster/caption/ScreenReaderAnnouncer.tsx'
 import { LogMatrix } from '#ui/cluster/logs/LogMatrix.tsx'
+import { SeekBar } from '#ui/cluster/playback/SeekBar.tsx'
 import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
@@ -55,6 +57,7 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
         </div>
       )}
       <EmbedCaption />
+      <ScreenReaderAnnouncer />
       <ToastRegion />
       {options.hasControls && (
         <footer className="embed-footer">
@@ -106,6 +109,7 @@ function PlaybackButtons() {
       <CommandButton command="time.nextEvent" hideShortcut variant="quiet" iconOnly disabled={isLast}>
         <ChevronRight />
       </CommandButton>
+      <SeekBar />
     </div>
   )
 }

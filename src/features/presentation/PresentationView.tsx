@@ -11,7 +11,8 @@ import {
   type Tour,
 } from '#services/tour/tour.ts'
 import { isScreenBlank, showToast, useUiState } from '#services/ui-state/ui-store.ts'
-import { TermSeekBar } from '#ui/cluster/playback/TermSeekBar.tsx'
+import { ScreenReaderAnnouncer } from '#ui/cluster/caption/ScreenReaderAnnouncer.tsx'
+import { SeekBar } from '#ui/cluster/playback/SeekBar.tsx'
 import { ViolationBanner } from '#ui/cluster/safety/ViolationBanner.tsx'
 import { Timeline } from '#ui/cluster/timeline/Timeline.tsx'
 import { Button } from '#ui/components/Button.tsx'
@@ -80,6 +81,7 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
             )}
           </PresentationMain>
           <PresentationCaption endAction={endAction} />
+          <ScreenReaderAnnouncer />
         </>
       )}
       <PresentationFooter typedStep={typed} />
@@ -116,12 +118,8 @@ function PresentationCaption({ endAction }: { endAction: TourEndAction | null })
   useShrinkTextToFit(box)
   return (
     <section className="presentation-caption" aria-label={hasSteps ? t('Tour') : t('What happened')}>
-      {/* Between steps, captions change too fast for a screen reader. */}
-      <div
-        className="presentation-caption-content"
-        ref={box}
-        aria-live={showsStep || !hasSteps ? 'polite' : 'off'}
-      >
+      {/* `ScreenReaderAnnouncer` reads out the events. */}
+      <div className="presentation-caption-content" ref={box} aria-live={showsStep ? 'polite' : 'off'}>
         {isSuspended ? (
           <DetourCaption />
         ) : isOver && showsStep ? (
@@ -214,7 +212,7 @@ function PresentationFooter({ typedStep }: FooterProps) {
   const hasCluster = useTourExperiment() === undefined
   return (
     <footer className="presentation-footer">
-      {hasCluster && <TermSeekBar />}
+      {hasCluster && <SeekBar />}
       <PresentationControls nextLabel={nextLabel} hasCluster={hasCluster}>
         <BackToExperimentButton />
         {hasCluster && <FeatureSlot name="tourToolbar" />}

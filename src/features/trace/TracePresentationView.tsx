@@ -4,7 +4,8 @@ import { t } from '#core/i18n/translate.ts'
 import { seekToAdjacentEventOfKind } from '#services/actions/playback.ts'
 import { createPresentationKeyBindings } from '#services/commands/command.ts'
 import { isScreenBlank, useUiState } from '#services/ui-state/ui-store.ts'
-import { TermSeekBar } from '#ui/cluster/playback/TermSeekBar.tsx'
+import { ScreenReaderAnnouncer } from '#ui/cluster/caption/ScreenReaderAnnouncer.tsx'
+import { SeekBar } from '#ui/cluster/playback/SeekBar.tsx'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
 import { DEBUGGER_BINDINGS, DebuggerCaption } from '#ui/debugger/DebuggerPane.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
@@ -43,18 +44,23 @@ export function TracePresentationView() {
     <div className="presentation" data-idle={isIdle} data-violation={problem?.severity}>
       <PresentationMain logs="full" algorithm={<TraceAlgorithmPanel />} />
       <section className="presentation-caption" aria-label={t('What happened')}>
-        <div className="presentation-caption-content" ref={box} aria-live="polite">
+        <div
+          className="presentation-caption-content"
+          ref={box}
+          aria-live={problem === null ? 'off' : 'polite'}
+        >
           {problem === null ? <DebuggerCaption /> : <TraceProblemCaption problem={problem} />}
         </div>
       </section>
       <footer className="presentation-footer">
-        <TermSeekBar />
+        <SeekBar />
         <PresentationControls />
         <h1 className="presentation-position">
           {name}
           {problem !== null && <span>{formatTraceLines(playback.metadata, [problem.line])}</span>}
         </h1>
       </footer>
+      <ScreenReaderAnnouncer />
       <ToastRegion />
       {isBlank && <PresentationBlackout />}
     </div>

@@ -7,6 +7,7 @@ import { createPresentationKeyBindings, type ViewCommandHandler } from '#service
 import { BUILT_IN_UI_COMMANDS, hasActiveStageToolOrSelection } from '#services/commands/core-commands.ts'
 import { isPresenting, isScreenBlank, uiStore, useUiState } from '#services/ui-state/ui-store.ts'
 import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
+import { SeekBar } from '#ui/cluster/playback/SeekBar.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { formatMillisWithoutUnit } from '#ui/components/format.ts'
@@ -165,6 +166,7 @@ function ComparisonFooter({ children }: PropsWithChildren) {
         </CommandButton>
         <SimulationClock run={comparison.original} />
       </div>
+      <SeekBar />
       <p className="what-if-note">
         {t('Both runs use the same clock and random seed. Log entries that differ are outlined.')}
       </p>

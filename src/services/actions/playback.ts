@@ -63,6 +63,12 @@ export function seekToTime(run: Run, at: number): void {
   showTime(run, at)
 }
 
+/** Seeks to a viewing time (ms) of the playback schedule without pausing. Resolves when it is displayed. */
+export function seekToViewingTime(run: Run, viewingMs: number): Promise<void> {
+  cancelQueuedSteps(run)
+  return run.player.seekToViewingTime(viewingMs)
+}
+
 const showTime = (run: Run, at: number): void =>
   void run.player.seek({ kind: 'time', at: Math.max(0, Math.floor(at)) as Micros, skip: null })
 

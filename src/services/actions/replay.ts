@@ -1,7 +1,12 @@
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
-import type { Micros } from '#core/base/ids.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
+import { pausePlayback, seekToViewingTime } from './playback.ts'
+
+/** The viewing time before an episode with which its replay starts, so that the viewer can find their bearings. */
+const LEAD_IN_MS = 900
+/** A replay that would take longer than this is sped up. */
+const MAX_REPLAY_MS = 45_000
 
 const getEpisodeCache = memoizePerRun(() => ({ facts: 0, rewrites: 0, episodes: [] as readonly Episode[] }))
 
@@ -25,6 +30,13 @@ export function findLatestEpisode(run: Run, kind: Episode['kind']): Episode | nu
 
 /** Plays from just before an episode, and pauses after it. Resolves then, or when it is interrupted. */
 export async function replayEpisode(run: Run, { start, end }: Pick<Episode, 'start' | 'end'>): Promise<void> {
-  await run.player.seek({ kind: 'events', events: start.event })
-  await run.player.playTo({ kind: 'time', at: (end.at + 1) as Micros, skip: null })
+  const { player, state } = run
+  const { scenario } = state.getState()
+  const fromMs = Math.max(0, player.schedule.viewingTimeOfEvent(start) - LEAD_IN_MS)
+  pausePlayback(run)
+  await seekToViewingTime(run, fromMs)
+  const { frame, scenario: current } = state.getState()
+  // Another seek or an edit may have come first.
+  if (current !== scenario || frame === null || frame.events > start.event + 1) return
+  await player.playTo({ kind: 'events', events: end.event + 1 }, { maxMs: MAX_REPLAY_MS })
 }

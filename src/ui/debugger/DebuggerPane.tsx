@@ -63,14 +63,15 @@ export function DebuggerButton() {
 /** The caption of the latest event, with a "Why?" button that opens the debugger pane. */
 export function DebuggerCaption() {
   const run = useRun()
-  const isOpen = useDebuggerTab() === 'causes'
+  const tab = useDebuggerTab()
+  const isOpen = tab === 'causes'
   const hasBegun = useRunState(({ frame }) => frame !== null && frame.events > 0)
   const button = (
     <Button className="why-button" aria-expanded={isOpen} onClick={() => toggleDebuggerTab(run, 'causes')}>
       {t('Why?')}
     </Button>
   )
-  return <EventCaption whyButton={hasBegun && button} />
+  return <EventCaption whyButton={hasBegun && button} isDetailed={tab !== null} />
 }
 
 /** The command handlers of a view that has a debugger pane. */

@@ -14,7 +14,7 @@ import {
   selectSidePanelTab,
   useUiState,
 } from '#services/ui-state/ui-store.ts'
-import { ScreenReaderAnnouncer } from '../cluster/events/ScreenReaderAnnouncer.tsx'
+import { ScreenReaderAnnouncer } from '../cluster/caption/ScreenReaderAnnouncer.tsx'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
 import { openAndScrollToDebugger } from '../cluster/panels/show-panel.ts'
 import { PlaybackBar } from '../cluster/playback/PlaybackBar.tsx'

@@ -106,6 +106,9 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost'> = {
   ClientSent: ({ command, server, attempt }, client) => {
     const values = { client, command, server, attempt }
     return {
+      ...(attempt === 1 && {
+        summary: [claim('clientSent', '{client} sends {command} to {server}.', values)],
+      }),
       statement:
         attempt > 1
           ? claim('clientResent', '{client} <b>sent {command}</b> to {server} (attempt {attempt}).', values)

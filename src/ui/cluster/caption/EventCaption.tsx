@@ -4,20 +4,28 @@ import { formatNoQuorumWarning } from '#content/narration/quorum.ts'
 import { t } from '#core/i18n/translate.ts'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
 import { FeatureSlot } from '../../extensions/registry.ts'
+import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useCaption } from './use-caption.ts'
 import { WhyButton } from './WhyButton.tsx'
 import './caption.css'
 
-/**
- * The caption below the stage. Describes the latest notable event and offers a list of its causes.
- * @param whyButton Replaces the button that lists the causes in a popup.
- */
-export function EventCaption({ whyButton = <WhyButton /> }: { whyButton?: ReactNode }) {
+interface Props {
+  /** Replaces the button that lists the causes in a popup. */
+  readonly whyButton?: ReactNode
+  /** Whether to add the technical line. By default, it comes with the workbench's debugger. */
+  readonly isDetailed?: boolean
+  /** Whether the view has the controls to act on a cluster in which nothing is happening. */
+  readonly invitesAction?: boolean
+}
+
+/** The caption below the stage. Describes the latest key event and offers a list of its causes. */
+export function EventCaption({ whyButton = <WhyButton />, isDetailed, invitesAction = false }: Props) {
   const hasLostQuorum = useRunState(({ frame }) => frame !== null && findRunningVoterShortage(frame) !== null)
+  const isDebuggerOpen = useIsDebuggerOpen()
   return (
     <>
-      <CaptionText />
+      <CaptionText isDetailed={isDetailed ?? isDebuggerOpen} invitesAction={invitesAction} />
       <span className="caption-actions" data-grouped={hasLostQuorum}>
         {hasLostQuorum && <FeatureSlot name="quorumLossActions" />}
         {whyButton}
@@ -26,49 +34,46 @@ export function EventCaption({ whyButton = <WhyButton /> }: { whyButton?: ReactN
   )
 }
 
-function CaptionText() {
-  const run = useRun()
-  const { record, text } = useCaption()
+function CaptionText({ isDetailed, invitesAction }: { isDetailed: boolean; invitesAction: boolean }) {
+  const { text } = useCaption()
   const quorumLoss = useRunState(({ frame }) => (frame === null ? null : formatNoQuorumWarning(frame)))
-  const servers = useRunState(({ scenario }) => scenario.servers)
-  if (record === null || text === null) {
-    if (run.isRecorded)
-      return (
-        <div className="live-caption-text">
-          <p>
-            <b>{t('Play or step through your trace.')}</b>
-          </p>
-        </div>
-      )
-    return (
-      <div className="live-caption-text">
-        <p>
-          <b>
-            {servers === 5
-              ? t('Five servers keep the same log, even when some crash.')
-              : t('The servers keep the same log, even when some crash.')}
-          </b>
-        </p>
-        <p className="live-caption-technical">
-          {t('The servers are waiting for a leader. The first to time out will request votes.')}
-        </p>
-      </div>
-    )
-  }
-  const { headline, detail, event, rule } = text
+  if (text === null) return <OpeningCaption />
+  const { headline, event, rule } = text
+  const detail =
+    text.isIdle && invitesAction ? t('Send it a command, or crash it and see what happens.') : text.detail
   return (
     <div className="live-caption-text">
       <p>
         <b>{headline}</b> <span>{quorumLoss ?? detail}</span>
       </p>
-      <p className="live-caption-technical">
-        <span>{event}</span>
-        {rule !== null && (
-          <span>
-            {' '}
-            <PaperSectionLink rule={rule} />
-          </span>
-        )}
+      {isDetailed && (
+        <p className="live-caption-technical">
+          <span>{event}</span>
+          {rule !== null && (
+            <span>
+              {' '}
+              <PaperSectionLink rule={rule} />
+            </span>
+          )}
+        </p>
+      )}
+    </div>
+  )
+}
+
+/** The caption before anything has happened. */
+function OpeningCaption() {
+  const { isRecorded } = useRun()
+  const servers = useRunState(({ scenario }) => scenario.servers)
+  const headline = isRecorded
+    ? t('Play or step through your trace.')
+    : servers === 5
+      ? t('Five servers keep the same log, even when some crash.')
+      : t('The servers keep the same log, even when some crash.')
+  return (
+    <div className="live-caption-text">
+      <p>
+        <b>{headline}</b> {!isRecorded && <span>{t('First, they need a leader.')}</span>}
       </p>
     </div>
   )

@@ -3,7 +3,7 @@ import { millis } from '#core/base/ids.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import { SimulationHistory } from '#core/simulation/history.ts'
 import { RARE_RUNS } from '#core/simulation/testing/rare-runs.ts'
-import { findCaptionFact } from './describe-caption.ts'
+import { findCaptionFact } from './caption-subject.ts'
 
 /** Returns the records of a run, and the number of events up to `ms`. */
 function openAt(name: keyof typeof RARE_RUNS, ms: number) {
@@ -27,7 +27,7 @@ test.each([
   const record = findCaptionFact(records, events)
   expect(record).toMatchObject({ event: events - 1, fact })
   // During playback, the search starts before the action.
-  expect(findCaptionFact(records, events, events - 2)).toBe(record)
+  expect(findCaptionFact(records, events)).toBe(record)
 })
 
 test('halfway through an action, the caption names only what has happened', () => {

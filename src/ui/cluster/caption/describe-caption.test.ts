@@ -13,10 +13,18 @@ import {
   ELECT_S1_SCRIPT,
   scriptItemAt,
 } from '#core/simulation/testing/observed-run.ts'
-import type { RunRecordsDelta } from '#engine/protocol/protocol.ts'
+import type { Frame, RunRecordsDelta } from '#engine/protocol/protocol.ts'
 import { buildFrame } from '#engine/worker/frame.ts'
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { buildEventCaptionText, findCaptionFact } from './describe-caption.ts'
+import { findCaptionFact } from './caption-subject.ts'
+import { buildCaptionText } from './caption-text.ts'
+
+/** Describes a record in a frame, as if it had only just happened. */
+const buildEventCaptionText = (record: FactRecord, frame: Frame) =>
+  buildCaptionText(
+    { firstEvent: record.event, record, neighbors: [record] },
+    { frame, now: frame.time, transition: 1, facts: [], factCount: 0, messages: [], ageOf: () => 0 },
+  )
 
 /** Every message takes 10 ms. S1 leads from 21 ms, appends a command at 110 ms, and commits it at 130 ms. */
 function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
@@ -59,15 +67,13 @@ test('a command that half of the servers have stored cannot be lost', () => {
   expect(play(115, 2).caption).toContain(sourceText('entryIsUncommitted'))
 })
 
-test('a caption that no longer holds is marked as past', () => {
+test('a caption that no longer holds is put in the past tense', () => {
   const { record, caption } = play(50, 3)
   expect(caption).toContain(sourceText('isNowLeader', { server: 'S1' }))
   expect(
     buildEventCaptionText(record, play(105, 3, scriptItemAt(101, { kind: 'Crash', server: 1 })).frame),
   ).toMatchObject({
-    headline: expect.stringMatching(
-      sourcePattern('earlierEvent', { event: sourcePattern('wasElectedSummary', { leader: 'S1' }) }),
-    ),
+    headline: expect.stringMatching(sourcePattern('wasElectedSummary', { leader: 'S1' })),
     event: expect.stringMatching(/^At 21.0 ms: /),
   })
 })
@@ -75,7 +81,7 @@ test('a caption that no longer holds is marked as past', () => {
 test('the headline of a past event leaves its reason to the technical line', () => {
   const { record } = play(5, 3)
   expect(buildEventCaptionText(record, play(50, 3).frame)).toMatchObject({
-    headline: `Earlier: ${sourceText('becameCandidate', { server: 'S1', term: 1 })}`,
+    headline: sourceText('becameCandidate', { server: 'S1', term: 1 }),
     event: `At 1.0 ms: ${sourceText('becameCandidate', { server: 'S1', term: 1 })} ${sourceText('wasForcedToTimeOut')}`,
   })
 })

@@ -7,58 +7,16 @@ import {
   getCommitStateAtIndex,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
-import { findMostImportantFact } from '#content/narration/fact-highlights.ts'
 import { CAPTION_UPDATES } from '#content/narration/facts/caption-updates.ts'
-import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
-import { describeFact, listFactClaims } from '#content/narration/facts/describe-fact.ts'
-import { describeDuration, formatSentenceParts } from '#content/narration/sentence.ts'
-import { countLeadingMatches } from '#core/base/count-while.ts'
+import type { Claim } from '#content/narration/facts/claim.ts'
+import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
-import { t } from '#core/i18n/translate.ts'
 import { hasQuorum, isSameConfiguration, isVoter, listMembers } from '#core/raft/model/configuration.ts'
 import type { VoteRefusalReason } from '#core/raft/model/election-facts.ts'
 import type { Fact } from '#core/simulation/facts.ts'
-import { factImportance } from '#core/simulation/notable-events.ts'
 import type { FactRecord } from '#core/simulation/records.ts'
-import type { RunRecordsCache } from '#engine/client/run/record-cache.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { getLastIndexOnDisk } from '../selectors/storage.ts'
-import { combineSimultaneousFacts } from './combine-facts.ts'
-
-/** The text of the caption below the stage. */
-export interface CaptionText {
-  /** The caption's main sentence. Starts with "Earlier:" if it may no longer be true. */
-  readonly headline: string
-  /** The sentence that follows the headline and elaborates on it. May be empty. */
-  readonly detail: string
-  /** The caption's technical line: the event's time and its description in Raft terminology. */
-  readonly event: string
-  /** The relevant section of the Raft paper or thesis, such as `§5.2`, if any. */
-  readonly rule: string | null
-}
-
-/**
- * Returns the caption text for something that happened, updated for the cluster state in the given frame.
- * Text that may no longer be true is prefixed with "Earlier:".
- */
-export function buildEventCaptionText(record: FactRecord, frame: Frame): CaptionText {
-  const { parts, rule } = describeFact(record.fact)
-  const event = t('At {time}: {event}', {
-    time: describeDuration(record.at),
-    event: formatSentenceParts(parts),
-  })
-  const [headline, detail] = listCurrentClaims(record, frame).map(formatClaim)
-  if (headline !== undefined) return { headline, detail: detail ?? '', event, rule }
-  // The technical line already gives the reason.
-  const statement = formatClaim(listFactClaims(record.fact).statement)
-  const isLatest = record.event === frame.events - 1
-  return {
-    headline: isLatest ? statement : t(/* id: earlierEvent */ 'Earlier: {event}', { event: statement }),
-    detail: '',
-    event,
-    rule,
-  }
-}
 
 /**
  * Returns the headline and the detail, if any, that a caption states in the present tense. Empty if the fact has no
@@ -92,6 +50,7 @@ function stillHolds(fact: Fact, frame: Frame): boolean | null {
     case 'Committed':
     case 'CommandSkipped':
     case 'SessionEnded':
+    case 'ClientSent':
     case 'ClientAnswered':
     case 'ClientTimedOut':
     case 'ClientGaveUp':
@@ -339,38 +298,3 @@ function describeReplication(entry: { server: ServerId; index: LogIndex; term: T
   )
   return canBeLost ? CAPTION_UPDATES.entryCanBeLost : CAPTION_UPDATES.entryIsUncommitted
 }
-
-/**
- * Picks what the caption describes: the most important thing that happened in the latest notable event, or
- * `null` if there is none. Like changes made at the same instant are combined.
- * @param events How many events have run.
- * @param since If given, also considers all events from this index on.
- */
-export function findCaptionFact(
-  records: Pick<RunRecordsCache, 'facts' | 'factsUpTo'>,
-  events: number,
-  since: number = events,
-): FactRecord | null {
-  const { facts } = records
-  const end = records.factsUpTo(events)
-  let last = end - 1
-  while (last >= 0 && !isNotable(facts[last])) last--
-  let first = last
-  const from = Math.min(since, facts[last]?.event ?? since)
-  while (first > 0 && (facts[first - 1]?.event ?? -1) >= from) first--
-  const candidates = facts.slice(first, last + 1)
-  const fact = findMostImportantFact(candidates.map((record) => record.fact))
-  const record = candidates.find((candidate) => candidate.fact === fact)
-  if (record === undefined) return null
-  const instant = facts.slice(
-    countLeadingMatches(facts, ({ at }) => at < record.at),
-    Math.min(
-      end,
-      countLeadingMatches(facts, ({ at }) => at <= record.at),
-    ),
-  )
-  return combineSimultaneousFacts(record, instant)
-}
-
-const isNotable = (record: FactRecord | undefined): boolean =>
-  record !== undefined && factImportance(record.fact) === 'notable'

@@ -5,7 +5,7 @@ import type { HighlightTarget } from '#core/scenario/tour-step.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useIsAtTourStep, useTour } from '../../hooks/use-tour.ts'
 import { useDecidingRule } from '../selectors/deciding-rule.ts'
-import { findCaptionFact } from './describe-caption.ts'
+import { findCaptionFact } from './caption-subject.ts'
 
 const NO_TARGETS: readonly HighlightTarget[] = []
 

@@ -1,71 +1,59 @@
 import { useStore } from 'zustand'
 import { shallow } from 'zustand/shallow'
-import { mustBeNarrated, shouldInterruptNarration } from '#content/narration/fact-highlights.ts'
 import type { FactRecord } from '#core/simulation/records.ts'
 import { memoizePerRun } from '#engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
-import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
+import { getThrottledRunStores, onThrottledTick } from '#engine/client/run/throttled-stores.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import { buildEventCaptionText, type CaptionText, findCaptionFact } from './describe-caption.ts'
+import { type CaptionSubject, findCaptionSubject } from './caption-subject.ts'
+import { buildCaptionText, type CaptionText } from './caption-text.ts'
 
-/**
- * Minimum wall-clock time that a caption stays up during playback. Elections, erased entries and broken rules
- * replace a less important one sooner.
- */
-const MIN_DISPLAY_MS = 700
+/** A fixed speed does not wait for key events, so there a caption stays for at least this much real time. */
+const MIN_FIXED_SPEED_DISPLAY_MS = 700
 
-/**
- * What the caption below the cluster diagram describes, and its text. Both are `null` before the first
- * notable event.
- */
+/** What the caption below the cluster diagram describes, and its text. All are `null` before the first key event. */
 interface Caption {
   readonly record: FactRecord | null
+  /** Stays the same while similar events share the caption. */
+  readonly firstEvent: number | null
   readonly text: CaptionText | null
 }
 
-/** Returns the current run's caption, throttled during playback so that it stays readable. */
+/** Returns the current run's caption. Except at a fixed speed, it depends only on the position. */
 export const useCaption = (): Caption => useStore(getCaptionStore(useRun()))
 
 /** Returns the store that holds a run's current caption, creating it on first use. */
 export const getCaptionStore = memoizePerRun((run) => {
-  const { live } = getThrottledRunStores(run)
-  const caption = createErrorIsolatingStore<Caption>({ record: null, text: null })
-  let [epoch, events, shownAt] = [-1, 0, 0]
-  let timer: ReturnType<typeof setTimeout> | undefined
-
-  const show = (record: FactRecord | null): void => {
-    const { frame } = live.getState()
-    const text = record && frame && buildEventCaptionText(record, frame)
-    const shown = caption.getState()
-    if (record !== shown.record || !shallow(text, shown.text)) caption.setState({ record, text })
+  const caption = createErrorIsolatingStore<Caption>({ record: null, firstEvent: null, text: null })
+  let shown: { subject: CaptionSubject | null; epoch: number; since: number } = {
+    subject: null,
+    epoch: -1,
+    since: 0,
   }
 
   const update = (): void => {
-    clearTimeout(timer)
-    const { frame, playing } = live.getState()
-    const isContinuous = playing && frame !== null && frame.epoch === epoch && frame.events >= events
-    const record = frame && findCaptionFact(run.records, frame.events, isContinuous ? events : frame.events)
-    epoch = frame?.epoch ?? -1
-    events = frame?.events ?? 0
-    const before = caption.getState().record
-    if (record === before) return show(before)
-    const remainingMs = shownAt + MIN_DISPLAY_MS - performance.now()
-    if (
-      isContinuous &&
-      remainingMs > 0 &&
-      before !== null &&
-      record !== null &&
-      !shouldInterruptNarration(record.fact, before.fact)
-    ) {
-      // The next search starts at this event again, so that later facts do not hide it.
-      if (mustBeNarrated(record.fact)) events = record.event
-      timer = setTimeout(update, Math.ceil(remainingMs))
-      return show(before)
-    }
-    shownAt = performance.now()
-    show(record)
+    const moment = run.player.getMoment()
+    if (moment === null) return
+    const { playing, slowdown } = run.state.getState()
+    const { epoch, events } = moment.frame
+    const next = findCaptionSubject(moment, { schedule: run.player.schedule, isPaused: !playing })
+    const isNew = next?.firstEvent !== shown.subject?.firstEvent
+    const isBehind = shown.epoch === epoch && (shown.subject?.record.event ?? Infinity) < events
+    const mustStay =
+      playing &&
+      slowdown !== 'auto' &&
+      isBehind &&
+      performance.now() - shown.since < MIN_FIXED_SPEED_DISPLAY_MS
+    if (!(isNew && mustStay)) shown = { subject: next, epoch, since: isNew ? performance.now() : shown.since }
+    const { subject } = shown
+    const { record = null, firstEvent = null } = subject ?? {}
+    const text = subject && buildCaptionText(subject, moment, { isTrace: run.isRecorded })
+    const before = caption.getState()
+    if (record !== before.record || firstEvent !== before.firstEvent || !shallow(text, before.text))
+      caption.setState({ record, firstEvent, text })
   }
-  update()
-  live.subscribe(update)
+  onThrottledTick(run, update)
+  // A step or a seek gets its caption together with its frame.
+  getThrottledRunStores(run).live.subscribe(({ playing }) => playing || update())
   return caption
 })

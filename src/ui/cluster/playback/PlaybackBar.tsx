@@ -7,27 +7,32 @@ import { CommandButton } from '../../components/CommandButton.tsx'
 import { CommandMenuItem, DropdownMenu, Menu } from '../../components/DropdownMenu.tsx'
 import { SimulationClock } from '../../components/SimulationClock.tsx'
 import { useElementSize } from '../../hooks/browser.ts'
+import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { SeekBar } from './SeekBar.tsx'
 import { formatRunSpeed, SpeedMenuItems } from './SpeedMenuItems.tsx'
-import { TermSeekBar } from './TermSeekBar.tsx'
 import './playback-bar.css'
 
 /** The width below which the bar shortens its labels and moves Undo and Redo into its menu. */
 const NARROW_BAR_WIDTH_PX = 680
 
-/** One row of playback controls: step, play, clock, speed, seek, jump and undo. `children` end the row. */
+/**
+ * One row of playback controls: step, play, speed and seek, and undo once there are edits. The debugger adds the clock
+ * and the jump menu. `children` end the row.
+ */
 export function PlaybackBar({ children }: { readonly children?: ReactNode }) {
   const run = useRun()
   const hasEdits = useRunState(({ undoable, redoable }) => undoable.length + redoable.length > 0)
+  const isDebuggerOpen = useIsDebuggerOpen()
   const bar = useRef<HTMLElement>(null)
   const isNarrow = useElementSize(bar, { width: Infinity }).width < NARROW_BAR_WIDTH_PX
   return (
     <section className="transport playback-bar" aria-label={t('Playback')} data-narrow={isNarrow} ref={bar}>
       <StepButtons />
-      <SimulationClock run={run} />
+      {isDebuggerOpen && <SimulationClock run={run} />}
       <SpeedMenu />
-      <TermSeekBar />
-      <JumpMenu isNarrow={isNarrow} />
+      <SeekBar />
+      {(isDebuggerOpen || (isNarrow && hasEdits)) && <JumpMenu isNarrow={isNarrow} />}
       {hasEdits && !isNarrow && (
         <>
           <CommandButton command="page.undo" variant="quiet" iconOnly>

@@ -1,0 +1,64 @@
+import { useEffect, useState } from 'react'
+import { describeFact } from '#content/narration/facts/describe-fact.ts'
+import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { useRun } from '../../hooks/run-context.ts'
+import { getCaptionStore } from './use-caption.ts'
+
+/** Roughly the time that a screen reader needs for one sentence. Auto speed leaves more between its captions. */
+const MIN_INTERVAL_MS = 1500
+
+/** An ARIA live region that announces each manual step and, during playback, each group of key events once. */
+export function ScreenReaderAnnouncer() {
+  const run = useRun()
+  const [text, setText] = useState('')
+  useEffect(() => announceCaptions(run, setText), [run])
+  useEffect(() => announceSteps(run, setText), [run])
+  return (
+    <p className="visually-hidden" aria-live="polite" aria-atomic="true">
+      {text}
+    </p>
+  )
+}
+
+/** At higher speeds, it skips the captions that come while the last is being read. Returns a function that stops. */
+function announceCaptions(run: Run, announce: (text: string) => void): () => void {
+  const captions = getCaptionStore(run)
+  let spoken = { firstEvent: null as number | null, at: -Infinity }
+  const update = () => {
+    const { firstEvent, text } = captions.getState()
+    if (firstEvent === spoken.firstEvent) return
+    const now = performance.now()
+    const isDue = run.state.getState().playing && text !== null && now - spoken.at >= MIN_INTERVAL_MS
+    spoken = { firstEvent, at: isDue ? now : spoken.at }
+    if (isDue) announce(joinSentences(...[text.headline, text.detail].filter(Boolean)))
+  }
+  update()
+  return captions.subscribe(update)
+}
+
+/** Announces the event that a step or a seek arrives at while paused. Returns a function that stops. */
+function announceSteps(run: Run, announce: (text: string) => void): () => void {
+  const { throttled } = getThrottledRunStores(run)
+  let spokenEvents = -1
+  const update = () => {
+    const { frame, playing } = throttled.getState()
+    if (frame === null || frame.events === spokenEvents) return
+    spokenEvents = frame.events
+    const text = playing ? '' : describeStep(frame)
+    if (text !== '') announce(text)
+  }
+  update()
+  return throttled.subscribe(update)
+}
+
+function describeStep({ lastEvent }: Frame): string {
+  const sentences = (lastEvent?.facts ?? []).map(describeFact)
+  const notable = sentences.filter(({ importance }) => importance === 'notable')
+  return joinSentences(
+    ...(notable.length > 0 ? notable : sentences.slice(0, 1)).map(formatEventSentenceAsText),
+  )
+}

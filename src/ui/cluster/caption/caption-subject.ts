@@ -1,0 +1,89 @@
+import { findMostImportantFact } from '#content/narration/fact-highlights.ts'
+import { countLeadingMatches } from '#core/base/count-while.ts'
+import { factImportance } from '#core/simulation/notable-events.ts'
+import type { FactRecord } from '#core/simulation/records.ts'
+import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { KeyEventGroup } from '#engine/client/schedule/key-event-groups.ts'
+import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
+import { combineSimultaneousFacts } from './combine-facts.ts'
+
+/** What a caption is about. */
+export interface CaptionSubject {
+  /** The index of the first of the events that share the caption. It identifies the subject as more of them happen. */
+  readonly firstEvent: number
+  /** The most important fact of the latest of those events. */
+  readonly record: FactRecord
+  /** The facts of all of those events so far. */
+  readonly neighbors: readonly FactRecord[]
+}
+
+/** How many groups back a key event can join an earlier one. */
+const MAX_INTERLEAVED_GROUPS = 6
+
+/**
+ * Returns the subject of the caption at a position: the latest group of key events, or `null` before the first.
+ * @param options.isPaused A step can stop exactly at a notable event that playback would pass without a caption of
+ * its own. That event is then the subject.
+ */
+export function findCaptionSubject(
+  moment: PlaybackMoment,
+  { schedule, isPaused }: { readonly schedule: PlaybackSchedule; readonly isPaused: boolean },
+): CaptionSubject | null {
+  const { frame, facts, factCount } = moment
+  const group = schedule.findKeyEventGroup(frame.events)
+  const latest = group && findSubjectOfGroup(group, moment)
+  const isAtEvent = isPaused && moment.transition === 1 && moment.now === frame.at
+  if (latest !== null && (!isAtEvent || latest.record.event === frame.events - 1)) return latest
+  const record = findCaptionFact({ facts, factsUpTo: () => factCount }, frame.events)
+  if (record === null || (latest !== null && record.event !== frame.events - 1)) return latest
+  const { keyEventGroups } = schedule
+  const end = countLeadingMatches(keyEventGroups, ({ event }) => event < frame.events)
+  const own = keyEventGroups
+    .slice(Math.max(0, end - MAX_INTERLEAVED_GROUPS), end)
+    .find((other) => other.facts.some(({ event }) => event === record.event))
+  return (own && findSubjectOfGroup(own, moment)) ?? { firstEvent: record.event, record, neighbors: [record] }
+}
+
+function findSubjectOfGroup(
+  group: KeyEventGroup,
+  { frame, facts, factCount }: PlaybackMoment,
+): CaptionSubject | null {
+  const neighbors = group.facts.filter(({ event }) => event < frame.events)
+  const key = neighbors.findLast(({ fact }) => fact.kind === group.kind)
+  if (key === undefined) return null
+  // A broken rule or a lost disk explains the key event. A candidate that gives up its own election does not.
+  const others = neighbors.filter(({ event, fact }) => event === key.event && fact.kind !== 'TermAdopted')
+  const record = pickRecord([key, ...others], facts, factCount)
+  return record && { firstEvent: group.event, record, neighbors: [...neighbors, record] }
+}
+
+/**
+ * Picks the most important thing that happened in the latest notable event, or `null` if there is none. Like changes
+ * made at the same instant are combined.
+ * @param events How many events have run.
+ */
+export function findCaptionFact(
+  records: { readonly facts: readonly FactRecord[]; factsUpTo(events: number): number },
+  events: number,
+): FactRecord | null {
+  const { facts } = records
+  const end = records.factsUpTo(events)
+  let last = end - 1
+  while (last >= 0 && factImportance((facts[last] as FactRecord).fact) !== 'notable') last--
+  const first = countLeadingMatches(facts, ({ event }) => event < (facts[last]?.event ?? 0))
+  return pickRecord(facts.slice(first, last + 1), facts, end)
+}
+
+/** Returns the most important of `candidates`, combined with like changes among the first `count` facts. */
+function pickRecord(
+  candidates: readonly FactRecord[],
+  facts: readonly FactRecord[],
+  count: number,
+): FactRecord | null {
+  const fact = findMostImportantFact(candidates.map((record) => record.fact))
+  const record = candidates.find((candidate) => candidate.fact === fact)
+  if (record === undefined) return null
+  const first = countLeadingMatches(facts, ({ at }) => at < record.at)
+  const end = countLeadingMatches(facts, ({ at }) => at <= record.at)
+  return combineSimultaneousFacts(record, facts.slice(first, Math.min(count, end)))
+}

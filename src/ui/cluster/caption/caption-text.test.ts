@@ -1,0 +1,94 @@
+import { expect, test } from 'vitest'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { millis } from '#core/base/ids.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
+import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { MIN_SUBJECT_MS } from '#engine/client/schedule/schedule.ts'
+import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { findCaptionSubject } from './caption-subject.ts'
+import { buildCaptionText } from './caption-text.ts'
+
+const STEP_MS = 130
+
+function captionAt(playback: HeadlessPlayback, viewingMs: number, isPaused: boolean) {
+  const moment = playback.momentAt(viewingMs)
+  const subject = findCaptionSubject(moment, { schedule: playback.schedule, isPaused })
+  return {
+    viewingMs,
+    frame: moment.frame,
+    id: subject?.firstEvent,
+    text: subject && buildCaptionText(subject, moment),
+  }
+}
+
+/** Plays a scenario at Auto speed until well after its last step and intervention. */
+function play(scenario: Scenario) {
+  const playback = new HeadlessPlayback(scenario)
+  const until = Math.max(scenario.stops.at(-1)?.at ?? 0, scenario.script.at(-1)?.at ?? 0) + millis(1400)
+  const shown = [captionAt(playback, 0, false)]
+  for (let last = shown[0]; last && last.frame.at < until && last.frame.end === null; last = shown.at(-1))
+    shown.push(captionAt(playback, last.viewingMs + STEP_MS, false))
+  return { playback, shown }
+}
+
+const findScenario = (id: string) =>
+  SCENARIO_LIBRARY.find((entry) => entry.id === id)?.scenario ?? DEFAULT_SCENARIO
+const listHeadlines = (scenario: Scenario) => [
+  ...new Set(play(scenario).shown.map(({ text }) => text?.headline)),
+]
+
+/** Checks a sentence about who leads against the servers' own roles. */
+function checkLeadership(headline: string, { servers, cuts }: Frame): void {
+  const leaders = servers.filter(({ role, state }) => role === 'leader' && state !== 'down')
+  const names = leaders.map(({ id }) => `S${id}`)
+  const isHeardByMajority = leaders.map(({ id, members: { voters, next } }) =>
+    [voters, next ?? voters].every((set) => {
+      const heard = set.filter(
+        (voter) =>
+          servers[voter - 1]?.state === 'up' &&
+          !cuts.some((cut) => cut.includes(id) && cut.includes(voter) && id !== voter),
+      )
+      return 2 * heard.length > set.length
+    }),
+  )
+  const named = headline.match(/S\d/g) ?? []
+  if (sourcePattern('statusNoLeader').test(headline) || sourcePattern('statusRivals').test(headline))
+    expect(named).toEqual(names)
+  if (sourcePattern('statusLeads').test(headline)) expect([named, isHeardByMajority]).toEqual([names, [true]])
+  if (sourcePattern('statusCutOff').test(headline))
+    expect([named, isHeardByMajority]).toEqual([names, [false]])
+}
+
+const SCENARIO_IDS = byTestSize({
+  quick: ['split-vote', 'figure-7', 'minority-leader'],
+  full: SCENARIO_LIBRARY.map(({ id }) => id),
+  long: SCENARIO_LIBRARY.map(({ id }) => id),
+})
+
+test.for(SCENARIO_IDS)(
+  'in %s, a subject stays for two seconds, and scrubbing gives the same caption',
+  (id) => {
+    const { playback, shown } = play(findScenario(id))
+    const changes = shown.filter((caption, i) => caption.id !== shown[i - 1]?.id && caption.id !== undefined)
+    expect(changes.length).toBeGreaterThan(1)
+    for (const [i, { viewingMs }] of changes.slice(1).entries())
+      expect(viewingMs - (changes[i]?.viewingMs ?? 0)).toBeGreaterThan(MIN_SUBJECT_MS - STEP_MS)
+    for (const { viewingMs, text } of shown.filter((_, i) => i % 5 === 0).reverse())
+      expect(captionAt(playback, viewingMs, true).text, `at ${viewingMs} ms`).toEqual(text)
+    for (const { text, frame } of shown) checkLeadership(text?.headline ?? '', frame)
+  },
+)
+
+test('the voters share one caption, and a quiet cluster says who leads', () => {
+  const headlines = listHeadlines(DEFAULT_SCENARIO)
+  expect(headlines).toContain(sourceText('groupVoted', { servers: 'S1, S2, S4 and S5', candidate: 'S3' }))
+  expect(headlines.at(-1)).toBe(sourceText('statusLeads', { server: 'S3' }))
+})
+
+test('a commit names its command', () => {
+  expect(listHeadlines(findScenario('minority-leader'))).toContain(
+    sourceText('commandIsCommitted', { command: 'x←1' }),
+  )
+})

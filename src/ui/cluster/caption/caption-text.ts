@@ -1,0 +1,92 @@
+import { canServerReachQuorum, runningLeaders } from '#analysis/queries/cluster.ts'
+import { formatClaim } from '#content/narration/facts/claim.ts'
+import { describeFact, listFactClaims } from '#content/narration/facts/describe-fact.ts'
+import { summarizeFactGroup } from '#content/narration/facts/groups.ts'
+import { describeDuration, formatNodeList, formatSentenceParts } from '#content/narration/sentence.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import type { CaptionSubject } from './caption-subject.ts'
+import { listCurrentClaims } from './describe-caption.ts'
+import { groupSimilarFacts } from './group-facts.ts'
+
+/** The text of the caption below the stage. */
+export interface CaptionText {
+  /** The main sentence. It is in the past tense if it may no longer be true. */
+  readonly headline: string
+  /** The sentence that follows the headline and elaborates on it. May be empty. */
+  readonly detail: string
+  /** The technical line: the event's time and its description in Raft terminology. */
+  readonly event: string
+  /** The relevant section of the Raft paper or thesis, such as `§5.2`, if any. */
+  readonly rule: string | null
+  /** Set once the event is old, and the cluster has one leader with a quorum. */
+  readonly isIdle?: true
+}
+
+/** The viewing time after which a caption gives way to the state of the cluster, if it still holds and if not. */
+const LIFETIME_MS = { current: 6000, outdated: 3000 } as const
+
+/**
+ * Returns the caption for a subject as it is true at a moment. Once nothing has happened for a while, it says who
+ * leads instead.
+ * @param options.isTrace A trace may not show every server's role, so its caption never describes the whole cluster.
+ */
+export function buildCaptionText(
+  { record, neighbors }: CaptionSubject,
+  moment: PlaybackMoment,
+  { isTrace = false } = {},
+): CaptionText {
+  const { parts, rule } = describeFact(record.fact)
+  const event = t('At {time}: {event}', {
+    time: describeDuration(record.at),
+    event: formatSentenceParts(parts),
+  })
+  const current = listCurrentClaims(record, moment.frame)
+  const isOld = moment.ageOf(record) > LIFETIME_MS[current.length > 0 ? 'current' : 'outdated']
+  const status = isOld && !isTrace ? describeLeadership(moment.frame) : null
+  if (status !== null) return { ...status, event, rule }
+  const shared = summarizeFactGroup(groupSimilarFacts(record, neighbors, moment.facts))
+  const headline = shared[0] ?? current[0] ?? listFactClaims(record.fact).statement
+  // A command is usually lost by an erasure or a commit, which takes the headline.
+  const loss = neighbors.find((other) => other.fact.kind === 'CommandLost' && other.fact !== record.fact)
+  const detail = (loss && listCurrentClaims(loss, moment.frame)[0]) ?? shared[1] ?? current[1]
+  return {
+    headline: formatClaim(headline),
+    detail: detail === undefined ? '' : formatClaim(detail),
+    event,
+    rule,
+  }
+}
+
+/** Says who leads. Returns `null` while a leader is paused, which is too uncertain a state to sum up. */
+function describeLeadership(frame: Frame): Omit<CaptionText, 'event' | 'rule'> | null {
+  if (frame.servers.some(({ role, state }) => role === 'leader' && state === 'paused')) return null
+  const leaders = runningLeaders(frame.servers)
+  const [leader] = leaders
+  const needsMajority = t('A leader needs a majority to commit a command.')
+  if (leader === undefined)
+    return {
+      headline: t(/* id: statusNoLeader */ 'There is no leader.'),
+      detail: t('A candidate needs the votes of a majority.'),
+    }
+  if (leaders.length > 1) {
+    const servers = formatNodeList(leaders.map(({ id }) => id).sort((a, b) => a - b))
+    return {
+      headline: t(/* id: statusRivals */ '{servers} each believe that they lead.', { servers }),
+      detail: needsMajority,
+    }
+  }
+  const server = formatNodeName(leader.id)
+  return canServerReachQuorum(frame, leader)
+    ? {
+        headline: t(/* id: statusLeads */ '{server} leads the cluster.', { server }),
+        detail: '',
+        isIdle: true,
+      }
+    : {
+        headline: t(/* id: statusCutOff */ '{server} leads, but it cannot reach a majority.', { server }),
+        detail: needsMajority,
+      }
+}

@@ -1,0 +1,124 @@
+import { Camera, Crown, type LucideIcon, SendHorizontal, Users, Vote, Wrench } from 'lucide-react'
+import { type KeyboardEvent, memo, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import type { Episode } from '#analysis/episodes/episode.ts'
+import { describeEpisode, formatEpisodeLabel } from '#content/narration/episodes.ts'
+import { t } from '#core/i18n/translate.ts'
+import { HOLD_MS } from '#engine/client/schedule/schedule.ts'
+import { replayEpisode } from '#services/actions/replay.ts'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
+import { type EpisodeMark, layOutEpisodeMarks } from './seek-bar-layout.ts'
+
+/** The smallest target that WCAG 2.2 allows (2.5.8). */
+const MIN_MARK_WIDTH_PX = 24
+
+interface Props {
+  readonly episodes: readonly Episode[]
+  /** The viewing time that the bar covers, in milliseconds, and its width in pixels. */
+  readonly spanMs: number
+  readonly width: number
+}
+
+/** The episodes of a run, as buttons that replay them. They are one tab stop, with the arrow keys moving between them. */
+export const EpisodeMarks = memo(function EpisodeMarks({ episodes, spanMs, width }: Props) {
+  const { player } = useRun()
+  const row = useRef<HTMLDivElement>(null)
+  const [minWidth, setMinWidth] = useState(MIN_MARK_WIDTH_PX)
+  // Present mode has taller marks, whose icons need more room.
+  useLayoutEffect(() => {
+    if (width > 0) setMinWidth(Math.max(MIN_MARK_WIDTH_PX, row.current?.offsetHeight ?? 0))
+  }, [width])
+  const marks = useMemo(() => {
+    const { schedule } = player
+    const placed = episodes.map((episode) => ({
+      episode,
+      left: (width * schedule.viewingTimeOfEvent(episode.start)) / spanMs,
+      right: (width * (schedule.viewingTimeOfEvent(episode.end) + HOLD_MS)) / spanMs,
+    }))
+    return layOutEpisodeMarks(placed, { width, minWidth })
+  }, [player, episodes, spanMs, width, minWidth])
+  const latest = useThrottledRunState(({ frame }) =>
+    marks.findLastIndex(({ start }) => start.event < (frame?.events ?? 0)),
+  )
+  const isInLatest = useThrottledRunState(
+    ({ frame }) => (frame?.events ?? 0) <= (marks[latest]?.end.event ?? -2) + 1,
+  )
+  const [focused, setFocused] = useState<number | null>(null)
+  const tabStop = Math.min(marks.length - 1, focused ?? Math.max(0, latest))
+  return (
+    <div
+      className="episode-marks"
+      ref={row}
+      role="toolbar"
+      aria-label={t('Episodes')}
+      onKeyDown={moveFocus}
+      onBlur={() => setFocused(null)}
+    >
+      {marks.map((mark, i) => (
+        <MarkButton
+          key={i}
+          mark={mark}
+          isCurrent={i === latest && isInLatest}
+          isTabStop={i === tabStop}
+          isOnRight={mark.left > width / 2}
+          onFocus={() => setFocused(i)}
+        />
+      ))}
+    </div>
+  )
+})
+
+interface MarkButtonProps {
+  readonly mark: EpisodeMark
+  readonly isCurrent: boolean
+  readonly isTabStop: boolean
+  readonly isOnRight: boolean
+  readonly onFocus: () => void
+}
+
+function MarkButton({ mark, isCurrent, isTabStop, isOnRight, onFocus }: MarkButtonProps) {
+  const run = useRun()
+  const { episode, count, left, right } = mark
+  const Icon = episode.kind === 'election' && episode.winner === null ? Vote : ICONS[episode.kind]
+  const name = describeEpisode(episode, count - 1)
+  return (
+    <button
+      type="button"
+      className="episode-mark"
+      style={{ left: Math.round(left), width: Math.round(right) - Math.round(left) }}
+      tabIndex={isTabStop ? 0 : -1}
+      aria-label={name}
+      aria-current={isCurrent}
+      data-on-right={isOnRight}
+      onFocus={onFocus}
+      // A click leaves the focus alone, so that the arrow keys go on stepping through the run.
+      onMouseDown={(event) => event.preventDefault()}
+      onClick={() => void replayEpisode(run, mark)}
+    >
+      <span className="episode-mark-label">
+        <Icon aria-hidden="true" />
+        <span>{formatEpisodeLabel(episode, count - 1)}</span>
+      </span>
+      <span className="episode-mark-tooltip" aria-hidden="true">
+        {name}
+      </span>
+    </button>
+  )
+}
+
+const ICONS: Readonly<Record<Episode['kind'], LucideIcon>> = {
+  election: Crown,
+  command: SendHorizontal,
+  repair: Wrench,
+  snapshot: Camera,
+  membership: Users,
+}
+
+function moveFocus(event: KeyboardEvent<HTMLElement>): void {
+  const buttons = [...event.currentTarget.querySelectorAll('button')]
+  const index = buttons.indexOf(event.target as HTMLButtonElement)
+  const next = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: buttons.length - 1 }[event.key]
+  if (next === undefined || event.shiftKey || event.altKey || event.ctrlKey || event.metaKey) return
+  event.preventDefault()
+  event.stopPropagation()
+  buttons[next]?.focus()
+}

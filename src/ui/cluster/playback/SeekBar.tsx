@@ -1,0 +1,149 @@
+import { memo, type PointerEvent, useEffect, useMemo, useRef, useState } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import type { ServerStatusChange } from '#core/simulation/records.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { onThrottledTick } from '#engine/client/run/throttled-stores.ts'
+import { seekToViewingTime } from '#services/actions/playback.ts'
+import { listEpisodes } from '#services/actions/replay.ts'
+import { getTourStore } from '#services/tour/tour.ts'
+import { termColor } from '../../components/format.ts'
+import { useElementSize } from '../../hooks/browser.ts'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
+import { handleTimeSliderKey, updateSliderAriaTime } from '../timeline/playhead.ts'
+import { EpisodeMarks } from './EpisodeMarks.tsx'
+import { fitSeekBarSpan } from './seek-bar-layout.ts'
+import './seek-bar.css'
+
+/** How far the pointer must move on an episode's mark to scrub instead of replaying it. */
+const DRAG_THRESHOLD_PX = 6
+
+/**
+ * A slider for the position in a run, below the marks of its episodes. It is linear in viewing time, so idle time
+ * takes little room, and it shows each term up to the playhead in that term's color.
+ */
+export function SeekBar() {
+  const run = useRun()
+  const bar = useRef<HTMLDivElement>(null)
+  const slider = useRef<HTMLDivElement>(null)
+  const { width } = useElementSize(bar, { width: 0 })
+  const [isPointedAt, setPointedAt] = useState(false)
+  const spanMs = useSpan(isPointedAt)
+  const episodes = useThrottledRunState(() => listEpisodes(run))
+  useEffect(
+    () =>
+      onThrottledTick(run, (now) => {
+        if (slider.current === null) return
+        const share = Math.min(1, run.player.getViewingTime() / spanMs)
+        slider.current.style.setProperty('--now', `${(100 * share).toFixed(1)}%`)
+        updateSliderAriaTime(run, slider.current, now)
+      }),
+    [run, spanMs],
+  )
+  const scrubbing = useScrubbing((share) => seekToViewingTime(run, share * spanMs))
+  return (
+    <div
+      className="seek-bar"
+      ref={bar}
+      onPointerEnter={() => setPointedAt(true)}
+      onPointerLeave={() => setPointedAt(false)}
+      {...scrubbing}
+    >
+      <div
+        className="seek-bar-slider"
+        ref={slider}
+        role="slider"
+        tabIndex={0}
+        aria-label={t('Simulated time')}
+        aria-valuemin={0}
+        aria-valuenow={0}
+        // A presenter's clicker sends the Page keys, which must still advance the presentation.
+        onKeyDown={(event) => event.key.startsWith('Page') || handleTimeSliderKey(run, event)}
+      >
+        <Terms spanMs={spanMs} width={width} />
+      </div>
+      <EpisodeMarks episodes={episodes} spanMs={spanMs} width={width} />
+    </div>
+  )
+}
+
+/** Returns the viewing time that the bar covers, in milliseconds. It does not change while `isFrozen`. */
+function useSpan(isFrozen: boolean): number {
+  const run = useRun()
+  const [spanMs, setSpanMs] = useState(() =>
+    fitSeekBarSpan(0, { knownMs: getKnownViewingTime(run), isEased: false }),
+  )
+  useEffect(() => {
+    if (isFrozen) return
+    return onThrottledTick(run, () => {
+      const goal = { knownMs: getKnownViewingTime(run), isEased: run.state.getState().playing }
+      setSpanMs((current) => fitSeekBarSpan(current, goal))
+    })
+  }, [run, isFrozen])
+  return spanMs
+}
+
+/** Returns the viewing time up to which the run has been simulated, or its tour goes. */
+function getKnownViewingTime(run: Run): number {
+  const { player, records } = run
+  const { entries, opened } = getTourStore(run).getState()
+  const lastStep = entries.findLast(({ scene }) => scene === opened?.scene)?.step
+  const at = Math.max(records.knownTo, lastStep?.at ?? 0)
+  return Math.max(player.getViewingTime(), player.schedule.viewingTimeOf({ at }))
+}
+
+/** Returns pointer handlers that report where a drag is, from 0 to 1. A mere click on a button is left to it. */
+function useScrubbing(onScrub: (share: number) => void) {
+  const pressedX = useRef<number | null>(null)
+  const scrub = ({ clientX, currentTarget, pointerId }: PointerEvent<HTMLElement>) => {
+    currentTarget.setPointerCapture(pointerId)
+    const { left, width } = currentTarget.getBoundingClientRect()
+    onScrub(Math.max(0, Math.min(1, (clientX - left) / width)))
+  }
+  const release = () => {
+    pressedX.current = null
+  }
+  return {
+    onPointerDown(event: PointerEvent<HTMLElement>) {
+      if (event.button !== 0) return
+      pressedX.current = event.clientX
+      if (!(event.target instanceof Element && event.target.closest('button'))) scrub(event)
+    },
+    onPointerMove(event: PointerEvent<HTMLElement>) {
+      if (pressedX.current === null || event.buttons === 0) return release()
+      const isDragging = event.currentTarget.hasPointerCapture(event.pointerId)
+      if (isDragging || Math.abs(event.clientX - pressedX.current) > DRAG_THRESHOLD_PX) scrub(event)
+    },
+    onPointerUp: release,
+    onPointerCancel: release,
+  }
+}
+
+/** Draws each term from where it starts. Of the terms that start within two pixels, only the last is drawn. */
+const Terms = memo(function Terms({ spanMs, width }: { spanMs: number; width: number }) {
+  const { player, records } = useRun()
+  const lastChange = useThrottledRunState(() => records.statusChanges.at(-1))
+  const starts = useMemo(
+    () =>
+      listTermStarts(lastChange === undefined ? [] : records.statusChanges).map((change) => ({
+        term: change.term,
+        ms: player.schedule.viewingTimeOfEvent(change),
+      })),
+    [player, records, lastChange],
+  )
+  const slotOf = (ms = Infinity) => Math.floor((width * ms) / spanMs / 2)
+  return (
+    <div className="seek-bar-terms">
+      {starts
+        .filter(({ ms }, i) => ms < spanMs && slotOf(ms) !== slotOf(starts[i + 1]?.ms))
+        .map(({ term, ms }) => (
+          <i key={term} style={{ left: `${(100 * ms) / spanMs}%`, background: termColor(term) }} />
+        ))}
+    </div>
+  )
+})
+
+function listTermStarts(changes: readonly ServerStatusChange[]): ServerStatusChange[] {
+  const starts: ServerStatusChange[] = []
+  for (const change of changes) if (change.term > (starts.at(-1)?.term ?? 0)) starts.push(change)
+  return starts
+}

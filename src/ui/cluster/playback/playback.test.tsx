@@ -1,0 +1,114 @@
+// @vitest-environment jsdom
+
+import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
+import type { ReactNode } from 'react'
+import { afterEach, beforeAll, expect, test, vi } from 'vitest'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { micros, millis } from '#core/base/ids.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { Run } from '#engine/client/run/run.ts'
+import {
+  runStubbedAnimationFrames,
+  stubAnimationFrames,
+} from '#engine/client/run/testing/animation-frames.ts'
+import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
+import { findLatestEpisode } from '#services/actions/replay.ts'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { RunContext } from '../../hooks/run-context.ts'
+import { ScreenReaderAnnouncer } from '../caption/ScreenReaderAnnouncer.tsx'
+import { SeekBar } from './SeekBar.tsx'
+
+vi.mock('../../hooks/browser.ts', async (original) => ({
+  ...(await original<object>()),
+  useElementSize: () => ({ width: 900, height: 48 }),
+}))
+
+const FRAME_MS = 16
+let run: Run
+let worker: InProcessSimulationWorker
+
+beforeAll(() => {
+  vi.useFakeTimers({ toFake: ['performance'] })
+  stubAnimationFrames()
+})
+afterEach(() => {
+  cleanup()
+  run.close()
+})
+
+/** Runs animation frames and the worker's responses for some real time. */
+async function wait(ms: number, afterFrame = () => {}): Promise<void> {
+  for (let elapsed = 0; elapsed < ms; elapsed += FRAME_MS) {
+    await act(async () => {
+      vi.advanceTimersByTime(FRAME_MS)
+      runStubbedAnimationFrames()
+      if (worker.requests.length > 0) await worker.respondToAll()
+    })
+    afterFrame()
+  }
+}
+
+/** Opens a library scenario without its tour, paused at `ms`. */
+async function open(id: string, ms: number, view: ReactNode): Promise<HTMLElement> {
+  const scenario = SCENARIO_LIBRARY.find((entry) => entry.id === id)?.scenario ?? DEFAULT_SCENARIO
+  run = new Run({ ...scenario, stops: [], view: { ...scenario.view, at: micros(0) } })
+  worker = new InProcessSimulationWorker()
+  run.state.setState({ playing: false })
+  run.player.start()
+  run.start(() => worker)
+  await wait(100)
+  void run.player.seek({ kind: 'time', at: millis(ms), skip: null })
+  await wait(100)
+  return render(<RunContext value={run}>{view}</RunContext>).container
+}
+
+test('one click replays a repair from before it starts, and pauses after it', async () => {
+  await open('minority-leader', 800, <SeekBar />)
+  const repair = findLatestEpisode(run, 'repair')
+  const events = () => run.state.getState().frame?.events
+  fireEvent.click(screen.getByRole('button', { name: /repair/ }))
+  await wait(100)
+  expect(run.state.getState().playing).toBe(true)
+  expect(events()).toBeLessThanOrEqual(repair?.start.event ?? -1)
+  await wait(8000)
+  expect([run.state.getState().playing, events()]).toEqual([false, (repair?.end.event ?? 0) + 1])
+})
+
+test('the marks are one tab stop, and the arrow keys move between them', async () => {
+  await open('figure-7', 250, <SeekBar />)
+  const marks = screen.getAllByRole('button')
+  expect(marks.map((mark) => mark.querySelector('.episode-mark-label')?.textContent)).toEqual([
+    'Election',
+    'Repair',
+    'x←8',
+    'Repair',
+  ])
+  const listTabStops = () => marks.flatMap((mark, i) => (mark.tabIndex === 0 ? i : []))
+  expect(listTabStops()).toEqual([3])
+  act(() => marks[3]?.focus())
+  fireEvent.keyDown(marks[3] as HTMLElement, { key: 'ArrowLeft' })
+  expect([document.activeElement, listTabStops()]).toEqual([marks[2], [2]])
+})
+
+/** Plays the first election, and returns each text of the live region. */
+async function listenToElection(autoRate: number): Promise<string[]> {
+  const region = await open('first-election', 0, <ScreenReaderAnnouncer />)
+  const heard: string[] = ['']
+  act(() => run.state.setState({ playing: true, autoRate }))
+  await wait(8000 / autoRate, () => {
+    if (region.textContent !== heard.at(-1)) heard.push(region.textContent)
+  })
+  return heard.slice(1)
+}
+
+test('at Auto speed, a screen reader hears each group of key events once', async () => {
+  expect(await listenToElection(1)).toEqual([
+    expect.stringContaining(sourceText('startsElection', { server: 'S4' })),
+    expect.stringContaining(sourceText('votesOnce')),
+    expect.stringMatching(sourcePattern('isNowLeader', { server: 'S4' })),
+  ])
+})
+
+test('faster playback does not flood a screen reader', async () => {
+  expect(await listenToElection(8)).toHaveLength(1)
+})

@@ -1,0 +1,91 @@
+import type { Episode } from '#analysis/episodes/episode.ts'
+
+/** The viewing time that the bar covers at first. A short story fits without changing the scale. */
+const MIN_SPAN_MS = 60_000
+/** How much of the bar a long run fills. */
+const MAX_FILL = 0.94
+/** The smallest and, during playback, the largest change of scale in one update. */
+const SCALE_STEP = { min: 1.002, max: 1.04 } as const
+
+/**
+ * Returns the viewing time that the seek bar should cover next, in milliseconds. Once a run fills the bar, the scale
+ * follows it in steps too small to see. It shrinks only when most of the run has been discarded.
+ * @param goal.knownMs The viewing time of the run so far.
+ * @param goal.isEased Whether to approach a distant scale over several calls.
+ */
+export function fitSeekBarSpan(
+  spanMs: number,
+  goal: { readonly knownMs: number; readonly isEased: boolean },
+): number {
+  const needed = Math.max(MIN_SPAN_MS, goal.knownMs / MAX_FILL)
+  if (needed < spanMs / 2) return needed
+  if (needed < spanMs * SCALE_STEP.min) return spanMs
+  // At a fast fixed speed, the run outgrows any gentle change.
+  return goal.isEased ? Math.min(needed, Math.max(spanMs * SCALE_STEP.max, needed / 1.5)) : needed
+}
+
+/** One button on the seek bar, for one episode or for several that are too close to tell apart. */
+export interface EpisodeMark {
+  /** The most important of its episodes, which gives it its icon and name. */
+  readonly episode: Episode
+  readonly count: number
+  /** The first and last event of all its episodes. */
+  readonly start: Episode['start']
+  readonly end: Episode['end']
+  /** Its edges, in pixels from the left of the bar. */
+  readonly left: number
+  readonly right: number
+}
+
+/** An episode with the pixel positions of its start and end. */
+export interface PlacedEpisode {
+  readonly episode: Episode
+  readonly left: number
+  readonly right: number
+}
+
+const IMPORTANCE: Readonly<Record<Episode['kind'], number>> = {
+  command: 0,
+  election: 1,
+  repair: 2,
+  snapshot: 3,
+  membership: 4,
+}
+
+/**
+ * Arranges episodes, which are ordered by their start, in one row of marks that do not overlap and are at least
+ * `minWidth` pixels wide. A mark ends where the next one starts. Crowded episodes share a mark.
+ */
+export function layOutEpisodeMarks(
+  episodes: readonly PlacedEpisode[],
+  { width, minWidth }: { readonly width: number; readonly minWidth: number },
+): EpisodeMark[] {
+  const marks: EpisodeMark[] = []
+  for (const placed of episodes) {
+    if (placed.left > width || width < minWidth) break
+    const { episode } = placed
+    const last = marks.at(-1)
+    const earliest = last === undefined ? 0 : last.left + minWidth
+    const left = Math.max(earliest, Math.min(placed.left, width - minWidth))
+    const right = Math.min(width, Math.max(placed.right, left + minWidth))
+    // A mark of another kind is worth moving aside by up to its own width.
+    const isAlike = last?.episode.kind === episode.kind
+    const isCrowded = left - placed.left > (isAlike ? 0 : minWidth) || left + minWidth > width
+    const isSteadyLoad = isAlike && last.count > 1 && placed.left <= last.right
+    if (last !== undefined && (isCrowded || isSteadyLoad))
+      marks[marks.length - 1] = join(last, { ...placed, right: Math.min(width, placed.right) })
+    else {
+      if (last !== undefined) marks[marks.length - 1] = { ...last, right: Math.min(last.right, left) }
+      marks.push({ episode, count: 1, start: episode.start, end: episode.end, left, right })
+    }
+  }
+  return marks
+}
+
+const join = (mark: EpisodeMark, { episode, right }: PlacedEpisode): EpisodeMark => ({
+  ...mark,
+  episode: IMPORTANCE[episode.kind] > IMPORTANCE[mark.episode.kind] ? episode : mark.episode,
+  count: mark.count + 1,
+  end: episode.end.event > mark.end.event ? episode.end : mark.end,
+  right: Math.max(mark.right, right),
+})
