@@ -35,8 +35,11 @@ export const preloadPlugin = (): Plugin => ({
       return [
         ...fonts.map((name) => link(name, { rel: 'preload', as: 'font', type: 'font/woff2' })),
         ...links,
-        { tag: 'script', children: await bundleClassicScript(THEME_SCRIPT), injectTo: 'body' },
-        { tag: 'script', children: buildRoutePreloadScript(bundle), injectTo: 'body' },
+        {
+          tag: 'script',
+          children: (await bundleClassicScript(THEME_SCRIPT)) + buildRoutePreloadScript(bundle),
+          injectTo: 'body',
+        },
       ]
     },
   },
