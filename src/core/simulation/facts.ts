@@ -1,6 +1,7 @@
 import type { ClientId, LogIndex, Micros, NodeId, ServerId, Term } from '../base/ids.ts'
 import type { ClientCommand, CommandResult, KeyValueCommand } from '../raft/model/commands.ts'
 import type { RaftFact } from '../raft/model/facts.ts'
+import type { RemovedEntries } from '../raft/model/log.ts'
 import type { MessageKind } from '../raft/model/messages.ts'
 import type { NetworkLinkSettings, Settings } from './settings.ts'
 import type { ClientPlace, Site } from './topology.ts'
@@ -13,7 +14,7 @@ export type SimulatorFact =
   /**
    * A server crashed. `unwritten` counts the log entries lost from memory; it is `null` in imported traces.
    */
-  | {
+  | (RemovedEntries & {
       readonly kind: 'ServerCrashed'
       readonly server: ServerId
       readonly lastIndex: LogIndex
@@ -27,7 +28,7 @@ export type SimulatorFact =
       readonly unsynced?: true
       /** Set if the server was a leader. */
       readonly wasLeader?: true
-    }
+    })
   /** A disk write finished, and the `count` messages that were waiting for it were sent. */
   | { readonly kind: 'MessagesReleased'; readonly server: ServerId; readonly count: number }
   | { readonly kind: 'ServerRestarted'; readonly server: ServerId; readonly lastIndex: LogIndex }
@@ -94,12 +95,12 @@ export type EnvironmentChangeFact =
   /** The server lost persisted state, which Raft assumes never happens. */
   | { readonly kind: 'StorageLost'; readonly server: ServerId; readonly what: 'vote' | 'disk' }
   /** The server lost the entries `first` through `last`, although they were on its disk. */
-  | {
+  | (RemovedEntries & {
       readonly kind: 'LogTailLost'
       readonly server: ServerId
       readonly first: LogIndex
       readonly last: LogIndex
-    }
+    })
   | { readonly kind: 'DiskStalled'; readonly server: ServerId; readonly duration: Micros }
   | { readonly kind: 'DiskRecovered'; readonly server: ServerId }
   /** The operating system wrote the unsynced log, which ends at index `upTo`, to disk. */

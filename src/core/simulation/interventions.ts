@@ -1,6 +1,6 @@
 import { unreachable } from '../base/assert.ts'
 import { isServer, logIndex, MAX_MESSAGE_COPIES, type NodeId, type ServerId } from '../base/ids.ts'
-import { lastIndex } from '../raft/model/log.ts'
+import { copyLog, lastIndex, reportRemovedEntries, sampleEntriesFrom } from '../raft/model/log.ts'
 import { lastSnapshotIndex } from '../raft/model/state-machine.ts'
 import {
   issueClientCommand,
@@ -219,8 +219,9 @@ function restartWithoutTail(world: SimulationEventContext, host: Host, count: nu
   const first = logIndex(Math.max(last - count, lastSnapshotIndex(disk)) + 1)
   if (first > last) return reportNoEffect(world, { kind: 'NoEntriesOnDisk', server })
   if (host.up) crashServer(world, host, true)
+  const removed = sampleEntriesFrom(disk.log, first)
   eraseHostLogTail(host, first)
-  world.fact({ kind: 'LogTailLost', server, first, last })
+  world.fact({ kind: 'LogTailLost', server, first, last, removed })
   restartServer(world, host)
 }
 
@@ -234,12 +235,12 @@ function crashServer(world: SimulationEventContext, host: Host, diskFails = fals
   const unsynced = host.writing.cache !== null
   const diskIncomplete = diskFails || unsynced || host.writing.content !== null
   const waiting = host.inbox
-  const lastInMemory = lastIndex(host.server.log)
+  const logInMemory = copyLog(host.server.log)
   const wasLeader = host.server.role === 'leader'
   crashHost(host)
   scheduleNextHostEvent(host, world.now)
   const lastOnDisk = lastIndex(host.disk.log)
-  const unwritten = Math.max(0, lastInMemory - lastOnDisk)
+  const unwritten = Math.max(0, lastIndex(logInMemory) - lastOnDisk)
   world.fact({
     kind: 'ServerCrashed',
     server: host.id,
@@ -247,6 +248,7 @@ function crashServer(world: SimulationEventContext, host: Host, diskFails = fals
     unwritten,
     ...(diskIncomplete && { diskIncomplete }),
     ...(unsynced && { unsynced }),
+    ...reportRemovedEntries(sampleEntriesFrom(logInMemory, logIndex(lastOnDisk + 1))),
     ...(wasLeader && { wasLeader }),
   })
   for (const flight of waiting) world.lose(flight, 'ServerCrashed')

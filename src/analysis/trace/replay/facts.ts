@@ -2,7 +2,7 @@ import { AssertionFailedError } from '#core/base/assert.ts'
 import { type LogIndex, logIndex, type Micros, type ServerId, term as toTerm } from '#core/base/ids.ts'
 import { InvariantViolationError, type RaftContext } from '#core/raft/model/effects.ts'
 import type { RaftFact } from '#core/raft/model/facts.ts'
-import { type Log, termAt } from '#core/raft/model/log.ts'
+import { type Log, sampleEntriesFrom, termAt } from '#core/raft/model/log.ts'
 import {
   copyServer,
   emptyPersistentState,
@@ -167,6 +167,7 @@ function logFacts(context: ReplayStep): RaftFact[] {
       first,
       last: logIndex(old.length),
       ...terms,
+      removed: sampleEntriesFrom(old, first),
     })
   }
   if (first <= last) facts.push({ kind: 'EntriesAppended', rule: '§5.3', server, leader, first, last })

@@ -67,6 +67,27 @@ export function entriesBetween(log: Log, from: LogIndex, to: LogIndex): readonly
 }
 const NO_ENTRIES: readonly LogEntry[] = []
 
+/** The most entries that a fact lists, so that removing a long log does not fill the records. */
+const MAX_REPORTED_ENTRIES = 32
+
+/** Returns the first few entries from `index` on, for a fact that reports their removal. */
+export const sampleEntriesFrom = (log: Log, index: LogIndex): readonly LogEntry[] =>
+  entriesBetween(log, index, logIndex(index + MAX_REPORTED_ENTRIES - 1))
+
+/** Returns the last few entries up to `index`, for a fact that reports their removal. */
+export const sampleEntriesUpTo = (log: Log, index: LogIndex): readonly LogEntry[] =>
+  entriesBetween(log, logIndex(Math.max(1, index - MAX_REPORTED_ENTRIES + 1)), index)
+
+/** Part of a fact that takes entries out of a log. */
+export interface RemovedEntries {
+  /** The entries that left the log, or a few dozen of them. Absent if there are none or they are unknown. */
+  readonly removed?: readonly LogEntry[]
+}
+
+/** Returns the part of a fact that lists the removed entries. */
+export const reportRemovedEntries = (removed: readonly LogEntry[]): RemovedEntries =>
+  removed.length === 0 ? {} : { removed }
+
 /**
  * Appends an entry without affecting copies of the log.
  * @throws AssertionFailedError if `entry.index` is not the next index.

@@ -1,4 +1,5 @@
 import type { LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
+import type { RemovedEntries } from './log.ts'
 
 /** What leaders and followers can report about heartbeats and log replication (§5.3). */
 export type ReplicationFact =
@@ -20,7 +21,7 @@ export type ReplicationFact =
   | { readonly kind: 'EntryAdded'; readonly index: LogIndex; readonly term: Term; readonly text: string }
   | { readonly kind: 'AppendRefused'; readonly leader: ServerId; readonly why: AppendEntriesRefusalReason }
   | { readonly kind: 'HeartbeatAccepted'; readonly leader: ServerId; readonly upTo: LogIndex }
-  | {
+  | (RemovedEntries & {
       readonly kind: 'EntriesErased'
       readonly leader: ServerId
       readonly first: LogIndex
@@ -28,7 +29,7 @@ export type ReplicationFact =
       readonly mine: Term
       /** The term of the leader's entry at the first erased index, or `null` if the leader sent none. */
       readonly theirs: Term | null
-    }
+    })
   | {
       readonly kind: 'EntriesAppended'
       readonly leader: ServerId
@@ -142,14 +143,14 @@ export type CommitFact =
  * bytes.
  */
 export type SnapshotFact =
-  | {
+  | (RemovedEntries & {
       readonly kind: 'SnapshotTaken'
       readonly first: LogIndex
       readonly last: LogIndex
       readonly bytes: number
       /** How many of the entries up to `last` stay in the log. Absent if none do. */
       readonly retained?: number
-    }
+    })
   | {
       readonly kind: 'SnapshotSent'
       readonly to: ServerId
@@ -183,7 +184,7 @@ export type SnapshotFact =
       readonly lastIncludedIndex: LogIndex
       readonly commitIndex: LogIndex
     }
-  | {
+  | (RemovedEntries & {
       readonly kind: 'SnapshotInstalled'
       readonly leader: ServerId
       readonly lastIncludedIndex: LogIndex
@@ -191,7 +192,7 @@ export type SnapshotFact =
       /** The number of log entries after the installed snapshot that the follower kept. */
       readonly kept: number
       readonly dropped: number
-    }
+    })
   | {
       readonly kind: 'SnapshotAcknowledged'
       readonly follower: ServerId

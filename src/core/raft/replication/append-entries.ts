@@ -3,7 +3,14 @@ import { type LogIndex, logIndex } from '../../base/ids.ts'
 import { acknowledgeLeader } from '../election/terms.ts'
 import { triggerBugIfEnabled } from '../model/broken-rules.ts'
 import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
-import { appendToLog, firstIndexOfTerm, lastIndex, termAt, truncateLogFrom } from '../model/log.ts'
+import {
+  appendToLog,
+  firstIndexOfTerm,
+  lastIndex,
+  sampleEntriesFrom,
+  termAt,
+  truncateLogFrom,
+} from '../model/log.ts'
 import type { AppendEntries, LogConflictHint } from '../model/messages.ts'
 import type { AppendEntriesRefusalReason } from '../model/replication-facts.ts'
 import type { Server } from '../model/server.ts'
@@ -177,6 +184,7 @@ function erase(server: Server, request: AppendEntries, index: LogIndex, context:
     { erased: { first: index, last, ownTerm: mine, leaderTerm: theirs } },
     theirs === null,
   )
+  const removed = sampleEntriesFrom(server.log, index)
   truncateLogFrom(server.log, index)
   server.logVersion++
   server.durableIndex = logIndex(Math.min(server.durableIndex, index - 1))
@@ -190,6 +198,7 @@ function erase(server: Server, request: AppendEntries, index: LogIndex, context:
     last,
     mine,
     theirs,
+    removed,
   })
   rollBackConfigurations(server, index, context)
 }

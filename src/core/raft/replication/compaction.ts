@@ -2,7 +2,7 @@ import { assert } from '../../base/assert.ts'
 import { type LogIndex, logIndex, NEVER } from '../../base/ids.ts'
 import type { ConfigurationWithLogIndex } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
-import { compactLogTo, termAt } from '../model/log.ts'
+import { compactLogTo, reportRemovedEntries, sampleEntriesUpTo, termAt } from '../model/log.ts'
 import type { Server } from '../model/server.ts'
 import {
   type ClientSession,
@@ -30,6 +30,7 @@ export function compactLog(server: Server, context: RaftContext): void {
   if (lastApplied < first) return
   server.snapshot = createSnapshot(server)
   const lastDiscarded = lastApplied - context.settings.retainedEntries
+  const removed = reportRemovedEntries(sampleEntriesUpTo(log, logIndex(Math.max(0, lastDiscarded))))
   if (lastDiscarded > log.base) compactLogTo(log, logIndex(lastDiscarded))
   const retained = lastApplied - log.base
   // The snapshot's configuration is committed, so a rollback never needs an older one.
@@ -38,7 +39,7 @@ export function compactLog(server: Server, context: RaftContext): void {
   context.out.persist(server)
   const { bytes } = server.snapshot
   context.rules?.report('snapshot.take', true, { first, last: lastApplied, retained })
-  const details = { first, last: lastApplied, bytes, ...(retained > 0 && { retained }) }
+  const details = { first, last: lastApplied, bytes, ...(retained > 0 && { retained }), ...removed }
   context.out.fact({ kind: 'SnapshotTaken', server: server.id, rule: '§7', ...details })
 }
 

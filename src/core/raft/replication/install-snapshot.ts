@@ -3,7 +3,13 @@ import { type LogIndex, logIndex, type Micros, NEVER } from '../../base/ids.ts'
 import { acknowledgeLeader, reportStaleReply, setElectionTimer } from '../election/terms.ts'
 import { triggerBugIfEnabled } from '../model/broken-rules.ts'
 import type { RaftContext } from '../model/effects.ts'
-import { compactLogTo, emptyLogAfterSnapshot, termAt } from '../model/log.ts'
+import {
+  compactLogTo,
+  emptyLogAfterSnapshot,
+  reportRemovedEntries,
+  sampleEntriesUpTo,
+  termAt,
+} from '../model/log.ts'
 import type { InstallSnapshot, InstallSnapshotReply } from '../model/messages.ts'
 import type { SnapshotFact } from '../model/replication-facts.ts'
 import {
@@ -164,6 +170,7 @@ function install(
   const agrees = hasLastIncluded(server, snapshot, context)
   const kept = agrees ? log.length - lastIncludedIndex : 0
   const dropped = agrees ? 0 : log.length - log.base
+  const removed = sampleEntriesUpTo(log, logIndex(log.length - kept))
   if (agrees) compactLogTo(log, lastIncludedIndex)
   else {
     context.rules?.report('installSnapshot.discardLog', true, { entryCount: dropped })
@@ -188,6 +195,7 @@ function install(
     lastIncludedTerm,
     kept,
     dropped,
+    ...reportRemovedEntries(removed),
   })
 }
 

@@ -22,7 +22,8 @@ const INDEX_CHANGES = ['MatchAdvanced', 'NextBackedUp', 'CommitMovesBack']
 
 const formatFields = (fields: object, kind: unknown): string =>
   Object.entries(fields)
-    .filter(([, value]) => value !== undefined && value !== false)
+    // The indexes already say which entries were removed.
+    .filter(([key, value]) => value !== undefined && value !== false && key !== 'removed')
     .map(([key, value]) => (value === true ? key : `${key}=${formatValue(value, key, kind)}`))
     .join(' ')
 
