@@ -52,7 +52,7 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
       {options.hasLogs && !hasDebugger && (
         <div className="embed-logs">
           <PanelErrorBoundary name={t('The log view')}>
-            <LogMatrix plain />
+            <LogMatrix />
           </PanelErrorBoundary>
         </div>
       )}

@@ -33,7 +33,7 @@ export function HandoutFigure({ frozenRun, hasLogs, children }: Props) {
         <div>
           {hasLogs && (
             <div inert>
-              <LogMatrix plain />
+              <LogMatrix />
             </div>
           )}
           {children}

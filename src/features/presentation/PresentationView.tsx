@@ -64,9 +64,7 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
         <TourExperiment source={experiment} />
       ) : (
         <>
-          <PresentationMain
-            logs={shows === '' ? 'full' : shows.includes('logs') || isSuspended ? 'plain' : 'hidden'}
-          >
+          <PresentationMain hasLogs={shows === '' || shows.includes('logs') || isSuspended}>
             {hasTimeline && (
               <div className="presentation-time">
                 {showsCurve && (

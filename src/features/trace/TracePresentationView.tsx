@@ -42,7 +42,7 @@ export function TracePresentationView() {
   })
   return (
     <div className="presentation" data-idle={isIdle} data-violation={problem?.severity}>
-      <PresentationMain logs="full" algorithm={<TraceAlgorithmPanel />} />
+      <PresentationMain hasLogs algorithm={<TraceAlgorithmPanel />} />
       <section className="presentation-caption" aria-label={t('What happened')}>
         <div
           className="presentation-caption-content"

@@ -1,7 +1,6 @@
 import { Settings, Undo2, Unlink } from 'lucide-react'
 import { useCallback, useMemo, useRef } from 'react'
 import { useStore } from 'zustand'
-import type { ClusterStateDiff } from '#analysis/compare/state-diff.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import { getScenarioForExport } from '#engine/client/run/view-state.ts'
@@ -128,26 +127,14 @@ function ComparedLogs({ label, position }: { label: string; position: LogScrollP
   const { original, variant } = useRunComparison()
   const presenting = useUiState(isPresenting)
   const longest = Math.max(useStore(original.state, longestLog), useStore(variant.state, longestLog))
-  // Serialized, because the difference object also changes with every message.
-  const entries = useRunDifferences(({ now }) => JSON.stringify(now.entries))
-  const differences = useMemo(
-    () =>
-      (JSON.parse(entries) as ClusterStateDiff['entries']).map(
-        (entry) => ({ kind: 'entry', ...entry }) as const,
-      ),
-    [entries],
-  )
+  const differences = useRunDifferences(({ now }) => now.entries)
   const box = useRef<HTMLDivElement>(null)
   // The font size of present mode depends on the size of the window.
   useElementSize(box, {})
-  const minFontSize = presenting ? presentationMinFontSize() : null
+  const minFontSize = presenting ? presentationMinFontSize() : undefined
   return (
     <div className="what-if-logs" ref={box}>
-      <LogMatrix
-        plain
-        large={presenting}
-        comparison={{ label, differences, longest, position, minFontSize }}
-      />
+      <LogMatrix minFontSize={minFontSize} comparison={{ label, differences, longest, position }} />
     </div>
   )
 }

@@ -57,7 +57,7 @@ function ComparisonLayout({ onExplore }: Pick<Props, 'onExplore'>) {
   const isBlank = useUiState(isScreenBlank)
   useKeyboardCommands({ target: comparison.variant, bindings: comparisonBindings(comparison) })
   usePresentationZoom()
-  const logPosition = useState<number | 'head'>('head')
+  const logPosition = useState<number | null>(null)
   const hasRoomForBoth = useMediaQuery('(min-width: 901px) and (min-height: 860px)') && !presenting
   const [prefersTimeline, setPrefersTimeline] = useState(false)
   const shows = hasRoomForBoth ? 'both' : prefersTimeline ? 'timeline' : 'logs'

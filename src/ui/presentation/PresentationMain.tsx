@@ -3,6 +3,7 @@ import { t } from '#core/i18n/translate.ts'
 import { ActionBar } from '../cluster/actions/ActionBar.tsx'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
+import { presentationMinFontSize } from '../cluster/stage/layout/stage-layout.ts'
 import { DebuggerPane, useDebuggerTab } from '../debugger/DebuggerPane.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useElementSize } from '../hooks/browser.ts'
@@ -14,12 +15,9 @@ import './presentation.css'
 import './presentation-stage.css'
 import './presentation-dialogs.css'
 
-/** The height of the logs' heading and index row, which scale with the width, as a fraction of that width. */
-const LOG_HEADER_RATIO = 0.15
-
 interface Props {
-  /** How the side pane shows the logs. `plain` omits the nextIndex and matchIndex markers. */
-  readonly logs: 'full' | 'plain' | 'hidden'
+  /** Whether the side pane shows the logs. */
+  readonly hasLogs: boolean
   /** Replaces the Algorithm tab of the debugger pane. */
   readonly algorithm?: ReactNode
   /** Content for a row below the stage, such as the timeline. */
@@ -30,16 +28,17 @@ interface Props {
  * The stage of present mode and the one pane beside it. The pane holds the logs, the debugger or a side
  * dialog. The stage shrinks to make room for it, so that it never covers a server.
  */
-export function PresentationMain({ logs, algorithm, children }: Props) {
+export function PresentationMain({ hasLogs, algorithm, children }: Props) {
   usePresentationZoom()
   const hasDebugger = useDebuggerTab() !== null
   const hasRules = useTourStepRules().length > 0
   const logsBox = useRef<HTMLDivElement>(null)
-  const { width, height } = useElementSize(logsBox, { width: 560, height: 500 })
+  // The font size depends on the size of the window.
+  useElementSize(logsBox, {})
   return (
     <main
       className="presentation-main"
-      data-pane={hasDebugger ? 'debugger' : logs !== 'hidden' ? 'logs' : hasRules ? 'rules' : 'none'}
+      data-pane={hasDebugger ? 'debugger' : hasLogs ? 'logs' : hasRules ? 'rules' : 'none'}
     >
       <div className="presentation-stage">
         <ClusterStage />
@@ -47,7 +46,7 @@ export function PresentationMain({ logs, algorithm, children }: Props) {
       <div className="presentation-pane" data-side-dialog-container>
         <div className="presentation-logs" ref={logsBox}>
           <PanelErrorBoundary name={t('The log view')}>
-            <LogMatrix large plain={logs !== 'full'} maxRowsHeightPx={height - LOG_HEADER_RATIO * width} />
+            <LogMatrix minFontSize={presentationMinFontSize()} />
           </PanelErrorBoundary>
         </div>
         <StepRules />

@@ -264,7 +264,7 @@ function TourLayout(props: ActiveTourProps) {
             {shows.includes('logs') && (
               <div className="lesson-logs">
                 <PanelErrorBoundary name={t('The log view')}>
-                  <LogMatrix plain />
+                  <LogMatrix />
                 </PanelErrorBoundary>
               </div>
             )}

@@ -2,9 +2,13 @@ import { flushSync } from 'react-dom'
 import { createRoot, type Root } from 'react-dom/client'
 import { findServerWithCurrentMembership } from '#analysis/queries/cluster.ts'
 import { t } from '#core/i18n/translate.ts'
+import { createPlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
+import { LogsDrawing } from '#ui/cluster/logs/LogsDrawing.tsx'
+import { buildLogsScene } from '#ui/cluster/logs/scene/logs-scene.ts'
+import { getRunLogsOptions } from '#ui/cluster/logs/scene/options.ts'
 import { readStagePalette } from '#ui/cluster/stage/canvas/palette.ts'
 import {
   drawInFlightMessages,
@@ -22,7 +26,6 @@ import { serializeSvgElement } from '#ui/images/serialize-svg.ts'
 import { escapeXml, formatSvgColorAttributes } from '#ui/images/svg-attributes.ts'
 import { rasterizeToPng, type SvgImage } from '#ui/images/svg-image.ts'
 import { recordCanvasAsSvg } from './canvas-recorder.ts'
-import { LogsImage, type LogsImageLayout, layOutLogsImage } from './LogsImage.tsx'
 import { getTimelineImageHeight, TimelineImageRenderer, timelineViewportEndingAt } from './timeline-image.ts'
 import '#ui/images/offscreen.css'
 import './image-renderer.css'
@@ -49,7 +52,7 @@ const MARGIN_PX = 16
 /** Width of the cluster diagram, logs or timeline when nothing is placed beside it. */
 const FULL_WIDTH_PX = 904
 const STAGE_HEIGHT_PX = 560
-/** The cluster diagram's size and the logs' maximum width when the two are side by side. */
+/** The cluster diagram's size and the logs' width when the two are side by side. */
 const SIDE_BY_SIDE_PX = { width: 640, height: 460, logs: 670 }
 const INSETS = { top: 14, bottom: 14 }
 
@@ -64,7 +67,6 @@ interface SectionBox {
 /** The size of an exported image and the positions of its sections, in pixels. Constant throughout a video. */
 interface ImageLayout {
   readonly boxes: readonly SectionBox[]
-  readonly logs: LogsImageLayout
   readonly width: number
   readonly height: number
 }
@@ -95,7 +97,7 @@ export class ImageRenderer {
   }
 
   render(
-    { boxes, logs, width, height }: ImageLayout,
+    { boxes, width, height }: ImageLayout,
     source: FrameToExport,
     title: string,
     view?: TimelineViewport,
@@ -105,7 +107,7 @@ export class ImageRenderer {
       getComputedStyle(this.container).getPropertyValue('--bg'),
     )
     const groups = boxes.map((box) => {
-      const inside = this.renderSection(box, source, logs, view)
+      const inside = this.renderSection(box, source, view)
       return `<g transform="translate(${box.x} ${box.y})">${inside}</g>`
     })
     const svg = [
@@ -121,7 +123,6 @@ export class ImageRenderer {
   private renderSection(
     { section, width, height }: SectionBox,
     source: FrameToExport,
-    logs: LogsImageLayout,
     view?: TimelineViewport,
   ): string {
     const { frame, now } = source
@@ -129,13 +130,22 @@ export class ImageRenderer {
       case 'stage':
         return this.renderStage(source, width, height)
       case 'logs':
-        flushSync(() => this.root.render(<LogsImage frame={frame} layout={logs} />))
-        return this.serializeLayers()[0] ?? ''
+        return this.renderLogs(source, width, height)
       case 'timeline': {
         const shown = view ?? timelineViewportEndingAt(now, width)
         return this.timeline.draw(now, frame.servers.length, { view: shown, height }, this.container)
       }
     }
+  }
+
+  private renderLogs({ frame, now }: FrameToExport, width: number, height: number): string {
+    const { records, player } = this.run
+    const { schedule } = player
+    const viewingMs = schedule.viewingTimeOf({ at: now, events: frame.events })
+    const moment = createPlaybackMoment({ frame, now, transition: 1, viewingMs, records, schedule })
+    const scene = buildLogsScene(moment, { width, height, ...getRunLogsOptions(this.run) })
+    flushSync(() => this.root.render(<LogsDrawing scene={scene} />))
+    return this.serializeLayers()[0] ?? ''
   }
 
   private renderStage({ frame, now, slowdown }: FrameToExport, width: number, height: number): string {
@@ -176,7 +186,7 @@ export class ImageRenderer {
 export function layOutExportImage(sections: readonly ExportImageSection[], frame: Frame): ImageLayout {
   const has = (section: ExportImageSection) => sections.includes(section)
   const isSideBySide = has('stage') && has('logs')
-  const logs = layOutLogsImage(frame, isSideBySide ? SIDE_BY_SIDE_PX.logs : FULL_WIDTH_PX)
+  const logs = { width: isSideBySide ? SIDE_BY_SIDE_PX.logs : FULL_WIDTH_PX, height: SIDE_BY_SIDE_PX.height }
   const stage = isSideBySide ? SIDE_BY_SIDE_PX : { width: FULL_WIDTH_PX, height: STAGE_HEIGHT_PX }
   const rowHeight = Math.max(has('stage') ? stage.height : 0, has('logs') ? logs.height : 0)
   const boxes: SectionBox[] = []
@@ -199,7 +209,7 @@ export function layOutExportImage(sections: readonly ExportImageSection[], frame
   }
   const width = Math.max(...boxes.map((box) => box.x + box.width)) + MARGIN_PX
   const height = Math.max(...boxes.map((box) => box.y + box.height)) + MARGIN_PX
-  return { boxes, logs, width, height }
+  return { boxes, width, height }
 }
 
 interface StageImageProps {

@@ -1,83 +1,79 @@
-import { type CSSProperties, type KeyboardEvent, type MouseEvent, useState } from 'react'
+import { type KeyboardEvent, type MouseEvent, useState } from 'react'
 import { logIndex, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { seekToLogEntryAppend } from '#services/actions/playback.ts'
+import { selectAndOpenSidePanel } from '#services/selection/selection.ts'
 import { toggleTourStepHighlight } from '#services/tour/step-editing.ts'
 import { listFeatureModules } from '../../extensions/registry.ts'
 import { useRun } from '../../hooks/run-context.ts'
+import { type LogCellPosition, logCellElementId } from './cell-position.ts'
+import type { LogsScene } from './scene/logs-scene.ts'
 
 /**
- * Lets the user move between log cells with the keyboard.
- * @param firstShown The first visible log index, where the focus starts.
- * @param reveal Scrolls a cell into view.
+ * Returns the props of `LogsDrawing` that let the user click its cells and names, and move between the cells
+ * with the keyboard.
+ * @param scrollTo Scrolls the given number of columns out on the left.
  */
-export function useLogKeyboardNavigation(
-  servers: readonly ServerViewModel[],
-  firstShown: number,
-  reveal: (cell: LogCellPosition) => void,
+export function useLogInteractions(
+  scene: LogsScene | null,
+  idPrefix: string,
+  scrollTo: (offset: number) => void,
 ) {
   const run = useRun()
-  const [active, setActive] = useState<LogCellPosition | null>(null)
-  const onKey = (event: KeyboardEvent) => {
-    if (event.target !== event.currentTarget || event.altKey || event.ctrlKey || event.metaKey) return
-    if (event.key === 'Enter' && active !== null) activateLogCell(run, servers, active)
+  const [activeCell, setActiveCell] = useState<LogCellPosition | null>(null)
+  if (scene === null) return {}
+  const servers = scene.rows.map(({ server }) => server)
+  const { first, last, visible } = scene.columns
+
+  const onClick = ({ target }: MouseEvent | KeyboardEvent) => {
+    const { server, index } = (target as Element).closest<SVGElement>('[data-server]')?.dataset ?? {}
+    if (server === undefined) return
+    if (index === undefined) selectAndOpenSidePanel(run, { kind: 'server', server: serverId(Number(server)) })
+    else activateLogCell(run, servers, { server: Number(server), index: Number(index) })
+  }
+  /** Returns whether the key did anything. */
+  const handleKey = (event: KeyboardEvent): boolean => {
+    const { key, target, currentTarget } = event
+    if (target !== currentTarget) {
+      if (key !== 'Enter' && key !== ' ') return false
+      onClick(event)
+    } else if (key === 'Enter' && activeCell !== null) activateLogCell(run, servers, activeCell)
     else {
-      const from = active ?? { server: 1, index: firstShown }
-      const cell = findLogCellForKeyPress(event.key, from, active === null, servers)
-      if (cell === null) return
-      setActive(cell)
-      reveal(cell)
+      const cell = findLogCellForKeyPress(
+        key,
+        activeCell ?? { server: 1, index: first },
+        activeCell === null,
+        servers,
+      )
+      if (cell === null) return false
+      setActiveCell(cell)
+      if (cell.index < first) scrollTo(cell.index - 1)
+      else if (cell.index > last) scrollTo(key === 'End' ? cell.index - visible + 2 : cell.index - visible)
     }
+    return true
+  }
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.altKey || event.ctrlKey || event.metaKey || !handleKey(event)) return
     event.preventDefault()
     event.stopPropagation()
   }
-  const activeCellId = active === null ? undefined : findRenderedLogCellId(servers, active, firstShown)
-  return { active, activeCellId, onKey }
+  const activeId =
+    activeCell !== null && isDrawn(scene, activeCell) ? idPrefix + logCellElementId(activeCell) : undefined
+  return { tabIndex: 0, 'aria-activedescendant': activeId, activeCell, onClick, onKeyDown }
 }
 
-/**
- * Returns the DOM ID of a log cell, or undefined if the cell is not rendered.
- * @param firstShown The first visible log index.
- */
-export function findRenderedLogCellId(
-  servers: readonly ServerViewModel[],
-  { server, index }: LogCellPosition,
-  firstShown: number,
-): string | undefined {
-  const row = servers[server - 1]
-  const isRendered =
-    index === row?.snapshot?.lastCompactedIndex
-      ? index >= firstShown
-      : row?.entries.some((entry) => entry.index === index)
-  return isRendered ? logCellElementId(server, index) : undefined
-}
-
-/** Identifies a cell of the log matrix by server ID and log index. */
-export interface LogCellPosition {
-  readonly server: number
-  readonly index: number
-}
-
-/** Returns the DOM ID of the log matrix cell for a server and log index. */
-export const logCellElementId = (server: number, index: number): string => `log-${server}-${index}`
-
-/** Returns the style that offsets an element `x` CSS pixels from the start of its log row. */
-export const logCellOffsetStyle = (x: number) => ({ '--logs-x': `${x}px` }) as CSSProperties
-
-/** Returns the log cell under a click, or `null` if the click missed all cells. */
-export function findClickedLogCell(event: MouseEvent): LogCellPosition | null {
-  const cell = event.target instanceof Element ? event.target.closest<HTMLElement>('[data-index]') : null
-  if (cell === null) return null
-  return { server: Number(cell.dataset['server']), index: Number(cell.dataset['index']) }
+function isDrawn({ rows }: LogsScene, { server, index }: LogCellPosition): boolean {
+  const { snapshot, cells = [] } = rows[server - 1] ?? {}
+  return index === snapshot?.snapshot.lastCompactedIndex || cells.some(({ entry }) => entry.index === index)
 }
 
 /**
  * Handles a click or Enter on a log cell. By default, seeks to the moment when the server got that entry. The
  * tour editor or a feature module can override this.
  */
-export function activateLogCell(
+function activateLogCell(
   run: Run,
   servers: readonly ServerViewModel[],
   { server, index }: LogCellPosition,

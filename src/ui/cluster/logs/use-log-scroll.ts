@@ -1,82 +1,55 @@
-import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { useCallback, useLayoutEffect, useRef } from 'react'
+import type { LogColumns } from './scene/columns.ts'
 
-/** The longest automatic scroll of the logs that is animated, in columns. Longer scrolls jump. */
-const MAX_ANIMATED_COLUMNS = 3
-/** The time that must pass after a scroll before the next one is animated. More frequent scrolls jump. */
-const MIN_ANIMATION_GAP_MS = 250
+/** How many columns the user has scrolled out on the left, or `null` to follow the action, with its setter. */
+export type LogScrollPosition = readonly [number | null, (offset: number | null) => void]
 
 /**
- * Scrolls the log matrix horizontally. When scrolled to the end, it follows new entries. Sizes are in CSS
- * pixels.
- * @param view The viewport.
- * @param track The content that moves inside the viewport.
- * @param shared The position of several matrices that scroll together.
+ * Lets the user scroll the log columns by wheel or by dragging the element that gets `ref`. `scrollTo` takes a
+ * number of columns. Scrolling to the end follows the action again.
  */
-export function useLogScroll(
-  view: RefObject<HTMLElement | null>,
-  track: RefObject<HTMLElement | null>,
-  columnWidth: number,
-  maxLeft: number,
-  shared?: LogScrollPosition,
-): LogScrollState {
-  const own = useState<number | 'head'>('head')
-  const [position, setPosition] = shared ?? own
-  const isAtHead = position === 'head'
-  const left = isAtHead ? maxLeft : Math.min(position, maxLeft)
+export function useLogScroll(columns: LogColumns | undefined, [position, setPosition]: LogScrollPosition) {
+  const { pitch = 1, maxOffset = 0, offset = 0 } = columns ?? {}
   const scrollTo = (wanted: number) => {
-    const clamped = Math.max(0, Math.min(maxLeft, wanted))
+    const clamped = Math.max(0, Math.min(maxOffset, wanted))
     // The next wheel event may arrive before React renders this one.
-    latest.current = { ...latest.current, left: clamped }
-    setPosition(clamped >= maxLeft - 2 ? 'head' : clamped)
+    latest.current = { ...latest.current, left: clamped * pitch }
+    setPosition(clamped >= maxOffset ? null : clamped)
   }
-  const scroll: LogScrollState = { left, maxLeft, isAtHead, scrollTo }
-  const latest = useRef(scroll)
-  const movedAt = useRef(0)
+  const state: LogScrollState = {
+    left: Math.min(maxOffset, position ?? offset) * pitch,
+    maxLeft: maxOffset * pitch,
+    scrollTo: (left) => scrollTo(left / pitch),
+  }
+  const latest = useRef(state)
   useLayoutEffect(() => {
-    if (track.current === null) return
-    const distance = Math.abs(left - latest.current.left)
-    const { style } = track.current
-    const wasIdle = performance.now() - movedAt.current > MIN_ANIMATION_GAP_MS
-    movedAt.current = performance.now()
-    style.transitionProperty =
-      isAtHead && wasIdle && distance > 0 && distance <= MAX_ANIMATED_COLUMNS * columnWidth
-        ? 'transform'
-        : 'none'
-    style.transform = `translateX(${-Math.round(left * devicePixelRatio) / devicePixelRatio}px)`
-  }, [track, left, isAtHead, columnWidth])
-  useLayoutEffect(() => {
-    latest.current = scroll
+    latest.current = state
   })
-  useEffect(() => {
-    if (view.current === null) return
-    return new ScrollGestures(view.current, () => latest.current).listen()
-  }, [view])
-  return scroll
+  const ref = useCallback(
+    (view: SVGSVGElement) => new ScrollGestures(view, () => latest.current).listen(),
+    [],
+  )
+  return { ref, scrollTo }
 }
-
-/** A scroll offset in CSS pixels, or `head` to follow new entries, with its setter. */
-export type LogScrollPosition = readonly [number | 'head', (position: number | 'head') => void]
 
 /** The distance that a pressed pointer must move to count as a drag instead of a click. */
 const DRAG_THRESHOLD_PX = 4
 
-/** The horizontal scroll position of the log matrix, in CSS pixels. */
-export interface LogScrollState {
+/** The horizontal scroll position of the logs, in CSS pixels. */
+interface LogScrollState {
   readonly left: number
   readonly maxLeft: number
-  /** Whether the matrix is scrolled to the end and follows new entries. */
-  readonly isAtHead: boolean
   scrollTo(left: number): void
 }
 
 /** Translates wheel and drag input into horizontal scrolling. */
 class ScrollGestures {
-  private readonly view: HTMLElement
+  private readonly view: SVGSVGElement
   private readonly scroll: () => LogScrollState
   private drag: { readonly x: number; readonly left: number; moved: boolean } | null = null
   private justDragged = false
 
-  constructor(view: HTMLElement, scroll: () => LogScrollState) {
+  constructor(view: SVGSVGElement, scroll: () => LogScrollState) {
     this.view = view
     this.scroll = scroll
   }

@@ -20,7 +20,6 @@ import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useTour } from '../../hooks/use-tour.ts'
-import { logCellElementId } from '../logs/cell-navigation.ts'
 import { openAndScrollToSidePanel } from '../panels/show-panel.ts'
 import { logIndexesInViolation, serversInViolation } from '../selectors/violations.ts'
 import '../../errors/failure.css'
@@ -109,8 +108,8 @@ function bannerSentences(run: Run, frame: Frame): readonly string[] {
 }
 
 /**
- * Outlines the servers and log cells involved in a violation. It injects a stylesheet, so the stage and log
- * components need not know about violations. A compacted entry maps to its snapshot's cell.
+ * Outlines the servers involved in a violation. It injects a stylesheet, so the stage need not know about
+ * violations.
  */
 function ViolationOutlines({ violation, servers }: Pick<Frame, 'violation' | 'servers'>) {
   const rules = violation === null ? '' : outlineRules(violation, servers)
@@ -131,7 +130,6 @@ function outlineRules(violation: SafetyViolation, servers: Frame['servers']): st
     const glyph = `.server[data-server-id="${id}"]`
     return [
       `${glyph} .server-halo{stroke:var(--bad);stroke-width:4;stroke-dasharray:12 5;opacity:1 !important}`,
-      `.logs-names > :nth-child(${id}){color:var(--bad) !important;text-decoration:underline;text-decoration-thickness:2px}`,
       ...logIndexesInViolation(violation).flatMap((index) => cellRules(servers[id - 1], index, glyph)),
     ]
   })
@@ -140,13 +138,7 @@ function outlineRules(violation: SafetyViolation, servers: Frame['servers']): st
 
 function cellRules(server: Frame['servers'][number] | undefined, index: number, glyph: string): string[] {
   if (server === undefined) return []
-  const { id, lastIndex, snapshot } = server
-  const cell = logCellElementId(id, Math.max(index, snapshot?.lastCompactedIndex ?? 0))
-  const fromEnd = lastIndex - index + 1
+  const fromEnd = server.lastIndex - index + 1
   const inTail = `${glyph} .server-tail > rect:nth-last-of-type(${fromEnd}){stroke:var(--bad) !important;stroke-width:3.4}`
-  return [
-    // Each log matrix prefixes the IDs of its cells.
-    `[id$="${cell}"]{outline:3px solid var(--bad) !important;outline-offset:1px;z-index:2}`,
-    ...(fromEnd > 0 ? [inTail] : []),
-  ]
+  return fromEnd > 0 ? [inTail] : []
 }

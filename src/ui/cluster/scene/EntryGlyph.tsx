@@ -1,6 +1,6 @@
 import { memo } from 'react'
 import { termColor } from '../../components/format.ts'
-import { estimateLabelWidth } from './geometry.ts'
+import { estimateLabelWidth, truncateLabel } from './geometry.ts'
 import './scene.css'
 
 /**
@@ -18,7 +18,7 @@ export type EntryLook = 'command' | 'stored' | 'committed' | 'unwritten' | 'prob
 interface Props {
   readonly look: EntryLook
   readonly term: number
-  /** The command, such as `x←3`. If it is empty or does not fit, only the term is shown. */
+  /** The command, such as `x←3`. It is shortened to fit. If it is empty or there is no room, only the term is shown. */
   readonly label: string
   readonly width: number
   readonly height: number
@@ -40,25 +40,50 @@ export const EntryGlyph = memo(function EntryGlyph(props: Props) {
   )
 })
 
-function EntryText({ look, term, label, width, height, minFontSize }: Props) {
-  const termText = look === 'probe' ? `${term}?` : String(term)
-  const shrink = (text: string, size: number) => Math.min(size, (width - 5) / estimateLabelWidth(text, 1))
+/** A command needs at least this width, in ems. */
+const MIN_LABEL_WIDTH_EM = 1.8
+
+function EntryText(props: Props) {
+  const { look, term, label, width, height, minFontSize } = props
+  // Term 0 stands for a term that a trace does not record.
+  const termText = look === 'probe' ? `${term || ''}?` : String(term || '?')
+  if (look === 'command')
+    return <CenteredText {...props} text={truncateLabel(label, minFontSize, width - 5)} />
   const termSize = Math.max(minFontSize, 0.25 * height)
-  const labelSize = Math.min(shrink(label, Math.max(minFontSize, 0.35 * height)), height - termSize - 5)
-  if (look !== 'command' && look !== 'probe' && label !== '' && labelSize >= minFontSize)
-    return (
-      <>
-        <text className="entry-term" x={0.1 * height + 1} y={termSize + 1.5} fontSize={termSize}>
-          {termText}
-        </text>
-        <text className="entry-label" x={width / 2} y={0.84 * height} fontSize={labelSize}>
-          {label}
-        </text>
-      </>
-    )
-  const text = look === 'command' ? label : termText
-  const size = shrink(text, Math.max(minFontSize, 0.42 * height))
-  if (size < minFontSize || size > height) return null
+  const isStacked = height - termSize - 5 >= minFontSize
+  const left = isStacked ? 2.5 : estimateLabelWidth(termText, termSize) + 6
+  const room = width - left - 2.5
+  const hasRoom = room >= MIN_LABEL_WIDTH_EM * minFontSize && height >= minFontSize + 3
+  if (look === 'probe' || label === '' || !hasRoom) return <CenteredText {...props} text={termText} />
+  const fitted = truncateLabel(label, minFontSize, room)
+  const largest = isStacked ? Math.min(0.35 * height, height - termSize - 5) : 0.5 * height
+  const size = Math.max(minFontSize, Math.min(largest, room / estimateLabelWidth(fitted, 1)))
+  const middle = (fontSize: number) => height / 2 + 0.36 * fontSize
+  return (
+    <>
+      <text
+        className="entry-term"
+        x={0.1 * height + 1}
+        y={isStacked ? termSize + 1.5 : middle(termSize)}
+        fontSize={termSize}
+      >
+        {termText}
+      </text>
+      <text
+        className="entry-label"
+        x={left + room / 2}
+        y={isStacked ? 0.84 * height : middle(size)}
+        fontSize={size}
+      >
+        {fitted}
+      </text>
+    </>
+  )
+}
+
+function CenteredText({ text, width, height, minFontSize }: Props & { readonly text: string }) {
+  const size = Math.min(Math.max(minFontSize, 0.42 * height), (width - 4) / estimateLabelWidth(text, 1))
+  if (size < minFontSize || 0.9 * size > height) return null
   return (
     <text className="entry-only" x={width / 2} y={height / 2 + 0.36 * size} fontSize={size}>
       {text}

@@ -24,3 +24,15 @@ export function smoothstep(fraction: number): number {
 /** Estimates the width of a scene label in CSS pixels, erring on the wide side. */
 export const estimateLabelWidth = (text: string, fontSize: number): number =>
   estimateTextWidthEm(text, 0.6) * fontSize
+
+/** Shortens a label with an ellipsis until it fits into `maxWidth` CSS pixels. */
+export function truncateLabel(text: string, fontSize: number, maxWidth: number): string {
+  const fits = (candidate: string) => estimateLabelWidth(candidate, fontSize) <= maxWidth + 0.01
+  if (fits(text)) return text
+  const kept = [...text]
+  while (kept.length > 0 && !fits(`${kept.join('')}…`)) kept.pop()
+  return `${kept.join('')}…`
+}
+
+/** The outline of a leader's crown, which is 26 units wide and 16 high. */
+export const CROWN_SVG_PATH = 'M1 16 3 3l6 6.5L13 0l4 9.5L23 3l2 13z'

@@ -1,0 +1,79 @@
+import { dequal } from 'dequal'
+import { memo, type SVGProps } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import type { LogCellPosition } from './cell-position.ts'
+import { RowDrawing } from './RowDrawing.tsx'
+import { ShapeList } from './ShapeDrawing.tsx'
+import { type LogsScene, listShapeGroups } from './scene/logs-scene.ts'
+import type { Shape } from './scene/shapes.ts'
+import './logs-drawing.css'
+
+interface Props extends SVGProps<SVGSVGElement> {
+  readonly scene: LogsScene
+  /** Keeps the DOM IDs of the cells unique on a page with two drawings. */
+  readonly idPrefix?: string
+  /** The cell that has the keyboard focus. */
+  readonly activeCell?: LogCellPosition | null
+}
+
+/** Draws a scene of the logs as an SVG that is also an ARIA grid. Other props go to the `<svg>` element. */
+export function LogsDrawing({ scene, idPrefix = '', activeCell = null, ...svgProps }: Props) {
+  const { width, height, fontSize, minFontSize, columns, indexes, rows } = scene
+  const groups = listShapeGroups(scene)
+  const drawLayer = (isBack: boolean) => (
+    <g {...DECORATION}>
+      {groups.map(({ key, shapes }) => {
+        const layer = shapes.filter((shape) => isBehindRows(shape) === isBack)
+        return layer.length > 0 && <ShapeList key={key} shapes={layer} minFontSize={minFontSize} />
+      })}
+    </g>
+  )
+  return (
+    <svg
+      className="logs-drawing"
+      width={width}
+      height={height}
+      {...GRID}
+      aria-label={t('Logs')}
+      aria-rowcount={rows.length + 1}
+      aria-colcount={Math.ceil(columns.maxOffset + columns.visible) + 2}
+      {...svgProps}
+    >
+      {drawLayer(true)}
+      <IndexRow indexes={indexes} />
+      {rows.map((row) => (
+        <RowDrawing
+          key={row.server.id}
+          row={row}
+          fontSize={fontSize}
+          minFontSize={minFontSize}
+          nameWidth={columns.nameWidth}
+          idPrefix={idPrefix}
+          activeIndex={activeCell?.server === row.server.id ? activeCell.index : null}
+        />
+      ))}
+      {drawLayer(false)}
+    </svg>
+  )
+}
+
+const GRID = { role: 'grid' } as const
+const DECORATION = { className: 'logs-layer', 'aria-hidden': true } as const
+
+function isBehindRows(shape: Shape): boolean {
+  if (shape.kind === 'rect') return shape.style === 'column' || shape.style === 'prefix'
+  if (shape.kind === 'path') return shape.style === 'route' || shape.style === 'guide'
+  return shape.kind === 'entry' && shape.look === 'expected'
+}
+
+const IndexRow = memo(function IndexRow({ indexes }: Pick<LogsScene, 'indexes'>) {
+  return (
+    <g role="row" aria-rowindex={1}>
+      {indexes.map(({ index, label }) => (
+        <g key={index} role="columnheader" aria-colindex={index + 1} aria-label={label.text}>
+          <ShapeList shapes={[label]} minFontSize={label.fontSize} />
+        </g>
+      ))}
+    </g>
+  )
+}, dequal)

@@ -1,0 +1,214 @@
+import { dequal } from 'dequal'
+import { memo } from 'react'
+import { t, tInContext } from '#core/i18n/translate.ts'
+import { formatServerName, termColor } from '../../components/format.ts'
+import { EntryGlyph } from '../scene/EntryGlyph.tsx'
+import { type Box, CROWN_SVG_PATH, estimateLabelWidth, truncateLabel } from '../scene/geometry.ts'
+import { logCellElementId } from './cell-position.ts'
+import { describeCell, describeLog, describeSnapshot, describeStateMachine } from './describe-log.ts'
+import { opacityAttribute, ShapeList, SnapshotGlyph, translateTo } from './ShapeDrawing.tsx'
+import type { CellOutline, LogCell, LogRow, SnapshotCell } from './scene/rows.ts'
+import { formatEntryLabel } from './scene/shapes.ts'
+import type { StateMachineBox } from './scene/state-machines.ts'
+
+interface Props {
+  readonly row: LogRow
+  readonly fontSize: number
+  readonly minFontSize: number
+  /** The width of a server's name, in CSS pixels. */
+  readonly nameWidth: number
+  /** Keeps the DOM IDs of the cells unique on a page with two drawings. */
+  readonly idPrefix: string
+  /** The log index that has the keyboard focus. */
+  readonly activeIndex: number | null
+}
+
+/** Draws a server's name, log and state machine as a row of an ARIA grid. */
+export const RowDrawing = memo(function RowDrawing(props: Props) {
+  const { row, minFontSize, idPrefix, activeIndex } = props
+  const { server, snapshot, cells, machine, opacity } = row
+  const shared = { server: server.id, minFontSize, idPrefix }
+  return (
+    <g
+      role="row"
+      aria-rowindex={server.id + 1}
+      aria-label={formatServerName(server.id)}
+      className={`logs-row ${server.state}`}
+      opacity={opacityAttribute(opacity)}
+    >
+      <RowName {...props} />
+      {snapshot !== null && (
+        <SnapshotDrawing
+          {...shared}
+          cell={snapshot}
+          isActive={activeIndex === snapshot.snapshot.lastCompactedIndex}
+        />
+      )}
+      {cells.map((cell) => (
+        <CellDrawing
+          key={cell.entry.index}
+          {...shared}
+          cell={cell}
+          isActive={activeIndex === cell.entry.index}
+        />
+      ))}
+      {machine !== null && (
+        <StateMachineDrawing server={server.id} machine={machine} minFontSize={minFontSize} />
+      )}
+    </g>
+  )
+}, dequal)
+
+/** A word under a server's name that says why it may not count. */
+function findTag({ server, membership }: LogRow): string | null {
+  if (server.state !== 'up') return server.state === 'down' ? t('crashed') : t('paused')
+  if (membership === 'learner' || membership === 'joining') return t('learner')
+  return membership === 'outside' ? tInContext('not a cluster member', 'outside') : null
+}
+
+function RowName({ row, fontSize, minFontSize, nameWidth }: Props) {
+  const { server, nameBox, isLeader } = row
+  const { width, height } = nameBox
+  const label = describeLog(row)
+  const tag = findTag(row)
+  const size = Math.max(minFontSize, Math.min(1.15 * fontSize, 0.8 * height))
+  const hasTag =
+    tag !== null && height >= size + minFontSize && estimateLabelWidth(tag, minFontSize) <= 1.15 * width
+  const name = truncateLabel(formatServerName(server.id), size, nameWidth)
+  const middle = hasTag ? (height - minFontSize) / 2 : height / 2
+  const crownScale = size / 22
+  // Where there is no room for the word, a server without a vote is in parentheses, as in a configuration entry.
+  const isBracketed = !hasTag && tag !== null && server.state === 'up' && !isLeader
+  return (
+    <g role="rowheader">
+      <g
+        role="button"
+        tabIndex={0}
+        className={row.isInViolation ? 'logs-name violation' : 'logs-name'}
+        aria-label={label}
+        aria-pressed={row.isSelected}
+        data-server={server.id}
+        transform={translateTo(nameBox)}
+        style={isLeader ? { color: termColor(server.currentTerm) } : undefined}
+      >
+        <title>{label}</title>
+        <rect x={-4} y={-1} width={width + 4} height={height + 2} rx={6} />
+        <text y={middle + 0.36 * size} fontSize={size}>
+          {isBracketed ? `(${name})` : name}
+        </text>
+        {isLeader && (
+          <path
+            d={CROWN_SVG_PATH}
+            transform={`translate(${nameWidth + 0.3 * size} ${middle - 8.5 * crownScale}) scale(${crownScale})`}
+          />
+        )}
+        {hasTag && (
+          <text className="logs-tag" y={middle + 0.5 * size + 0.85 * minFontSize} fontSize={minFontSize}>
+            {tag}
+          </text>
+        )}
+      </g>
+    </g>
+  )
+}
+
+interface CellProps<Cell> extends Pick<Props, 'minFontSize' | 'idPrefix'> {
+  readonly server: number
+  readonly cell: Cell
+  readonly isActive: boolean
+}
+
+function cellAttributes(
+  { server, cell, idPrefix, isActive }: CellProps<LogCell | SnapshotCell>,
+  index: number,
+) {
+  return {
+    role: 'gridcell',
+    id: idPrefix + logCellElementId({ server, index }),
+    className: ['logs-cell', cell.outline, isActive && 'active'].filter(Boolean).join(' '),
+    'aria-colindex': index + 1,
+    'data-server': server,
+    'data-index': index,
+    transform: translateTo(cell.box),
+    opacity: opacityAttribute(cell.opacity),
+  }
+}
+
+const CellDrawing = memo(function CellDrawing(props: CellProps<LogCell>) {
+  const { server, cell, minFontSize, isActive } = props
+  const { entry, box, look, previous } = cell
+  const description = describeCell(server, cell)
+  const label = cell.hasLabel ? formatEntryLabel(entry.command) : ''
+  const glyph = { term: entry.term, label, width: box.width, height: box.height, minFontSize }
+  return (
+    <g {...cellAttributes(props, entry.index)} aria-label={description}>
+      <title>{description}</title>
+      <EntryGlyph look={look} {...glyph} />
+      {previous !== null && (
+        <g opacity={opacityAttribute(previous.opacity)}>
+          <EntryGlyph look={previous.look} {...glyph} />
+        </g>
+      )}
+      {cell.isRetained && (
+        <rect
+          className="logs-snapshot-rim"
+          x={2}
+          y={2}
+          width={box.width - 4}
+          height={Math.max(0, box.height - 4)}
+          rx={3}
+        />
+      )}
+      <Outline box={box} outline={cell.outline} isActive={isActive} />
+    </g>
+  )
+}, dequal)
+
+function SnapshotDrawing(props: CellProps<SnapshotCell>) {
+  const { server, cell, minFontSize, isActive } = props
+  const { snapshot, box, outline } = cell
+  const description = describeSnapshot(server, snapshot)
+  return (
+    <g {...cellAttributes(props, snapshot.lastCompactedIndex)} aria-label={description}>
+      <title>{description}</title>
+      <SnapshotGlyph
+        lastIncludedIndex={snapshot.lastIncludedIndex}
+        term={snapshot.lastIncludedTerm}
+        width={box.width}
+        height={box.height}
+        minFontSize={minFontSize}
+      />
+      <Outline box={box} outline={outline} isActive={isActive} />
+    </g>
+  )
+}
+
+function Outline({ box, outline, isActive }: { box: Box; outline: CellOutline; isActive: boolean }) {
+  if (outline === null && !isActive) return null
+  const rx = Math.min(7, 0.2 * box.height) + 2
+  return <rect className="logs-outline" x={-2} y={-2} width={box.width + 4} height={box.height + 4} rx={rx} />
+}
+
+interface StateMachineProps {
+  readonly server: number
+  readonly machine: StateMachineBox
+  readonly minFontSize: number
+}
+
+const StateMachineDrawing = memo(function StateMachineDrawing({
+  server,
+  machine,
+  minFontSize,
+}: StateMachineProps) {
+  const { box, store, texts, highlight } = machine
+  const description = describeStateMachine(server, store)
+  const rect = { ...box, rx: Math.min(8, box.height / 4) }
+  return (
+    <g role="gridcell" className="logs-machine" aria-label={description}>
+      <title>{description}</title>
+      <rect {...rect} />
+      {highlight > 0 && <rect className="changed" {...rect} opacity={opacityAttribute(highlight)} />}
+      <ShapeList shapes={texts} minFontSize={minFontSize} />
+    </g>
+  )
+}, dequal)

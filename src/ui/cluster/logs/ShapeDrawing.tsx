@@ -1,0 +1,131 @@
+import { dequal } from 'dequal'
+import { memo } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { termColor } from '../../components/format.ts'
+import { EntryGlyph } from '../scene/EntryGlyph.tsx'
+import { type Box, estimateLabelWidth } from '../scene/geometry.ts'
+import { LabelGlyph } from '../scene/LabelGlyph.tsx'
+import { TallyGlyph } from '../scene/TallyGlyph.tsx'
+import type { PathShape, Shape } from './scene/shapes.ts'
+
+interface Props {
+  readonly shapes: readonly Shape[]
+  readonly minFontSize: number
+}
+
+/** Draws shapes in order. It renders again only if one of them has changed. */
+export const ShapeList = memo(function ShapeList({ shapes, minFontSize }: Props) {
+  return shapes.map((shape, i) => <ShapeDrawing key={i} shape={shape} minFontSize={minFontSize} />)
+}, dequal)
+
+/** Returns the transform that moves the origin to a box's top left corner. */
+export const translateTo = ({ x, y }: Box): string => `translate(${x.toFixed(2)} ${y.toFixed(2)})`
+
+/** Returns the value of an `opacity` attribute, which is left out for an opaque element. */
+export const opacityAttribute = (opacity: number): string | undefined =>
+  opacity >= 1 ? undefined : opacity.toFixed(2)
+
+const colorOf = (term: number | undefined) => (term === undefined ? undefined : { color: termColor(term) })
+
+function ShapeDrawing({ shape, minFontSize }: { readonly shape: Shape; readonly minFontSize: number }) {
+  if (shape.opacity <= 0) return null
+  const opacity = opacityAttribute(shape.opacity)
+  if (shape.kind === 'path')
+    return (
+      <path
+        className={`logs-path ${shape.style}`}
+        d={shape.d}
+        style={colorOf(shape.term)}
+        opacity={opacity}
+      />
+    )
+  const { box } = shape
+  const tilt =
+    shape.kind === 'entry' && shape.tilt ? ` rotate(${shape.tilt} ${box.width / 2} ${box.height / 2})` : ''
+  return (
+    <g transform={translateTo(box) + tilt} opacity={opacity}>
+      {drawAtOrigin(shape, minFontSize)}
+    </g>
+  )
+}
+
+function drawAtOrigin(shape: Exclude<Shape, PathShape>, minFontSize: number) {
+  const { width, height } = shape.box
+  const size = { width, height, minFontSize }
+  switch (shape.kind) {
+    case 'entry':
+      return <EntryGlyph look={shape.look} term={shape.term} label={shape.label} {...size} />
+    case 'snapshot':
+      return <SnapshotGlyph lastIncludedIndex={shape.lastIncludedIndex} term={shape.term} {...size} />
+    case 'tally':
+      return <TallyGlyph tally={shape.tally} pitch={shape.pitch} />
+    case 'label':
+      return (
+        <LabelGlyph
+          text={shape.text}
+          tone={shape.tone}
+          fontSize={shape.fontSize}
+          color={colorOf(shape.term)?.color}
+        />
+      )
+    case 'rect': {
+      const rx = Math.min(9, height / (shape.style === 'solid' ? 2 : 4))
+      return (
+        <rect
+          className={`logs-rect ${shape.style}`}
+          width={width}
+          height={height}
+          rx={rx}
+          style={colorOf(shape.term)}
+        />
+      )
+    }
+    case 'text':
+      return (
+        <text
+          className={`logs-text ${shape.style}`}
+          x={width / 2}
+          y={0.86 * height}
+          fontSize={shape.fontSize}
+        >
+          {shape.text}
+        </text>
+      )
+  }
+}
+
+interface SnapshotGlyphProps {
+  readonly lastIncludedIndex: number
+  readonly term: number
+  readonly width: number
+  readonly height: number
+  readonly minFontSize: number
+}
+
+/** Draws a snapshot as one solid block with its top left corner at the origin. It holds only committed entries. */
+export function SnapshotGlyph({
+  lastIncludedIndex: index,
+  term,
+  width,
+  height,
+  minFontSize,
+}: SnapshotGlyphProps) {
+  const fontSize = Math.max(minFontSize, 0.3 * height)
+  const text = [t('snapshot to {index}, term {term}', { index, term }), t('snapshot'), `…${index}`].find(
+    (candidate) => estimateLabelWidth(candidate, fontSize) <= width - 6,
+  )
+  const rx = Math.min(7, 0.2 * height)
+  return (
+    <g className="logs-snapshot" style={colorOf(term)}>
+      <rect width={width} height={height} rx={rx} />
+      {height > fontSize + 10 && width > 8 && (
+        <rect className="logs-snapshot-rim" x={3} y={3} width={width - 6} height={height - 6} rx={0.6 * rx} />
+      )}
+      {text !== undefined && 0.9 * fontSize <= height && (
+        <text x={width / 2} y={height / 2 + 0.36 * fontSize} fontSize={fontSize}>
+          {text}
+        </text>
+      )}
+    </g>
+  )
+}

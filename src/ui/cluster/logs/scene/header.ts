@@ -1,0 +1,181 @@
+// What is drawn above the rows: the titles, the key, and the client with its commands and replies.
+
+import { isRunningLeader } from '#analysis/queries/cluster.ts'
+import { t } from '#core/i18n/translate.ts'
+import { isKeyValueCommand } from '#core/raft/model/commands.ts'
+import { formatCommandResult, formatEntryPayload } from '#core/raft/model/format-command.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
+import { type Box, estimateLabelWidth, lerp, smoothstep, truncateLabel } from '../../scene/geometry.ts'
+import { columnOpacity } from './columns.ts'
+import { cellBox, type LogsLayout, rowOf } from './layout.ts'
+import { dotPath, trianglePath } from './row-marks.ts'
+import {
+  boxAt,
+  centerOf,
+  expectedShape,
+  keepInside,
+  labelShape,
+  lerpBox,
+  rightOf,
+  type Shape,
+  textShape,
+} from './shapes.ts'
+
+/** How long a reply stays beside the client, in milliseconds of viewing time. */
+const REPLY_LIFETIME_MS = 2000
+const MAX_COMMANDS = 2
+
+/** Builds the titles and, as far as there is room, the key to the colors or the markers. */
+export function buildTitles(layout: LogsLayout): Shape[] {
+  const { columns, titleY: y, indexY, fontSize, minFontSize } = layout
+  const { machines } = columns
+  const shapes: Shape[] = []
+  if (y === null) return shapes
+  const title = textShape(
+    t('Logs'),
+    { x: columns.margin, y, align: 'left' },
+    { fontSize: 1.1 * fontSize, style: 'title' },
+  )
+  if (machines !== null) {
+    const text = [t('State machines'), t('State')].find(
+      (one) => estimateLabelWidth(one, minFontSize) <= machines.width,
+    )
+    const size = Math.min(fontSize, machines.width / estimateLabelWidth(text ?? '', 1))
+    const anchor = { x: machines.x + machines.width / 2, y: indexY, align: 'center' } as const
+    if (text !== undefined) shapes.push(textShape(text, anchor, { fontSize: size, style: 'note' }))
+  }
+  return [title, ...buildKey(layout, Math.max(columns.left, rightOf(title.box) + fontSize), y), ...shapes]
+}
+
+function buildKey(layout: LogsLayout, left: number, y: number): Shape[] {
+  const { frame, options, minFontSize: size } = layout
+  if (frame.servers.every(({ lastIndex }) => lastIndex === 0)) return []
+  const swatch =
+    (style: 'stored' | 'committed') =>
+    (x: number): Shape => ({
+      kind: 'rect',
+      style,
+      box: boxAt({ x, y, align: 'center' }, size, size),
+      opacity: 1,
+    })
+  const marker =
+    (style: 'next' | 'matched') =>
+    (x: number): Shape => {
+      const d = style === 'next' ? trianglePath(x, y - 0.3 * size, 0.6 * size) : dotPath(x, y, 0.3 * size)
+      return { kind: 'path', style, d, opacity: 1 }
+    }
+  const items: [string, (x: number) => Shape][] = [
+    [t('stored'), swatch('stored')],
+    [t('committed'), swatch('committed')],
+  ]
+  if (options.hasIndexMarkers) items.push(['nextIndex', marker('next')], ['matchIndex', marker('matched')])
+  const end = clientBox(layout).x - size
+  let x = left
+  const placed = items.map(([text, buildMark]) => {
+    const label = textShape(text, { x: x + 1.2 * size, y, align: 'left' }, { fontSize: size, style: 'note' })
+    const mark = buildMark(x + size / 2)
+    x = rightOf(label.box) + 0.6 * size
+    return { shapes: [mark, label], fits: x <= end }
+  })
+  // The items come in pairs, and half a pair would mislead.
+  const count = 2 * Math.floor(placed.filter(({ fits }) => fits).length / 2)
+  return placed.slice(0, count).flatMap(({ shapes }) => shapes)
+}
+
+function clientBox({ columns, titleY, indexY, fontSize, options }: LogsLayout): Box {
+  const width = columns.machines?.width ?? 5.5 * fontSize
+  const anchor = {
+    x: options.width - columns.margin,
+    y: titleY ?? indexY - 0.2 * fontSize,
+    align: 'right',
+  } as const
+  return boxAt(anchor, width, (titleY === null ? 1.5 : 1.9) * fontSize)
+}
+
+/** Builds the client, the commands on their way from it to a leader's log, and the replies. */
+export function buildClient(layout: LogsLayout): Shape[] {
+  const { frame, columns, titleY, fontSize } = layout
+  const clients = frame.clients.filter(({ open, done }) => open.length + done.length > 0)
+  if (clients.length === 0) return []
+  const box = clientBox(layout)
+  const name = truncateLabel(clients.length > 1 ? t('Clients') : t('Client'), fontSize, box.width)
+  const client: Shape[] = [
+    { kind: 'rect', style: 'client', box, opacity: 1 },
+    textShape(name, { ...centerOf(box), align: 'center' }, { fontSize, style: 'strong' }),
+  ]
+  const hasRoom = titleY !== null || columns.machines !== null
+  return hasRoom
+    ? [...client, ...buildCommands(layout, box), ...buildReply(layout, box)]
+    : buildCommands(layout, box)
+}
+
+function buildCommands(layout: LogsLayout, client: Box): Shape[] {
+  const { frame, columns, timing } = layout
+  const queued = new Map<number, number>()
+  const shapes: Shape[][] = []
+  for (const flight of frame.inFlightMessages) {
+    const { message } = flight
+    if (message.kind !== 'ClientRequest' || !isKeyValueCommand(message.command)) continue
+    const leader = frame.servers[message.to - 1]
+    const isLogged = message.command.kind !== 'Get' || frame.settings.reads === 'log'
+    if (leader === undefined || !isRunningLeader(leader) || !isLogged || flight.lost !== null) continue
+    const index = (queued.get(leader.id) ?? leader.lastIndex) + 1
+    queued.set(leader.id, index)
+    if (index < columns.first || index > columns.last) continue
+    const place = cellBox(layout, rowOf(layout, leader.id), index)
+    const progress = timing.progressOf(flight, 0.6)
+    const height = Math.min(place.height, client.height)
+    const start = boxAt({ x: client.x, y: centerOf(client).y, align: 'right' }, place.width, height)
+    // It moves sideways first, so that it comes down the empty column.
+    const box = {
+      ...lerpBox(start, place, progress * progress),
+      x: lerp(start.x, place.x, progress * (2 - progress)),
+    }
+    const expected = expectedShape(place, index, 0, timing.easeDuring(flight) * columnOpacity(columns, index))
+    const label = formatEntryPayload(message.command)
+    shapes.push([expected, { ...expected, look: 'command', label, box, opacity: timing.easeDuring(flight) }])
+  }
+  return shapes.slice(0, MAX_COMMANDS).flat()
+}
+
+/** The latest reply travels from the leader's state machine to the client, and stays there for a while. */
+function buildReply(layout: LogsLayout, client: Box): Shape[] {
+  const { frame, timing, minFontSize: fontSize, columns, options } = layout
+  const place = (text: string, opacity: number) => {
+    const fitted = truncateLabel(text, fontSize, Math.max(client.width - 2.3 * fontSize, 3 * fontSize))
+    const label = labelShape(
+      fitted,
+      { ...centerOf(client), align: 'center' },
+      { fontSize, tone: 'granted', opacity },
+    )
+    return keepInside(label, options)
+  }
+  const flight = frame.inFlightMessages.find((one) => describeReply(layout, one) !== null)
+  if (flight !== undefined) {
+    const progress = timing.progressOf(flight, 0.6)
+    const label = place(
+      describeReply(layout, flight) ?? '',
+      timing.survivalOf(flight) * smoothstep(progress / 0.15),
+    )
+    const row = centerOf(cellBox(layout, rowOf(layout, flight.message.from), 1))
+    const x = (columns.machines?.x ?? options.width - columns.margin) - label.box.width - 4
+    const start = { ...label.box, x, y: row.y - label.box.height / 2 }
+    const box = { ...lerpBox(start, label.box, progress), x: lerp(x, label.box.x, progress ** 4) }
+    return [keepInside({ ...label, box }, options)]
+  }
+  const record = timing.facts.findLast(
+    ({ fact }) => fact.kind === 'ClientAnswered' || fact.kind === 'ClientSent',
+  )
+  if (record?.fact.kind !== 'ClientAnswered' || !isSuccess(record.fact.result)) return []
+  const text = formatCommandResult(record.fact.command, record.fact.result)
+  return [place(text, timing.opacityOf(record, REPLY_LIFETIME_MS))]
+}
+
+const isSuccess = ({ kind }: { readonly kind: string }): boolean => kind === 'Done' || kind === 'Found'
+
+function describeReply({ frame }: LogsLayout, { message }: InFlightMessage): string | null {
+  if (message.kind !== 'ClientReply' || message.result === null || !isSuccess(message.result)) return null
+  const client = frame.clients.find(({ id }) => id === message.to)
+  const operation = client?.open.find(({ serial }) => serial === message.serial)
+  return operation === undefined ? null : formatCommandResult(operation.command, message.result)
+}

@@ -1,0 +1,130 @@
+import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import { truncateLabel } from '../../scene/geometry.ts'
+import { columnOpacity, columnX, type LogColumns } from './columns.ts'
+import { buildClient, buildTitles } from './header.ts'
+import { cellBox, type LogsLayout, layOutLogs } from './layout.ts'
+import { buildMessages, type PlacedMessage } from './messages.ts'
+import type { LogsSceneOptions } from './options.ts'
+import { buildConsistencyCheck, type ConsistencyCheck } from './repair-shapes.ts'
+import { buildErasedEntries, buildFoldingEntries, buildIndexMarkers, buildRowNote } from './row-marks.ts'
+import { buildRows, type LogRow } from './rows.ts'
+import { expectedShape, type Shape, type TextShape, textShape } from './shapes.ts'
+import { buildApplyArrow } from './state-machines.ts'
+import { buildTallies, type PlacedCopyCount } from './tallies.ts'
+import { SceneTiming } from './timing.ts'
+
+/** The picture of the logs at one moment. All sizes are in CSS pixels. */
+export interface LogsScene {
+  readonly width: number
+  readonly height: number
+  readonly fontSize: number
+  readonly minFontSize: number
+  readonly columns: LogColumns
+  /** The heading of each visible column. */
+  readonly indexes: readonly { readonly index: number; readonly label: TextShape }[]
+  readonly rows: readonly LogRow[]
+  /** The follower whose repair is in focus, if any. */
+  readonly followed: number | null
+  readonly tallies: readonly PlacedCopyCount[]
+  readonly check: ConsistencyCheck | null
+  readonly erasures: readonly { readonly server: number; readonly shapes: readonly Shape[] }[]
+  readonly messages: readonly PlacedMessage[]
+  /** The titles and the key, which rarely change. */
+  readonly titles: readonly Shape[]
+  /** The markers, arrows and notes in and beside the rows. */
+  readonly marks: readonly Shape[]
+  /** The client, its commands and its replies. */
+  readonly client: readonly Shape[]
+}
+
+/**
+ * Builds the picture of all logs, with a row per server and a column per index as in Figure 7 of the Raft paper.
+ * It is a pure function. It draws only the entries that the frame includes, so request the frame with a log
+ * window that covers `columns.first` to `columns.last`.
+ */
+export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions): LogsScene {
+  const { frame } = moment
+  const layout = layOutLogs(frame, new SceneTiming(moment, options.reducedMotion ?? false), options)
+  const { columns, fontSize, minFontSize } = layout
+  const client = buildClient(layout)
+  return {
+    width: options.width,
+    height: options.height,
+    fontSize,
+    minFontSize,
+    columns,
+    indexes: buildIndexes(layout),
+    rows: buildRows(layout),
+    followed: layout.repairs[0]?.server ?? null,
+    tallies: buildTallies(layout),
+    check: buildConsistencyCheck(layout),
+    erasures: layout.erasures.map((erasure) => ({
+      server: erasure.server,
+      shapes: buildErasedEntries(layout, erasure),
+    })),
+    messages: buildMessages(layout),
+    titles: buildTitles(layout),
+    marks: [
+      ...buildInvitation(layout),
+      ...buildFoldingEntries(layout),
+      ...frame.servers.flatMap((server) => [
+        ...buildRowNote(layout, server),
+        ...buildApplyArrow(layout, server),
+      ]),
+      ...buildIndexMarkers(layout),
+    ],
+    client,
+  }
+}
+
+/** Lists a scene's shapes in groups that keep their identity from one moment to the next, bottom first. */
+export function listShapeGroups(scene: LogsScene): { key: string; shapes: readonly Shape[] }[] {
+  return [
+    { key: 'titles', shapes: scene.titles },
+    { key: 'marks', shapes: scene.marks },
+    ...scene.tallies.map(({ shapes }, i) => ({ key: `tally ${i}`, shapes })),
+    ...scene.erasures.map(({ server, shapes }) => ({ key: `erasure ${server}`, shapes })),
+    { key: 'check', shapes: scene.check?.shapes ?? [] },
+    ...scene.messages.map(({ flight, shapes }) => ({ key: `message ${flight.serial}`, shapes })),
+    { key: 'client', shapes: scene.client },
+  ]
+}
+
+function buildIndexes({
+  columns,
+  indexY: y,
+  fontSize: preferred,
+  minFontSize,
+}: LogsLayout): LogsScene['indexes'] {
+  const { first, last, pitch, cellWidth } = columns
+  const widthEm = 0.6 * String(last).length + 0.2
+  const fontSize = Math.max(minFontSize, Math.min(preferred, pitch / widthEm))
+  // Long indexes label only every other column.
+  const step = Math.ceil((widthEm * fontSize) / pitch - 0.001)
+  return Array.from({ length: last - first + 1 }, (_, i) => {
+    const index = first + i
+    const anchor = { x: columnX(columns, index) + cellWidth / 2, y, align: 'center' } as const
+    const opacity = index % step === 0 ? columnOpacity(columns, index) : 0
+    return { index, label: textShape(String(index), anchor, { fontSize, style: 'note', opacity }) }
+  })
+}
+
+/** While all logs are empty, shows where the first entry will go. */
+function buildInvitation(layout: LogsLayout): Shape[] {
+  const { frame, columns, rows, fontSize, options } = layout
+  if (frame.servers.some(({ lastIndex, unknown }) => lastIndex > 0 || unknown?.includes('log'))) return []
+  const places = rows.map((row) => expectedShape(cellBox(layout, row, 1), 1, 0, 0.7))
+  if (options.emptyText === undefined || frame.clients.some(({ open }) => open.length > 0)) return places
+  const left = columnX(columns, 2)
+  const y = ((rows[0]?.y ?? 0) + (rows.at(-1)?.below.y ?? 0)) / 2
+  const room = columns.right - left
+  const size = Math.max(
+    layout.minFontSize,
+    Math.min(1.15 * fontSize, room / (0.6 * options.emptyText.length)),
+  )
+  const anchor = { x: left + room / 2, y, align: 'center' } as const
+  return [
+    ...places,
+    textShape(truncateLabel(options.emptyText, size, room), anchor, { fontSize: size, style: 'note' }),
+  ]
+}

@@ -1,0 +1,45 @@
+import type { HighlightTarget } from '#core/scenario/tour-step.ts'
+import type { Run } from '#engine/client/run/run.ts'
+
+/** Everything that the picture of the logs depends on, apart from the playback moment. */
+export interface LogsSceneOptions {
+  /** The size to fill, in CSS pixels. */
+  readonly width: number
+  readonly height: number
+  /** The smallest font size, in CSS pixels. The default is 10. */
+  readonly minFontSize?: number | undefined
+  /** The server that the user selected. Its repair is followed in preference to any other. */
+  readonly selected?: number | null
+  /** The entries to outline. The logs scroll to them if necessary. */
+  readonly highlights?: readonly HighlightTarget[]
+  /** Whether to mark the leader's nextIndex and matchIndex in every row. */
+  readonly hasIndexMarkers?: boolean
+  /** False for a recorded trace, which does not show the state machines. */
+  readonly hasStateMachines?: boolean
+  readonly reducedMotion?: boolean
+  /** The length of the longest log at the start of the scenario. The columns narrow if that makes it fit. */
+  readonly initialLength?: number
+  /** How many columns the user has scrolled out on the left, or `null` to follow the action. */
+  readonly scrollOffset?: number | null
+  /** What to say while all logs are empty. */
+  readonly emptyText?: string
+  /** Set if these are the logs of one of two runs that are shown side by side. */
+  readonly comparison?: LogsComparison | undefined
+}
+
+/** How the logs of one run relate to those of the run beside it. */
+export interface LogsComparison {
+  /** The entries that the other run does not have. They are outlined in place of the highlights. */
+  readonly differences: readonly { readonly server: number; readonly index: number }[]
+  /** The length of the longest log in either run, which keeps their columns aligned. */
+  readonly longest: number
+}
+
+/** Returns the options that follow from a run itself, and so are the same wherever its logs are drawn. */
+export function getRunLogsOptions(run: Run): Pick<LogsSceneOptions, 'initialLength' | 'hasStateMachines'> {
+  const { initial } = run.state.getState().scenario
+  return {
+    initialLength: Math.max(0, ...(initial ?? []).map(({ log }) => log.length)),
+    hasStateMachines: !run.isRecorded,
+  }
+}

@@ -1,0 +1,225 @@
+// Finds the followers whose logs a leader is repairing (§5.3) or catching up, and decides which one to follow.
+
+import type { AppendEntries } from '#core/raft/model/messages.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { FactRecord } from '#core/simulation/records.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { lerp } from '../../scene/geometry.ts'
+import type { SceneTiming } from './timing.ts'
+
+/** How long a follower stays in focus after the last step of its repair, in milliseconds of viewing time. */
+export const REPAIR_LIFETIME_MS = 3000
+
+/** The repair of one follower's log. */
+export interface Repair {
+  readonly server: number
+  readonly leader: number
+  /** The facts that report its steps so far, oldest first. */
+  readonly steps: readonly FactRecord[]
+  /** The leader's requests that are on their way to the follower as part of it. */
+  readonly requests: readonly InFlightMessage[]
+  /** Rises from 0 to 1 as it starts, and falls again after it ends. */
+  readonly activity: number
+  /** Its share of the focus. The shares of all repairs add up to at most 1. */
+  readonly focus: number
+  /** The log index that it has reached. It glides from one step to the next. */
+  readonly index: number
+}
+
+/** Lists the repairs that are under way or have just ended. The first is the one to follow. */
+export function listRepairs(frame: Frame, timing: SceneTiming, selected: number | null): Repair[] {
+  const steps = groupRepairSteps(frame, timing.facts)
+  const ranked = frame.servers
+    .flatMap((server) => findRepair(frame, timing, server, steps.get(server.id) ?? []) ?? [])
+    .map((repair) => ({ repair, rank: repair.server === selected ? Infinity : measureWork(frame, repair) }))
+    .sort((a, b) => b.rank - a.rank)
+  let claimed = 0
+  return ranked.map(({ repair }) => {
+    const focus = Math.max(0, repair.activity - claimed)
+    claimed += focus
+    return { ...repair, focus }
+  })
+}
+
+/** Returns the fact that reports the first sending of entries in an event. Retransmissions have none. */
+export function findSending(facts: readonly FactRecord[], event: number, to: number) {
+  for (let i = facts.length - 1; i >= 0 && (facts[i] as FactRecord).event >= event; i--) {
+    const record = facts[i] as FactRecord
+    if (record.event === event && record.fact.kind === 'EntriesSent' && record.fact.to === to)
+      return record.fact
+  }
+  return undefined
+}
+
+/** Collects the steps of each follower's repair by the latest leader that worked on it. */
+function groupRepairSteps(frame: Frame, facts: readonly FactRecord[]): Map<number, FactRecord[]> {
+  const steps = new Map<number, FactRecord[]>()
+  for (const record of facts) {
+    const { fact } = record
+    if (!('rule' in fact)) continue
+    const server = 'follower' in fact ? fact.follower : fact.server
+    const earlier = steps.get(server) ?? []
+    if (isRepairStep(frame, facts, record, earlier)) steps.set(server, [...earlier, record])
+  }
+  return steps
+}
+
+function isRepairStep(
+  frame: Frame,
+  facts: readonly FactRecord[],
+  { fact, event, cause }: FactRecord,
+  earlier: readonly FactRecord[],
+): boolean {
+  const previous = earlier.at(-1)
+  switch (fact.kind) {
+    case 'AppendRefused':
+      return fact.why.kind !== 'StaleTerm'
+    case 'EntriesErased':
+    case 'NextBackedUp':
+    case 'ChunkReceived':
+    case 'SnapshotInstalled':
+    case 'SnapshotAcknowledged':
+      return true
+    case 'MatchAdvanced':
+      return cause === previous?.event
+    case 'EntriesAppended': {
+      const sending = { to: fact.server, event: cause, count: fact.last - fact.first + 1 }
+      return event === previous?.event || isCatchUp(frame, facts, sending, earlier)
+    }
+    default:
+      return false
+  }
+}
+
+/** Whether sending `count` new entries brings a follower up to date, as opposed to replicating new commands. */
+function isCatchUp(
+  { settings }: Frame,
+  facts: readonly FactRecord[],
+  { to, event, count }: { to: number; event: number; count: number },
+  steps: readonly FactRecord[],
+): boolean {
+  const why = findSending(facts, event, to)?.why
+  if (why === undefined) return count >= 2
+  if (why !== 'StillBehind') return why !== 'NewCommand'
+  const batch = steps.findLast(({ fact }) => fact.kind === 'EntriesAppended')?.fact
+  const wasFull = batch?.kind === 'EntriesAppended' && batch.last - batch.first + 1 >= settings.maxEntries
+  return wasFull && steps.at(-1)?.event === event
+}
+
+function findRepair(
+  frame: Frame,
+  timing: SceneTiming,
+  server: ServerViewModel,
+  steps: readonly FactRecord[],
+): Omit<Repair, 'focus'> | null {
+  const requests = frame.inFlightMessages.filter((flight) =>
+    isRepairRequest(frame, timing, server, flight, steps),
+  )
+  const last = steps.at(-1)
+  const leader = requests[0]?.message.from ?? (last && leaderOf(last))
+  if (leader === undefined) return null
+  const isReplying = frame.inFlightMessages.some(
+    ({ cause, lost, message }) => cause === last?.event && lost === null && message.from === server.id,
+  )
+  const lingering = last === undefined ? 0 : isReplying ? 1 : timing.opacityOf(last, REPAIR_LIFETIME_MS)
+  const activity = Math.max(lingering, ...requests.map((flight) => easeInRequest(timing, flight)))
+  if (activity === 0 && requests.length === 0) return null
+  return { server: server.id, leader, steps, requests, activity, index: findIndex(timing, steps, requests) }
+}
+
+const leaderOf = ({ fact }: FactRecord): number | undefined =>
+  'follower' in fact ? fact.server : 'leader' in fact ? (fact.leader ?? undefined) : undefined
+
+/** Rises from 0 to 1 once a request is known to be on its way, which a healed link can change in mid-flight. */
+export function easeInRequest(timing: SceneTiming, flight: InFlightMessage): number {
+  const reconnection = timing.facts.findLast(
+    ({ event, fact }) => event > flight.cause && RECONNECTIONS.has(fact.kind),
+  )
+  return timing.easeDuring(flight) * (reconnection === undefined ? 1 : timing.easeAfter(reconnection))
+}
+
+const RECONNECTIONS: ReadonlySet<FactRecord['fact']['kind']> = new Set([
+  'Healed',
+  'LinkMended',
+  'ServerRestarted',
+  'ServerResumed',
+  'SiteReconnected',
+] as const)
+
+function isRepairRequest(
+  frame: Frame,
+  { facts }: SceneTiming,
+  server: ServerViewModel,
+  { message, lost, cause }: InFlightMessage,
+  steps: readonly FactRecord[],
+): boolean {
+  if (message.kind !== 'AppendEntries' && message.kind !== 'InstallSnapshot') return false
+  if (message.to !== server.id || lost !== null || server.state !== 'up') return false
+  if (message.term < server.currentTerm || server.unknown?.includes('log')) return false
+  if (message.kind === 'InstallSnapshot') return message.lastIncludedIndex > server.commitIndex
+  if (conflictsWith(server, message)) return true
+  if (message.prevLogIndex > server.lastIndex) return !followsOtherRequest(frame, message)
+  const count = message.prevLogIndex + message.entries.length - server.lastIndex
+  return count > 0 && isCatchUp(frame, facts, { to: server.id, event: cause, count }, steps)
+}
+
+/** Whether the entries that a request builds on are themselves still on their way, as in a pipeline. */
+const followsOtherRequest = ({ inFlightMessages }: Frame, request: AppendEntries): boolean =>
+  inFlightMessages.some(
+    ({ message }) =>
+      message.kind === 'AppendEntries' &&
+      message.to === request.to &&
+      message.entries.at(-1)?.index === request.prevLogIndex,
+  )
+
+const conflictsWith = (server: ServerViewModel, { prevLogIndex, prevLogTerm, entries }: AppendEntries) =>
+  termsDiffer(findTerm(server, prevLogIndex), prevLogTerm) ||
+  entries.some(({ index, term }) => termsDiffer(findTerm(server, index), term))
+
+/** Term 0 stands for a term that is not known. */
+const termsDiffer = (a: number, b: number): boolean => a !== b && a > 0 && b > 0
+
+/** Returns the term of a server's entry, or 0 if there is none or the frame does not include it. */
+function findTerm({ entries, tail, lastIndex }: ServerViewModel, index: number): number {
+  return entries[index - (entries[0]?.index ?? 0)]?.term ?? tail[tail.length - 1 - (lastIndex - index)] ?? 0
+}
+
+/**
+ * Counts the entries that a repair erases and adds, from its start to its end, so that the count does not
+ * change as it proceeds. An erased entry counts double, because it is the rarer sight.
+ */
+function measureWork({ servers }: Frame, repair: Omit<Repair, 'focus'>): number {
+  const [follower, leader] = [servers[repair.server - 1], servers[repair.leader - 1]]
+  if (follower === undefined || leader === undefined) return 0
+  let common: number = Math.min(follower.lastIndex, leader.lastIndex)
+  while (termsDiffer(findTerm(follower, common), findTerm(leader, common))) common--
+  let erased = common < leader.lastIndex ? follower.lastIndex - common : 0
+  for (const { fact } of listCurrentSteps(repair.steps, leader)) {
+    if (fact.kind === 'EntriesErased') erased += fact.last - fact.first + 1
+    if (fact.kind === 'EntriesAppended') common = Math.min(common, fact.first - 1)
+    if (fact.kind === 'SnapshotInstalled') common = Math.min(common, fact.removed?.at(-1)?.index ?? 0)
+  }
+  return 2 * erased + leader.lastIndex - common
+}
+
+const listCurrentSteps = (steps: readonly FactRecord[], leader: ServerViewModel) =>
+  steps.filter((step) => leaderOf(step) === leader.id)
+
+function findIndex(timing: SceneTiming, steps: readonly FactRecord[], requests: readonly InFlightMessage[]) {
+  let index: number | null = null
+  const moveTo = (target: number, fraction: number) => {
+    index = lerp(index ?? target, target, fraction)
+  }
+  for (const { fact } of steps) {
+    if (fact.kind === 'AppendRefused' && fact.why.kind === 'TermDiffers') moveTo(fact.why.index, 1)
+    if (fact.kind === 'AppendRefused' && fact.why.kind === 'LogTooShort') moveTo(fact.why.prevLogIndex, 1)
+    if (fact.kind === 'EntriesAppended') moveTo(fact.first - 1, 1)
+    if (fact.kind === 'ChunkReceived' || fact.kind === 'SnapshotInstalled') moveTo(fact.lastIncludedIndex, 1)
+  }
+  for (const flight of requests.toReversed()) {
+    const { message } = flight
+    if (message.kind === 'AppendEntries') moveTo(message.prevLogIndex, timing.easeDuring(flight))
+    if (message.kind === 'InstallSnapshot') moveTo(message.lastIncludedIndex, timing.easeDuring(flight))
+  }
+  return index ?? Infinity
+}

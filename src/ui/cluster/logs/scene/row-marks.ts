@@ -1,0 +1,196 @@
+// What is drawn beside a row: the entries that left it, the leader's markers, and a snapshot that is arriving.
+
+import { listLeaders } from '#analysis/queries/cluster.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { PeerViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { estimateLabelWidth, truncateLabel } from '../../scene/geometry.ts'
+import { columnOpacity, columnX } from './columns.ts'
+import { type Erasure, PUSH_PHASE } from './erasures.ts'
+import { cellBox, type LogsLayout, laneOf, rowOf } from './layout.ts'
+import { findNextIndexPosition } from './repair-shapes.ts'
+import { snapshotBox } from './rows.ts'
+import { centerOf, clamp, entryShape, keepInside, lerpBox, rightOf, type Shape, textShape } from './shapes.ts'
+
+/** Builds the entries that were pushed out of a log, struck through, with a word on what happened. */
+export function buildErasedEntries(layout: LogsLayout, erasure: Erasure): Shape[] {
+  const { columns, timing, fontSize, minFontSize } = layout
+  const { server, leader, entries, record } = erasure
+  const row = rowOf(layout, server)
+  const space = leader !== null && leader > server ? row.above : row.below
+  const height = clamp(
+    Math.max(0.7 * space.height, Math.min(2 * minFontSize + 6, space.height - 4)),
+    0,
+    row.height,
+  )
+  const band = { y: space.y + (space.height - height) / 2, height }
+  const push = timing.transitionOf(record, ...PUSH_PHASE)
+  const visible = entries.filter(({ index }) => index >= columns.first && index <= columns.last)
+  const shapes = visible.flatMap((entry): Shape[] => {
+    const box = lerpBox(cellBox(layout, row, entry.index), cellBox(layout, band, entry.index), push)
+    const opacity = erasure.opacity * columnOpacity(columns, entry.index)
+    const placed = { box, tilt: push * (entry.index % 2 === 0 ? 4 : -4), hasLabel: columns.hasLabels }
+    const erased = entryShape(entry, { ...placed, look: 'erased', opacity })
+    if (push === 1) return [erased]
+    return [
+      erased,
+      entryShape(entry, { ...placed, look: leader === null ? 'unwritten' : 'stored', opacity: 1 - push }),
+    ]
+  })
+  if (height < 0.8 * fontSize) return shapes
+  const text = leader === null ? t('lost') : t('erased')
+  const before = columnX(columns, visible[0]?.index ?? columns.first) - 0.6 * fontSize
+  const after = columnX(columns, (visible.at(-1)?.index ?? columns.first) + 1) + 0.2 * fontSize
+  const { y } = centerOf(cellBox(layout, band, 1))
+  const fitsBefore = before > estimateLabelWidth(text, fontSize)
+  const anchor = fitsBefore
+    ? ({ x: before, y, align: 'right' } as const)
+    : ({ x: after, y, align: 'left' } as const)
+  const opacity = visible.length === 0 ? 0 : erasure.opacity * timing.transitionOf(record, 0.7, 1)
+  return [
+    ...shapes,
+    keepInside(textShape(text, anchor, { fontSize, style: 'loss', opacity }), layout.options),
+  ]
+}
+
+/** Builds the entries that a snapshot is replacing, until it covers them (§7). */
+export function buildFoldingEntries(layout: LogsLayout): Shape[] {
+  const { columns, timing, frame } = layout
+  return timing.facts.flatMap((record) => {
+    const { fact, event } = record
+    if (event !== frame.events - 1 || (fact.kind !== 'SnapshotTaken' && fact.kind !== 'SnapshotInstalled'))
+      return []
+    const removed = fact.removed ?? []
+    const row = rowOf(layout, fact.server)
+    const isTaken = fact.kind === 'SnapshotTaken'
+    const progress = isTaken ? timing.transitionOf(record) : timing.transitionOf(record, ...PUSH_PHASE)
+    return removed.map((entry, i) => {
+      // The block grows from the left, and each entry folds up as the block reaches it.
+      const folded = isTaken ? clamp(progress * removed.length - i, 0, 1) : 0
+      const cell = cellBox(layout, row, entry.index)
+      const box = { ...cell, x: cell.x + folded * cell.width, width: (1 - folded) * cell.width }
+      const opacity = columnOpacity(columns, entry.index) * (1 - (isTaken ? folded : progress))
+      return entryShape(entry, {
+        look: isTaken ? 'committed' : 'stored',
+        box,
+        opacity,
+        hasLabel: columns.hasLabels,
+      })
+    })
+  })
+}
+
+/** Builds the leader's nextIndex for the followed row, and its markers for the other rows if they are wanted. */
+export function buildIndexMarkers(layout: LogsLayout): Shape[] {
+  const { frame, options, repairs } = layout
+  const [followed] = repairs
+  const followedPeer = frame.servers[(followed?.leader ?? 0) - 1]?.peers.find(
+    ({ id }) => id === followed?.server,
+  )
+  const isLeading = listLeaders(frame.servers).some(({ id }) => id === followed?.leader)
+  const peers = options.hasIndexMarkers ? (listLeaders(frame.servers)[0]?.peers ?? []) : []
+  return [
+    ...(followedPeer !== undefined && isLeading ? buildNextIndex(layout, followedPeer) : []),
+    ...peers.flatMap((peer) => buildSmallMarkers(layout, peer)),
+  ]
+}
+
+/** Returns the path of a triangle whose tip is at (x, y). It points up if `size` is positive. */
+export const trianglePath = (x: number, y: number, size: number): string =>
+  `M${x} ${y}l${0.75 * size} ${size}h${-1.5 * size}z`
+
+/** Returns the path of a circle around (x, y). */
+export const dotPath = (x: number, y: number, radius: number): string =>
+  `M${x - radius} ${y}a${radius} ${radius} 0 1 0 ${2 * radius} 0a${radius} ${radius} 0 1 0 ${-2 * radius} 0`
+
+/** The opacity of the followed row's labeled marker. It gives way to the erased entries. */
+function nextIndexOpacity({ repairs, erasures, timing }: LogsLayout, server: number): number {
+  const erasure = erasures.find((candidate) => candidate.server === server)
+  const covered = erasure === undefined ? 0 : erasure.opacity * timing.transitionOf(erasure.record, 0, 0.3)
+  return repairs[0]?.server === server ? repairs[0].focus * (1 - covered) : 0
+}
+
+function buildNextIndex(layout: LogsLayout, { id, nextIndex }: PeerViewModel): Shape[] {
+  const { columns, fontSize, minFontSize, repairs, options } = layout
+  const row = rowOf(layout, id)
+  const index = findNextIndexPosition(layout, id, nextIndex)
+  const opacity = nextIndexOpacity(layout, id) * columnOpacity(columns, index)
+  const isAbove = (repairs[0]?.leader ?? 0) > id
+  const space = isAbove ? row.above : row.below
+  const size = (isAbove ? -0.7 : 0.7) * Math.min(fontSize, 0.6 * space.height)
+  const { x } = centerOf(cellBox(layout, row, index))
+  const y = (isAbove ? row.y : row.y + row.height) + 0.65 * size
+  const marker: Shape = { kind: 'path', style: 'next', d: trianglePath(x, y, size), opacity }
+  if (space.height < 1.4 * minFontSize) return [marker]
+  const labelSize = clamp(0.55 * space.height, minFontSize, fontSize)
+  const isNearEnd = x + fontSize + estimateLabelWidth('nextIndex', labelSize) > options.width
+  const anchor = {
+    x: x + (isNearEnd ? -0.7 : 0.7) * fontSize,
+    y: y + size / 2,
+    align: isNearEnd ? 'right' : 'left',
+  } as const
+  return [marker, textShape('nextIndex', anchor, { fontSize: labelSize, style: 'note', opacity })]
+}
+
+function buildSmallMarkers(layout: LogsLayout, { id, nextIndex, matchIndex, mode }: PeerViewModel): Shape[] {
+  const { columns, frame, fontSize } = layout
+  const row = rowOf(layout, id)
+  const size = 0.45 * fontSize
+  const y = row.y + row.height + 0.5
+  const xOf = (index: number) => centerOf(cellBox(layout, row, index)).x
+  const next = findNextIndexPosition(layout, id, nextIndex)
+  return [
+    {
+      kind: 'path',
+      style: frame.settings.pipeline > 0 && mode === 'probe' ? 'probing' : 'next',
+      d: trianglePath(xOf(next), y, size),
+      opacity: (1 - nextIndexOpacity(layout, id)) * columnOpacity(columns, next),
+    },
+    {
+      kind: 'path',
+      style: 'matched',
+      d: dotPath(xOf(matchIndex), y + size / 2, 0.55 * size),
+      opacity: columnOpacity(columns, matchIndex),
+    },
+  ]
+}
+
+/** Builds a note in a row that has no visible entries to speak for it, or shows a snapshot's progress. */
+export function buildRowNote(layout: LogsLayout, server: ServerViewModel): Shape[] {
+  const { columns, minFontSize: fontSize } = layout
+  const { id, lastIndex, incoming, unknown } = server
+  if (incoming !== null) return buildIncomingSnapshot(layout, id, incoming)
+  const isUnknown = unknown?.includes('log') === true
+  if (!isUnknown && (lastIndex === 0 || lastIndex >= columns.first)) return []
+  const text = isUnknown ? t('log unknown') : t('← ends with entry {index}', { index: lastIndex })
+  const anchor = {
+    x: columns.left,
+    y: centerOf(cellBox(layout, rowOf(layout, id), 1)).y,
+    align: 'left',
+  } as const
+  return [
+    textShape(truncateLabel(text, fontSize, columns.right - columns.left), anchor, {
+      fontSize,
+      style: 'note',
+    }),
+  ]
+}
+
+/** A bar that fills as the chunks of a snapshot arrive. It lies along the row's edge. */
+function buildIncomingSnapshot(
+  layout: LogsLayout,
+  server: number,
+  { lastIncludedIndex, received, bytes }: NonNullable<ServerViewModel['incoming']>,
+): Shape[] {
+  const { columns, minFontSize: fontSize, repairs } = layout
+  const row = rowOf(layout, server)
+  const band = repairs[0]?.server === server ? laneOf(layout, repairs[0]) : row
+  const box = snapshotBox(layout, band, lastIncludedIndex) ?? { ...cellBox(layout, band, 1), x: columns.left }
+  const filled = { ...box, width: (box.width * received) / Math.max(1, bytes) }
+  const text = t('snapshot to {index}: {received}/{bytes} B', { index: lastIncludedIndex, received, bytes })
+  const label = textShape(text, { ...centerOf(box), align: 'center' }, { fontSize, style: 'strong' })
+  return [
+    { kind: 'rect', style: 'envelope', box, opacity: 1 },
+    { kind: 'rect', style: 'progress', box: filled, opacity: 1 },
+    ...(rightOf(label.box) < rightOf(box) && box.height >= fontSize ? [label] : []),
+  ]
+}

@@ -1,0 +1,199 @@
+// The count of copies under the column that a leader is waiting to commit (§5.3, §5.4.2).
+
+import { countVotersTowardQuorum, listLeaders } from '#analysis/queries/cluster.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { ServerViewModel } from '#engine/protocol/protocol.ts'
+import { formatServerName } from '../../../components/format.ts'
+import { estimateLabelWidth } from '../../scene/geometry.ts'
+import { measureTally, type Tally } from '../../scene/TallyGlyph.tsx'
+import { columnOpacity } from './columns.ts'
+import { cellBox, type LogsLayout, rowOf } from './layout.ts'
+import { boxAt, centerOf, clamp, type Shape, textShape } from './shapes.ts'
+
+/** How long a tally stays after its entry is committed, in milliseconds of viewing time. */
+const COMMITTED_LIFETIME_MS = 3000
+/** How long it stays if a later entry is already waiting. */
+const SUPERSEDED_LIFETIME_MS = 1000
+
+/** How many copies of an entry a leader knows of. */
+export interface CopyCount {
+  readonly leader: number
+  readonly index: number
+  /** One for each majority that the entry needs, which is two in joint consensus (§6). */
+  readonly tallies: readonly Tally[]
+  /** `held` means that a majority has the entry, but it is from an earlier term (§5.4.2). */
+  readonly status: 'waiting' | 'held' | 'committed'
+  readonly opacity: number
+}
+
+/** A count of copies, and the shapes that show it. */
+export interface PlacedCopyCount extends CopyCount {
+  readonly shapes: readonly Shape[]
+}
+
+/** Builds the tallies of all leaders, side by side. Their labels shorten, and the oldest leaders' go, to fit. */
+export function buildTallies(layout: LogsLayout): PlacedCopyCount[] {
+  const { frame, columns, options } = layout
+  const counts = listLeaders(frame.servers).flatMap((leader) => listCopyCounts(layout, leader))
+  const room = options.width - 2 * columns.margin
+  for (let shown = counts; shown.length > 0; shown = shown.slice(0, -1))
+    for (const detail of [0, 1, 2]) {
+      const groups = shown.map((count) =>
+        measureGroup(layout, count, listLabels(count, counts)[detail] ?? ''),
+      )
+      if (groups.reduce((total, { width }) => total + width, 0) <= room) return placeGroups(layout, groups)
+    }
+  return []
+}
+
+function listCopyCounts(layout: LogsLayout, leader: ServerViewModel): CopyCount[] {
+  const { timing } = layout
+  // A trace does not record what a leader knows about its followers.
+  if (leader.leaderState === null) return []
+  const { id, commitIndex, lastIndex } = leader
+  const commit = timing.facts.findLast(({ fact }) => fact.kind === 'Committed' && fact.server === id)
+  const isWaiting = lastIndex > commitIndex
+  if (commit?.fact.kind === 'Committed' && commit.fact.last === commitIndex) {
+    const opacity = timing.opacityOf(commit, isWaiting ? SUPERSEDED_LIFETIME_MS : COMMITTED_LIFETIME_MS)
+    const count = countCopies(layout, leader, commitIndex)
+    // After a change of configuration, the count may no longer be the one that decided.
+    if (opacity > 0 && hasMajority(count))
+      return [{ ...count, status: 'committed', opacity: isWaiting ? 1 : opacity }]
+  }
+  return isWaiting ? listWaitingCounts(layout, leader) : []
+}
+
+/** Counts the first waiting entry of the leader's term, and an earlier one if it is further along. */
+function listWaitingCounts(layout: LogsLayout, leader: ServerViewModel): CopyCount[] {
+  const waiting = leader.entries.filter(({ index }) => index > leader.commitIndex)
+  const own = waiting.find(({ term }) => term === leader.currentTerm)
+  const earlier = waiting
+    .filter(({ term }) => term < leader.currentTerm)
+    .map(({ index }) => countCopies(layout, leader, index))
+  const held = earlier.findLast(hasMajority)
+  const current = own === undefined ? undefined : countCopies(layout, leader, own.index)
+  if (held !== undefined) return [{ ...held, status: 'held' }, ...(current === undefined ? [] : [current])]
+  const last = earlier.at(-1)
+  if (last === undefined || current === undefined) return [last ?? current ?? []].flat()
+  return countGranted(last) > countGranted(current) ? [last, current] : [current]
+}
+
+const hasMajority = ({ tallies }: CopyCount) => tallies.every(({ granted, needed }) => granted >= needed)
+const countGranted = ({ tallies }: CopyCount) => tallies.reduce((total, { granted }) => total + granted, 0)
+
+function countCopies({ frame }: LogsLayout, leader: ServerViewModel, index: number): CopyCount {
+  const { id, members, peers, writing, lastIndex, entries, currentTerm } = leader
+  const lastStoredOn = (voter: number) =>
+    voter === id
+      ? (writing?.durableIndex ?? lastIndex)
+      : (peers.find((peer) => peer.id === voter)?.matchIndex ?? 0)
+  const term = entries.find((entry) => entry.index === index)?.term ?? currentTerm
+  const tallies = (members.next === null ? [members.voters] : [members.voters, members.next]).map(
+    (voters) => {
+      const hasCopy = (voter: number) => lastStoredOn(voter) >= index
+      const { size, count, needed } = countVotersTowardQuorum({ voters, next: null }, frame.settings, hasCopy)
+      return { voters: size, granted: count, refused: 0, needed, term }
+    },
+  )
+  return { leader: id, index, tallies, status: 'waiting', opacity: 1 }
+}
+
+/** Returns the possible labels of a tally, longest first. */
+function listLabels({ leader, status, tallies }: CopyCount, all: readonly CopyCount[]): string[] {
+  const server = formatServerName(leader)
+  const hasRival = all.some((other) => other.leader !== leader)
+  const shortest = hasRival ? server : ''
+  if (status === 'held')
+    return [t('earlier term: not committed'), t('earlier term: not committed'), t('earlier term')]
+  if (status === 'committed')
+    return [hasRival ? t('committed by {server}', { server }) : t('committed'), t('committed'), shortest]
+  const [tally, second] = tallies
+  if (tally === undefined || second !== undefined)
+    return [t('{server} needs both majorities', { server }), shortest, shortest]
+  const values = { server, count: tally.granted, needed: tally.needed }
+  return [
+    t('{server} knows of {count, plural, one {# copy} other {# copies}} and needs {needed}', values),
+    t('{server} needs {needed}', values),
+    shortest,
+  ]
+}
+
+/** A count's label, followed by its tallies. */
+interface TallyGroup {
+  readonly count: CopyCount
+  readonly label: string
+  readonly labelWidth: number
+  readonly pitch: number
+  readonly width: number
+}
+
+/** The space after a label and after each tally, in ems. */
+const GAP_EM = 0.6
+
+function measureGroup({ fontSize }: LogsLayout, count: CopyCount, label: string): TallyGroup {
+  const pitch = (count.tallies.length > 1 ? 1 : 1.3) * fontSize
+  const gap = GAP_EM * fontSize
+  const labelWidth = label === '' ? 0 : estimateLabelWidth(label, fontSize) + gap
+  const width = count.tallies.reduce(
+    (total, tally) => total + measureTally(tally, pitch).width + gap,
+    labelWidth,
+  )
+  return { count, label, labelWidth, pitch, width }
+}
+
+/** Centers each group's tallies under its column, as far as its neighbors and the edges allow. */
+function placeGroups(layout: LogsLayout, groups: readonly TallyGroup[]): PlacedCopyCount[] {
+  const { columns, options, fontSize } = layout
+  let start = columns.margin
+  let remaining = groups.reduce((total, { width }) => total + width, 0)
+  return groups
+    .toSorted((a, b) => a.count.index - b.count.index || a.count.leader - b.count.leader)
+    .map((group) => {
+      const { count, width, labelWidth } = group
+      const middle = centerOf(cellBox(layout, rowOf(layout, count.leader), count.index)).x
+      const talliesWidth = width - labelWidth - GAP_EM * fontSize
+      const x = clamp(
+        middle - talliesWidth / 2 - labelWidth,
+        start,
+        options.width - columns.margin - remaining,
+      )
+      start = x + width
+      remaining -= width
+      return { ...count, shapes: [...buildColumnBand(layout, count), ...buildGroup(layout, group, x)] }
+    })
+}
+
+function buildGroup(
+  layout: LogsLayout,
+  { count, label, labelWidth, pitch }: TallyGroup,
+  left: number,
+): Shape[] {
+  const { fontSize, tallyY: y } = layout
+  const { status } = count
+  const opacity = count.opacity * (status === 'waiting' ? 1 - 0.55 * sumFocus(layout) : 1)
+  let x = left + labelWidth
+  const tallies = count.tallies.map((tally): Shape => {
+    const { width, height } = measureTally(tally, pitch)
+    const box = boxAt({ x, y, align: 'left' }, width, height)
+    x += width + GAP_EM * fontSize
+    return { kind: 'tally', tally, pitch, box, opacity }
+  })
+  if (label === '') return tallies
+  const style = status === 'waiting' ? 'note' : status === 'held' ? 'warning' : 'strong'
+  const anchor = { x: left + labelWidth - GAP_EM * fontSize, y, align: 'right' } as const
+  return [textShape(label, anchor, { fontSize, style, opacity }), ...tallies]
+}
+
+/** How much of the attention the repairs have, from 0 to 1. */
+const sumFocus = ({ repairs }: LogsLayout) => repairs.reduce((total, { focus }) => total + focus, 0)
+
+/** Shades the column that a tally counts, except during a repair. */
+function buildColumnBand(layout: LogsLayout, { index, opacity }: CopyCount): Shape[] {
+  const { columns, indexY, tallyY, fontSize } = layout
+  const calm = 1 - sumFocus(layout)
+  const y = indexY - 0.75 * fontSize
+  const cell = cellBox(layout, { y, height: tallyY - 0.95 * fontSize - y }, index)
+  const margin = Math.min(5, (columns.pitch - columns.cellWidth) / 2)
+  const box = { ...cell, x: cell.x - margin, width: cell.width + 2 * margin }
+  return [{ kind: 'rect', style: 'column', box, opacity: opacity * calm * columnOpacity(columns, index) }]
+}
