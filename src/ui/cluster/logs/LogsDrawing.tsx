@@ -33,10 +33,8 @@ export function LogsDrawing({ scene, idPrefix = '', activeCell = null, ...svgPro
       className="logs-drawing"
       width={width}
       height={height}
-      {...GRID}
+      {...gridAttributes(scene)}
       aria-label={t('Logs')}
-      aria-rowcount={rows.length + 1}
-      aria-colcount={Math.ceil(columns.maxOffset + columns.visible) + 2}
       {...svgProps}
     >
       {drawLayer(true)}
@@ -57,7 +55,13 @@ export function LogsDrawing({ scene, idPrefix = '', activeCell = null, ...svgPro
   )
 }
 
-const GRID = { role: 'grid' } as const
+/** The names are the first column, and the state machines the last. */
+const gridAttributes = ({ rows, columns }: LogsScene) => ({
+  role: 'grid',
+  'aria-rowcount': rows.length + 1,
+  'aria-colcount': Math.ceil(columns.maxOffset + columns.visible) + 2,
+})
+
 const DECORATION = { className: 'logs-layer', 'aria-hidden': true } as const
 
 function isBehindRows(shape: Shape): boolean {
