@@ -25,6 +25,7 @@ import {
   seekToTime,
   stepPlaybackByEvent,
   stepPlaybackByTime,
+  stepPlaybackSpeed,
 } from './playback.ts'
 
 let run: Run
@@ -82,6 +83,18 @@ beforeEach(async () => {
   void run.open(DEFAULT_SCENARIO)
   run.state.setState({ slowdown: 1 })
   await respondToAll()
+})
+
+test.for([
+  [{ slowdown: 'auto', autoRate: 1 }, 1, { slowdown: 'auto', autoRate: 0.5 }],
+  [{ slowdown: 'auto', autoRate: 1 }, -1, { slowdown: 'auto', autoRate: 2 }],
+  [{ slowdown: 'auto', autoRate: 4 }, -1, { slowdown: 'auto', autoRate: 4 }],
+  [{ slowdown: 30 }, 1, { slowdown: 50 }],
+  [{ slowdown: 30 }, -1, { slowdown: 20 }],
+] as const)('from %j, a speed step of %i gives %j', ([before, by, after]) => {
+  run.state.setState(before)
+  stepPlaybackSpeed(run, by)
+  expect(run.state.getState()).toMatchObject(after)
 })
 
 describe('a jump ahead', () => {

@@ -1,0 +1,185 @@
+import { afterEach, expect, test } from 'vitest'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { type Micros, millis, serverId } from '#core/base/ids.ts'
+import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { InProcessSimulationWorker } from '../../worker/testing/in-process-worker.ts'
+import { TRANSITION_MS } from '../schedule/schedule.ts'
+import { HeadlessPlayback } from '../schedule/testing/play-moments.ts'
+import type { PlaybackMoment } from './moment.ts'
+import { Run } from './run.ts'
+import { runStubbedAnimationFrames, stubAnimationFrames } from './testing/animation-frames.ts'
+
+stubAnimationFrames()
+
+let opened: { readonly run: Run; readonly port: InProcessSimulationWorker }[] = []
+
+afterEach(() => {
+  for (const { run } of opened) run.close()
+  opened = []
+})
+
+function libraryScenario(id: string): Scenario {
+  const { scenario } = SCENARIO_LIBRARY.find((entry) => entry.id === id) ?? expect.unreachable()
+  return { ...scenario, view: FRESH_SCENARIO.view }
+}
+
+async function respond(): Promise<void> {
+  await Promise.resolve()
+  for (const { port } of opened) await port.respondToAll()
+}
+
+async function open(scenario: Scenario, playing = true): Promise<Run> {
+  const [run, port] = [new Run(scenario), new InProcessSimulationWorker()]
+  opened.push({ run, port })
+  run.state.setState({ playing })
+  run.player.start()
+  run.start(() => port)
+  await respond()
+  return run
+}
+
+async function playUntil(isDone: () => boolean): Promise<void> {
+  for (let frames = 0; !isDone(); frames++) {
+    if (frames > 10_000) throw new Error('playback is stuck')
+    runStubbedAnimationFrames()
+    await respond()
+  }
+}
+
+async function playFrames(count: number): Promise<void> {
+  let left = count
+  await playUntil(() => left-- === 0)
+}
+
+const momentOf = ({ player }: Run): PlaybackMoment => player.getMoment() ?? expect.unreachable()
+
+/** Reduces a moment to what a scene can see of it. */
+const summarize = ({ frame, now, transition, facts, factCount, ageOf }: PlaybackMoment) => ({
+  events: frame.events,
+  now: now.toFixed(3),
+  transition: transition.toFixed(6),
+  ages: facts.slice(0, factCount).map((record) => ageOf(record).toFixed(3)),
+})
+
+// A multiple of Auto makes the same steps as a lower frame rate.
+test.for([
+  ['figure-7', 3],
+  ['figure-7', 25],
+  ['split-vote', 7],
+  ['burst', 11],
+] as const)('playing %s at %i× shows the moments that scrubbing and exporting do', async ([id, autoRate]) => {
+  const scenario = libraryScenario(id)
+  const run = await open(scenario)
+  run.state.setState({ autoRate })
+  const played = new Map<number, ReturnType<typeof summarize>>()
+  await playUntil(() => {
+    played.set(run.player.getViewingTime(), summarize(momentOf(run)))
+    return run.player.getViewingTime() > 20_000
+  })
+  const reference = new HeadlessPlayback(scenario)
+  for (const [ms, moment] of played) expect(moment).toEqual(summarize(reference.momentAt(ms)))
+  expect([...played.values()].some(({ transition }) => Number(transition) < 1)).toBe(true)
+
+  const [scrubbed, exported] = [await open(scenario, false), await open(scenario, false)]
+  for (const [ms, moment] of [...played].filter((_, i) => i % 9 === 0).reverse()) {
+    void scrubbed.player.seekToViewingTime(ms)
+    const fetched = exported.momentAt(ms, { first: 'head', columns: 10 })
+    await respond()
+    expect(summarize(momentOf(scrubbed))).toEqual(moment)
+    expect(summarize((await fetched) ?? expect.unreachable())).toEqual(moment)
+  }
+  expect(exported.player.now).toBe(0)
+})
+
+test('pausing freezes a transition, resuming continues it, and a seek finishes it', async () => {
+  const run = await open(FRESH_SCENARIO)
+  await playUntil(() => momentOf(run).transition > 0.3 && momentOf(run).transition < 1)
+  run.state.setState({ playing: false })
+  const frozen = momentOf(run)
+  await playFrames(10)
+  expect(summarize(momentOf(run))).toEqual(summarize(frozen))
+  run.state.setState({ playing: true })
+  await playFrames(1)
+  expect(momentOf(run).transition).toBeCloseTo(frozen.transition + 16 / TRANSITION_MS)
+  void run.player.seek({ kind: 'events', events: frozen.frame.events })
+  await respond()
+  expect(momentOf(run)).toMatchObject({ now: frozen.now, transition: 1 })
+})
+
+test.for([true, false])('an edit during a hold is shown at once (playing: %s)', async (playing) => {
+  const run = await open(FRESH_SCENARIO)
+  await playUntil(() => momentOf(run).transition < 1)
+  run.state.setState({ playing })
+  const { at, eventsNow: skip } = momentOf(run).frame
+  const script = [{ at, skip, act: { kind: 'Crash', server: serverId(1) } }] as const
+  void run.load({ ...FRESH_SCENARIO, script }, { kind: 'time', at, skip: skip + 1 })
+  await respond()
+  expect(momentOf(run).frame.servers[0]?.state).toBe('down')
+  expect(momentOf(run)).toMatchObject({ now: at, transition: playing ? 0 : 1 })
+})
+
+test('the position while playback waits for an event does not include that event', async () => {
+  const run = await open(libraryScenario('figure-7'))
+  run.state.setState({ autoRate: 4 })
+  await playUntil(() => run.player.now === momentOf(run).frame.until)
+  const { frame } = momentOf(run)
+  void run.player.seek(run.player.currentPosition(frame))
+  await respond()
+  expect(momentOf(run).frame.events).toBe(frame.events)
+})
+
+test.for([
+  [Infinity, 5000, 8000],
+  [1000, 900, 1300],
+] as const)('playing to a position within %f ms pauses exactly there', async ([maxMs, least, most]) => {
+  const run = await open(FRESH_SCENARIO, false)
+  run.state.setState({ slowdown: 1000 })
+  void run.player.playTo({ kind: 'time', at: millis(190), skip: null }, { maxMs })
+  let elapsedMs = 0
+  await playUntil(() => {
+    elapsedMs += 16
+    return !run.state.getState().playing
+  })
+  expect(momentOf(run)).toMatchObject({ now: millis(190), transition: 1 })
+  expect(elapsedMs).toBeGreaterThan(least)
+  expect(elapsedMs).toBeLessThan(most)
+})
+
+test('a violation is seen happening before playback pauses at it', async () => {
+  const run = await open(libraryScenario('lost-vote'))
+  run.state.setState({ autoRate: 8 })
+  const transitions: number[] = []
+  await playUntil(() => {
+    if (momentOf(run).frame.violation !== null) transitions.push(momentOf(run).transition)
+    if (momentOf(run).frame.end === null) run.state.setState({ playing: true })
+    return !run.state.getState().playing
+  })
+  expect(transitions[0]).toBeLessThan(0.5)
+  expect(transitions.at(-1)).toBe(1)
+})
+
+test('a shared clock holds for the key events of either run', async () => {
+  const crash = (ms: number, server: number) =>
+    ({ at: millis(ms), skip: 0, act: { kind: 'Crash', server: serverId(server) } }) as const
+  const original = await open({ ...FRESH_SCENARIO, script: [crash(400, 1)] })
+  const variant = await open({ ...FRESH_SCENARIO, script: [crash(300, 2)] })
+  variant.player.follow({
+    getTime: () => ({ now: original.player.now, skip: null }),
+    seek: (position) => original.player.seek(position),
+  })
+  original.player.playUntilEndOf(variant.player)
+  original.state.setState({ autoRate: 2 })
+  const heldAt = [new Set<Micros>(), new Set<Micros>()]
+  let frames = 0
+  await playUntil(() => {
+    for (const [i, { frame, transition }] of [momentOf(original), momentOf(variant)].entries())
+      if (transition > 0.4 && transition < 0.6) heldAt[i]?.add(frame.at)
+    frames++
+    return original.player.now > millis(410)
+  })
+  const [first = [], second = []] = heldAt.map((times) => [...times])
+  expect([first.at(-1), second.at(-1)]).toEqual([millis(400), millis(300)])
+  expect(first.slice(0, -1)).toEqual(second.slice(0, -1))
+  // The election that both runs share is held once.
+  expect(32 * frames).toBeLessThan(original.player.getViewingTime() + 2500)
+})

@@ -1,0 +1,186 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { type Micros, millis, serverId } from '#core/base/ids.ts'
+import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
+import { runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
+import { DEFAULT_SCENARIO, FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import type { Fact } from '#core/simulation/facts.ts'
+import type { Intervention } from '#core/simulation/script.ts'
+import type { Settings } from '#core/simulation/settings.ts'
+import { HOLD_MS, MIN_SUBJECT_MS, PlaybackSchedule, TRANSITION_MS } from './schedule.ts'
+import { HeadlessPlayback, playMoments } from './testing/play-moments.ts'
+
+const ROUNDING_MS = 1e-6
+const [s1, s3] = [serverId(1), serverId(3)]
+const PUT: Intervention = { kind: 'Command', server: null, command: { kind: 'Put', key: 'x', value: '1' } }
+
+const scenarioWith = (settings: Partial<Settings>, ...acts: [ms: number, act: Intervention][]): Scenario => ({
+  ...FRESH_SCENARIO,
+  settings: { ...FRESH_SCENARIO.settings, ...settings },
+  script: acts.map(([ms, act]) => ({ at: millis(ms), skip: 0, act })),
+})
+
+function simulate(scenario: Scenario, until: number): HeadlessPlayback {
+  const playback = new HeadlessPlayback(scenario)
+  playback.frameAt({ kind: 'time', at: until as Micros, skip: null })
+  return playback
+}
+
+const listTopics = ({ schedule }: HeadlessPlayback) => schedule.keyEventGroups.map(({ topic }) => topic)
+const findGroup = ({ schedule }: HeadlessPlayback, topic: string) =>
+  schedule.keyEventGroups.find((group) => group.topic === topic)
+
+const LIBRARY_RUNS = SCENARIO_LIBRARY.map(({ id, scenario }) => ({
+  id,
+  scenario,
+  until: scenario.stops.at(-1)?.at ?? millis(500),
+}))
+const RANDOM_RUNS = fc
+  .sample(safeFuzzPlans, { seed: FUZZ_SEED, numRuns: byTestSize({ quick: 12, full: 100, long: 1000 }) })
+  .map((plan, i) => {
+    const { setup, world } = runFuzzPlan(plan)
+    return { id: `random run ${i}`, scenario: { ...DEFAULT_SCENARIO, ...setup }, until: world.now }
+  })
+
+const isLoss = (fact: Fact): boolean =>
+  ['EntriesErased', 'SteppedDown', 'ServerCrashed', 'CommandLost'].includes(fact.kind) ||
+  (fact.kind === 'TermAdopted' && fact.role === 'leader')
+
+describe.for([...LIBRARY_RUNS, ...RANDOM_RUNS])('in $id', ({ scenario, until }) => {
+  test('key events stay two seconds, and every loss is seen happening', () => {
+    const { schedule, records } = simulate(scenario, until)
+    const starts = schedule.keyEventGroups.map(({ viewingMs }) => viewingMs)
+    const gaps = starts.slice(1).map((ms, i) => ms - (starts[i] ?? 0))
+    expect(Math.min(...gaps)).toBeGreaterThan(MIN_SUBJECT_MS - ROUNDING_MS)
+    for (const record of records.facts.filter(({ fact }) => isLoss(fact))) {
+      const point = schedule.pointAt(schedule.viewingTimeOfEvent(record) + TRANSITION_MS / 2)
+      expect(point).toEqual({ now: record.at, events: record.event + 1, transition: expect.closeTo(0.5) })
+    }
+  })
+
+  test('events keep their order, and their times do not depend on later records', () => {
+    const { schedule, records } = simulate(scenario, until)
+    const growing = new PlaybackSchedule(scenario.settings)
+    const sampled = records.facts.filter((_, i) => i % Math.ceil(records.facts.length / 40) === 0)
+    const times = sampled.map((record) => {
+      const isKnown = ({ event }: { event: number }) => event <= record.event
+      growing.extend({ facts: records.facts.filter(isKnown), messages: records.messages.filter(isKnown) })
+      return growing.viewingTimeOfEvent(record)
+    })
+    expect(times).toEqual(sampled.map((record) => expect.closeTo(schedule.viewingTimeOfEvent(record), 5)))
+    expect(times).toEqual(times.toSorted((a, b) => a - b))
+  })
+})
+
+describe('the pace', () => {
+  test('a fresh cluster holds at a timeout, the first vote and the new leader, within eight seconds', () => {
+    const playback = simulate(FRESH_SCENARIO, millis(600))
+    expect(listTopics(playback)).toEqual(['timeout', 'voteGranted', 'newLeader'])
+    const votes = findGroup(playback, 'voteGranted')?.facts.filter(({ fact }) => fact.kind === 'VoteGranted')
+    expect(votes).toHaveLength(4)
+    expect(findGroup(playback, 'newLeader')?.viewingMs).toBeGreaterThan(5000)
+    expect(findGroup(playback, 'newLeader')?.viewingMs).toBeLessThan(8000)
+  })
+
+  test('a command goes round in about eight seconds, and the heartbeat with its commit is news', () => {
+    const leader = simulate(FRESH_SCENARIO, millis(600)).records.facts.findLast(
+      ({ fact }) => fact.kind === 'BecameLeader',
+    )?.fact
+    const server = leader?.kind === 'BecameLeader' ? leader.server : null
+    const playback = simulate(scenarioWith({}, [600, { ...PUT, server }]), millis(900))
+    expect(listTopics(playback).slice(3)).toEqual(['request', 'append', 'commit', 'reply'])
+    const [request, reply] = [findGroup(playback, 'request'), findGroup(playback, 'reply')]
+    expect((reply?.viewingMs ?? 0) - (request?.viewingMs ?? 0)).toBeCloseTo(8000, -3.4)
+    const heartbeats = playback.records.messages.filter(
+      ({ tone, sentAt, newsTransitTime }) => tone === 'heartbeat' && sentAt > millis(400) && newsTransitTime,
+    )
+    expect(heartbeats).toHaveLength(4)
+  })
+
+  test('Figure 7 is repaired within half a minute, holding at the probes of the worst log', () => {
+    const { scenario, until } = LIBRARY_RUNS.find(({ id }) => id === 'figure-7') ?? expect.unreachable()
+    const { schedule, records } = simulate(scenario, until)
+    const held = records.facts.filter(
+      (record) => schedule.pointAt(schedule.viewingTimeOfEvent(record)).events === record.event + 1,
+    )
+    const refusers = held.flatMap(({ fact }) => (fact.kind === 'AppendRefused' ? [fact.server] : []))
+    expect(refusers).toEqual([7, 7])
+    expect(schedule.viewingTimeOf({ at: until })).toBeLessThan(32_000)
+  })
+
+  test.for([0.1, 1, 15, 40])('news crosses in about a second at a latency of %f ms', (ms) => {
+    const scenario = scenarioWith({ latencyMin: millis(0.8 * ms), latencyMax: millis(1.2 * ms) }, [900, PUT])
+    const moments = [...playMoments(scenario, { stepMs: 50, until: millis(1300) })]
+    const moving = moments.filter(({ now }, i) => now !== moments[i - 1]?.now)
+    for (const kind of ['RequestVote', 'ClientRequest', 'ClientReply']) {
+      const flights = moving.flatMap(({ frame }) => frame.inFlightMessages)
+      const serial = flights.find(({ message }) => message.kind === kind)?.serial
+      const travelMs = 50 * flights.filter((flight) => flight.serial === serial).length
+      expect(travelMs, kind).toBeGreaterThan(850)
+      expect(travelMs, kind).toBeLessThan(1600)
+    }
+  })
+
+  test('the rate rises gradually after an election', () => {
+    const playback = simulate(FRESH_SCENARIO, millis(600))
+    const start = (findGroup(playback, 'newLeader')?.viewingMs ?? 0) + HOLD_MS
+    const times = Array.from({ length: 300 }, (_, i) => playback.schedule.pointAt(start + 16 * i).now)
+    const steps = times.slice(1).map((now, i) => now - (times[i] ?? 0))
+    expect(Math.max(...steps.slice(1).map((step, i) => step / (steps[i] ?? 1)))).toBeLessThan(1.3)
+    expect(steps.at(-1)).toBeGreaterThan(10 * (steps[0] ?? Infinity))
+  })
+
+  const slowLink = { ...FRESH_SCENARIO.settings, latencyMin: millis(5000), latencyMax: millis(5000) }
+  const endlessSplit = { electionTimeoutMax: FRESH_SCENARIO.settings.electionTimeoutMin }
+
+  test.for([
+    ['heartbeats', scenarioWith({}), 7],
+    [
+      'a follower whose replies are cut',
+      scenarioWith({}, [300, { kind: 'Cut', from: s1, to: s3 }], [310, PUT]),
+      7,
+    ],
+    [
+      'a crashed follower that lacks an entry',
+      scenarioWith({}, [300, { kind: 'Crash', server: s1 }], [310, PUT]),
+      7,
+    ],
+    ['an isolated candidate', scenarioWith({}, [300, { kind: 'Isolate', server: s1 }]), 15],
+    [
+      'a very slow link',
+      scenarioWith({}, [300, { kind: 'SetLink', from: s3, to: s1, settings: slowLink }]),
+      20,
+    ],
+    ['endless split votes', scenarioWith(endlessSplit), 15],
+    ['a constant workload', scenarioWith({ clientRate: 100 }), 25],
+  ] as const)('a simulated second passes quickly despite %s', ([, scenario, seconds]) => {
+    const { schedule } = simulate(scenario, millis(3000))
+    const durationMs =
+      schedule.viewingTimeOf({ at: millis(3000) }) - schedule.viewingTimeOf({ at: millis(2000) })
+    expect(durationMs).toBeLessThan(1000 * seconds)
+  })
+
+  test('a fault under a workload is worth watching again', () => {
+    const playback = simulate(
+      scenarioWith({ clientRate: 100 }, [1500, { kind: 'Crash', server: s3 }]),
+      millis(2500),
+    )
+    const topics = listTopics(playback)
+    expect(topics.slice(topics.indexOf('serverFault'))).toEqual(
+      expect.arrayContaining(['newLeader', 'commit']),
+    )
+  })
+})
+
+test('a very long run keeps only recent groups, at unchanged viewing times', () => {
+  const schedule = new PlaybackSchedule(FRESH_SCENARIO.settings)
+  const heal = (event: number) => ({ event, at: millis(event), cause: -1, fact: { kind: 'Healed' } }) as const
+  const facts = Array.from({ length: 40_000 }, (_, i) => heal(500 * i))
+  schedule.extend({ facts: facts.slice(0, 3000), messages: [] })
+  const gapMs = schedule.viewingTimeOfEvent(heal(1000)) - schedule.viewingTimeOfEvent(heal(500))
+  schedule.extend({ facts, messages: [] })
+  expect(schedule.keyEventGroups.length).toBeLessThan(10_000)
+  expect(schedule.keyEventGroups.at(-1)?.viewingMs).toBeCloseTo(39_999 * gapMs, -1)
+})
