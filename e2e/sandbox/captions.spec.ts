@@ -27,7 +27,7 @@ test('a caption describes the displayed state, not the state at the time of its 
   await now.getByRole('button', { name: 'Why?', exact: true }).click()
   const causes = dialogByTitle(page, 'Why this happened').getByRole('listitem')
   await causes.nth(1).click()
-  await expect(now).toContainText(sourceText('isCommitted', { index: 1 }))
+  await expect(now).toContainText(sourceText('commandIsCommitted', { command: 'x←5' }))
   await causes.nth(2).click()
   await expect(now).toContainText(sourceText('entryIsOnMajority'))
 })

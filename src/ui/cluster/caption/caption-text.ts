@@ -74,7 +74,7 @@ function describeLeadership(frame: Frame): Omit<CaptionText, 'event' | 'rule'> |
   if (leaders.length > 1) {
     const servers = formatNodeList(leaders.map(({ id }) => id).sort((a, b) => a - b))
     return {
-      headline: t(/* id: statusRivals */ '{servers} each believe that they lead.', { servers }),
+      headline: t(/* id: statusRivals */ '{servers} each think they are the leader.', { servers }),
       detail: needsMajority,
     }
   }

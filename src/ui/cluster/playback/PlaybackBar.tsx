@@ -33,15 +33,16 @@ export function PlaybackBar({ children }: { readonly children?: ReactNode }) {
       <SpeedMenu />
       <SeekBar />
       {(isDebuggerOpen || (isNarrow && hasEdits)) && <JumpMenu isNarrow={isNarrow} />}
-      {hasEdits && !isNarrow && (
-        <>
+      {canEditRun(run) && !isNarrow && (
+        // Their room is reserved, so that the first edit does not rescale the seek bar.
+        <span className="playback-history" data-empty={!hasEdits}>
           <CommandButton command="page.undo" variant="quiet" iconOnly>
             <Undo2 />
           </CommandButton>
           <CommandButton command="page.redo" variant="quiet" iconOnly>
             <Redo2 />
           </CommandButton>
-        </>
+        </span>
       )}
       {children}
     </section>

@@ -44,6 +44,9 @@ export interface PlacedEpisode {
   readonly right: number
 }
 
+/** A mark with free room after it grows to this many times its minimum width, so that its name fits. */
+const NAMED_MARK_ASPECT_RATIO = 3.6
+
 const IMPORTANCE: Readonly<Record<Episode['kind'], number>> = {
   command: 0,
   election: 1,
@@ -79,7 +82,10 @@ export function layOutEpisodeMarks(
       marks.push({ episode, count: 1, start: episode.start, end: episode.end, left, right })
     }
   }
-  return marks
+  return marks.map((mark, i) => {
+    const named = mark.left + NAMED_MARK_ASPECT_RATIO * minWidth
+    return { ...mark, right: Math.max(mark.right, Math.min(named, marks[i + 1]?.left ?? width)) }
+  })
 }
 
 const join = (mark: EpisodeMark, { episode, right }: PlacedEpisode): EpisodeMark => ({
