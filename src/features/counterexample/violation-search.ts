@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import { createStore } from 'zustand/vanilla'
 import { findInjectableBugByName, type InjectableRaftBug, settingsWithBugs } from '#analysis/search/bugs.ts'
 import type { SearchableViolationKind } from '#analysis/search/counterexample.ts'
@@ -261,7 +262,7 @@ export function startViolationSearch(run: Run, wanted: ViolationSearchTarget, bu
     ? { ...own, settings: settingsWithBugs([bug]), clocks: [], brokenRuleNames: [bug.title] }
     : own
   const { kind, input: last, tried } = getViolationSearchStore(run).getState()
-  const isContinuation = kind === 'stopped' && JSON.stringify(last) === JSON.stringify(input)
+  const isContinuation = kind === 'stopped' && dequal(last, input)
   const search = getSearchSession(run)
   // The same rule leads to the same counterexample every time.
   if (bug && !isContinuation) search.seed = FIRST_SEED

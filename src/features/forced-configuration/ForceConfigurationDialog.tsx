@@ -15,6 +15,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
+import { useDeepValue } from '#ui/hooks/use-deep.ts'
 import './force-configuration.css'
 
 /** Lets the user choose the survivors of a forced reconfiguration, and shows what it would lose. */
@@ -94,10 +95,13 @@ function describeServer({ state, lastIndex }: ServerViewModel): string {
 /** Asks the worker what the survivors would lose. Returns `null` until the answer matches the arguments. */
 function usePreview(frame: Frame | null, survivors: readonly ServerId[]): ForcedConfigurationPreview | null {
   const run = useRun()
-  const [answer, setAnswer] = useState<{ question: string; preview: ForcedConfigurationPreview | null }>()
-  const question = JSON.stringify([frame?.epoch, frame?.events ?? 0, survivors])
+  const question = useDeepValue({ epoch: frame?.epoch, events: frame?.events ?? 0, chosen: survivors })
+  const [answer, setAnswer] = useState<{
+    question: typeof question
+    preview: ForcedConfigurationPreview | null
+  }>()
   useEffect(() => {
-    const [, events, chosen] = JSON.parse(question) as [unknown, number, ServerId[]]
+    const { events, chosen } = question
     if (chosen.length === 0) return
     // The worker answers in order, so the last answer belongs to the last question.
     void run

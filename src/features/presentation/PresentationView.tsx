@@ -2,6 +2,7 @@ import { NotebookText } from 'lucide-react'
 import { type ReactNode, useRef } from 'react'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { TourStep } from '#core/scenario/tour-step.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { revealAnswerOrAdvanceTour } from '#services/tour/questions.ts'
 import {
@@ -52,7 +53,7 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
   const isSuspended = useIsTourSuspended()
   const hasTour = useTour(({ entries }) => entries.length > 0)
   const experiment = useTourExperiment()
-  const hasTimeline = showsCurve || shows.includes('timeline')
+  const hasTimeline = showsCurve || shows?.includes('timeline') === true
   return (
     <div
       className="presentation"
@@ -64,7 +65,7 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
         <TourExperiment source={experiment} />
       ) : (
         <>
-          <PresentationMain hasLogs={shows === '' || shows.includes('logs') || isSuspended}>
+          <PresentationMain hasLogs={shows === null || shows.includes('logs') || isSuspended}>
             {hasTimeline && (
               <div className="presentation-time">
                 {showsCurve && (
@@ -90,17 +91,14 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
   )
 }
 
-/**
- * Returns the panels that the current tour step shows, as a space-separated list such as `logs timeline`, or
- * `nothing`. Returns an empty string if the tour leaves this to the default.
- */
-function visiblePanels({ entries, scenes, index }: Tour): string {
+/** Returns the panels that the current tour step shows, or `null` if the tour leaves this to the default. */
+function visiblePanels({ entries, scenes, index }: Tour): TourStep['shows'] | null {
   const current = entries[index]
   // Only lessons have unnamed scenes, and they always specify their panels.
   const isLesson = current !== undefined && scenes[current.scene]?.name === ''
   const isSpecified =
     isLesson || entries.some(({ part, step }) => part === current?.part && step.shows.length > 0)
-  return isSpecified ? current?.step.shows.join(' ') || 'nothing' : ''
+  return isSpecified && current !== undefined ? current.step.shows : null
 }
 
 /** Shows the current tour step's text and question in large type or, away from the steps, the latest event. */

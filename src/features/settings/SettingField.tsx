@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import { RotateCcw, TriangleAlert } from 'lucide-react'
 import { memo, useId } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -18,8 +19,8 @@ interface Props {
   readonly unsafe: boolean
   /** Whether any warning involves this setting. */
   readonly warned: boolean
-  /** The warnings to display below this field, separated by newlines. */
-  readonly warning: string
+  /** The warnings to display below this field. */
+  readonly warnings: readonly string[]
   /** Called with each intermediate value while the user drags the slider or types. */
   readonly onDraft: (settings: Partial<Settings>) => void
   readonly onCommit: (settings: Partial<Settings>) => void
@@ -27,7 +28,7 @@ interface Props {
 
 /** Renders one setting with its label, input, description, reset button and warnings. */
 export const SettingField = memo(function SettingField(props: Props) {
-  const { definition, value, defaultValue, disabled, unsafe, warned, warning, onDraft, onCommit } = props
+  const { definition, value, defaultValue, disabled, unsafe, warned, warnings, onDraft, onCommit } = props
   const id = useId()
   const reset = () => onCommit({ [definition.key]: defaultValue })
   return (
@@ -76,17 +77,14 @@ export const SettingField = memo(function SettingField(props: Props) {
         />
       )}
       <SettingDescription id={`${id}-about`} about={definition.about} rule={definition.rule} />
-      {warning.split('\n').map(
-        (sentence) =>
-          sentence !== '' && (
-            <p className="setting-warning" key={sentence}>
-              {sentence}
-            </p>
-          ),
-      )}
+      {warnings.map((sentence) => (
+        <p className="setting-warning" key={sentence}>
+          {sentence}
+        </p>
+      ))}
     </div>
   )
-})
+}, dequal)
 
 /** A setting's help text, with a reference to the paper or the thesis. */
 export function SettingDescription({

@@ -90,7 +90,7 @@ function SettingsPages({ first }: { first: SettingsPage }) {
               disabled={disabled}
               unsafe={unsafe.includes(definition.key)}
               warned={warnings.some((warning) => warning.keys.includes(definition.key))}
-              warning={warningTextFor(definition.key, warnings)}
+              warnings={listWarningsBelow(definition.key, warnings)}
               onDraft={draft}
               onCommit={commit}
             />
@@ -112,11 +112,8 @@ const SETTING_ORDER = SETTINGS_PAGES.flatMap(listKeys)
 const anchorSettingOf = ({ keys }: SettingsWarning): keyof Settings | undefined =>
   SETTING_ORDER.findLast((key) => keys.includes(key))
 
-function warningTextFor(key: keyof Settings, warnings: readonly SettingsWarning[]): string {
-  return warnings
-    .filter((warning) => anchorSettingOf(warning) === key)
-    .map(({ sentence }) => sentence)
-    .join('\n')
+function listWarningsBelow(key: keyof Settings, warnings: readonly SettingsWarning[]): string[] {
+  return warnings.filter((warning) => anchorSettingOf(warning) === key).map(({ sentence }) => sentence)
 }
 
 interface FooterProps {

@@ -3,6 +3,7 @@ import type { SettingKey } from '#core/scenario/settings/definition.ts'
 import type { Settings } from '#core/simulation/settings.ts'
 import { changeRunSettings } from '#services/actions/settings.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
+import { useDeep } from '#ui/hooks/use-deep.ts'
 
 /**
  * Returns the current settings, including values still being edited, and the servers' clock rates.
@@ -10,18 +11,19 @@ import { useRun, useRunState } from '#ui/hooks/run-context.ts'
  */
 export function useDraftSettings() {
   const run = useRun()
-  const text = useRunState(({ frame, scenario }) => JSON.stringify(frame?.settings ?? scenario.settings))
-  const clocks = useRunState(({ frame }) => frame?.servers.map(({ clockRate }) => clockRate).join() ?? '')
-  const clockRates = useMemo(() => (clocks === '' ? [] : clocks.split(',').map(Number)), [clocks])
+  const current = useRunState(useDeep(({ frame, scenario }) => frame?.settings ?? scenario.settings))
+  const clockRates = useRunState(
+    useDeep(({ frame }) => frame?.servers.map(({ clockRate }) => clockRate) ?? []),
+  )
   const disabled = useRunState(({ frame }) => frame !== null && frame.end !== null)
   const [drafted, setDrafted] = useState<Partial<Settings>>({})
-  const [seen, setSeen] = useState(text)
-  if (seen !== text) {
+  const [seen, setSeen] = useState(current)
+  if (seen !== current) {
     // Either the change was applied or the playhead moved, so the draft is obsolete.
-    setSeen(text)
+    setSeen(current)
     setDrafted({})
   }
-  const settings = useMemo(() => ({ ...(JSON.parse(text) as Settings), ...drafted }), [text, drafted])
+  const settings = useMemo(() => ({ ...current, ...drafted }), [current, drafted])
   const draft = useCallback(
     (changes: Partial<Settings>) => setDrafted((before) => ({ ...before, ...changes })),
     [],

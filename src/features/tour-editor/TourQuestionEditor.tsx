@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import { Check, Plus, X } from 'lucide-react'
 import { currentLeader } from '#analysis/queries/cluster.ts'
 import { describeIntervention, formatInterventionQuestion } from '#content/narration/interventions.ts'
@@ -20,6 +21,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { formatDurationMs, formatServerName } from '#ui/components/format.ts'
 import { isFeatureSlotFilled } from '#ui/extensions/registry.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
+import { useDeep } from '#ui/hooks/use-deep.ts'
 import { AutosaveTextField } from './AutosaveTextField.tsx'
 
 type Kind = keyof typeof TOUR_QUESTION_TEMPLATES
@@ -214,14 +216,9 @@ interface WhatIfFieldsProps {
 /** Form fields for a what-if question: the intervention to try, and how long to play the comparison. */
 function WhatIfFields({ at, question, change }: WhatIfFieldsProps) {
   const { act, until } = question
-  const groupsJson = useRunState(({ frame }) =>
-    frame === null ? '' : JSON.stringify(listInterventions(frame)),
-  )
-  const groups: readonly InterventionGroup[] = groupsJson === '' ? [] : JSON.parse(groupsJson)
-  const selected = JSON.stringify(act)
-  const isListed = groups.some(({ options }) =>
-    options.some(([, intervention]) => JSON.stringify(intervention) === selected),
-  )
+  const groups = useRunState(useDeep(({ frame }) => (frame === null ? [] : listInterventions(frame))))
+  const listed = groups.flatMap(({ options }) => options.map(([, intervention]) => intervention))
+  const selected = listed.findIndex((intervention) => dequal(intervention, act))
   const setIntervention = (next: Intervention) =>
     // Regenerate the question text only if the author has not edited it.
     change({
@@ -239,13 +236,13 @@ function WhatIfFields({ at, question, change }: WhatIfFieldsProps) {
           id="what-if-act"
           className="field"
           value={selected}
-          onChange={({ currentTarget: { value } }) => setIntervention(JSON.parse(value))}
+          onChange={({ currentTarget: { value } }) => setIntervention(listed[Number(value)] ?? act)}
         >
-          {!isListed && <option value={selected}>{describeIntervention(act)}</option>}
+          {selected === -1 && <option value={selected}>{describeIntervention(act)}</option>}
           {groups.map(({ name, options }) => (
             <optgroup key={name} label={name}>
               {options.map(([label, intervention]) => (
-                <option key={JSON.stringify(intervention)} value={JSON.stringify(intervention)}>
+                <option key={listed.indexOf(intervention)} value={listed.indexOf(intervention)}>
                   {label}
                 </option>
               ))}

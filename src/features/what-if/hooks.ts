@@ -1,6 +1,6 @@
+import { dequal } from 'dequal'
 import { createContext, useContext, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
-import { useShallow } from 'zustand/react/shallow'
 import { findScriptItemsOnlyInFirstRun } from '#analysis/compare/script-diff.ts'
 import {
   describeMinorRunDifference,
@@ -16,6 +16,7 @@ import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
 import { startSimulationWorker } from '#engine/client/workers/simulation-client.ts'
 import type { ComparisonOptions } from '#services/ui-state/ui-store.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
+import { useDeep } from '#ui/hooks/use-deep.ts'
 import { type RunComparison, type RunDifferencesSoFar, startRunComparison } from './state/comparison.ts'
 import { describeComparisonOutcomes } from './state/outcome.ts'
 import { autosaveRunComparison } from './state/persistence.ts'
@@ -38,11 +39,11 @@ export function useRunDifferences<T>(selector: (differences: RunDifferencesSoFar
   return useStore(useRunComparison().differences, selector)
 }
 
-/** Returns a value computed from the two compared runs. Re-renders at a limited rate when it changes (shallowly). */
+/** Returns a value computed from the two compared runs. Re-renders at a limited rate when it changes. */
 export function useComparedRunsSelector<T>(selector: () => T): T {
   const { original, variant } = useRunComparison()
-  useStore(getThrottledRunStores(original).throttled, useShallow(selector))
-  return useStore(getThrottledRunStores(variant).throttled, useShallow(selector))
+  useStore(getThrottledRunStores(original).throttled, useDeep(selector))
+  return useStore(getThrottledRunStores(variant).throttled, useDeep(selector))
 }
 
 /**
@@ -77,7 +78,7 @@ export function useComparedRunOutcomeText(side: 0 | 1): readonly [string, string
     const both = describeComparisonOutcomes(original, variant, divergedAt, lags)
     const [headline, detail] = both[side]
     const hasSameOutcome =
-      divergedAt !== undefined && divergedAt <= original.player.now && both[0].join() === both[1].join()
+      divergedAt !== undefined && divergedAt <= original.player.now && dequal(both[0], both[1])
     return [headline, hasSameOutcome && detail === '' ? minorDifference : detail] as const
   })
 }

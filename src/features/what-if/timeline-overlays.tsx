@@ -29,7 +29,7 @@ export function TimelineDifferenceMarkers() {
   const run = useRun()
   const presenting = useUiState(isPresenting)
   const servers = useThrottledRunState(({ frame }) => frame?.servers.length ?? 0)
-  const text = useComparedRunsSelector(() => JSON.stringify(findDivergentIntervals(comparison)))
+  const divergent = useComparedRunsSelector(() => findDivergentIntervals(comparison))
   const box = useRef<HTMLDivElement>(null)
   const signWidth = presenting ? presentationMinFontSize() : SIGN_WIDTH_PX
   // Any render may add marks that have no position yet.
@@ -55,9 +55,7 @@ export function TimelineDifferenceMarkers() {
   const { height } = useElementSize(box, { height: 190 })
   const layout = computeTimelineLayout(height, servers, presenting)
   // A server that exists only in the other run has no lane here.
-  const intervals = (JSON.parse(text) as readonly ServerStatusDiffInterval[]).filter(
-    ({ server }) => server <= servers,
-  )
+  const intervals = divergent.filter(({ server }) => server <= servers)
   return (
     <div className="what-if-lanes" ref={box}>
       {intervals.map(({ server, from, to }) => (

@@ -1,5 +1,6 @@
 import { Check, X } from 'lucide-react'
 import { Fragment, use } from 'react'
+import { useShallow } from 'zustand/react/shallow'
 import {
   describeElectionForecast,
   formatElectionWinnersHeading,
@@ -198,7 +199,7 @@ function revealReply(element: Element | null): void {
 function ServerOptions({ isSingle }: { isSingle: boolean }) {
   const run = useRun()
   const chosen = useTour((tour) => tour.chosenAnswers)
-  const states = useRunState(({ frame }) => (frame?.servers ?? []).map(({ state }) => state).join())
+  const states = useRunState(useShallow(({ frame }) => (frame?.servers ?? []).map(({ state }) => state)))
   return (
     <>
       <p className="question-hint">
@@ -207,7 +208,7 @@ function ServerOptions({ isSingle }: { isSingle: boolean }) {
           : t('Select all that apply, here or in the diagram.')}
       </p>
       <div className="question-options">
-        {states.split(',').map((state, i) => (
+        {states.map((state, i) => (
           <button
             key={i}
             type="button"

@@ -10,6 +10,7 @@ import type { TourQuestion } from '#core/scenario/tour-step.ts'
 import type { Position } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '#ui/components/format.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
+import { useDeepValue } from '#ui/hooks/use-deep.ts'
 import { TourMarkupText } from '#ui/tour/TourStepContent.tsx'
 import type { PresentationStatus } from './channel.ts'
 
@@ -45,9 +46,7 @@ export function SpeakerNotes({ status }: { status: PresentationStatus }) {
               ? t('Answer')
               : t(/* id: answerNotShown */ 'Answer (not shown to the audience yet)')}
           </h2>
-          {question.kind === 'winners' && (
-            <ElectionWinners key={status.stepNumber} position={JSON.stringify(stepPosition)} />
-          )}
+          {question.kind === 'winners' && <ElectionWinners key={status.stepNumber} position={stepPosition} />}
           {listAnswerParagraphs(question)
             .filter(Boolean)
             .map((paragraph) => (
@@ -85,18 +84,17 @@ function listAnswerParagraphs(question: Exclude<TourQuestion, { kind: 'do' }>): 
   }
 }
 
-/**
- * Simulates each server's election in the speaker window's own run.
- * @param position The tour step's position as JSON, which stays equal from one status message to the next.
- */
-function ElectionWinners({ position }: { position: string }) {
+/** Simulates each server's election in the speaker window's own run. */
+function ElectionWinners(props: { position: Position }) {
+  // Every status message brings a new copy.
+  const position = useDeepValue(props.position)
   const run = useRun()
   const scenario = useRunState((state) => state.scenario)
   const [found, setFound] = useState<{ scenario: unknown; forecasts: readonly ElectionForecast[] } | null>(
     null,
   )
   useEffect(() => {
-    void run.request({ kind: 'winners', position: JSON.parse(position) as Position }).then((answer) => {
+    void run.request({ kind: 'winners', position }).then((answer) => {
       if (answer !== null) setFound({ scenario, forecasts: answer.electionForecasts })
     })
   }, [run, scenario, position])

@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import { ChevronLeft, ChevronRight, MonitorOff } from 'lucide-react'
 import { Suspense, useEffect, useId, useState } from 'react'
 import { activeCatalog, t, tInContext } from '#core/i18n/translate.ts'
@@ -227,12 +228,19 @@ function mirrorPresentation(
 }
 
 function applyStatus(run: Run, { scenario, position }: PresentationStatus): void {
-  const isSame = scenario === null || historyKey(scenario) === historyKey(run.state.getState().scenario)
+  const isSame =
+    scenario === null ||
+    dequal(pickSimulationConfig(scenario), pickSimulationConfig(run.state.getState().scenario))
   if (isSame) return void run.player.seek(position)
   const { at, skip } = position
   void run.open({ ...scenario, view: { ...scenario.view, at, skip, selection: null } })
 }
 
-/** Serializes the parts of a scenario that affect its simulation. Equal keys mean identical histories. */
-const historyKey = ({ seed, servers, settings, initial, script }: Scenario): string =>
-  JSON.stringify([seed, servers, settings, initial, script])
+/** Returns the parts of a scenario that determine its history. */
+const pickSimulationConfig = ({ seed, servers, settings, initial, script }: Scenario) => ({
+  seed,
+  servers,
+  settings,
+  initial,
+  script,
+})

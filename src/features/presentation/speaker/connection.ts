@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import { useEffect, useState } from 'react'
 import { translateStepText } from '#core/scenario/stored-text.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -58,26 +59,25 @@ const HEARTBEAT_INTERVAL_MS = 1000
 /** Publishes the run's status to the speaker window and executes its commands. Returns a cleanup function. */
 function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
   let isConnected = false
-  let lastSent: { key: string; at: number; scenario: PresentationStatus['scenario'] } = {
-    key: '',
-    at: 0,
-    scenario: null,
-  }
+  let lastSent: { status: unknown; at: number; scenario: PresentationStatus['scenario'] } | null = null
   const publish = () => {
     const { frame, scenario } = run.state.getState()
     if (!isConnected || frame === null) return
     const status = getStatus(run, run.player.currentPosition(frame))
-    const key = JSON.stringify(status)
     const now = performance.now()
-    if (key === lastSent.key && scenario === lastSent.scenario && now - lastSent.at < HEARTBEAT_INTERVAL_MS)
+    if (
+      scenario === lastSent?.scenario &&
+      now - lastSent.at < HEARTBEAT_INTERVAL_MS &&
+      dequal(status, lastSent.status)
+    )
       return
-    channel.send({ ...status, scenario: scenario === lastSent.scenario ? null : scenario })
-    lastSent = { key, at: now, scenario }
+    channel.send({ ...status, scenario: scenario === lastSent?.scenario ? null : scenario })
+    lastSent = { status, at: now, scenario }
   }
   const channel = openSpeakerWindowChannel('speaker', getPresentationId(), (command) => {
     isConnected = true
     if (command.kind === 'hello') {
-      lastSent = { key: '', at: 0, scenario: null }
+      lastSent = null
       onConnect()
     } else if (command.kind === 'command') executeUiCommand(run, command.id)
     else if (command.kind === 'closeDialog') closeDialog()

@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { RunDifferences } from '#analysis/compare/run-diff.ts'
 import { type ClusterStateDiff, diffClusterStates } from '#analysis/compare/state-diff.ts'
@@ -217,7 +218,6 @@ function trackRunDifferences(
     until: -1,
   }))
   let shown: readonly [Frame, Frame] | null = null
-  let key = ''
   const compareFrames = () => {
     const [a, b] = [original.state.getState().frame, variant.state.getState().frame]
     if (a === null || b === null || (a === shown?.[0] && b === shown[1])) return
@@ -225,9 +225,7 @@ function trackRunDifferences(
     if (!isAtPlayhead(original, a) || !isAtPlayhead(variant, b)) return
     shown = [a, b]
     const now = diffClusterStates(a, b)
-    const next = JSON.stringify(now)
-    if (next !== key) differences.setState({ now })
-    key = next
+    if (!dequal(now, differences.getState().now)) differences.setState({ now })
   }
   let searched: unknown
   let isSearching = false

@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import type { UpcomingEventInfo } from '#content/narration/upcoming.ts'
 import { unreachable } from '#core/base/assert.ts'
 import type { InFlightMessage } from '#core/simulation/network.ts'
@@ -56,7 +57,7 @@ export function isSameUpcomingEvent(a: UpcomingSimulationEvent, b: UpcomingSimul
   if (a.kind !== b.kind || a.at !== b.at || upcomingEventKey(a) !== upcomingEventKey(b)) return false
   if (a.mayWaitForDisk !== b.mayWaitForDisk) return false
   if ('flight' in a && 'flight' in b) return isSameDelivery(a.flight, b.flight)
-  if (a.kind === 'CatchUpEnd' && b.kind === a.kind) return a.learners.join() === b.learners.join()
+  if (a.kind === 'CatchUpEnd' && b.kind === a.kind) return dequal(a.learners, b.learners)
   if (a.kind === 'TransferEnd' && b.kind === a.kind) return a.to === b.to
   return a.kind !== 'ClientWait' || b.kind !== 'ClientWait' || a.operation.cause === b.operation.cause
 }
