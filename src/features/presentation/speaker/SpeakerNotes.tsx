@@ -46,7 +46,9 @@ export function SpeakerNotes({ status }: { status: PresentationStatus }) {
               ? t('Answer')
               : t(/* id: answerNotShown */ 'Answer (not shown to the audience yet)')}
           </h2>
-          {question.kind === 'winners' && <ElectionWinners key={status.stepNumber} position={stepPosition} />}
+          {question.kind === 'winners' && stepPosition !== null && (
+            <ElectionWinners key={status.stepNumber} position={stepPosition} />
+          )}
           {listAnswerParagraphs(question)
             .filter(Boolean)
             .map((paragraph) => (
