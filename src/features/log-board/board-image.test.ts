@@ -27,7 +27,7 @@ test('an image without the solution reveals no answers', () => {
       ?.map((text) => text.replace(/.*>/, ''))
       .join(' '),
   ).toBe('1 2 3 S1 1 2 4 S2 1 2 S3 1 2 S4 1 S5 down 1 3')
-  expect(svg).not.toContain('stroke-dasharray')
+  expect(svg).not.toMatch(/fill-opacity="1"|<path/)
 })
 
 test('a monochrome image with the solution shows who can win', () => {

@@ -129,22 +129,20 @@ export function renderLogDiagramSvg(
   return { svg, width, height }
 }
 
-/** Returns the SVG for a log entry: filled if committed, half filled if possibly committed, dashed if not. */
+/** Returns the SVG for a log entry in the look of `EntryGlyph`. One that is possibly committed has a solid corner. */
 function renderCell(x: number, y: number, term: number, color: string, status: CommitStatus | null): string {
-  const box = `x="${x + 1.5}" y="${y + 1.5}" width="${CELL_PX - 3}" height="${CELL_PX - 3}"`
-  const [left, top, right, bottom] = [x + 1.5, y + 1.5, x + CELL_PX - 1.5, y + CELL_PX - 1.5]
-  const tint = `fill="${color}" fill-opacity="0.2"`
-  const filled = status === 'maybe' ? `<path d="M${left} ${top}H${right}L${left} ${bottom}Z" ${tint}/>` : ''
-  const inside = status === 'yes' ? tint : 'fill="none"'
-  const dashes = status === 'no' ? ' stroke-dasharray="4 3"' : ''
+  const [left, top, size] = [x + 2.5, y + 2.5, CELL_PX - 5]
+  const isSolid = status === 'yes'
+  const paint = `fill="${color}" fill-opacity="${isSolid ? 1 : 0.14}" stroke="${color}" stroke-width="1.5"`
+  const corner = `<path d="M${left} ${top + 18}v-11a7 7 0 0 1 7-7h11z" fill="${color}"/>`
   return [
-    filled,
-    `<rect ${box} ${inside} stroke="${color}" stroke-width="1.5"${dashes}/>`,
+    `<rect x="${left}" y="${top}" width="${size}" height="${size}" rx="7" ${paint}/>`,
+    status === 'maybe' ? corner : '',
     renderText(
       x + CELL_PX / 2,
       y + CELL_PX / 2 + 6,
       `${term}`,
-      `text-anchor="middle" font-weight="600" fill="${color}"`,
+      `text-anchor="middle" font-weight="650" fill="${isSolid ? '#fff' : color}"`,
     ),
   ].join('')
 }
