@@ -20,6 +20,7 @@ import { DialogAndFileDropOverlays, DisplayModeRouter } from '#ui/workspace/Work
 import { CaptionBar } from './caption-bar/CaptionBar.tsx'
 import { useTourEndAction } from './caption-bar/end-actions.ts'
 import { TourBar } from './caption-bar/TourBar.tsx'
+import { LinkNote } from './LinkNote.tsx'
 import { ScenarioPicker } from './ScenarioPicker.tsx'
 import { WelcomePrompt } from './WelcomePrompt.tsx'
 import './forced-colors.css'
@@ -37,6 +38,7 @@ export function SimulatorPage() {
     <DisplayModeRouter endAction={endAction} onExplore={null}>
       <Workbench
         header={<Header />}
+        note={<LinkNote />}
         stage={<Stage />}
         actions={<ActionBar />}
         caption={<Caption hasTour={hasTour} />}

@@ -36,7 +36,7 @@ import {
   onNavigation,
 } from '#services/routing/navigation.ts'
 import { getScenarioLink, type ScenarioLink } from '#services/routing/routes.ts'
-import { openLinkedComparison, openScenarioLink } from '#services/sharing/share.ts'
+import { openLinkedComparison, openScenarioLink, restoreLinkIntroduction } from '#services/sharing/share.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import { isPresenting, setToast, showToast, startPresenting, uiStore } from '#services/ui-state/ui-store.ts'
 import { restoreFeatureViewAfterReload } from '#ui/extensions/registry.ts'
@@ -97,11 +97,15 @@ function watchProgress(): void {
   })
 }
 
-/** Reopens the what-if comparison from before a page reload, or else opens the one in the URL, if any. */
-async function restoreSavedRunComparison(): Promise<void> {
+/**
+ * After a page reload, shows the link's note again, and reopens the what-if comparison from before it, or else the
+ * one in the URL, if any.
+ */
+async function restoreLinkedViews(run: Run): Promise<void> {
   const { route, signal } = currentBrowserNavigation()
   if (route.kind !== 'cluster') return
   if (restoreFeatureViewAfterReload()) return
+  await restoreLinkIntroduction(run, route.link, signal)
   await openLinkedComparison(route.link, signal)
 }
 
@@ -111,7 +115,7 @@ async function openInitialScenario(
 ): Promise<void> {
   try {
     if (scenarioId !== null && (await restoreHistoryEntry(run, scenarioId, signal)))
-      return await restoreSavedRunComparison()
+      return await restoreLinkedViews(run)
     await openLinkOrResume(run, getScenarioLink(route), signal)
   } catch {
     showToast(t('Your previous scenario could not be reopened. Look for it under Scenarios.'), 'bad')

@@ -1,5 +1,12 @@
-import { type LogIndex, MAX_SERVER_NAME_LENGTH, MAX_SERVERS, type ServerId, type Term } from '../base/ids.ts'
-
+import {
+  type LogIndex,
+  MAX_SERVER_NAME_LENGTH,
+  MAX_SERVERS,
+  type Micros,
+  type ServerId,
+  type Term,
+} from '../base/ids.ts'
+import { sanitizeDisplayName } from '../base/visible.ts'
 import { t } from '../i18n/translate.ts'
 import type { InitialServerState, ScriptItem } from '../simulation/script.ts'
 import { ByteReader, ByteWriter, DecodeError } from './encoding/bytes.ts'
@@ -69,6 +76,9 @@ const STATE_HASH_TAG = 9
 const INITIAL_VOLATILE_STATE_TAG = 11
 /** Precedes, for each server in `initial`, whether it is down and its name, which is empty by default. */
 const INITIAL_STATUS_AND_NAME_TAG = 12
+const TITLE_TAG = 13
+const NOTE_TAG = 14
+const LEAD_IN_TAG = 15
 /** Has no value. Says that the sender had the debugger open. */
 const OPENS_DEBUGGER_TAG = 20
 const FIELD_NAMES = Object.keys(FIELD_TAGS) as (keyof Scenario)[]
@@ -82,7 +92,18 @@ const OMITTED_VALUES: Partial<Scenario> = { engine: 1, ...SCENARIO_FORMAT_DEFAUL
 export interface LinkOptions {
   /** Whether the link opens the debugger. Other links leave it as the recipient has it. */
   readonly opensDebugger?: boolean
+  /** One line of plain text. Decoding replaces control characters and cuts it to `MAX_LINK_TITLE_LENGTH`. */
+  readonly title?: string
+  /** One paragraph of plain text, limited in the same way to `MAX_LINK_NOTE_LENGTH`. */
+  readonly note?: string
+  /** How long before `scenario.view` the link starts to play, in µs of simulated time. */
+  readonly leadIn?: Micros
 }
+
+/** The maximum length of a link's title, in UTF-16 code units. */
+export const MAX_LINK_TITLE_LENGTH = MAX_SCENARIO_NAME_LENGTH
+/** The maximum length of a link's note, in UTF-16 code units. */
+export const MAX_LINK_NOTE_LENGTH = 280
 
 /**
  * Encodes a scenario as the bytes of a share URL. `stateHash` is the world's hash at `scenario.view`, or
@@ -91,7 +112,7 @@ export interface LinkOptions {
 export function encodeScenarioBytes(
   scenario: Scenario,
   stateHash: number | null,
-  { opensDebugger }: LinkOptions = {},
+  { opensDebugger, title, note, leadIn }: LinkOptions = {},
 ): Uint8Array<ArrayBuffer> {
   const writer = new ByteWriter()
   for (const name of FIELD_NAMES) {
@@ -110,6 +131,9 @@ export function encodeScenarioBytes(
     writer.varint(INITIAL_STATUS_AND_NAME_TAG)
     for (const { isDown, name = '' } of scenario.initial) writer.varint(isDown ? 1 : 0).text(name)
   }
+  if (title) writer.varint(TITLE_TAG).text(title)
+  if (note) writer.varint(NOTE_TAG).text(note)
+  if (leadIn) writer.varint(LEAD_IN_TAG).varint(leadIn)
   if (opensDebugger) writer.varint(OPENS_DEBUGGER_TAG)
   if (stateHash !== null) writer.varint(STATE_HASH_TAG).uint32(stateHash)
   return writer.toBytes()
@@ -131,7 +155,10 @@ export function decodeScenarioBytes(
     const name = FIELD_NAMES.find((field) => FIELD_TAGS[field] === tag)
     if (name !== undefined) scenario[name] = SCENARIO_FIELD_CODECS[name].read(reader)
     else if (tag === STATE_HASH_TAG) stateHash = reader.uint32()
-    else if (tag === OPENS_DEBUGGER_TAG) options = { opensDebugger: true }
+    else if (tag === OPENS_DEBUGGER_TAG) options = { ...options, opensDebugger: true }
+    else if (tag === TITLE_TAG) options = { ...options, title: readPlainText(reader, MAX_LINK_TITLE_LENGTH) }
+    else if (tag === NOTE_TAG) options = { ...options, note: readPlainText(reader, MAX_LINK_NOTE_LENGTH) }
+    else if (tag === LEAD_IN_TAG) options = { ...options, leadIn: reader.varint() as Micros }
     else if (tag === INITIAL_VOLATILE_STATE_TAG && Array.isArray(scenario['initial']))
       scenario['initial'] = scenario['initial'].map((disk) => withVolatileState(disk, reader.varint()))
     else if (tag === INITIAL_STATUS_AND_NAME_TAG && Array.isArray(scenario['initial']))
@@ -142,6 +169,9 @@ export function decodeScenarioBytes(
   }
   return { scenario, stateHash, ...options }
 }
+
+const readPlainText = (reader: ByteReader, maxLength: number): string =>
+  sanitizeDisplayName(reader.text().slice(0, maxLength))
 
 const withVolatileState = (disk: object, value: number): object => ({
   ...disk,

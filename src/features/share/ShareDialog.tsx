@@ -12,6 +12,7 @@ import {
   copyLinkToClipboard,
   copyTextToClipboard,
   createShareLink,
+  NO_INTRODUCTION,
   type ShareLink,
 } from '#services/sharing/share.ts'
 import { canOpenDialog, closeDialog, showToast, uiStore } from '#services/ui-state/ui-store.ts'
@@ -25,6 +26,7 @@ import { listUiCommandStates } from '#ui/extensions/command-table.ts'
 import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { downloadRunHistory } from './history-file.ts'
+import { LinkIntroductionFields } from './LinkIntroductionFields.tsx'
 import '#ui/cluster/panels/panels.css'
 import './share-dialog.css'
 
@@ -67,22 +69,24 @@ export function ShareDialog() {
 function LinkPanel() {
   const run = useRun()
   const [link, setLink] = useState<ShareLink | null>(null)
+  const [draft, setDraft] = useState(NO_INTRODUCTION)
   useEffect(() => {
     // Pause, so that the position stays the one in the link.
     pausePlayback(run)
     let isCanceled = false
-    void createShareLink(run).then((created) => {
+    void createShareLink(run, draft).then((created) => {
       if (!isCanceled) setLink(created)
     })
     return () => {
       isCanceled = true
     }
-  }, [run])
+  }, [run, draft])
   return (
     <>
       <p className="share-description">{t('The link opens the same cluster at the same moment.')}</p>
       <LinkField link={link} />
       {link !== null && !link.fits && <LongLinkWarning link={link} />}
+      <LinkIntroductionFields draft={draft} onChange={setDraft} />
       <LinkSummary />
       <HistoryExportSection />
       {/* Other sites cannot embed a local file. */}
@@ -141,10 +145,11 @@ function printHandout(): void {
 }
 
 function CopyButton({ link }: { link: ShareLink | null }) {
-  const [copied, setCopied] = useState(false)
+  const [copiedLink, setCopiedLink] = useState<ShareLink | null>(null)
+  const copied = link !== null && link === copiedLink
   const fits = link?.fits !== false
   const copy = async () => {
-    if (link !== null) setCopied(await copyLinkToClipboard(Promise.resolve(link.url)))
+    if (link !== null && (await copyLinkToClipboard(Promise.resolve(link.url)))) setCopiedLink(link)
   }
   return (
     <Button variant={fits ? 'primary' : 'plain'} disabled={link === null} onClick={() => void copy()}>

@@ -1,14 +1,21 @@
-import { beforeEach, expect, test, vi } from 'vitest'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import { decodeScenarioLink, describeSharedReplayMismatch, encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO, describeOlderEngine, ENGINE_VERSION } from '#core/scenario/scenario.ts'
+import { MAX_LINK_NOTE_LENGTH } from '#core/scenario/scenario-codec.ts'
 import { Run } from '#engine/client/run/run.ts'
+import {
+  runStubbedAnimationFrames,
+  stubAnimationFrames,
+} from '#engine/client/run/testing/animation-frames.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { sourcePattern } from '#tooling/testing/source-text.ts'
 import { resumePlayback, seekToStart, seekToTime } from '../actions/playback.ts'
+import { listEpisodes } from '../actions/replay.ts'
 import { parseScenarioLink } from '../routing/routes.ts'
 import { isDebuggerOpen, setDebuggerOpen } from '../ui-state/debugger-visibility.ts'
+import { getLinkIntroductionStore } from './link-introduction.ts'
 import { describeMissingStep } from './link-notices.ts'
 import { createShareLink, openScenarioLink } from './share.ts'
 
@@ -18,7 +25,7 @@ let port: InProcessSimulationWorker
 const address = { pathname: '/', search: '', hash: '', href: 'https://here/' }
 vi.stubGlobal('location', address)
 vi.stubGlobal('history', { replaceState: () => undefined })
-vi.stubGlobal('requestAnimationFrame', () => undefined)
+stubAnimationFrames()
 
 const flushTasks = () => new Promise((resolve) => setTimeout(resolve, 0))
 
@@ -137,4 +144,70 @@ test('a mismatch in a link from an older engine mentions both', async () => {
 test('a link to a step that does not exist says so', async () => {
   await respondUntil(openScenarioLink(run, parseScenarioLink('#/scenario/leader-crash/99')))
   expect(warning()).toBe(describeMissingStep(99, 6))
+})
+
+describe('a link with an introduction', () => {
+  const introduction = () => getLinkIntroductionStore(run).getState().introduction
+
+  /** Shares the moment at `ms`, goes to the start, and opens the link. Returns the times displayed on the way. */
+  async function shareAndOpen(ms: number, { reducesMotion = false } = {}): Promise<number[]> {
+    vi.stubGlobal('matchMedia', () => ({ matches: reducesMotion }))
+    seekToTime(run, millis(ms))
+    await port.respondToAll()
+    const draft = { title: ' The first election ', note: 'Watch S3.', hasLeadIn: true }
+    const { url } = await respondUntil(createShareLink(run, draft))
+    seekToStart(run)
+    await port.respondToAll()
+    const times = new Set<number>()
+    const unsubscribe = run.state.subscribe(() => times.add(run.player.now))
+    await respondUntil(openScenarioLink(run, parseScenarioLink(new URL(url).hash)))
+    await port.respondToAll()
+    unsubscribe()
+    return [...times]
+  }
+
+  async function playUntilPaused(): Promise<void> {
+    run.player.start()
+    for (let i = 0; i < 1000 && run.state.getState().playing; i++) {
+      runStubbedAnimationFrames(4)
+      await port.respondToAll()
+    }
+    run.player.stop()
+  }
+
+  test('starts before the episode, plays up to its moment and pauses there', async () => {
+    const displayed = await shareAndOpen(183)
+    const [election] = listEpisodes(run)
+    expect(displayed).toEqual([0, run.player.now])
+    expect(run.player.now).toBeGreaterThan(0)
+    expect(run.player.now).toBeLessThan(election?.start.at ?? 0)
+    expect(introduction()).toMatchObject({ title: 'The first election', note: 'Watch S3.' })
+    await playUntilPaused()
+    expect(run.player.now).toBe(183_000)
+    expect(run.state.getState()).toMatchObject({ playing: false, replayMismatchWarning: null })
+  })
+
+  test('waits for Play with reduced motion, and still pauses at its moment', async () => {
+    await shareAndOpen(3000, { reducesMotion: true })
+    expect(run.state.getState().playing).toBe(false)
+    expect(run.player.now).toBeLessThan(3_000_000)
+    resumePlayback(run)
+    await playUntilPaused()
+    expect(run.player.now).toBe(3_000_000)
+  })
+
+  test('loses its note when another scenario is opened', async () => {
+    await shareAndOpen(183)
+    void run.open(DEFAULT_SCENARIO)
+    expect(introduction()).toBeNull()
+  })
+
+  test('cannot bring control characters, an overlong note or a time before the start', async () => {
+    vi.stubGlobal('matchMedia', () => ({ matches: true }))
+    const options = { title: 'a\u202eb\nc', note: 'n'.repeat(1000), leadIn: millis(5000) }
+    const scenario = { ...DEFAULT_SCENARIO, view: { ...DEFAULT_SCENARIO.view, at: millis(100) } }
+    await openScenarioLink(run, parseScenarioLink(await encodeScenarioLink(scenario, null, options)))
+    expect(introduction()).toMatchObject({ title: 'a b c', leadIn: { from: { at: 0 } } })
+    expect(introduction()?.note).toHaveLength(MAX_LINK_NOTE_LENGTH)
+  })
 })

@@ -1,3 +1,4 @@
+import { sanitizeDisplayName } from '#core/base/visible.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import {
@@ -6,7 +7,7 @@ import {
   fitsShareUrlLimit,
   MAX_SHARE_URL_LENGTH,
 } from '#core/scenario/link.ts'
-import { describeOlderEngine, type Scenario } from '#core/scenario/scenario.ts'
+import { describeOlderEngine, type Scenario, type ScenarioViewState } from '#core/scenario/scenario.ts'
 import { type Run, viewStateToSeekPosition } from '#engine/client/run/run.ts'
 import { waitForScenarioToExport } from '#engine/client/run/view-state.ts'
 import { pausePlayback } from '../actions/playback.ts'
@@ -17,6 +18,12 @@ import { isDebuggerOpen, setDebuggerOpen } from '../ui-state/debugger-visibility
 import { reloadPage } from '../ui-state/reload.ts'
 import { openDialog, showToast, startComparison } from '../ui-state/ui-store.ts'
 import { loadLinkedScenario } from './library-links.ts'
+import {
+  chooseLeadIn,
+  getLinkIntroduction,
+  playUpToSharedMoment,
+  showLinkIntroduction,
+} from './link-introduction.ts'
 import { describeMissingComparison, describeScenarioLinkChanges } from './link-notices.ts'
 
 /** A shareable URL that encodes a scenario, and whether it is within the recommended length. */
@@ -27,23 +34,41 @@ export interface ShareLink {
   readonly maxLength: number
 }
 
+/** What the sender has entered to introduce a link. */
+export interface LinkIntroductionDraft {
+  readonly title: string
+  readonly note: string
+  /** Whether the link starts just before its moment and plays up to it. */
+  readonly hasLeadIn: boolean
+}
+
+/** The draft of a link that just opens at its moment. */
+export const NO_INTRODUCTION: LinkIntroductionDraft = { title: '', note: '', hasLeadIn: false }
+
 /**
  * Creates a link to the run's scenario, position, selection and speed, which opens the debugger if it is open now.
  * It includes a state hash to verify the replay.
  */
-export async function createShareLink(run: Run): Promise<ShareLink> {
+export async function createShareLink(
+  run: Run,
+  { title, note, hasLeadIn } = NO_INTRODUCTION,
+): Promise<ShareLink> {
   const scenario = await waitForScenarioToExport(run)
-  const stateHash = await fetchStateHash(run, scenario)
-  const url = toAbsoluteUrl(
-    await encodeScenarioLink(scenario, stateHash, { opensDebugger: isDebuggerOpen(run) }),
-  )
+  const options = {
+    opensDebugger: isDebuggerOpen(run),
+    title: sanitizeDisplayName(title),
+    note: sanitizeDisplayName(note),
+    ...(hasLeadIn && { leadIn: chooseLeadIn(run) }),
+  }
+  const stateHash = await fetchStateHash(run, scenario.view)
+  const url = toAbsoluteUrl(await encodeScenarioLink(scenario, stateHash, options))
   return { url, fits: fitsShareUrlLimit(url), maxLength: MAX_SHARE_URL_LENGTH }
 }
 
-/** Returns the state hash at the scenario's opening position, or `null` if the worker is unavailable. */
-async function fetchStateHash(run: Run, scenario: Scenario): Promise<number | null> {
+/** Returns the state hash at a position, or `null` if the worker is unavailable. */
+async function fetchStateHash(run: Run, view: ScenarioViewState): Promise<number | null> {
   if (run.state.getState().status.kind !== 'ready') return null
-  const request = { kind: 'hash', position: viewStateToSeekPosition(scenario.view) } as const
+  const request = { kind: 'hash', position: viewStateToSeekPosition(view) } as const
   for (;;) {
     const response = await run.request(request)
     if (response?.hash !== 'later') return response?.hash ?? null
@@ -108,15 +133,32 @@ export async function openScenarioLink(run: Run, link: ScenarioLink, signal?: Ab
     showToast(decoded.sentence, 'bad', needsReload ? { label: t('Reload'), run: reloadPage } : null)
     return false
   }
-  const { scenario, stateHash } = decoded
+  const { stateHash } = decoded
+  const moment = decoded.scenario.view
+  const introduction = getLinkIntroduction(decoded)
+  const { leadIn } = introduction
+  const scenario = leadIn === null ? decoded.scenario : { ...decoded.scenario, view: leadIn.from }
   if (decoded.opensDebugger) setDebuggerOpen(run, true)
   // Stay at the shared position or tour step.
-  if (scenario.view.at > 0 || scenario.stops.length > 0) pausePlayback(run)
+  if (moment.at > 0 || scenario.stops.length > 0) pausePlayback(run)
   const shown = openScenario(run, scenario, link.fragment)
   setReplayMismatchWarning(run, describeScenarioLinkChanges(link.source, scenario) || null)
-  if (stateHash !== null) void shown.then(() => checkReplay(run, scenario, stateHash))
+  showLinkIntroduction(run, introduction)
+  if (leadIn !== null) void shown.then(() => isAtOpening(run, scenario) && playUpToSharedMoment(run, moment))
+  if (stateHash !== null) void shown.then(() => checkReplay(run, scenario, { moment, stateHash }))
   await openLinkedComparison(link, currentBrowserNavigation().signal)
   return true
+}
+
+/** Shows the title and note of the link in the URL again after a reload, if it has any. */
+export async function restoreLinkIntroduction(
+  run: Run,
+  link: ScenarioLink | null,
+  signal: AbortSignal,
+): Promise<void> {
+  if (link?.source.kind !== 'encoded') return
+  const decoded = await loadLinkedScenario(link.source)
+  if (decoded.ok && !signal.aborted) showLinkIntroduction(run, getLinkIntroduction(decoded))
 }
 
 /** Opens the second scenario of a comparison link beside the first. Does nothing for other links. */
@@ -132,16 +174,24 @@ export async function openLinkedComparison(link: ScenarioLink | null, signal: Ab
   if (notice !== '') showToast(notice)
 }
 
-/** Shows a warning if the replayed state does not match the hash in the link. */
-async function checkReplay(run: Run, scenario: Scenario, stateHash: number): Promise<void> {
+/** Whether the run has reached the position at which `scenario` opens, and the user has not moved on. */
+function isAtOpening(run: Run, scenario: Scenario): boolean {
   const { frame, scenario: current } = run.state.getState()
-  // Skip the check if the user has moved on.
-  if (current !== scenario || frame === null || (frame.end === null && frame.time < scenario.view.at)) return
-  const hash = await fetchStateHash(run, scenario)
+  return current === scenario && frame !== null && (frame.end !== null || frame.time >= scenario.view.at)
+}
+
+/** Shows a warning if the replayed state does not match the hash in the link. */
+async function checkReplay(
+  run: Run,
+  scenario: Scenario,
+  { moment, stateHash }: { moment: ScenarioViewState; stateHash: number },
+): Promise<void> {
+  if (!isAtOpening(run, scenario)) return
+  const hash = await fetchStateHash(run, moment)
   if (hash === null || hash === stateHash || run.state.getState().scenario !== scenario) return
   setReplayMismatchWarning(
     run,
-    joinSentences(describeSharedReplayMismatch(scenario.view.at), describeOlderEngine(scenario)),
+    joinSentences(describeSharedReplayMismatch(moment.at), describeOlderEngine(scenario)),
   )
 }
 

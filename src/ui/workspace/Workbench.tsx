@@ -32,6 +32,8 @@ import './workbench.css'
 interface Props {
   readonly className?: string
   readonly header: ReactNode
+  /** A strip of text between the header and the picture. */
+  readonly note?: ReactNode
   readonly stage: ReactNode
   /** Whether the stage needs extra width because it shows two clusters. */
   readonly isStageWide?: boolean
@@ -84,6 +86,7 @@ export function Workbench(props: Props) {
         aria-busy={hasDebugger && !debuggerModule}
       >
         {header}
+        <div>{props.note}</div>
         {isSmallScreen ? (
           <main className="workbench-column">
             <FirstScreen parts={parts} prompt={prompt} />

@@ -1,0 +1,43 @@
+import { MessageSquareText, RotateCcw, X } from 'lucide-react'
+import { useStore } from 'zustand'
+import { t } from '#core/i18n/translate.ts'
+import {
+  getLinkIntroductionStore,
+  replayLeadIn,
+  showLinkIntroduction,
+} from '#services/sharing/link-introduction.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { useRun, useRunState } from '#ui/hooks/run-context.ts'
+import './link-note.css'
+
+/** The title and note that the sender of the open link wrote, as plain text in a strip of their own. */
+export function LinkNote() {
+  const run = useRun()
+  const introduction = useStore(getLinkIntroductionStore(run), (state) => state.introduction)
+  const isEdited = useRunState(({ undoable }) => undoable.length > 0)
+  if (introduction === null) return null
+  const { title, note, leadIn } = introduction
+  return (
+    <section className="link-note" aria-label={t('Note from the sender')}>
+      <span className="link-note-icon" title={t('Note from the sender')}>
+        <MessageSquareText aria-hidden="true" />
+      </span>
+      <p dir="auto">
+        <b>{title}</b> <span>{note}</span>
+      </p>
+      {leadIn !== null && (
+        <Button
+          variant="quiet"
+          label={t('Watch again')}
+          disabledReason={isEdited ? t('You changed this scenario after you opened the link.') : null}
+          onClick={() => void replayLeadIn(run, leadIn)}
+        >
+          <RotateCcw aria-hidden="true" />
+        </Button>
+      )}
+      <Button variant="quiet" label={t('Hide the note')} onClick={() => showLinkIntroduction(run, null)}>
+        <X aria-hidden="true" />
+      </Button>
+    </section>
+  )
+}

@@ -1,0 +1,50 @@
+import { useId } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { MAX_LINK_NOTE_LENGTH, MAX_LINK_TITLE_LENGTH } from '#core/scenario/scenario-codec.ts'
+import type { LinkIntroductionDraft } from '#services/sharing/share.ts'
+import { useRun } from '#ui/hooks/run-context.ts'
+import '#ui/components/field.css'
+
+interface Props {
+  readonly draft: LinkIntroductionDraft
+  readonly onChange: (draft: LinkIntroductionDraft) => void
+}
+
+/** The optional title and note of a link, and whether it starts just before its moment. */
+export function LinkIntroductionFields({ draft, onChange }: Props) {
+  const id = useId()
+  const isAtStart = useRun().player.now < 1
+  return (
+    <div className="share-introduction">
+      <label htmlFor={`${id}-title`}>{t('Title')}</label>
+      <input
+        id={`${id}-title`}
+        className="field"
+        autoComplete="off"
+        placeholder={t('Optional')}
+        maxLength={MAX_LINK_TITLE_LENGTH}
+        value={draft.title}
+        onChange={({ target }) => onChange({ ...draft, title: target.value })}
+      />
+      <label htmlFor={`${id}-note`}>{t('Note')}</label>
+      <textarea
+        id={`${id}-note`}
+        className="field"
+        rows={2}
+        placeholder={t('What should the recipient watch for?')}
+        maxLength={MAX_LINK_NOTE_LENGTH}
+        value={draft.note}
+        onChange={({ target }) => onChange({ ...draft, note: target.value })}
+      />
+      <label className="share-lead-in">
+        <input
+          type="checkbox"
+          disabled={isAtStart}
+          checked={draft.hasLeadIn}
+          onChange={({ target }) => onChange({ ...draft, hasLeadIn: target.checked })}
+        />
+        {t('Start just before this moment and play up to it')}
+      </label>
+    </div>
+  )
+}

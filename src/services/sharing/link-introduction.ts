@@ -1,0 +1,81 @@
+// How a link introduces its moment: with a title and a note from its sender, and by playing up to that moment.
+
+import { createStore } from 'zustand/vanilla'
+import type { Micros } from '#core/base/ids.ts'
+import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
+import type { LinkOptions } from '#core/scenario/scenario-codec.ts'
+import { memoizePerRun, type Run, viewStateToSeekPosition } from '#engine/client/run/run.ts'
+import { pausePlayback } from '../actions/playback.ts'
+import { listEpisodes } from '../actions/replay.ts'
+
+/** What the link that opened a scenario has to say about it. */
+export interface LinkIntroduction {
+  readonly title: string
+  readonly note: string
+  /** The stretch that leads up to the shared moment, or `null` if the link opens at that moment. */
+  readonly leadIn: { readonly from: ScenarioViewState; readonly to: ScenarioViewState } | null
+}
+
+/** The range of a lead-in's length, and how long before its episode it starts, in milliseconds of viewing time. */
+const LEAD_IN_MS = { min: 4000, max: 20_000, margin: 500 } as const
+
+/**
+ * Returns how much simulated time (µs) a recipient should watch before the displayed moment: from the start of the
+ * episode that is under way or has just ended, or else a few seconds of viewing time.
+ */
+export function chooseLeadIn(run: Run): Micros {
+  const { player } = run
+  const nowMs = player.getViewingTime()
+  const events = run.state.getState().frame?.events ?? 0
+  const episode = listEpisodes(run).findLast(
+    ({ start, end }) =>
+      start.event < events && player.schedule.viewingTimeOfEvent(end) > nowMs - LEAD_IN_MS.min,
+  )
+  const episodeMs = episode
+    ? nowMs - player.schedule.viewingTimeOfEvent(episode.start) + LEAD_IN_MS.margin
+    : 0
+  const startMs = nowMs - Math.min(LEAD_IN_MS.max, Math.max(LEAD_IN_MS.min, episodeMs))
+  // One microsecond earlier, so that an event at which playback holds there is still to come.
+  const startAt = Math.max(0, Math.floor(player.schedule.pointAt(Math.max(0, startMs)).now) - 1)
+  return Math.max(0, Math.floor(player.now) - startAt) as Micros
+}
+
+/** Returns the introduction of a decoded link. Its texts are empty if the link has none. */
+export function getLinkIntroduction(link: { readonly scenario: Scenario } & LinkOptions): LinkIntroduction {
+  const { scenario, title = '', note = '', leadIn = 0 } = link
+  const to = scenario.view
+  const at = Math.max(0, to.at - leadIn) as Micros
+  return { title, note, leadIn: at < to.at ? { from: { ...to, at, skip: 0 }, to } : null }
+}
+
+/** Returns the store with the introduction to show beside a run. Opening another scenario empties it. */
+export const getLinkIntroductionStore = memoizePerRun((run) => {
+  const store = createStore<{ readonly introduction: LinkIntroduction | null }>(() => ({
+    introduction: null,
+  }))
+  run.state.subscribe(({ scenario }, before) => {
+    if (scenario.view !== before.scenario.view) store.setState({ introduction: null })
+  })
+  return store
+})
+
+/** Shows a link's title and note, if it has either. Pass `null` to dismiss them. */
+export function showLinkIntroduction(run: Run, introduction: LinkIntroduction | null): void {
+  const hasText = introduction !== null && (introduction.title !== '' || introduction.note !== '')
+  getLinkIntroductionStore(run).setState({ introduction: hasText ? introduction : null })
+}
+
+/** Plays up to a link's moment and pauses there. With reduced motion, it waits for the user to press Play. */
+export function playUpToSharedMoment(run: Run, moment: ScenarioViewState): void {
+  void run.player.playTo(viewStateToSeekPosition(moment))
+  if (matchMedia('(prefers-reduced-motion: reduce)').matches) pausePlayback(run)
+}
+
+/** Plays a link's lead-in once more. */
+export async function replayLeadIn(
+  run: Run,
+  { from, to }: NonNullable<LinkIntroduction['leadIn']>,
+): Promise<void> {
+  await run.player.seek(viewStateToSeekPosition(from))
+  await run.player.playTo(viewStateToSeekPosition(to))
+}
