@@ -57,7 +57,7 @@ function SendButtons() {
           : { onClick: () => sendCommandAndPlay(run, recipient) })}
       >
         {recipient === 'majority'
-          ? t('Send to the majority')
+          ? t('Send to majority')
           : t('Send to {server}', { server: formatNodeName(recipient) })}
       </ActionButton>
     ))

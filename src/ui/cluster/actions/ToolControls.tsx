@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import type { ReactNode } from 'react'
+import { type ReactNode, useEffect, useRef } from 'react'
 import { currentLeader } from '#analysis/queries/cluster.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -14,8 +14,13 @@ import { MembershipControls } from './MembershipControls.tsx'
 /** The active tool's hint or controls, with a button to dismiss it. */
 export function ToolControls({ tool }: { tool: Exclude<ClusterDiagramTool, 'select'> }) {
   const run = useRun()
+  const row = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    // The menu from which the tool was chosen has just been replaced by these controls.
+    if (document.activeElement === document.body) row.current?.focus({ preventScroll: true })
+  }, [])
   return (
-    <div className="action-row tool-controls">
+    <div className="action-row tool-controls" ref={row} tabIndex={-1}>
       {TOOL_CONTENT[tool]}
       <Button variant="quiet" label={t('Close the tool')} hotkey="Esc" onClick={() => resetStageTool(run)}>
         <X aria-hidden="true" />

@@ -1,0 +1,91 @@
+// @vitest-environment jsdom
+import { act, render, screen, waitFor } from '@testing-library/react'
+import { userEvent } from '@testing-library/user-event'
+import { expect, test } from 'vitest'
+import { millis } from '#core/base/ids.ts'
+import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { crashServer, isolateServer, scriptItemAtMs } from '#core/scenario/script-builders.ts'
+import { Run } from '#engine/client/run/run.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
+import { selectServer } from '#services/selection/selection.ts'
+import { RunContext } from '../../hooks/run-context.ts'
+import { ActionBar } from './ActionBar.tsx'
+
+/** Renders the bar for a fresh cluster that is paused at `ms`. S3 leads from 183 ms on. */
+async function renderAt(ms: number, changes: Partial<Scenario> = {}) {
+  const port = new InProcessSimulationWorker()
+  const run = new Run({ ...FRESH_SCENARIO, ...changes, view: { ...FRESH_SCENARIO.view, at: millis(ms) } })
+  run.state.setState({ playing: false })
+  run.start(() => port)
+  await port.respondToAll()
+  render(
+    <RunContext value={run}>
+      <ActionBar />
+    </RunContext>,
+  )
+  const click = async (name: string) => {
+    await userEvent.click(await screen.findByRole('button', { name }))
+    await act(() => port.respondToAll())
+  }
+  return { run, click, lastAct: () => run.state.getState().scenario.script.at(-1)?.act }
+}
+
+const labels = () => screen.getAllByRole('button').map(({ textContent }) => textContent)
+const enabledLabels = () =>
+  screen.getAllByRole('button').flatMap((button) => (button.ariaDisabled ? [] : [button.textContent]))
+const isolateS3 = [scriptItemAtMs(300, isolateServer(3))]
+
+test.each<[string, number, Partial<Scenario>, string[]]>([
+  ['a healthy cluster', 300, {}, ['Send a command', 'Crash the leader', 'Split the network']],
+  [
+    'a crash',
+    300,
+    { script: [scriptItemAtMs(300, crashServer(3))] },
+    ['Send a command', 'Restart S3', 'Split the network'],
+  ],
+  [
+    'a leader that is cut off',
+    300,
+    { script: isolateS3 },
+    ['Send to S3', 'Send to majority', 'Crash the leader', 'Heal the network'],
+  ],
+  ['a single server', 400, { servers: 1 }, ['Send a command', 'Crash the leader']],
+])('offers what fits %s', async (_, ms, changes, expected) => {
+  await renderAt(ms, changes)
+  expect(enabledLabels()).toEqual([...expected, 'More'])
+})
+
+test('with two leaders, only the write to the one that is cut off is sent once', async () => {
+  const { run, click, lastAct } = await renderAt(1000, { script: isolateS3 })
+  const other = labels()[1] ?? ''
+  expect(other).toMatch(/^Send to S[1245]$/)
+  await click('Send to S3')
+  expect(lastAct()).toEqual({ kind: 'Command', server: 3, command: expect.anything(), once: true })
+  await click(other)
+  expect(lastAct()).toEqual({ kind: 'Command', server: Number(other.at(-1)), command: expect.anything() })
+  expect(run.state.getState().playing).toBe(true)
+})
+
+test('a button says at once that its action is waiting', async () => {
+  const { click, lastAct } = await renderAt(10)
+  await click('Split the network')
+  expect(labels()[2]).toBe('Waiting for a leader…')
+  expect(lastAct()).toBeUndefined()
+})
+
+test('nothing can be done to a run that has ended', async () => {
+  const { run } = await renderAt(300)
+  act(() => run.state.setState(({ frame }) => ({ frame: { ...frame, end: {} } as Frame })))
+  await waitFor(() => expect(enabledLabels()).toEqual(['More']))
+})
+
+test('a selected server’s actions take the place of the others until it is deselected', async () => {
+  const { run, click, lastAct } = await renderAt(300)
+  act(() => selectServer(run, 2))
+  expect(labels()).toContain('Details')
+  await click('Crash S2')
+  expect(lastAct()).toEqual({ kind: 'Crash', server: 2 })
+  await click('Deselect')
+  await waitFor(() => expect(labels()).toContain('Restart S2'))
+})
