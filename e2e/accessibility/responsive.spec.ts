@@ -117,7 +117,7 @@ async function findOverlaps(page: Page): Promise<readonly string[]> {
     const all = (selector: string) => [...document.querySelectorAll(`.stage ${selector}`)].map(boxOf)
     const discs = all('.server-disc')
     const labels = all('.server-role')
-    const others = [...all('.status-chips .chip'), ...all('.legend summary'), ...all('.client > rect')]
+    const others = [...all('.status-chips .chip'), ...all('.client > rect')]
     const [stage] = [...document.querySelectorAll('.stage')].map(boxOf)
     const intersects = (a: (typeof discs)[0], b: (typeof discs)[0]) =>
       a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
@@ -203,20 +203,6 @@ test.describe('on a phone in landscape', () => {
   })
 })
 
-test('server labels are drawn above messages', async ({ page }) => {
-  await openApp(page, link)
-  const [below, above] = await page.evaluate(() => {
-    const boxes = (selector: string) =>
-      [...document.querySelectorAll(selector)].map((element) => {
-        const { x, y, width, height } = element.getBoundingClientRect()
-        return [x, y, width, height].map(Math.round)
-      })
-    return [boxes('.server-role'), boxes('.stage-messages canvas ~ svg use')]
-  })
-  expect(above).toHaveLength(5)
-  expect(above).toEqual(below)
-})
-
 test('the “No leader possible” caption is not truncated', async ({ page }) => {
   const crash = (id: number) => ({
     at: millis(400),
@@ -274,14 +260,6 @@ test('the page does not scroll or overflow on large screens', async ({ page }) =
       await expect(playbackControls(page)).toBeVisible()
     })
   }
-})
-
-test('the legend is open only if there is room beside the servers', async ({ page }) => {
-  await page.setViewportSize({ width: 2560, height: 600 })
-  await openApp(page)
-  await expect(page.locator('.legend ul')).toBeVisible()
-  await page.setViewportSize({ width: 1366, height: 650 })
-  await expect(page.locator('.legend ul')).toBeHidden()
 })
 
 test('the presentation toolbar needs no scrollbar', async ({ page }) => {

@@ -11,6 +11,7 @@ import {
   leaderButton,
   openApp,
   openExport,
+  openTimeline,
   playbackControls,
   playheadSlider,
   readTimeMs,
@@ -212,11 +213,15 @@ test.describe('a rendering worker failure', () => {
     await setSlowdown(page, 1)
     await expect(leaderButton(page)).toBeVisible()
     await clickPause(page)
+    await openTimeline(page)
     const isPainted = () =>
-      page.locator('.stage-messages canvas').evaluate((canvas: HTMLCanvasElement) => {
-        const context = canvas.getContext('2d')
-        return context?.getImageData(0, 0, canvas.width, canvas.height).data.some((byte) => byte > 0)
-      })
+      page
+        .locator('.timeline canvas')
+        .first()
+        .evaluate((canvas: HTMLCanvasElement) => {
+          const context = canvas.getContext('2d')
+          return context?.getImageData(0, 0, canvas.width, canvas.height).data.some((byte) => byte > 0)
+        })
     await expect.poll(isPainted).toBe(true)
   })
 })

@@ -47,13 +47,13 @@ test('a stale read at an isolated follower is flagged and blamed on the option',
   await expect(banner).toContainText(sourceText('staleFollowerRead'))
 })
 
-test('a learner is added, shown in the legend and promoted', async ({ page }) => {
+test('a learner is added, labeled and promoted', async ({ page }) => {
   await openAt(page, 300, START)
   await runCommand(page, 'Add a learner')
   await clickPlay(page)
   await expect(serverButton(page, 4, 'learner.*committed to 3')).toBeVisible()
   await clickPause(page)
-  await expect(clusterStage(page).locator('.legend')).toContainText('Learner')
+  await expect(clusterStage(page).locator('[data-status-of="4"]')).toContainText('Learner')
   await expectNoAxeViolations(page, 'a learner')
   await actionBar(page).getByRole('button', { name: 'More for S4' }).click()
   await page.getByRole('menuitem', { name: 'Promote to voter' }).click()

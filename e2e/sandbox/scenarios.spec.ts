@@ -179,17 +179,12 @@ test('servers do not animate into position when another scenario opens', async (
   expect(await positions).toHaveLength(1)
 })
 
-test('in a split vote, each vote has its candidate’s color and label', async ({ page }) => {
+test('in a split vote, each voter names its candidate, and no tally reaches the line', async ({ page }) => {
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('split-vote'), 174))
-  const votes = (id: number) => serverButton(page, id).locator('.server-pip circle')
-  const colorOf = (id: number) =>
-    votes(id)
-      .first()
-      .evaluate((pip) => getComputedStyle(pip).fill)
   await expect(serverButton(page, 1, 'follower, voted for S5')).toBeVisible()
   await expect(serverButton(page, 3, 'follower, voted for S2')).toBeVisible()
-  await expect(votes(1)).toHaveCount(1)
-  expect(await colorOf(1)).toBe(await colorOf(5))
-  expect(await colorOf(3)).toBe(await colorOf(2))
-  expect(new Set(await Promise.all([2, 4, 5].map(colorOf))).size).toBe(3)
+  await expect(page.locator('[data-status-of="1"]')).toHaveText('voted for S5')
+  await expect(page.locator('[data-status-of="3"]')).toHaveText('voted for S2')
+  await expect(page.locator('.stage .tally')).toHaveCount(3)
+  await expect(page.locator('.stage .tally.reached')).toHaveCount(0)
 })

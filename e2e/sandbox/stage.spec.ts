@@ -123,11 +123,8 @@ test.describe('messages', () => {
     script: [{ at: millis(10), skip: 0, act: { kind: 'TimeOut', server: serverId(1) } }],
   }
 
-  /** Returns a point on the message halfway from S1 to S2, which flies to the right of the link. */
-  async function pointOnMessage(page: Page): Promise<[number, number]> {
-    const [x, y] = await pointOnLink(page, 1, 2)
-    return [x - 10, y + 6]
-  }
+  /** Returns a point on the message halfway from S1 to S2. */
+  const pointOnMessage = (page: Page) => pointOnLink(page, 1, 2)
 
   test('a click pauses and offers the four actions once', async ({ page }) => {
     await openApp(page, await scenarioLinkAt(election, 20, { slowdown: 10_000 }))

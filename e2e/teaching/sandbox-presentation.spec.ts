@@ -104,13 +104,7 @@ test('all text in a lesson, including answers, is at least 20 px', async ({ page
     }
 })
 
-test('the legend lists what is on the stage, and nothing else', async ({ page }) => {
+test('a vote request says what it asks, without a legend', async ({ page }) => {
   await page.keyboard.press('Escape')
-  await expect(page.locator('.legend li')).toHaveText(['RequestVote'])
-})
-
-test('the legend draws RequestVote in the color of the candidate that sent it', async ({ page }) => {
-  const label = serverButton(page, 3, 'candidate').locator('.server-role')
-  const color = await label.evaluate((element) => getComputedStyle(element).fill)
-  await expect(page.locator('.legend li rect')).toHaveCSS('stroke', color)
+  await expect(page.locator('.ring-message').filter({ hasText: 'Vote for S3?' }).first()).toBeVisible()
 })

@@ -45,7 +45,7 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
     <main className={hasDebugger ? 'embed with-debugger' : options.hasLogs ? 'embed with-logs' : 'embed'}>
       <div className="embed-stage">
         <PanelErrorBoundary name={t('The cluster')}>
-          <ClusterStage isLesson />
+          <ClusterStage isLesson showsLogs={!options.hasLogs || hasDebugger} />
         </PanelErrorBoundary>
       </div>
       <DebuggerPane hasControls={options.hasControls} />

@@ -79,7 +79,7 @@ export async function renderVideo(
     for (let i = 0; i < count; i++) {
       const now = Math.min(to, from + ((i / VIDEO_FRAME_RATES[format]) * 1e6) / slowdown)
       if (now >= frame.until) frame = await fetchFrame(now)
-      await drawSvgOnCanvas(canvas, renderer.render(layout, { frame, now, slowdown }, '', view))
+      await drawSvgOnCanvas(canvas, renderer.render(layout, { frame, now }, '', view))
       await encoder.addFrame(i)
       if (signal.aborted) return null
       onProgress((i + 1) / count)

@@ -4,6 +4,7 @@ import { t, tInContext } from '#core/i18n/translate.ts'
 import { UI_COMMAND_GROUP_LABELS } from '#services/commands/command.ts'
 import { getKeyCapLabels } from '#services/commands/keys.ts'
 import { preferencesStore, setSingleKeyShortcuts } from '#services/ui-state/preferences.ts'
+import { RingLegend } from '#ui/cluster/stage/RingLegend.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { OnOffSwitch } from '#ui/components/OnOffSwitch.tsx'
 import { listUiCommands } from '#ui/extensions/command-table.ts'
@@ -33,7 +34,7 @@ function listShortcutRows(): readonly ShortcutRow[] {
     )
 }
 
-/** Lists all keyboard shortcuts, with a switch that turns off single-key shortcuts. */
+/** Lists all keyboard shortcuts, with a switch that turns off single-key shortcuts, and the ring's legend. */
 export function KeyboardShortcutsDialog() {
   const rows = listShortcutRows()
   const groups = [...new Set(rows.map(({ group }) => group))]
@@ -59,6 +60,10 @@ export function KeyboardShortcutsDialog() {
           </section>
         ))}
       </div>
+      <section className="keys-legend">
+        <h3>{t('Legend')}</h3>
+        <RingLegend />
+      </section>
     </DialogFrame>
   )
 }

@@ -119,13 +119,8 @@ function useZoomToLatency(latencyMicros: number): void {
   }, [latencyMicros])
 }
 
-const TRACE_STAGE = { name: 'own', label: t('Cluster, your Raft'), isEditable: false, marks: () => null }
-const REFERENCE_STAGE = {
-  name: 'other',
-  label: t('Cluster, correct Raft'),
-  isEditable: false,
-  marks: () => null,
-}
+const TRACE_STAGE = { label: t('Cluster, your Raft'), isEditable: false }
+const REFERENCE_STAGE = { label: t('Cluster, correct Raft'), isEditable: false }
 
 /**
  * Shows the recorded cluster beside a simulation of correct Raft with the same faults and client commands.
@@ -149,7 +144,7 @@ function ReferenceComparison({ referenceRun, mainRun }: { referenceRun: Run; mai
         <header>
           <h2>{t('Your Raft')}</h2>
         </header>
-        <ClusterStage sideBySide={TRACE_STAGE} safetyChip={<TraceOutcomeChip />} />
+        <ClusterStage sideBySide={TRACE_STAGE} showsLogs safetyChip={<TraceOutcomeChip />} />
       </section>
       <section aria-label={t('Correct Raft')}>
         <header>
@@ -163,7 +158,7 @@ function ReferenceComparison({ referenceRun, mainRun }: { referenceRun: Run; mai
           </Button>
         </header>
         <RunContext value={referenceRun}>
-          <ClusterStage sideBySide={REFERENCE_STAGE} />
+          <ClusterStage sideBySide={REFERENCE_STAGE} showsLogs />
         </RunContext>
       </section>
     </div>

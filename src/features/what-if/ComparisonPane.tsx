@@ -8,7 +8,8 @@ import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { LogMatrix } from '#ui/cluster/logs/LogMatrix.tsx'
 import type { LogScrollPosition } from '#ui/cluster/logs/use-log-scroll.ts'
 import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
-import { presentationMinFontSize, type StageLayout } from '#ui/cluster/stage/layout/stage-layout.ts'
+import { presentationMinFontSize } from '#ui/cluster/stage/layout/stage-layout.ts'
+import type { RingScene } from '#ui/cluster/stage/scene/ring-scene.ts'
 import { Timeline } from '#ui/cluster/timeline/Timeline.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
@@ -58,12 +59,11 @@ export function ComparisonPane({ side, shows, logPosition, onExplore }: Props) {
   const labels = PANE_LABELS[side]
   const { text, originalText } = useWhatIfChangeSummary()
   const marks = useCallback(
-    (layout: StageLayout) => <StageDifferenceMarkers layout={layout} side={side} />,
+    (scene: RingScene) => <StageDifferenceMarkers scene={scene} side={side} />,
     [side],
   )
   const sideBySide = useMemo(
     () => ({
-      name: isVariant ? 'other' : 'own',
       label: labels.cluster,
       isEditable: isVariant,
       marks,
@@ -98,7 +98,7 @@ export function ComparisonPane({ side, shows, logPosition, onExplore }: Props) {
         )}
       </header>
       <div className="what-if-stage">
-        <ClusterStage sideBySide={sideBySide} />
+        <ClusterStage sideBySide={sideBySide} showsLogs={shows === 'timeline'} />
       </div>
       <div className="what-if-history">
         {shows !== 'timeline' && (

@@ -1,25 +1,21 @@
-import type { ClusterStateDiff, ServerDiffField } from '#analysis/compare/state-diff.ts'
+import type { ServerDiffField } from '#analysis/compare/state-diff.ts'
 import { describeServerDifferences } from '#content/narration/what-if.ts'
 import { t } from '#core/i18n/translate.ts'
-import { isSameMessageId } from '#ui/cluster/selectors/messages.ts'
-import { messageProgressFraction } from '#ui/cluster/stage/canvas/message-glyphs.ts'
-import { getCutLinkMarkPosition } from '#ui/cluster/stage/layout/cut-marks.ts'
+import { MessageOutlines } from '#ui/cluster/stage/drawing/Highlights.tsx'
 import { SERVER_DISC_RADIUS } from '#ui/cluster/stage/layout/glyph-metrics.ts'
-import {
-  formatSvgTransform,
-  pointOnMessagePath,
-  type StageLayout,
-} from '#ui/cluster/stage/layout/stage-layout.ts'
-import { useRun, useRunState } from '#ui/hooks/run-context.ts'
+import { formatSvgTransform, type StageLayout } from '#ui/cluster/stage/layout/stage-layout.ts'
+import type { RingScene } from '#ui/cluster/stage/scene/ring-scene.ts'
+import { useRunState } from '#ui/hooks/run-context.ts'
 import { useRunDifferences } from './hooks.ts'
 
 interface Props {
-  readonly layout: StageLayout
+  readonly scene: RingScene
   readonly side: 0 | 1
 }
 
-/** Marks the servers, log entries, messages and links that differ between the original and what-if runs. */
-export function StageDifferenceMarkers({ layout, side }: Props) {
+/** Marks the servers and links that differ between the original and what-if runs, and while paused, the messages. */
+export function StageDifferenceMarkers({ scene: { layout, messages }, side }: Props) {
+  const isPlaying = useRunState(({ playing }) => playing)
   const difference = useRunDifferences(({ now }) => now)
   return (
     <g className="diff-marks">
@@ -29,8 +25,13 @@ export function StageDifferenceMarkers({ layout, side }: Props) {
       {difference.servers.map((diff) => (
         <ServerMark key={diff.server} id={diff.server} aspects={diff.in} layout={layout} />
       ))}
-      <EntryMarks layout={layout} entries={difference.entries} />
-      <MessageMarks layout={layout} names={difference.messages[side]} />
+      {!isPlaying && (
+        <MessageOutlines
+          messages={messages}
+          names={difference.messages[side]}
+          className="message-highlight"
+        />
+      )}
     </g>
   )
 }
@@ -63,7 +64,7 @@ function LinkMark({ from, to, layout }: { from: number; to: number; layout: Stag
   const [a, b] = [layout.servers[from - 1], layout.servers[to - 1]]
   if (a === undefined || b === undefined) return null
   const [dx, dy] = [b.x - a.x, b.y - a.y]
-  const fraction = getCutLinkMarkPosition(layout, from, to) + LINK_MARK_OFFSET_PX / (Math.hypot(dx, dy) || 1)
+  const fraction = 0.5 + LINK_MARK_OFFSET_PX / (Math.hypot(dx, dy) || 1)
   return (
     <g
       transform={formatSvgTransform(
@@ -83,49 +84,3 @@ const NotEqualSign = ({ title }: { title: string }) => (
     <path d="M-5-2.5H5M-5 2.5H5M3-6-3 6" />
   </g>
 )
-
-/** Underlines the log entries that differ between the two compared runs. */
-function EntryMarks({ layout, entries }: { layout: StageLayout; entries: ClusterStateDiff['entries'] }) {
-  const servers = useRunState(({ frame }) => frame?.servers)
-  return servers?.map(({ id, tail, lastIndex, snapshot }) => {
-    const position = layout.servers[id - 1]
-    const shown = Math.min(tail.length, layout.tail - (snapshot === null ? 0 : 1))
-    const first = lastIndex - shown + 1
-    const cells = entries.filter(({ server, index }) => server === id && index >= first && index <= lastIndex)
-    if (position === undefined || snapshot !== null || cells.length === 0) return null
-    return (
-      <g key={id} transform={formatSvgTransform(position, layout.scale)}>
-        {cells.map(({ index }) => (
-          <path
-            key={index}
-            className="diff-entry"
-            d={`M${-shown * 6.5 + (index - first) * 13 + 1.5} ${SERVER_DISC_RADIUS + 27}h10`}
-          />
-        ))}
-      </g>
-    )
-  })
-}
-
-/**
- * While playback is paused, circles the messages that are in flight in this compared run but not the other.
- */
-function MessageMarks({ layout, names }: { layout: StageLayout; names: ClusterStateDiff['messages'][0] }) {
-  const run = useRun()
-  const flights = useRunState(({ frame, playing }) => (playing ? null : frame?.inFlightMessages))
-  return flights
-    ?.filter((inFlight) => names.some((name) => isSameMessageId(name, inFlight.name)))
-    .map((inFlight) => {
-      const { from, to } = inFlight.message
-      const { x, y } = pointOnMessagePath(layout, from, to, messageProgressFraction(inFlight, run.player.now))
-      return (
-        <circle
-          key={inFlight.serial}
-          className="message-highlight"
-          cx={x}
-          cy={y}
-          r={13 * Math.max(0.8, layout.scale)}
-        />
-      )
-    })
-}

@@ -15,7 +15,7 @@ export type UiCommandId =
   | `cluster.${'selectServer' | 'isolate' | 'heal' | 'powerCut' | 'restartAll' | 'addLearner'}`
   | `cluster.${'send' | 'crashLeader' | 'split'}`
   | `sites.${keyof typeof SITE_PRESETS}`
-  | `page.${'undo' | 'redo' | 'cancel' | 'theme'}`
+  | `page.${'undo' | 'redo' | 'cancel' | 'theme' | 'legend'}`
   | `language.${string}`
   | `pane.${PaneId | 'reset'}`
   | `tour.${'next' | 'back' | 'goToStep' | 'addStep'}`

@@ -30,12 +30,6 @@ export const formatInteger = (n: number): string => n.toLocaleString(activeCatal
 /** Returns a server's display name: 3 becomes "S3". */
 export const formatServerName = (id: number): string => formatNodeName(serverId(id))
 
-/**
- * Returns the CSS color for a candidate and its votes. It depends on the server ID, to distinguish rivals in
- * the same term.
- */
-export const candidateColor = (id: number): string => `var(--${termColorToken(id)})`
-
 /** Returns the CSS color for a Raft term. Term 0 is gray. */
 export const termColor = (term: number): string =>
   term === 0 ? 'var(--edge)' : `var(--${termColorToken(term)})`

@@ -1,4 +1,4 @@
-import { CROWN_SVG_PATH } from '../cluster/stage/diagram/ServerGlyph.tsx'
+import { CROWN_SVG_PATH } from '../cluster/scene/geometry.ts'
 import { termColor } from '../components/format.ts'
 import './cluster-thumbnail.css'
 

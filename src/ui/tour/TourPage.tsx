@@ -256,7 +256,7 @@ function TourLayout(props: ActiveTourProps) {
       {hasCluster ? (
         <main className="lesson-main">
           <div className="lesson-stage">
-            <ClusterStage isLesson />
+            <ClusterStage isLesson showsLogs={!shows.includes('logs')} />
           </div>
           <DebuggerPane />
           <StepRules withContext />

@@ -1,31 +1,20 @@
+import type { ReactNode } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot, type Root } from 'react-dom/client'
-import { findServerWithCurrentMembership } from '#analysis/queries/cluster.ts'
 import { t } from '#core/i18n/translate.ts'
-import { createPlaybackMoment } from '#engine/client/run/moment.ts'
+import { createPlaybackMoment, type PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { LogsDrawing } from '#ui/cluster/logs/LogsDrawing.tsx'
 import { buildLogsScene } from '#ui/cluster/logs/scene/logs-scene.ts'
 import { getRunLogsOptions } from '#ui/cluster/logs/scene/options.ts'
-import { readStagePalette } from '#ui/cluster/stage/canvas/palette.ts'
-import {
-  drawInFlightMessages,
-  drawMessageLosses,
-  drawServerTimers,
-} from '#ui/cluster/stage/canvas/stage-renderer.ts'
-import { ClientGlyphs, serializeClientStatuses } from '#ui/cluster/stage/diagram/ClientGlyphs.tsx'
-import { ClusterDiagram, LeadershipTransferArrow } from '#ui/cluster/stage/diagram/ClusterDiagram.tsx'
-import { MIN_FONT_SIZE_PX } from '#ui/cluster/stage/layout/glyph-metrics.ts'
-import type { StageLayout } from '#ui/cluster/stage/layout/stage-layout.ts'
-import { getStageContents, layOutStage } from '#ui/cluster/stage/layout/topology-layout.ts'
-import { packStageDrawingData, RoleLabelOverlay } from '#ui/cluster/stage/StageAnimationLayer.tsx'
+import { RingDrawing } from '#ui/cluster/stage/drawing/RingDrawing.tsx'
+import { buildRingScene } from '#ui/cluster/stage/scene/ring-scene.ts'
 import type { TimelineViewport } from '#ui/cluster/timeline/model/layout.ts'
 import { serializeSvgElement } from '#ui/images/serialize-svg.ts'
 import { escapeXml, formatSvgColorAttributes } from '#ui/images/svg-attributes.ts'
 import { rasterizeToPng, type SvgImage } from '#ui/images/svg-image.ts'
-import { recordCanvasAsSvg } from './canvas-recorder.ts'
 import { getTimelineImageHeight, TimelineImageRenderer, timelineViewportEndingAt } from './timeline-image.ts'
 import '#ui/images/offscreen.css'
 import './image-renderer.css'
@@ -44,8 +33,6 @@ export interface FrameToExport {
   readonly frame: Frame
   /** Simulated time in µs. */
   readonly now: number
-  /** The factor by which playback is slowed down, needed to time the animation of dropped messages. */
-  readonly slowdown?: number
 }
 
 const MARGIN_PX = 16
@@ -54,7 +41,6 @@ const FULL_WIDTH_PX = 904
 const STAGE_HEIGHT_PX = 560
 /** The cluster diagram's size and the logs' width when the two are side by side. */
 const SIDE_BY_SIDE_PX = { width: 640, height: 460, logs: 670 }
-const INSETS = { top: 14, bottom: 14 }
 
 interface SectionBox {
   readonly section: ExportImageSection
@@ -74,14 +60,12 @@ interface ImageLayout {
 /** Renders states of a run as standalone SVG images, using a hidden DOM container. Call `dispose` when done. */
 export class ImageRenderer {
   private readonly run: Run
-  private readonly theme: ExportImageTheme
   private readonly timeline: TimelineImageRenderer
   private readonly container = document.createElement('div')
   private readonly root: Root
 
   constructor(run: Run, theme: ExportImageTheme) {
     this.run = run
-    this.theme = theme
     this.timeline = new TimelineImageRenderer(run)
     this.container.className = 'export-offscreen stage'
     this.container.dataset['theme'] = theme
@@ -127,10 +111,14 @@ export class ImageRenderer {
   ): string {
     const { frame, now } = source
     switch (section) {
-      case 'stage':
-        return this.renderStage(source, width, height)
-      case 'logs':
-        return this.renderLogs(source, width, height)
+      case 'stage': {
+        const options = { width, height, showsLogs: width === FULL_WIDTH_PX }
+        return this.renderDrawing(<RingDrawing scene={buildRingScene(this.getMoment(source), options)} />)
+      }
+      case 'logs': {
+        const options = { width, height, ...getRunLogsOptions(this.run) }
+        return this.renderDrawing(<LogsDrawing scene={buildLogsScene(this.getMoment(source), options)} />)
+      }
       case 'timeline': {
         const shown = view ?? timelineViewportEndingAt(now, width)
         return this.timeline.draw(now, frame.servers.length, { view: shown, height }, this.container)
@@ -138,44 +126,16 @@ export class ImageRenderer {
     }
   }
 
-  private renderLogs({ frame, now }: FrameToExport, width: number, height: number): string {
+  private renderDrawing(drawing: ReactNode): string {
+    flushSync(() => this.root.render(drawing))
+    return [...this.container.children].map((child) => serializeSvgElement(child)).join('')
+  }
+
+  private getMoment({ frame, now }: FrameToExport): PlaybackMoment {
     const { records, player } = this.run
     const { schedule } = player
     const viewingMs = schedule.viewingTimeOf({ at: now, events: frame.events })
-    const moment = createPlaybackMoment({ frame, now, transition: 1, viewingMs, records, schedule })
-    const scene = buildLogsScene(moment, { width, height, ...getRunLogsOptions(this.run) })
-    flushSync(() => this.root.render(<LogsDrawing scene={scene} />))
-    return this.serializeLayers()[0] ?? ''
-  }
-
-  private renderStage({ frame, now, slowdown }: FrameToExport, width: number, height: number): string {
-    const layout = layOutStage(getStageContents(frame), width, height, INSETS)
-    const clients = serializeClientStatuses(this.run, frame.clients)
-    const isBlack = this.theme === 'black'
-    flushSync(() =>
-      this.root.render(<StageImage frame={frame} layout={layout} clients={clients} isBlack={isBlack} />),
-    )
-    const [servers = '', roles = ''] = this.serializeLayers()
-    const moving = recordCanvasAsSvg((context) => {
-      const target = {
-        context,
-        palette: readStagePalette(this.container),
-        sprites: null,
-        layout,
-        ratio: 1,
-        trails: true,
-        reducedMotion: false,
-      }
-      const scene = { ...packStageDrawingData(this.run, frame, now, slowdown), selected: -1 }
-      drawServerTimers(target, scene, now)
-      drawInFlightMessages(target, scene, now)
-      drawMessageLosses(target, scene, now)
-    })
-    return servers + moving + roles
-  }
-
-  private serializeLayers(): string[] {
-    return [...this.container.children].map((child) => serializeSvgElement(child))
+    return createPlaybackMoment({ frame, now, transition: 1, viewingMs, records, schedule })
   }
 }
 
@@ -211,50 +171,6 @@ export function layOutExportImage(sections: readonly ExportImageSection[], frame
   const height = Math.max(...boxes.map((box) => box.y + box.height)) + MARGIN_PX
   return { boxes, width, height }
 }
-
-interface StageImageProps {
-  readonly frame: Frame
-  readonly layout: StageLayout
-  /** The clients' statuses, as encoded by `serializeClientStatuses`. */
-  readonly clients: string
-  readonly isBlack: boolean
-}
-
-/**
- * Renders the servers and their role labels as two SVG layers, so that messages can be drawn in between.
- * Omits selection and highlights.
- */
-function StageImage({ frame: { servers, cuts }, layout, clients, isBlack }: StageImageProps) {
-  const configServer = findServerWithCurrentMembership(servers)
-  return (
-    <>
-      <ClusterDiagram
-        layout={layout}
-        minFontSize={MIN_FONT_SIZE_PX}
-        servers={servers}
-        cuts={cuts}
-        selection={null}
-        groups={NO_GROUPS}
-        stageId="picture"
-        isMonochrome={isBlack}
-        onPick={noop}
-      >
-        {configServer?.leaderState?.transfer != null && (
-          <LeadershipTransferArrow
-            leader={configServer}
-            transfer={configServer.leaderState.transfer}
-            layout={layout}
-          />
-        )}
-        <ClientGlyphs layout={layout} clients={clients} />
-      </ClusterDiagram>
-      <RoleLabelOverlay layout={layout} stageId="picture" />
-    </>
-  )
-}
-
-const NO_GROUPS: readonly number[] = []
-const noop = () => undefined
 
 /** Copies an image to the clipboard as a PNG and reports the outcome in a toast. */
 export async function copyImageToClipboard(image: SvgImage, scale: number): Promise<void> {

@@ -34,13 +34,6 @@ export function useHighlightTargets(): readonly HighlightTarget[] {
 }
 
 /**
- * Returns the server IDs among `targets` as a space-separated string, which memoized components compare by
- * value.
- */
-export const serializeHighlightedServers = (targets: readonly HighlightTarget[]): string =>
-  targets.map((target) => (target.kind === 'server' ? target.server : '')).join(' ')
-
-/**
  * Returns a server's highlighted log indexes as a space-separated string, which React can compare by value.
  */
 export const serializeHighlightedEntries = (targets: readonly HighlightTarget[], server: number): string =>

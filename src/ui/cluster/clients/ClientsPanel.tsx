@@ -212,7 +212,7 @@ function describeOperationStatus(run: Run, { client, operation }: OperationRowPr
         result === null ? t('done') : formatCommandResult(command, result),
         t('from {server} after {duration}', { server: name, duration }),
       )
-      if (!isStaleRead(run, client, operation)) return withAttempt(reply)
+      if (!isStaleRead(run.records.facts, client, operation)) return withAttempt(reply)
       const warning = (text: ReactNode) => <b className="operation-stale">{text}</b>
       return withAttempt(tRich('<warning>stale: </warning>{reply}', { warning, reply }))
     }

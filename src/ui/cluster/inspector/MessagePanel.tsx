@@ -1,5 +1,7 @@
 import { memo, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { describeMessageContents, formatMessageTitle } from '#content/narration/messages.ts'
+import { formatSentenceParts } from '#content/narration/sentence.ts'
 import { formatNodeName, type NodeId } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { formatEntryPayload } from '#core/raft/model/format-command.ts'
@@ -18,8 +20,8 @@ import { FeatureSlot } from '../../extensions/registry.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { Countdown } from '../panels/Countdown.tsx'
 import { formatCompactConfiguration } from '../selectors/members.ts'
-import { isSameMessageId } from '../selectors/messages.ts'
-import { messageProgressFraction } from '../stage/canvas/message-glyphs.ts'
+import { isSameMessageId, messageProgressFraction } from '../selectors/messages.ts'
+import { findVoteRefusal } from '../stage/scene/recent-facts.ts'
 import { MessageIcon } from '../upcoming/MessageIcon.tsx'
 import { UpcomingEventRow } from '../upcoming/UpcomingEventsPanel.tsx'
 import { listMessageFields } from './message-fields.ts'
@@ -94,6 +96,7 @@ const InFlightDetails = memo(function InFlightDetails({
   return (
     <>
       <Title flight={flight} />
+      <RefusalReason flight={flight} />
       {isQueued ? (
         <p>
           {t('The message has arrived and is queued until {server} resumes.', {
@@ -112,6 +115,12 @@ const InFlightDetails = memo(function InFlightDetails({
     </>
   )
 })
+
+/** Says why a vote was refused. The reply itself does not carry the reason. */
+function RefusalReason({ flight }: { flight: InFlightMessage }) {
+  const refusal = findVoteRefusal(useRun().records.facts, flight)
+  return refusal && <p>{formatSentenceParts(describeFact(refusal).parts)}</p>
+}
 
 function Title({ flight }: { flight: InFlightMessage }) {
   const { message, name } = flight

@@ -1,8 +1,7 @@
-// The worker that draws the stage and timeline canvases. Each is drawn at most once per animation frame.
+// The worker that draws the timeline canvases. Each is drawn at most once per animation frame.
 
 import { assert, unreachable } from '#core/base/assert.ts'
 import type { CanvasRenderer, RenderWorkerMessage } from '../../canvas/renderer.ts'
-import { StageRenderer } from '../stage/canvas/stage-renderer.ts'
 import { TimelineRenderer } from '../timeline/canvas/timeline-renderer.ts'
 
 /** How long to wait for the UI font before drawing text in a fallback font. */
@@ -34,7 +33,7 @@ function onMessage(message: RenderWorkerMessage): void {
 function dispatch(message: Exclude<RenderWorkerMessage, { kind: 'all' | 'font' }>): void {
   switch (message.kind) {
     case 'open': {
-      const type = [StageRenderer, TimelineRenderer].find(({ kind }) => kind === message.rendererKind)
+      const type = [TimelineRenderer].find(({ kind }) => kind === message.rendererKind)
       assert(type !== undefined, 'the renderer kind is registered in the worker')
       renderers.set(message.id, new type(message.surface))
       return

@@ -1,9 +1,7 @@
-import { useLayoutEffect } from 'react'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { describeViolationCause } from '#content/narration/safety/causes.ts'
 import { describeSafetyViolation } from '#content/narration/safety/safety.ts'
 import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
-import type { SafetyViolation } from '#core/check/properties.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -21,7 +19,6 @@ import { Button } from '../../components/Button.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useTour } from '../../hooks/use-tour.ts'
 import { openAndScrollToSidePanel } from '../panels/show-panel.ts'
-import { logIndexesInViolation, serversInViolation } from '../selectors/violations.ts'
 import '../../errors/failure.css'
 
 /**
@@ -55,7 +52,6 @@ export function ViolationBanner() {
       className={stopsPlayback ? 'run-end' : 'run-end replay-mismatch'}
       role={stopsPlayback ? 'alert' : 'status'}
     >
-      <ViolationOutlines violation={frame.violation} servers={frame.servers} />
       <p>
         {stopsPlayback && (
           <b>
@@ -105,40 +101,4 @@ function bannerSentences(run: Run, frame: Frame): readonly string[] {
   if (end === null || end.fact === null) return []
   const halt = formatEventSentenceAsText(describeFact(end.fact))
   return end.fact.kind === 'Impossible' && cause !== null ? [halt, cause] : [halt]
-}
-
-/**
- * Outlines the servers involved in a violation. It injects a stylesheet, so the stage need not know about
- * violations.
- */
-function ViolationOutlines({ violation, servers }: Pick<Frame, 'violation' | 'servers'>) {
-  const rules = violation === null ? '' : outlineRules(violation, servers)
-  // The Content Security Policy blocks <style> elements.
-  useLayoutEffect(() => {
-    const sheet = new CSSStyleSheet()
-    sheet.replaceSync(rules)
-    document.adoptedStyleSheets.push(sheet)
-    return () => {
-      document.adoptedStyleSheets = document.adoptedStyleSheets.filter((adopted) => adopted !== sheet)
-    }
-  }, [rules])
-  return null
-}
-
-function outlineRules(violation: SafetyViolation, servers: Frame['servers']): string {
-  const rules = serversInViolation(violation).flatMap((id) => {
-    const glyph = `.server[data-server-id="${id}"]`
-    return [
-      `${glyph} .server-halo{stroke:var(--bad);stroke-width:4;stroke-dasharray:12 5;opacity:1 !important}`,
-      ...logIndexesInViolation(violation).flatMap((index) => cellRules(servers[id - 1], index, glyph)),
-    ]
-  })
-  return rules.join('')
-}
-
-function cellRules(server: Frame['servers'][number] | undefined, index: number, glyph: string): string[] {
-  if (server === undefined) return []
-  const fromEnd = server.lastIndex - index + 1
-  const inTail = `${glyph} .server-tail > rect:nth-last-of-type(${fromEnd}){stroke:var(--bad) !important;stroke-width:3.4}`
-  return fromEnd > 0 ? [inTail] : []
 }

@@ -21,9 +21,19 @@ export function smoothstep(fraction: number): number {
   return x * x * (3 - 2 * x)
 }
 
+/** How much the width of some letters differs from the average, in ems. */
+const LETTER_CORRECTIONS_EM = new Map(
+  Object.entries({ ' ijl.,:’': -0.28, 'frt-': -0.16, mwMW: 0.28 }).flatMap(([letters, correction]) =>
+    [...letters].map((letter) => [letter, correction] as const),
+  ),
+)
+
 /** Estimates the width of a scene label in CSS pixels, erring on the wide side. */
-export const estimateLabelWidth = (text: string, fontSize: number): number =>
-  estimateTextWidthEm(text, 0.6) * fontSize
+export function estimateLabelWidth(text: string, fontSize: number): number {
+  let width = estimateTextWidthEm(text, 0.6)
+  for (const letter of text) width += LETTER_CORRECTIONS_EM.get(letter) ?? 0
+  return width * fontSize
+}
 
 /** Shortens a label with an ellipsis until it fits into `maxWidth` CSS pixels. */
 export function truncateLabel(text: string, fontSize: number, maxWidth: number): string {

@@ -1,4 +1,13 @@
-import { type MouseEvent, type PointerEvent, useCallback, useEffect, useRef, useState } from 'react'
+import { dequal } from 'dequal'
+import {
+  type MouseEvent,
+  type PointerEvent,
+  type RefObject,
+  useCallback,
+  useEffect,
+  useRef,
+  useState,
+} from 'react'
 import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -16,12 +25,12 @@ import {
   toggleAndSelectLink,
 } from '#services/selection/selection.ts'
 import { toggleTourStepHighlight } from '#services/tour/step-editing.ts'
-import { reducedMotionQuery } from '../../hooks/browser.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import { findMessageAtPoint } from './canvas/message-glyphs.ts'
 import type { StagePoint } from './layout/glyph-metrics.ts'
 import { isInsidePolygon } from './layout/polygon.ts'
-import { findLinkAtPoint, type StageLayout } from './layout/stage-layout.ts'
+import { findLinkAtPoint } from './layout/stage-layout.ts'
+import { findMessageAtPoint } from './scene/messages.ts'
+import type { RingScene } from './scene/ring-scene.ts'
 
 /** How close to a message or a link the pointer must be, in CSS pixels. */
 const HIT_RADIUS_PX = { mouse: { message: 16, link: 9 }, touch: { message: 26, link: 14 } } as const
@@ -47,19 +56,24 @@ interface Options {
  * Handles pointing at and clicking the stage's messages, links and background. Returns the event handlers for
  * the stage element, and the link that a click would cut or restore.
  */
-export function useStagePointer(layout: StageLayout, { pausesOnMessage, canCutLinks }: Options) {
+export function useStagePointer(
+  scene: RefObject<RingScene | null>,
+  { pausesOnMessage, canCutLinks }: Options,
+) {
   const run = useRun()
   const [hoveredLink, setHoveredLink] = useState<ServerPair | null>(null)
   const pressedLink = useRef<ServerPair | null>(null)
   const pressedSite = useRef<string | null>(null)
-  const aimAt = useSlowMotion(layout)
+  const aimAt = useSlowMotion(scene)
+  const findLink = (at: Pointer) =>
+    scene.current && findLinkAtPoint(scene.current.layout, at, HIT_RADIUS_PX[at.device].link)
 
   const findCuttableLink = (at: Pointer): ServerPair | null => {
     const { tool, selection, frame } = run.state.getState()
     // A finger gets no preview, so a tap that is meant to deselect must not cut anything.
     const isDeselecting = at.device === 'touch' && selection !== null
     if (!canCutLinks || tool !== 'select' || frame?.end !== null || isDeselecting) return null
-    return findLinkAtPoint(layout, at, HIT_RADIUS_PX[at.device].link)
+    return findLink(at)
   }
 
   const onPointerDown = (event: PointerEvent) => {
@@ -68,7 +82,7 @@ export function useStagePointer(layout: StageLayout, { pausesOnMessage, canCutLi
     const at = locatePointer(event)
     if (at === null || event.button !== 0) return
     // A message is picked on the press, because it may have moved on by the release.
-    const flight = findMessageUnder(run, at, layout)
+    const flight = findMessageUnder(scene.current, at)
     const isPickingHighlights = run.state.getState().tool === 'point'
     if (flight !== null) {
       if (pausesOnMessage && !isPickingHighlights) pauseUntilNextEdit(run)
@@ -76,13 +90,14 @@ export function useStagePointer(layout: StageLayout, { pausesOnMessage, canCutLi
       if (!isPickingHighlights) resetStageTool(run)
       return selectAndOpenSidePanel(run, { kind: 'message', message: flight.name })
     }
-    const picked = isPickingHighlights ? findLinkAtPoint(layout, at, HIT_RADIUS_PX[at.device].link) : null
+    const picked = isPickingHighlights ? findLink(at) : null
     if (picked !== null) return toggleTourStepHighlight(run, { kind: 'link', from: picked[0], to: picked[1] })
     pressedLink.current = findCuttableLink(at)
     if (pressedLink.current !== null) return
     // While something is selected, a click on a site only deselects it.
     if (canCutLinks && !hasActiveStageToolOrSelection(run))
-      pressedSite.current = layout.sites.find(({ outline }) => isInsidePolygon(at, outline))?.name ?? null
+      pressedSite.current =
+        scene.current?.layout.sites.find(({ outline }) => isInsidePolygon(at, outline))?.name ?? null
     setSelection(run, null)
   }
 
@@ -100,7 +115,7 @@ export function useStagePointer(layout: StageLayout, { pausesOnMessage, canCutLi
     const at = event.pointerType === 'touch' ? null : locatePointer(event)
     const flight = aimAt(at)
     const link = at !== null && flight === null ? findCuttableLink(at) : null
-    if (link?.join() !== hoveredLink?.join()) setHoveredLink(link)
+    if (!dequal(link, hoveredLink)) setHoveredLink(link)
     event.currentTarget.style.cursor = flight === null && link === null ? '' : 'pointer'
     event.currentTarget.title = describeTarget(run, flight, link)
   }
@@ -117,19 +132,19 @@ export function useStagePointer(layout: StageLayout, { pausesOnMessage, canCutLi
  * Slows playback while a message is under the pointer. Returns a function that takes the pointer's new
  * position, or `null` once it has left, and returns the message under it.
  */
-function useSlowMotion(layout: StageLayout): (at: Pointer | null) => InFlightMessage | null {
+function useSlowMotion(scene: RefObject<RingScene | null>): (at: Pointer | null) => InFlightMessage | null {
   const run = useRun()
   const aim = useRef<{ at: Pointer | null; flight: InFlightMessage | null }>({ at: null, flight: null })
   const aimAt = useCallback(
     (at: Pointer | null) => {
       const isAiming =
         at !== null && (aim.current.flight !== null || performance.now() - at.movedAt < AIMING_MS)
-      const flight = isAiming ? findMessageUnder(run, at, layout) : null
+      const flight = isAiming ? findMessageUnder(scene.current, at) : null
       aim.current = { at, flight }
       run.player.slowDownFor(flight)
       return flight
     },
-    [run, layout],
+    [run, scene],
   )
   useEffect(() => {
     // Messages move under a resting pointer too.
@@ -160,11 +175,9 @@ function locatePointer(event: PointerEvent): Pointer | null {
   return { x: event.clientX - left, y: event.clientY - top, device, movedAt: performance.now() }
 }
 
-function findMessageUnder(run: Run, { x, y, device }: Pointer, layout: StageLayout): InFlightMessage | null {
-  const flights = run.state.getState().frame?.inFlightMessages ?? []
-  const radius = HIT_RADIUS_PX[device].message * Math.max(0.8, layout.scale)
-  return findMessageAtPoint(flights, layout, run.player.now, x, y, radius, reducedMotionQuery().matches)
-}
+const findMessageUnder = (scene: RingScene | null, at: Pointer): InFlightMessage | null =>
+  scene &&
+  findMessageAtPoint(scene.messages, at, HIT_RADIUS_PX[at.device].message * Math.max(0.8, scene.layout.scale))
 
 /** Returns the tooltip for the message or link under the pointer. */
 function describeTarget(run: Run, flight: InFlightMessage | null, link: ServerPair | null): string {

@@ -1,4 +1,6 @@
-// Dimensions of a server glyph. One glyph unit is `StageLayout.scale` CSS pixels.
+// Points, boxes and the dimensions of a server. One glyph unit is `StageLayout.scale` CSS pixels.
+
+import type { Box } from '../../scene/geometry.ts'
 
 /** A position in CSS pixels from the top left corner of the stage. */
 export interface StagePoint {
@@ -6,35 +8,56 @@ export interface StagePoint {
   readonly y: number
 }
 
-/** A rectangle, given by its center and its size in CSS pixels. */
-export interface CenteredBox extends StagePoint {
+/** A width and a height, in CSS pixels. */
+export interface Size {
   readonly width: number
   readonly height: number
 }
 
+/** A rectangle, given by its center and its size. */
+export type CenteredBox = StagePoint & Size
+
 /** The radius of a server's disc, in CSS pixels at scale 1. */
 export const SERVER_DISC_RADIUS = 43
-/** Half the width of the disk write progress bar, in CSS pixels at scale 1. */
-export const DISK_WRITE_BAR_HALF_WIDTH = 22
 /** The minimum font size on the stage, outside presentation mode. */
-export const MIN_FONT_SIZE_PX = 10
+export const MIN_FONT_SIZE_PX = 11
 
-/**
- * Returns the font size of a server's role label at scale 1, enlarged if needed to stay legible once scaled.
- */
-export const roleLabelFontSize = (scale: number, minFontSize: number): number =>
-  Math.max(12, (1.05 * minFontSize) / scale)
+/** Returns the box of a given size around a point. */
+export const boxAround = ({ x, y }: StagePoint, { width, height }: Size): Box => ({
+  x: x - width / 2,
+  y: y - height / 2,
+  width,
+  height,
+})
 
-/** Returns how far below a server's center its role label sits, at scale 1. `size` is the font size. */
-export const roleLabelBaseline = (size: number): number => SERVER_DISC_RADIUS + 28 + size
+/** Returns the center of a box. */
+export const centerOfBox = ({ x, y, width, height }: Box): StagePoint => ({
+  x: x + width / 2,
+  y: y + height / 2,
+})
 
-/** Returns the unscaled font size and baseline of a server's name, term and role labels. */
-export function serverLabelMetrics(scale: number, minFontSize: number) {
-  const term = Math.max(11.5, minFontSize / scale)
-  const role = roleLabelFontSize(scale, minFontSize)
-  return {
-    name: { size: Math.max(25, minFontSize / scale), y: 3 - 0.3 * (term - 11.5) },
-    term: { size: term, y: 20 + 0.3 * (term - 11.5) },
-    role: { size: role, y: roleLabelBaseline(role) },
-  }
+/** Returns a box with a margin on every side. */
+export const growBox = ({ x, y, width, height }: Box, margin: number): Box => ({
+  x: x - margin,
+  y: y - margin,
+  width: width + 2 * margin,
+  height: height + 2 * margin,
+})
+
+/** Returns the distance from a point to the nearest part of a box, or 0 if it is inside. */
+export function distanceToBox({ x, y }: StagePoint, box: Box): number {
+  const dx = Math.max(0, box.x - x, x - box.x - box.width)
+  const dy = Math.max(0, box.y - y, y - box.y - box.height)
+  return Math.sqrt(dx * dx + dy * dy)
 }
+
+/** Returns the box of the crown above a server whose disc has the given center and radius. */
+export const getCrownBox = ({ x, y }: StagePoint, radius: number): Box => ({
+  x: x - 0.36 * radius,
+  y: y - 1.56 * radius,
+  width: 0.72 * radius,
+  height: 0.46 * radius,
+})
+
+/** Returns the radius that labels must stay outside of: a server's disc with its timers. */
+export const getOuterRadius = (radius: number): number => 1.1 * radius

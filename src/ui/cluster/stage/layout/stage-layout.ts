@@ -1,33 +1,35 @@
 import { type ServerId, serverId } from '#core/base/ids.ts'
 import type { ClientPlace, Site } from '#core/simulation/topology.ts'
-import { getCutLinkMarkPosition, linkFractionHiddenByNode, placeCutLinkMarks } from './cut-marks.ts'
+import { lerp } from '../../scene/geometry.ts'
 import {
+  boxAround,
   type CenteredBox,
-  MIN_FONT_SIZE_PX,
-  roleLabelBaseline,
-  roleLabelFontSize,
+  distanceToBox,
+  getCrownBox,
   SERVER_DISC_RADIUS,
+  type Size,
   type StagePoint,
 } from './glyph-metrics.ts'
+import { cornerAt, distanceBetween } from './polygon.ts'
 
-/** The positions and sizes of the servers, clients and cut marks on the stage, in CSS pixels. */
-export interface StageLayout {
-  readonly width: number
-  readonly height: number
+/** The pane that the ring is drawn in, in CSS pixels. */
+export interface StagePane extends Size {
+  /** No text is smaller than this. */
+  readonly minFontSize: number
+}
+
+/** The positions and sizes of everything that stands still on the stage, in CSS pixels. */
+export interface StageLayout extends StagePane {
   /** Server centers, indexed by ID − 1. */
   readonly servers: readonly StagePoint[]
-  /** The centers of clients C1 and C2. */
-  readonly clients: readonly StagePoint[]
-  /** The scale factor for client boxes, which shrink less than servers on a small stage. */
-  readonly clientScale: number
+  /** The boxes of clients C1 and C2. */
+  readonly clients: readonly CenteredBox[]
   /** The scale factor at which servers are drawn; 1 is their natural size. */
   readonly scale: number
   /** The radius of a server's disc. */
   readonly radius: number
-  /** Number of log entries that fit below each server. */
-  readonly tail: number
-  /** Where (0 to 1) along each link a bar is drawn if the link is cut. Order: S1–S2, S1–S3, …, S2–S3, … */
-  readonly cutMarks: readonly number[]
+  /** The font size of labels. */
+  readonly fontSize: number
   /** The server IDs in clockwise order. A site without servers leaves a gap, which is listed as 0. */
   readonly ring: readonly number[]
   readonly sites: readonly SiteRegion[]
@@ -50,60 +52,6 @@ export interface SiteRegion extends Site {
   readonly label: StageLabel
 }
 
-/** Offset of a message path's Bézier control point from the straight link, in CSS pixels at scale 1. */
-const PATH_CURVATURE = 26
-
-/**
- * The heights below which the ring of servers changes shape to fit. Below `full`, a ring of six or more
- * servers is flattened. Below `small`, a ring of two or four is rotated.
- */
-const MIN_ROUND_RING_HEIGHT_PX = { full: 290, small: 210 } as const
-
-/** The stage width below which the phone layout is used. */
-export const NARROW_STAGE_WIDTH_PX = 560
-
-/** Font size of client names in presentation mode, in CSS pixels at scale 1. Must match the stylesheet. */
-const CLIENT_FONT_SIZE = 19.5
-
-const MIN_SCALE = 0.54
-
-/** The height of the cluster diagram below which no space is reserved for the active tool's help text. */
-const SHORT_STAGE_HEIGHT_PX = 480
-/** The stage height below which clients in the bottom corners would cover server labels. */
-const VERY_SHORT_STAGE_HEIGHT_PX = 260
-
-/** The space to keep clear above and below the ring of servers, in CSS pixels. */
-export interface StageInsets {
-  readonly top: number
-  readonly bottom: number
-  /** Extra space at the bottom for the active tool's hint. */
-  readonly hintHeight?: number
-  /** The measured height of the toolbar. The bottom margin grows to fit it. */
-  readonly toolbarHeight?: number
-  readonly minFontSize?: number
-}
-
-/** Returns the margins that leave room for `rows` rows of status chips above the servers and the tools below. */
-export const defaultStageInsets = (rows = 0): StageInsets => ({
-  top: 6 + 32 * rows,
-  bottom: 52,
-  hintHeight: 39,
-})
-
-/**
- * Returns the stage's top and bottom margins in presentation mode.
- * @param servers The cluster size. Large clusters need more room to avoid the controls in the corners.
- * @param rows The number of rows of status labels above the servers.
- */
-export function presentationStageInsets(servers: number, rows: number, minFontSize: number): StageInsets {
-  const row = 2.4 * minFontSize
-  return {
-    top: 0.4 * minFontSize + row * (rows + Number(servers > 5)),
-    bottom: 0.5 * minFontSize,
-    minFontSize,
-  }
-}
-
 /**
  * Returns the minimum font size for presentation mode in this window, in CSS pixels. Must match the
  * presentation stylesheet.
@@ -111,136 +59,87 @@ export function presentationStageInsets(servers: number, rows: number, minFontSi
 export const presentationMinFontSize = (): number =>
   Math.max(14, 0.015625 * Math.min(window.innerWidth, (16 / 9) * window.innerHeight))
 
-/** Lays out `count` servers without sites on a stage of the given size in CSS pixels. See also `layOutStage`. */
-export function computeStageLayout(
-  count: number,
-  width: number,
-  height: number,
-  insets: StageInsets,
-): StageLayout {
-  const places = placeServers(count, width, height, insets)
+/** Lays out `count` servers on an ellipse, without sites. See also `layOutStage`. */
+export function computeStageLayout(count: number, pane: StagePane): StageLayout {
+  const { width, height, minFontSize } = pane
+  const extent = Math.min(height, 0.9 * width)
+  const fontSize = Math.max(minFontSize, Math.min(20, Math.round((count > 6 ? 0.026 : 0.028) * extent)))
+  // Shrink the servers until the links between neighbors have room for a message.
+  let radius = Math.min(Math.max(0.09 * extent, 2.2 * minFontSize), Math.max(70, 3 * minFontSize))
+  let servers = placeServers(count, pane, radius, fontSize)
+  while (radius > 1.3 * minFontSize && getShortestLink(servers) < 3.9 * radius) {
+    radius *= 0.96
+    servers = placeServers(count, pane, radius, fontSize)
+  }
   return {
-    ...places,
-    cutMarks: placeCutLinkMarks(places.servers, places.scale, insets.minFontSize ?? MIN_FONT_SIZE_PX),
-    ring: places.servers.map((_, i) => i + 1),
+    width,
+    height,
+    minFontSize,
+    servers,
+    clients: placeClients(servers, radius, fontSize, pane),
+    scale: radius / SERVER_DISC_RADIUS,
+    radius,
+    fontSize,
+    ring: servers.map((_, i) => i + 1),
     sites: [],
     latencyLabels: [],
     clientPlaces: [],
   }
 }
 
-/** Places the servers on an ellipse, shrinking them until they no longer overlap. */
-function placeServers(
-  count: number,
-  width: number,
-  height: number,
-  insets: StageInsets,
-): Omit<StageLayout, 'cutMarks' | 'ring' | 'sites' | 'latencyLabels' | 'clientPlaces'> {
-  const isShallow = height < SHORT_STAGE_HEIGHT_PX
-  const { top } = insets
-  const bottom = Math.max(
-    insets.bottom + (isShallow ? 0 : (insets.hintHeight ?? 0)),
-    insets.toolbarHeight ?? 0,
-  )
-  const freeHeight = Math.max(120, height - top - bottom)
-  const minFontSize = insets.minFontSize ?? MIN_FONT_SIZE_PX
-  // Enlarged text needs larger servers and a wider ring.
-  const [larger, wider] = minFontSize > MIN_FONT_SIZE_PX ? [1.35, 3] : [1, 1.6]
-  const preferredScale = larger * (count <= 5 ? 1 : count <= 7 ? 0.88 : 0.76)
-  const ring = unitRing(count, freeHeight)
-  const highest = Math.min(...ring.map(({ y }) => y))
-  // An odd-sized ring has no server at the very bottom, so it can use a larger radius.
-  const span = count === 1 ? 2 : Math.max(...ring.map(({ y }) => y)) - highest
-  const positionsAtScale = (scale: number): StagePoint[] => {
-    const above = (SERVER_DISC_RADIUS + 28) * scale
-    const below =
-      Math.max(SERVER_DISC_RADIUS + 46, roleLabelBaseline(roleLabelFontSize(scale, minFontSize)) + 6) * scale
-    const ry = Math.max(40, (freeHeight - above - below) / span)
-    const rx = Math.min(
-      Math.max(60, width / 2 - 84 * scale),
-      Math.max(ry * wider, minRadiusX(ring, ry, scale)),
-    )
-    const cy = top + above + (count === 1 ? (freeHeight - above - below) / 2 : -highest * ry)
-    return ring.map(({ x, y }) => ({ x: width / 2 + rx * x, y: cy + ry * y }))
-  }
-  const tail = width < NARROW_STAGE_WIDTH_PX || minFontSize > MIN_FONT_SIZE_PX ? 7 : count > 7 ? 9 : 12
-  const estimatedRadius = Math.max(60, Math.min(freeHeight / span / 0.96 - 40, (width / 2 - 78) / 1.12, 640))
-  let scale = Math.max(MIN_SCALE, Math.min(2.4, preferredScale * (0.35 + estimatedRadius / 320)))
-  while (scale > MIN_SCALE && isCrowded(positionsAtScale(scale), scale, minFontSize, tail))
-    scale = Math.max(MIN_SCALE, scale * 0.96)
-  const clientScale = Math.max(minFontSize > MIN_FONT_SIZE_PX ? minFontSize / CLIENT_FONT_SIZE : 0.8, scale)
-  // If three servers occupy the bottom corners, move the clients up.
-  const areCornersOccupied =
-    count === 3 && (minFontSize > MIN_FONT_SIZE_PX || height < VERY_SHORT_STAGE_HEIGHT_PX)
-  const dock = { x: 34 * clientScale, y: areCornersOccupied ? 0.4 * height : height - bottom - 10 * scale }
-  // The right-hand client leaves room for its warning label, unless a large ring needs that room.
-  const rightInset = count > 7 && width < NARROW_STAGE_WIDTH_PX ? dock.x : 58 * clientScale
-  // Stack the clients, or put them on opposite sides if a server would be in the way.
-  const clients = [
-    dock,
-    isShallow || minFontSize > MIN_FONT_SIZE_PX
-      ? { x: width - rightInset, y: dock.y }
-      : { x: dock.x, y: dock.y - 46 * clientScale },
-  ]
-  return {
-    width,
-    height,
-    servers: positionsAtScale(scale),
-    clients,
-    clientScale,
-    scale,
-    radius: SERVER_DISC_RADIUS * scale,
-    tail,
-  }
-}
-
-/** Whether any server overlaps the log or label of a server above it. */
-function isCrowded(
-  servers: readonly StagePoint[],
-  scale: number,
-  minFontSize: number,
-  tail: number,
-): boolean {
-  const size = roleLabelFontSize(scale, minFontSize)
-  const minDistanceX = (SERVER_DISC_RADIUS + Math.max(2.7 * size, 6.5 * tail)) * scale
-  return servers.some((upper) =>
-    servers.some(({ x, y }) => {
-      const below = y - upper.y
-      return (
-        below > 11 * scale &&
-        below < (SERVER_DISC_RADIUS + roleLabelBaseline(size) + 8) * scale &&
-        Math.abs(x - upper.x) < minDistanceX
-      )
-    }),
-  )
-}
-
-/** Returns positions on the unit circle, clockwise from S1 at the top. A single server is centered. */
-function unitRing(count: number, freeHeight: number): StagePoint[] {
-  if (count === 1) return [{ x: 0, y: 0 }]
-  // On a short stage, flatten a large ring into two rows and rotate a small one, so that no server is
-  // directly below another.
-  const isFlat = count > 5 && freeHeight < MIN_ROUND_RING_HEIGHT_PX.full
-  const rotation =
-    freeHeight < MIN_ROUND_RING_HEIGHT_PX.small && (count === 2 || count === 4) ? Math.PI / 2 / count : 0
-  // Spread the servers at the sides of a large ring to make room for their labels.
-  const sideways = count > 6 ? 0.12 : 0
-  return Array.from({ length: count }, (_, i) => {
-    const even = rotation - Math.PI / 2 + (i * 2 * Math.PI) / count
-    const angle = even + sideways * Math.sin(2 * even)
-    const y = Math.sin(angle)
-    return { x: Math.cos(angle), y: isFlat ? Math.sign(y) * Math.sqrt(Math.abs(y)) : y }
+/** Places the servers clockwise from S1, leaving room for a crown above and a label below. */
+function placeServers(count: number, { width, height }: Size, radius: number, em: number): StagePoint[] {
+  const top = 1.56 * radius + 6
+  const bottom = 1.1 * radius + (height > 30 * em ? 3.5 : 2) * em + 4
+  const freeHeight = Math.max(0, height - top - bottom)
+  const freeRadiusX = Math.max(0, width / 2 - 1.1 * radius - (count > 6 ? 1.6 : 2.6) * em)
+  if (count <= 2)
+    return (count === 1 ? [0] : [-1, 1]).map((side) => ({
+      x: width / 2 + side * Math.min(freeRadiusX, 16 * em),
+      y: top + freeHeight / 2,
+    }))
+  const ring = Array.from({ length: count }, (_, i) => {
+    const angle = (2 * Math.PI * i) / count
+    return { x: Math.sin(angle), y: -Math.cos(angle) }
   })
+  // An odd-sized ring has no server at the very bottom or sides, so it can use a larger radius.
+  const span = 1 + Math.max(...ring.map(({ y }) => y))
+  const maxRadiusX = freeRadiusX / Math.max(...ring.map(({ x }) => x))
+  const ry = Math.min(freeHeight / span, 1.2 * maxRadiusX)
+  const rx = Math.min(
+    maxRadiusX,
+    Math.max((count === 3 ? 1 : 1.15) * ry, (count > 5 ? 2.6 * count : 15) * em),
+  )
+  const cy = top + (freeHeight - span * ry) / 2 + ry
+  return ring.map(({ x, y }) => ({ x: width / 2 + rx * x, y: cy + ry * y }))
 }
 
-/** Returns the horizontal radius at which no server overlaps its neighbor's label or log. */
-function minRadiusX(ring: readonly StagePoint[], ry: number, scale: number): number {
-  const gaps = ring.slice(1).map(({ x, y }, i) => {
-    const before = ring[i] ?? { x: 0, y: 0 }
-    const isClear = Math.abs(y - before.y) * ry > 2 * (SERVER_DISC_RADIUS + 27) * scale
-    return isClear ? 0 : ((SERVER_DISC_RADIUS + 82) * scale) / Math.abs(x - before.x)
+const getShortestLink = (servers: readonly StagePoint[]): number =>
+  servers.length < 2
+    ? Infinity
+    : Math.min(...servers.map((at, i) => distanceBetween(at, cornerAt(servers, i + 1))))
+
+/** Returns the size of a client's box that holds only its name. */
+export const getSmallClientSize = (em: number): Size => ({ width: 2.6 * em, height: 1.9 * em })
+
+/** Puts C1 in the top left corner and C2 in another. A box has room for a status unless a server is in the way. */
+function placeClients(servers: readonly StagePoint[], radius: number, em: number, pane: Size): CenteredBox[] {
+  const margin = Math.min(12, 0.02 * pane.height)
+  const sizes = [{ width: 9.4 * em, height: 3.3 * em }, getSmallClientSize(em)]
+  const inCorner = (size: Size, right: number, down: number): CenteredBox => ({
+    ...size,
+    x: lerp(margin + size.width / 2, pane.width - margin - size.width / 2, right),
+    y: lerp(margin + size.height / 2, pane.height - margin - size.height / 2, down),
   })
-  return Math.max(0, ...gaps)
+  const hasRoom = (client: CenteredBox) => {
+    const box = boxAround(client, client)
+    const clearance = (at: StagePoint) =>
+      Math.min(distanceToBox(at, box) - radius, distanceToBox({ ...at, y: getCrownBox(at, radius).y }, box))
+    return servers.every((at) => clearance(at) > 0.4 * radius + (client.height > 2 * em ? 2 * em : 0))
+  }
+  const first = sizes.map((size) => inCorner(size, 0, 0))
+  const second = sizes.flatMap((size) => [inCorner(size, 0, 1), inCorner(size, 1, 0)])
+  return [first, second].map((boxes) => boxes.find(hasRoom) ?? (boxes.at(-1) as CenteredBox))
 }
 
 /**
@@ -248,62 +147,28 @@ function minRadiusX(ring: readonly StagePoint[], ry: number, scale: number): num
  * position.
  */
 export function interpolateStageLayout(a: StageLayout, b: StageLayout, fraction: number): StageLayout {
-  const mix = (from: number, to: number) => from + (to - from) * fraction
   const move = (from: StagePoint | undefined, to: StagePoint) =>
-    from === undefined ? to : { x: mix(from.x, to.x), y: mix(from.y, to.y) }
+    from === undefined ? to : { x: lerp(from.x, to.x, fraction), y: lerp(from.y, to.y, fraction) }
   return {
     ...b,
     servers: b.servers.map((position, i) => move(a.servers[i], position)),
-    clients: b.clients.map((position, i) => move(a.clients[i], position)),
-    scale: mix(a.scale, b.scale),
-    radius: mix(a.radius, b.radius),
+    scale: lerp(a.scale, b.scale, fraction),
+    radius: lerp(a.radius, b.radius, fraction),
   }
 }
 
 /** Returns an SVG `transform` value that translates to a point and then scales. */
-export const formatSvgTransform = ({ x, y }: StagePoint, scale: number): string =>
-  `translate(${x} ${y}) scale(${scale})`
+export const formatSvgTransform = ({ x, y }: StagePoint, scale = 1): string =>
+  `translate(${x.toFixed(1)} ${y.toFixed(1)})${scale === 1 ? '' : ` scale(${scale})`}`
 
-/**
- * Returns the center of a server (address 1–9) or client (11 and up), or the stage's center for an unknown
- * address.
- */
-export function getNodePosition(layout: StageLayout, address: number): StagePoint {
-  const found = address <= 9 ? layout.servers[address - 1] : layout.clients[address - 11]
-  return found ?? { x: layout.width / 2, y: layout.height / 2 }
-}
+/** Returns the box of the client with the given address (11 and up), or `undefined` for a server's address. */
+export const getClientBox = (layout: StageLayout, address: number): CenteredBox | undefined =>
+  layout.clients[address - 11]
 
-/**
- * Returns a message's position for a `progress` from 0 (the sender's edge) to 1 (the receiver's edge). Paths
- * curve to the right, so the two directions of a link do not overlap.
- */
-export function pointOnMessagePath(
-  layout: StageLayout,
-  from: number,
-  to: number,
-  progress: number,
-): StagePoint {
-  const a = getNodePosition(layout, from)
-  const b = getNodePosition(layout, to)
-  const dx = b.x - a.x
-  const dy = b.y - a.y
-  const length = Math.hypot(dx, dy) || 1
-  const curvature = PATH_CURVATURE * layout.scale * Math.min(1, length / 160)
-  const cx = (a.x + b.x) / 2 - (dy / length) * curvature
-  const cy = (a.y + b.y) / 2 + (dx / length) * curvature
-  const start = fractionUnderNode(layout, from, length)
-  const visible = 1 - start - fractionUnderNode(layout, to, length)
-  // Vary the speed so that progress 0.5 lands on the link's cut mark, which may be off center.
-  const markOffset =
-    Math.max(from, to) > 9 ? 0 : (getCutLinkMarkPosition(layout, from, to) - start) / visible - 0.5
-  const t = start + visible * (progress + 4 * markOffset * progress * (1 - progress))
-  const s = 1 - t
-  return { x: s * s * a.x + 2 * s * t * cx + t * t * b.x, y: s * s * a.y + 2 * s * t * cy + t * t * b.y }
-}
-
-/** Returns the fraction of a link that the server or client at one end covers. */
-const fractionUnderNode = (layout: StageLayout, address: number, length: number): number =>
-  linkFractionHiddenByNode(address <= 9 ? layout.radius + 6 : 18 * layout.scale, length)
+/** Returns the center of a server or client, or the stage's center for an unknown address. */
+export const getNodePosition = (layout: StageLayout, address: number): StagePoint =>
+  layout.servers[address - 1] ??
+  getClientBox(layout, address) ?? { x: layout.width / 2, y: layout.height / 2 }
 
 /**
  * Returns the servers, lower ID first, whose link passes nearest to a point, or `null` if no link is within

@@ -6,123 +6,103 @@ import type { ClientId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
 import { CLIENT_IDS, findSiteIndex, type Topology } from '#core/simulation/topology.ts'
-import type { Frame } from '#engine/protocol/protocol.ts'
 import { estimateTextWidthEm } from '../../../components/text-width.ts'
-import { placeCutLinkMarks } from './cut-marks.ts'
 import { type Bounds, FreeSpace } from './free-space.ts'
-import { type CenteredBox, MIN_FONT_SIZE_PX, type StagePoint } from './glyph-metrics.ts'
+import {
+  type CenteredBox,
+  centerOfBox,
+  getCrownBox,
+  getOuterRadius,
+  MIN_FONT_SIZE_PX,
+  type StagePoint,
+} from './glyph-metrics.ts'
 import { cornerAt, directionTo, distanceBetween, insetPolygon, moveBy } from './polygon.ts'
-import { getClientBox, listServerBoxes } from './side-labels.ts'
+import { getChipCorner, getStatusHomes } from './spots.ts'
 import {
   computeStageLayout,
+  getSmallClientSize,
   type SiteRegion,
-  type StageInsets,
   type StageLabel,
   type StageLayout,
+  type StagePane,
 } from './stage-layout.ts'
 
 /** The parts of a frame that determine where things are on the stage. */
 export interface StageContents {
   readonly servers: number
   readonly topology: Topology
-  /** Whether a client must be drawn outside all sites, because it has sent commands but has no place. */
-  readonly hasOutsideClient: boolean
 }
 
-/** Returns the parts of a frame that `layOutStage` needs. */
-export const getStageContents = ({ servers, topology, clients }: Frame): StageContents => ({
-  servers: servers.length,
-  topology,
-  hasOutsideClient:
-    topology.sites.length > 0 &&
-    clients.some(({ id, open, done }) => open.length + done.length > 0 && topology.clients[id] === undefined),
-})
-
-/** Lays out the servers, sites and clients on a stage of the given size in CSS pixels. */
-export function layOutStage(
-  contents: StageContents,
-  width: number,
-  height: number,
-  insets: StageInsets,
-): StageLayout {
+/** Lays out the servers, sites and clients in a pane. */
+export function layOutStage(contents: StageContents, pane: StagePane): StageLayout {
   const { servers, topology } = contents
   const hasSites = topology.sites.length > 0
-  if (width === 0 || (!hasSites && Object.keys(topology.clients).length === 0))
-    return computeStageLayout(servers, width, height, insets)
-  const minFontSize = insets.minFontSize ?? MIN_FONT_SIZE_PX
-  const { layout, slots, bounds } = layOutRing(contents, width, height, insets)
-  const docked = layout.clients
-    .filter((_, i) => !hasSites && topology.clients[CLIENT_IDS[i] as ClientId] === undefined)
-    .map((at) => getClientBox(at, layout.clientScale))
-  const space = new FreeSpace(bounds, [
-    ...listServerBoxes(layout, minFontSize),
-    ...listCornerOverlayBoxes(layout, minFontSize, insets.top),
-    ...docked,
-  ])
+  if (!hasSites && Object.keys(topology.clients).length === 0) return computeStageLayout(servers, pane)
+  const { layout, slots, bounds } = layOutRing(contents, pane)
+  const docked = layout.clients.filter((_, i) => topology.clients[CLIENT_IDS[i] as ClientId] === undefined)
+  const space = new FreeSpace(bounds, [...listOccupiedBoxes(layout), ...docked])
   const { sites, latencyLabels } = hasSites
-    ? layOutSites(topology, slots, bounds, space, minFontSize)
+    ? layOutSites(topology, slots, bounds, space, pane.minFontSize)
     : layout
   const clients = CLIENT_IDS.map((id, i) => {
     const place = topology.clients[id]
-    if (place === undefined) return cornerAt(layout.clients, i)
+    if (place === undefined) return layout.clients[i] as CenteredBox
     const site = sites[findSiteIndex(topology, id)]
-    // Present mode enlarges the count of pending commands.
-    const size = getClientBox(
-      centerOf(slots),
-      layout.clientScale * (minFontSize > MIN_FONT_SIZE_PX ? 1.35 : 1),
-    )
     const neighbor = place.kind === 'server' ? layout.servers[place.server - 1] : undefined
     const anchor = neighbor ?? site?.label ?? centerOf(slots)
     // Leave room for messages between the client and its server, and stay out of the links inside the ring.
-    const gap = neighbor === undefined ? 0 : layout.radius + 60 * layout.clientScale
+    const gap = neighbor === undefined ? 0 : layout.radius + 7 * layout.fontSize
     const cost = (at: StagePoint) =>
       Math.abs(distanceBetween(at, anchor) - gap) - 0.4 * distanceBetween(at, centerOf(slots))
-    const { x, y } = space.take(size, space.grid, cost, site?.outline)
-    return { x, y }
+    return space.take(getSmallClientSize(layout.fontSize), space.grid, cost, site?.outline)
   })
   const clientPlaces = CLIENT_IDS.map((id) => topology.clients[id] ?? null)
   return { ...layout, sites, latencyLabels, clients, clientPlaces }
 }
 
-/** Puts the servers on the ring in the order of their sites. A site without servers gets one empty slot. */
-function layOutRing(
-  { servers: count, topology, hasOutsideClient }: StageContents,
-  width: number,
-  height: number,
-  insets: StageInsets,
-) {
+/**
+ * Puts the servers on the ring in the order of their sites. A site without servers gets one empty slot. Clients
+ * without a place go in a gutter, outside all sites.
+ */
+function layOutRing({ servers: count, topology }: StageContents, pane: StagePane) {
+  const hasSites = topology.sites.length > 0
   const ids = Array.from({ length: count }, (_, i) => i + 1)
-  const ring =
-    topology.sites.length === 0
-      ? ids
-      : topology.sites.flatMap<number>(({ servers }) => (servers.length > 0 ? servers : [0]))
-  const { clientScale } = computeStageLayout(ring.length, width, height, insets)
-  const gutter = hasOutsideClient ? 60 * clientScale : 0
-  const plain = computeStageLayout(ring.length, width - gutter, height, insets)
+  const ring = hasSites
+    ? topology.sites.flatMap<number>(({ servers }) => (servers.length > 0 ? servers : [0]))
+    : ids
+  const client = getSmallClientSize(computeStageLayout(ring.length, pane).fontSize)
+  const hasGutter = hasSites && CLIENT_IDS.some((id) => topology.clients[id] === undefined)
+  const gutter = hasGutter ? client.width + 6 : 0
+  const plain = computeStageLayout(ring.length, { ...pane, width: pane.width - gutter })
   const slots = plain.servers.map(({ x, y }) => ({ x: x + gutter, y }))
   const servers = ids.map((id) => cornerAt(slots, ring.indexOf(id)))
-  const minFontSize = insets.minFontSize ?? MIN_FONT_SIZE_PX
-  const boxes = listServerBoxes({ ...plain, servers: slots }, minFontSize)
   const xs = slots.map(({ x }) => x)
-  const margin = Math.max(150 * plain.scale, 14 * minFontSize)
+  const margin = plain.radius + 12 * plain.fontSize
   const bounds: Bounds = {
     left: Math.max(gutter + 2, Math.min(...xs) - margin),
-    right: Math.min(width - 2, Math.max(...xs) + margin),
-    top: Math.max(0, Math.min(...boxes.map(({ y, height }) => y - height / 2)) - 6),
-    bottom: Math.min(height, Math.max(...boxes.map(({ y, height }) => y + height / 2)) + 4),
+    right: Math.min(pane.width - 2, Math.max(...xs) + margin),
+    top: 0,
+    bottom: pane.height,
   }
-  const clients = hasOutsideClient
-    ? [0, 1].map((i) => ({ x: 26 * clientScale, y: bounds.bottom - (24 + 46 * i) * clientScale }))
+  const clients = hasGutter
+    ? [client.height, pane.height - client.height].map((y) => ({ ...client, x: 4 + client.width / 2, y }))
     : plain.clients
-  const cutMarks = placeCutLinkMarks(servers, plain.scale, minFontSize)
-  return { layout: { ...plain, width, servers, ring, clients, cutMarks }, slots, bounds }
+  return { layout: { ...plain, width: pane.width, servers, ring, clients }, slots, bounds }
 }
 
-/** Returns the boxes of the status chips and the legend, which cover the top corners of the stage. */
-function listCornerOverlayBoxes({ width }: StageLayout, minFontSize: number, top: number): CenteredBox[] {
-  if (minFontSize > MIN_FONT_SIZE_PX)
-    return [{ x: width, y: top, width: 20 * minFontSize, height: 10 * minFontSize }]
-  return [{ x: width / 2, y: 0, width, height: 80 }]
+/** Returns the boxes of the servers, their crowns and statuses, and the status chips. */
+function listOccupiedBoxes(layout: StageLayout): CenteredBox[] {
+  const { servers, radius } = layout
+  const diameter = 2 * getOuterRadius(radius)
+  const boxes = [
+    ...servers.map((at) => getCrownBox(at, radius)),
+    ...getStatusHomes(layout),
+    getChipCorner(layout),
+  ]
+  return [
+    ...servers.map((at) => ({ ...at, width: diameter, height: diameter })),
+    ...boxes.map((box) => ({ ...box, ...centerOfBox(box) })),
+  ]
 }
 
 /** Half the width of the gap between two sites, in CSS pixels. */

@@ -2,7 +2,7 @@
 
 import type { ServerId } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
-import { t, tInContext } from '#core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { describeMembershipSource, type MembershipStatus } from '../../selectors/members.ts'
@@ -20,17 +20,11 @@ export interface ServerLabelSource {
   readonly vote: ServerId | null
 }
 
-/** Lists the server's role and special conditions, most important first. */
+/** Lists a running server's role and special conditions, most important first. */
 export function listServerStatusLabels(source: ServerLabelSource): string[] {
-  const { server, membership, countedBy, vote } = source
-  // A crash can lose unflushed writes, so the label makes no claim about the disk.
-  if (server.state === 'down') return [tInContext('server status', 'Down'), t('memory lost')]
   const { title, notes } = describeStanding(source)
-  const showsVote = vote !== null && countedBy.length === 0 && VOTING.includes(membership)
-  return [showsVote ? t('Vote: {candidate}', { candidate: formatServerName(vote) }) : title, ...notes]
+  return [title, ...notes]
 }
-
-const VOTING: readonly MembershipStatus[] = ['voter', 'old', 'new', 'both']
 
 /** Describes a server for screen readers, such as `S1, leader, term 2, empty log`. */
 export function describeServerForScreenReader(source: ServerLabelSource): string {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { clientId, logIndex, micros, serverId, term } from '#core/base/ids.ts'
-import type { LeaderViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { LeaderViewModel } from '#engine/protocol/protocol.ts'
 import { IDLE_LEADER_STATE } from '../../testing/fixtures.ts'
-import { listServerBacklogLabels, listServerStatusLabels } from './server-labels.ts'
+import { listServerBacklogLabels } from './server-labels.ts'
 
 const read = { client: clientId(11), serial: 1, key: 'x', index: null, after: 0, confirmedBy: [] }
 const transfer = { to: serverId(2), due: micros(90), told: false }
@@ -35,10 +35,4 @@ test.for<[string, Partial<LeaderViewModel>, typeof writing | null, string[]]>([
       stalledUntil: null,
     }),
   ).toEqual(texts)
-})
-
-test('a crashed server’s label makes no claim about its disk, which may have lost unflushed writes', () => {
-  const server = { state: 'down' } as ServerViewModel
-  const labels = listServerStatusLabels({ server, membership: 'voter', countedBy: [], round: 0, vote: null })
-  expect(labels).toEqual(['Down', 'memory lost'])
 })

@@ -1,9 +1,12 @@
 import { Link2, Scissors } from 'lucide-react'
+import type { MessageId } from '#core/simulation/script.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
 import { getLinkCut } from '#services/actions/cluster.ts'
 import { useRunState } from '../../../hooks/run-context.ts'
-import { getCutLinkMarkPosition } from '../layout/cut-marks.ts'
+import { isSameMessageId } from '../../selectors/messages.ts'
+import { growBox } from '../layout/glyph-metrics.ts'
 import type { StageLayout } from '../layout/stage-layout.ts'
+import type { SceneMessage } from '../scene/messages.ts'
 
 interface Props {
   readonly layout: StageLayout
@@ -19,7 +22,7 @@ export function LinkHighlight({ layout, link, kind }: Props) {
   if (a === undefined || b === undefined) return null
   const trim = (layout.radius + 4) / (Math.hypot(b.x - a.x, b.y - a.y) || 1)
   const along = (fraction: number) => ({ x: a.x + (b.x - a.x) * fraction, y: a.y + (b.y - a.y) * fraction })
-  const [start, end, mark] = [along(trim), along(1 - trim), along(getCutLinkMarkPosition(layout, ...link))]
+  const [start, end, mark] = [along(trim), along(1 - trim), along(0.5)]
   const Icon = isCut ? Link2 : Scissors
   return (
     <>
@@ -38,4 +41,21 @@ export function LinkHighlight({ layout, link, kind }: Props) {
       )}
     </>
   )
+}
+
+interface OutlinesProps {
+  readonly messages: readonly SceneMessage[]
+  readonly names: readonly MessageId[]
+  readonly className: 'message-highlight' | 'message-selected'
+}
+
+/** Outlines the messages with the given names. */
+export function MessageOutlines({ messages, names, className }: OutlinesProps) {
+  return messages
+    .filter(({ flight }) => names.some((name) => isSameMessageId(name, flight.name)))
+    .map(({ flight, box, isShape }) => {
+      const outline = growBox(box, isShape ? 5 : 3)
+      const rx = Math.min(14, outline.height / 2)
+      return <rect key={flight.serial} className={className} {...outline} rx={rx} />
+    })
 }

@@ -4,6 +4,7 @@ import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatRoundedPolygon } from '../layout/polygon.ts'
 import type { StageLabel, StageLayout } from '../layout/stage-layout.ts'
+import { buttonProps } from './button-props.ts'
 import './sites.css'
 
 interface Props {
@@ -38,23 +39,13 @@ export const SiteLabels = memo(function SiteLabels({
           key={name}
           className="site-label"
           data-disconnected={isDisconnected}
-          role={onPick ? 'button' : 'img'}
           aria-label={joinPhrases(
             servers.length === 0
               ? t('Site {site}, with no servers', { site: label.text })
               : t('Site {site}, with {servers}', { site: label.text, servers: formatNodeList(servers) }),
             isDisconnected && t('disconnected'),
           )}
-          {...(onPick && {
-            tabIndex: 0,
-            'aria-pressed': name === selected,
-            onClick: () => onPick(name),
-            onKeyDown: (event) => {
-              if (event.key !== 'Enter' && event.key !== ' ') return
-              event.preventDefault()
-              onPick(name)
-            },
-          })}
+          {...buttonProps(onPick && (() => onPick(name)), name === selected)}
         >
           <Label label={label} radius={6} />
         </g>

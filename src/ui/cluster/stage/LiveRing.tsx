@@ -1,0 +1,130 @@
+import { type ReactNode, type RefObject, useLayoutEffect, useMemo } from 'react'
+import { useShallow } from 'zustand/react/shallow'
+import type { HighlightTarget } from '#core/scenario/tour-step.ts'
+import type { MessageId } from '#core/simulation/script.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { ServerPair } from '#engine/client/run/state.ts'
+import { applyStageToolToServer, applyStageToolToSite } from '#services/selection/selection.ts'
+import {
+  chooseTourAnswer,
+  isServerChoiceQuestion,
+  isTourAwaitingServerClick,
+} from '#services/tour/questions.ts'
+import { getTourStore, isAtTourStep } from '#services/tour/tour.ts'
+import { reducedMotionQuery } from '../../hooks/browser.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { useTour } from '../../hooks/use-tour.ts'
+import { useHighlightTargets } from '../caption/highlights.ts'
+import { openAndScrollToStateTab } from '../panels/show-panel.ts'
+import { usePlaybackMoment } from '../scene/use-moment.ts'
+import { LinkHighlight, MessageOutlines } from './drawing/Highlights.tsx'
+import { RingDrawing, type RingInteraction } from './drawing/RingDrawing.tsx'
+import { buildRingScene, type RingOptions, type RingScene } from './scene/ring-scene.ts'
+
+/** Configures a stage that is shown next to another for comparison. */
+export interface SideBySideStageOptions {
+  readonly label: string
+  /** Whether the user can intervene in this run. */
+  readonly isEditable: boolean
+  /** Renders SVG content over the ring. */
+  readonly marks?: (scene: RingScene) => ReactNode
+}
+
+interface Props {
+  readonly options: RingOptions
+  readonly isLesson: boolean
+  readonly sideBySide?: SideBySideStageOptions | null
+  /** The link that a click would cut or restore. */
+  readonly hoveredLink?: ServerPair | null
+  /** Receives the scene on the screen, for finding what is under the pointer. */
+  readonly sceneRef?: RefObject<RingScene | null>
+}
+
+/** Draws the current run's ring in every animation frame, with its selection and highlights. */
+export function LiveRing({ options, isLesson, sideBySide = null, hoveredLink = null, sceneRef }: Props) {
+  const moment = usePlaybackMoment()
+  const selection = useRunState((state) => state.selection)
+  const selectedLink = useRunState((state) => (state.selection === null ? state.selectedLink : null))
+  const targets = useHighlightTargets()
+  // Side-by-side stages have no caption, so nothing is highlighted.
+  const highlights = sideBySide === null ? targets : NO_TARGETS
+  const interaction = useRingInteraction(highlights, isLesson, !isLesson && sideBySide?.isEditable !== false)
+  const selected: MessageId[] = selection?.kind === 'message' ? [selection.message] : []
+  const highlighted = highlights.flatMap((target) => (target.kind === 'message' ? [target.message] : []))
+  const focus = [...selected, ...highlighted]
+  const reducedMotion = useMemo(reducedMotionQuery, []).matches
+  const scene = moment && buildRingScene(moment, { ...options, focus, reducedMotion })
+  useLayoutEffect(() => {
+    if (sceneRef !== undefined) sceneRef.current = scene
+  })
+  if (scene === null) return null
+  const { layout } = scene
+  const underlay = (
+    <>
+      {highlights.map(
+        (target) =>
+          target.kind === 'link' && (
+            <LinkHighlight
+              key={`${target.from}-${target.to}`}
+              layout={layout}
+              link={[target.from, target.to]}
+              kind="tour"
+            />
+          ),
+      )}
+      {selectedLink !== null && <LinkHighlight layout={layout} link={selectedLink} kind="selected" />}
+      {hoveredLink !== null && <LinkHighlight layout={layout} link={hoveredLink} kind="hovered" />}
+    </>
+  )
+  return (
+    <RingDrawing scene={scene} interaction={interaction} underlay={underlay}>
+      <MessageOutlines messages={scene.messages} names={highlighted} className="message-highlight" />
+      <MessageOutlines messages={scene.messages} names={selected} className="message-selected" />
+      {sideBySide?.marks?.(scene)}
+    </RingDrawing>
+  )
+}
+
+const NO_TARGETS: readonly HighlightTarget[] = []
+const NO_SERVERS: readonly number[] = []
+
+function useRingInteraction(
+  highlights: readonly HighlightTarget[],
+  isLesson: boolean,
+  canPickSites: boolean,
+): RingInteraction {
+  const run = useRun()
+  const { count, selection, selectedSite, groups } = useRunState(
+    useShallow((state) => ({
+      count: state.frame?.servers.length ?? 0,
+      selection: state.selection,
+      selectedSite: state.selection === null ? state.selectedSite : null,
+      groups: state.draftPartition,
+    })),
+  )
+  const chosen = useTour((tour) => (isServerChoiceQuestion(tour) ? tour.chosenAnswers : NO_SERVERS))
+  return useMemo(() => {
+    const highlighted = highlights.flatMap<number>((target) =>
+      target.kind === 'server' ? target.server : [],
+    )
+    const others = highlighted.length === 0 ? 'plain' : 'dimmed'
+    return {
+      emphasis: Array.from({ length: count }, (_, i) => ({
+        isSelected: (selection?.kind === 'server' && selection.server === i + 1) || chosen.includes(i + 1),
+        highlight: highlighted.includes(i + 1) ? 'highlighted' : others,
+        group: groups[i] === undefined ? null : 'ABC'.charAt(groups[i]),
+      })),
+      selectedSite,
+      onPickServer: (id) =>
+        isLesson || isAwaitingServerAnswer(run) ? chooseTourAnswer(run, id) : applyStageToolToServer(run, id),
+      onPickClient: () => openAndScrollToStateTab('clients'),
+      onPickSite: canPickSites ? (site) => applyStageToolToSite(run, site) : undefined,
+    }
+  }, [run, highlights, isLesson, canPickSites, count, selection, selectedSite, groups, chosen])
+}
+
+/** Whether clicking a server answers a quiz question. */
+function isAwaitingServerAnswer(run: Run): boolean {
+  const tour = getTourStore(run).getState()
+  return isTourAwaitingServerClick(tour) && isAtTourStep(run, tour) && run.state.getState().tool === 'select'
+}

@@ -1,0 +1,50 @@
+import { t } from '#core/i18n/translate.ts'
+import { RingLabelGlyph } from './drawing/RingLabelGlyph.tsx'
+import { type Label, layOutLabel, pill, strong, termChip } from './scene/label.ts'
+import './legend.css'
+
+const FONT_SIZE_PX = 12
+
+const listItems = (): readonly (readonly [Label, string])[] => [
+  [{ rows: [[termChip(1), termChip(2)]] }, t('Each term has its own color.')],
+  [
+    { rows: [[{ kind: 'crown' }]], color: 2 },
+    t('The leader wears a crown. The arc around any other server is its election timer.'),
+  ],
+  [
+    {
+      rows: [
+        [{ kind: 'tally', pitchEm: 1.1, tally: { voters: 5, granted: 2, refused: 1, needed: 3, term: 2 } }],
+      ],
+    },
+    t('Votes, copies and confirmations are counted up to the line, which marks a majority.'),
+  ],
+  [{ rows: [[pill('', 'granted'), pill('', 'refused')]] }, t('A request was accepted or refused.')],
+  [
+    { rows: [[{ kind: 'dot' }]] },
+    t('A small dot is a heartbeat, or a message that has no room for its label.'),
+  ],
+  [
+    { rows: [[strong(t('PreVote?'))]], isFramed: true, isHypothetical: true, color: 2 },
+    t('A dashed outline belongs to a PreVote, which changes no term or vote.'),
+  ],
+]
+
+/** Explains the few symbols on the ring that have no words of their own. */
+export function RingLegend() {
+  return (
+    <ul className="legend">
+      {listItems().map(([label, text]) => {
+        const { width, height } = layOutLabel(label, FONT_SIZE_PX)
+        return (
+          <li key={text}>
+            <svg width={width} height={height} aria-hidden="true">
+              <RingLabelGlyph label={label} fontSize={FONT_SIZE_PX} minFontSize={FONT_SIZE_PX} />
+            </svg>
+            <span>{text}</span>
+          </li>
+        )
+      })}
+    </ul>
+  )
+}

@@ -1,0 +1,84 @@
+import { dequal } from 'dequal'
+import { memo } from 'react'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import type { StagePoint } from '../layout/glyph-metrics.ts'
+import { getNodePosition, type StageLayout } from '../layout/stage-layout.ts'
+import type { SceneSide } from '../scene/partition-sides.ts'
+
+interface LinksProps {
+  readonly layout: StageLayout
+  /** The crashed servers. */
+  readonly down: readonly number[]
+  readonly cuts: Frame['cuts']
+}
+
+/** Draws a line between each pair of servers: dotted if either has crashed, and with a bar across it if cut. */
+export const Links = memo(function Links({ layout, down, cuts }: LinksProps) {
+  const isCut = (from: number, to: number) => cuts.some((cut) => cut[0] === from && cut[1] === to)
+  const pairs = layout.servers.flatMap((a, i) =>
+    layout.servers.slice(i + 1).map((b, k) => ({ a, b, from: i + 1, to: i + 2 + k })),
+  )
+  return (
+    <g className="links">
+      {pairs.map(({ a, b, from, to }) => {
+        const [forward, backward] = [isCut(from, to), isCut(to, from)]
+        const state = forward && backward ? 'cut' : down.includes(from) || down.includes(to) ? 'off' : ''
+        return (
+          <g key={`${from}-${to}`}>
+            <line className={`link ${state}`} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
+            {(forward || backward) && (
+              <CutMark
+                from={forward ? a : b}
+                to={forward ? b : a}
+                isOneWay={forward !== backward}
+                scale={Math.max(0.7, layout.scale)}
+              />
+            )}
+          </g>
+        )
+      })}
+    </g>
+  )
+}, dequal)
+
+interface CutMarkProps {
+  readonly from: StagePoint
+  readonly to: StagePoint
+  readonly isOneWay: boolean
+  readonly scale: number
+}
+
+/** Draws a bar across the middle of a cut link. On a one-way cut, an arrowhead shows the direction that it stops. */
+function CutMark({ from, to, isOneWay, scale }: CutMarkProps) {
+  const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
+  return (
+    <g
+      transform={`translate(${(from.x + to.x) / 2} ${(from.y + to.y) / 2}) rotate(${angle}) scale(${scale})`}
+    >
+      <line className="partition" x1={0} x2={0} y1={isOneWay ? 0 : -11} y2={isOneWay ? 22 : 11} />
+      {isOneWay && <path className="partition-arrow" d="M-24 12h17m-5-4.5 5 4.5-5 4.5" />}
+    </g>
+  )
+}
+
+interface BandsProps {
+  readonly layout: StageLayout
+  readonly sides: readonly Pick<SceneSide, 'share' | 'arcs'>[]
+}
+
+/** Shades the servers on each side of a partition. */
+export const PartitionBands = memo(function PartitionBands({ layout, sides }: BandsProps) {
+  return sides.flatMap(({ share, arcs }) =>
+    arcs.map((arc) => {
+      const points = arc.map((id) => getNodePosition(layout, id))
+      return (
+        <path
+          key={arc[0]}
+          className={`partition-side-band ${share}`}
+          d={`M${points.map(({ x, y }) => `${x} ${y}`).join('L')}l0 0.01`}
+          strokeWidth={2 * (layout.radius + 14 * layout.scale)}
+        />
+      )
+    }),
+  )
+}, dequal)

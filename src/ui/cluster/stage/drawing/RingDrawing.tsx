@@ -1,0 +1,161 @@
+import { memo, type ReactNode } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import type { Box } from '../../scene/geometry.ts'
+import { formatPath } from '../layout/message-paths.ts'
+import { directionTo, moveBy } from '../layout/polygon.ts'
+import { formatSvgTransform, getNodePosition, type StageLayout } from '../layout/stage-layout.ts'
+import { layOutLabel } from '../scene/label.ts'
+import type { RingScene } from '../scene/ring-scene.ts'
+import { buttonProps, DECORATIVE } from './button-props.ts'
+import { Links, PartitionBands } from './LinkGlyphs.tsx'
+import { LossMarks, MessageGlyphs, MessageTrails } from './MessageGlyphs.tsx'
+import { PlacedLabelGlyph, RingLabelGlyph } from './RingLabelGlyph.tsx'
+import { type ServerEmphasis, ServerGlyph } from './ServerGlyph.tsx'
+import { SiteLabels, SiteOutlines } from './SiteGlyphs.tsx'
+import './ring.css'
+
+/** What the user has picked on the ring, and what a click does. */
+export interface RingInteraction {
+  /** How to draw each server, indexed by ID − 1. */
+  readonly emphasis: readonly ServerEmphasis[]
+  readonly selectedSite: string | null
+  readonly onPickServer: (id: number) => void
+  readonly onPickClient: () => void
+  /** Without it, the names of the sites are not buttons. */
+  readonly onPickSite: ((site: string) => void) | undefined
+}
+
+interface Props {
+  readonly scene: RingScene
+  /** Without it, the ring is only a picture. */
+  readonly interaction?: RingInteraction
+  /** SVG content drawn over the links, but under the servers and labels. */
+  readonly underlay?: ReactNode
+  /** SVG content drawn over everything. */
+  readonly children?: ReactNode
+}
+
+/** Draws a ring scene. It depends only on its props, so the page, handouts and exports all use it. */
+export function RingDrawing({ scene, interaction, underlay, children }: Props) {
+  const { layout, servers, sides, messages } = scene
+  const selectedSite = interaction?.selectedSite ?? null
+  return (
+    <svg className="stage-svg" width={layout.width} height={layout.height}>
+      <title>{t('The servers and the links between them')}</title>
+      <SiteOutlines layout={layout} selected={selectedSite} />
+      <PartitionBands layout={layout} sides={sides.map(({ share, arcs }) => ({ share, arcs }))} />
+      <Links
+        layout={layout}
+        cuts={scene.cuts}
+        down={servers.filter(({ disc }) => disc.state === 'down').map(({ disc }) => disc.id)}
+      />
+      {underlay}
+      <MessageTrails messages={messages} hasArrows={scene.hasArrows} fontSize={layout.fontSize} />
+      <LossMarks losses={scene.losses} fontSize={layout.fontSize} />
+      {scene.decisions.map(({ server, box, opacity }) => (
+        <DecisionPointer key={server} layout={layout} server={server} opacity={opacity} {...box} />
+      ))}
+      {scene.clients.map(
+        ({ id, tether }) => tether && <path key={id} className="client-tether" d={formatPath(tether)} />,
+      )}
+      {servers.map(({ disc, timers, crown }) => (
+        <ServerGlyph
+          key={disc.id}
+          layout={layout}
+          disc={disc}
+          timers={timers}
+          crown={crown}
+          emphasis={interaction?.emphasis[disc.id - 1]}
+          onPick={interaction?.onPickServer}
+        />
+      ))}
+      <MessageGlyphs messages={messages.filter(({ isShape }) => isShape)} layout={layout} />
+      <SiteLabels layout={layout} selected={selectedSite} onPick={interaction?.onPickSite} />
+      {scene.clients.map((client) => (
+        <ClientGlyph key={client.id} client={client} layout={layout} onPick={interaction?.onPickClient} />
+      ))}
+      <Labels scene={scene} />
+      <MessageGlyphs messages={messages.filter(({ isShape }) => !isShape)} layout={layout} />
+      {children}
+    </svg>
+  )
+}
+
+/** Draws the labels that stand still. */
+function Labels({ scene: { layout, servers, clients, sides, decisions } }: { readonly scene: RingScene }) {
+  return (
+    <>
+      {sides.map(({ share, accessibleName, placed }) => (
+        <g
+          key={accessibleName}
+          className={`partition-side ${share}`}
+          {...buttonProps(undefined)}
+          aria-label={accessibleName}
+        >
+          <PlacedLabelGlyph placed={placed} layout={layout} />
+        </g>
+      ))}
+      <g className="ring-notes" {...DECORATIVE}>
+        {servers.map(({ disc, status }) => (
+          <g key={disc.id} className="server-role" data-status-of={disc.id}>
+            <PlacedLabelGlyph placed={status} layout={layout} />
+          </g>
+        ))}
+        {clients.map(({ id, status }) => (
+          <PlacedLabelGlyph key={id} placed={status} layout={layout} />
+        ))}
+        {decisions.map((decision) => (
+          <g key={decision.server} className="ring-decision" opacity={decision.opacity}>
+            <PlacedLabelGlyph placed={decision} layout={layout} />
+          </g>
+        ))}
+      </g>
+    </>
+  )
+}
+
+interface PointerProps extends Box {
+  readonly layout: StageLayout
+  readonly server: number
+  readonly opacity: number
+}
+
+/** Joins a card to its server with the tail of a speech bubble. */
+const DecisionPointer = memo(function DecisionPointer({ layout, server, opacity, ...box }: PointerProps) {
+  const center = getNodePosition(layout, server)
+  const inset = Math.min(0.8 * layout.fontSize, box.height / 2)
+  const base = {
+    x: Math.max(box.x + inset, Math.min(box.x + box.width - inset, center.x)),
+    y: Math.max(box.y + inset, Math.min(box.y + box.height - inset, center.y)),
+  }
+  const along = directionTo(center, base)
+  const corners = [
+    moveBy(center, along, layout.radius),
+    ...[-0.7, 0.7].map((side) => moveBy(base, { x: along.y, y: -along.x }, side * inset)),
+  ]
+  const d = `M${corners.map(({ x, y }) => `${x} ${y}`).join('L')}z`
+  return <path className="ring-pointer" d={d} opacity={opacity} />
+})
+
+interface ClientProps {
+  readonly client: RingScene['clients'][number]
+  readonly layout: StageLayout
+  readonly onPick: (() => void) | undefined
+}
+
+function ClientGlyph({ client: { box, label, accessibleName, isStale }, layout, onPick }: ClientProps) {
+  const { width, height } = layOutLabel(label, layout.fontSize)
+  return (
+    <g
+      className={isStale ? 'client stale' : 'client'}
+      transform={formatSvgTransform(box)}
+      aria-label={accessibleName}
+      {...buttonProps(onPick)}
+    >
+      <rect width={box.width} height={box.height} rx={0.5 * layout.fontSize} />
+      <g transform={formatSvgTransform({ x: (box.width - width) / 2, y: (box.height - height) / 2 })}>
+        <RingLabelGlyph label={label} fontSize={layout.fontSize} minFontSize={layout.minFontSize} />
+      </g>
+    </g>
+  )
+}

@@ -1,0 +1,69 @@
+import { type Box, boxesOverlap } from '../../scene/geometry.ts'
+import { growBox } from '../layout/glyph-metrics.ts'
+import { isClearOfLayout, listSpots, type SpotPurpose } from '../layout/spots.ts'
+import type { StageLayout } from '../layout/stage-layout.ts'
+import { type Label, layOutLabel } from './label.ts'
+
+/** A label and where it is drawn. */
+export interface PlacedLabel {
+  readonly label: Label
+  readonly box: Box
+}
+
+/** The least space between two labels, in CSS pixels. */
+export const LABEL_GAP_PX = 2
+
+/** Hands out the room on the stage for one scene. Whatever asks first has priority. */
+export class LabelSpace {
+  private readonly layout: StageLayout
+  private readonly taken: Box[]
+
+  /** @param taken The boxes of the crowns and clients that are drawn. */
+  constructor(layout: StageLayout, taken: readonly Box[]) {
+    this.layout = layout
+    this.taken = [...taken]
+  }
+
+  /** Whether a box is on the stage and covers nothing. */
+  isFree(box: Box): boolean {
+    return !this.taken.some((other) => boxesOverlap(box, other)) && isClearOfLayout(this.layout, box)
+  }
+
+  take(box: Box): void {
+    this.taken.push(growBox(box, LABEL_GAP_PX))
+  }
+
+  /** Returns a copy, which knows only of the boxes taken so far. */
+  copy(): LabelSpace {
+    return new LabelSpace(this.layout, this.taken)
+  }
+
+  /**
+   * Finds room beside one of `nodes`, without taking it.
+   * @param variants The label from its longest form to its shortest. A shorter one is used if it gets a much better spot.
+   * @returns One placement for each variant that fits, best first.
+   */
+  find(nodes: readonly number[], variants: readonly Label[], purpose: SpotPurpose): PlacedLabel[] {
+    const { layout } = this
+    return variants
+      .flatMap((label, rank) => {
+        const { width, height } = layOutLabel(label, layout.fontSize)
+        return nodes.flatMap((node) => {
+          const spot = listSpots(layout, node, { width, height }, purpose).find(({ box }) => this.isFree(box))
+          return spot === undefined ? [] : { label, box: spot.box, cost: spot.cost + SHORTENING_COST * rank }
+        })
+      })
+      .sort((a, b) => a.cost - b.cost)
+      .map(({ label, box }) => ({ label, box }))
+  }
+
+  /** Takes the best room that `find` offers. Returns `null` if there is none. */
+  place(nodes: readonly number[], variants: readonly Label[], purpose: SpotPurpose): PlacedLabel | null {
+    const [best = null] = this.find(nodes, variants, purpose)
+    if (best !== null) this.take(best.box)
+    return best
+  }
+}
+
+/** What dropping to the next shorter variant costs, on the scale of `Spot.cost`. */
+const SHORTENING_COST = 4

@@ -1,0 +1,91 @@
+// The contents of a label on the ring: rows of words and glyphs, with an optional frame around them.
+
+import type { EntryLook } from '../../scene/EntryGlyph.tsx'
+import { estimateLabelWidth } from '../../scene/geometry.ts'
+import { type LabelTone, measureLabel } from '../../scene/LabelGlyph.tsx'
+import { measureTally, type Tally } from '../../scene/TallyGlyph.tsx'
+import type { Size } from '../layout/glyph-metrics.ts'
+
+/** One item in a row of a label. */
+export type LabelPart =
+  /** Words. `strong` ones are bold and take the label's color. */
+  | { readonly kind: 'text'; readonly text: string; readonly isStrong: boolean }
+  | { readonly kind: 'pill'; readonly text: string; readonly tone: LabelTone }
+  /** A log entry. Without a label, it is a small chip that shows only the term. */
+  | { readonly kind: 'entry'; readonly term: number; readonly label: string; readonly look: EntryLook }
+  | { readonly kind: 'tally'; readonly tally: Tally; readonly pitchEm: number }
+  /** The last entries of a log, as small cells. The first `committed` of them are solid. */
+  | { readonly kind: 'log'; readonly terms: readonly number[]; readonly committed: number }
+  | { readonly kind: 'crown' | 'snapshot' | 'dot' }
+
+/** What a label shows. */
+export interface Label {
+  readonly rows: readonly (readonly LabelPart[])[]
+  /** Whether it is drawn on a card. */
+  readonly isFramed?: boolean
+  /** Colors the frame and the strong words: by outcome, or by the term with this number. */
+  readonly color?: 'granted' | 'refused' | 'warning' | number
+  /** Whether it belongs to a PreVote, which changes nothing (Thesis §9.6). Its outlines are dashed. */
+  readonly isHypothetical?: boolean
+}
+
+/** Plain words. */
+export const words = (text: string): LabelPart => ({ kind: 'text', text, isStrong: false })
+/** Bold words in the label's color. */
+export const strong = (text: string): LabelPart => ({ kind: 'text', text, isStrong: true })
+/** Words in a pill, with a check mark or a cross unless the tone is plain. */
+export const pill = (text: string, tone: LabelTone = 'plain'): LabelPart => ({ kind: 'pill', text, tone })
+/** An entry that shows only its term. */
+export const termChip = (term: number): LabelPart => ({ kind: 'entry', term, label: '', look: 'stored' })
+
+/** The width of a cell in a `log` part, in ems. */
+export const LOG_CELL_EM = 1.15
+
+/** Returns the size of a part at a font size of `em` CSS pixels. */
+function measurePart(part: LabelPart, em: number): Size {
+  switch (part.kind) {
+    case 'text':
+      return { width: estimateLabelWidth(part.text, em), height: 1.35 * em }
+    case 'pill':
+      return measureLabel({ ...part, fontSize: em })
+    case 'entry': {
+      const text = part.label === '' ? String(part.term) : part.label
+      const width = estimateLabelWidth(text, em) + 0.5 * em + 6
+      if (part.label === '') return { width: Math.max(1.6 * em, width), height: 1.55 * em }
+      return { width: Math.max(3.4 * em, width), height: part.look === 'command' ? 2.2 * em : 2.2 * em + 6 }
+    }
+    case 'tally':
+      return measureTally(part.tally, part.pitchEm * em)
+    case 'log':
+      return { width: part.terms.length * LOG_CELL_EM * em, height: 1.35 * em }
+    case 'dot':
+      return { width: 0.9 * em, height: 0.9 * em }
+    default:
+      return { width: 1.3 * em, height: 1.3 * em }
+  }
+}
+
+/** A label with its size, and the box of each part relative to its top left corner. */
+export interface MeasuredLabel extends Size {
+  readonly parts: readonly (Size & { readonly part: LabelPart; readonly x: number; readonly y: number })[]
+}
+
+/** Lays out a label at a font size of `em` CSS pixels, with every row centered. */
+export function layOutLabel({ rows, isFramed }: Label, em: number): MeasuredLabel {
+  const [gap, padX, padY] = [0.3 * em, isFramed ? 0.45 * em : 0, isFramed ? 0.3 * em : 0]
+  const sizes = rows.map((row) => row.map((part) => ({ part, ...measurePart(part, em) })))
+  const widths = sizes.map((row) => row.reduce((sum, { width }) => sum + width + gap, -gap))
+  const width = Math.ceil(Math.max(...widths) + 2 * padX)
+  let y = padY
+  const parts = sizes.flatMap((row, i) => {
+    const rowHeight = Math.max(...row.map(({ height }) => height))
+    const middle = y + rowHeight / 2
+    let right = (width - (widths[i] ?? 0)) / 2 - gap
+    y += rowHeight + 0.1 * em
+    return row.map((size) => {
+      right += gap + size.width
+      return { ...size, x: right - size.width, y: middle - size.height / 2 }
+    })
+  })
+  return { width, height: Math.ceil(y - 0.1 * em + padY), parts }
+}

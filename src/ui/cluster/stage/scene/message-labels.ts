@@ -1,0 +1,232 @@
+// What each message says on its way across the ring.
+
+import { unreachable } from '#core/base/assert.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { ClientCommand, CommandResult } from '#core/raft/model/commands.ts'
+import { formatCommandAsInLog, formatEntryPayload } from '#core/raft/model/format-command.ts'
+import type { LogEntry } from '#core/raft/model/log.ts'
+import type {
+  AppendEntries,
+  AppendEntriesReply,
+  ClientReply,
+  InstallSnapshot,
+  PreVote,
+  RequestVote,
+} from '#core/raft/model/messages.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { FactRecord } from '#core/simulation/records.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { formatServerName } from '../../../components/format.ts'
+import { formatCompactConfiguration } from '../../selectors/members.ts'
+import { describeLastEntry, formatRefusalReason, formatStaleTerm } from './decisions.ts'
+import { type Label, type LabelPart, pill, strong, termChip, words } from './label.ts'
+import { findVoteRefusal } from './recent-facts.ts'
+
+/** The state against which a message is news or routine. */
+export interface MessageContext {
+  readonly servers: Frame['servers']
+  readonly facts: readonly FactRecord[]
+}
+
+/**
+ * Returns a message's labels from the longest to the shortest, which is a plain shape. Returns none for a routine
+ * heartbeat or its reply.
+ */
+export function listMessageLabels(flight: InFlightMessage, context: MessageContext): Label[] {
+  const { message } = flight
+  switch (message.kind) {
+    case 'RequestVote':
+    case 'PreVote':
+      return describeVoteRequest(message, context)
+    case 'RequestVoteReply':
+    case 'PreVoteReply': {
+      const isHypothetical = message.kind === 'PreVoteReply'
+      const refusal = findVoteRefusal(context.facts, flight)
+      const labels = message.voteGranted
+        ? reply('granted', isHypothetical ? t('would vote') : t('vote'))
+        : reply('refused', refusal === null ? t('refused') : formatRefusalReason(refusal))
+      return labels.map((label) => ({ ...label, isHypothetical }))
+    }
+    case 'AppendEntries':
+      if (message.entries.length > 0) return describeEntries(message.entries)
+      return flight.lost === 'Cut' ? [] : describeHeartbeat(message, context)
+    case 'AppendEntriesReply':
+      return describeAppendReply(message, context)
+    case 'InstallSnapshot':
+      return describeSnapshot(message)
+    case 'InstallSnapshotReply':
+      if (message.term > message.requestTerm)
+        return reply('refused', formatStaleTerm(message.requestTerm, message.term))
+      return message.done
+        ? reply('granted', t('has #{index}', { index: message.lastIncludedIndex }))
+        : notice(t('has {bytes} bytes', { bytes: message.received }), message.term)
+    case 'TimeoutNow':
+      return [
+        { rows: [[{ kind: 'crown' }, strong(t('Take over'))]], isFramed: true, color: message.term },
+        { rows: [[{ kind: 'crown' }]], color: message.term },
+      ]
+    case 'ReadIndex':
+      return notice('readIndex?', message.term)
+    case 'ReadIndexReply':
+      return message.readIndex === null
+        ? reply('refused', t('refused'))
+        : reply('granted', `readIndex ${message.readIndex}`)
+    case 'ClientRequest':
+      return [
+        row({ kind: 'entry', term: 0, label: formatCommand(message.command), look: 'command' }),
+        row(DOT),
+      ]
+    case 'ClientReply':
+      return describeClientReply(message)
+    default:
+      return unreachable(message)
+  }
+}
+
+const DOT: LabelPart = { kind: 'dot' }
+const row = (...parts: LabelPart[]): Label => ({ rows: [parts] })
+const reply = (tone: 'granted' | 'refused', text: string): Label[] => [
+  row(pill(text, tone)),
+  row(pill('', tone)),
+]
+const notice = (text: string, color: number): Label[] => [
+  { ...row(pill(text)), color },
+  { ...row(DOT), color },
+]
+
+/** A request shows its candidate's last entry, unless the log is empty or rivals would fill the ring with cards. */
+function describeVoteRequest(request: RequestVote | PreVote, { servers }: MessageContext): Label[] {
+  const hasRival = servers.some(
+    ({ id, role, currentTerm }) =>
+      id !== request.from && role === 'candidate' && currentTerm === request.term,
+  )
+  const { lastLogIndex: index, lastLogTerm: term } = request
+  const isHypothetical = request.kind === 'PreVote'
+  const candidate = formatServerName(request.candidateId)
+  const style = { isFramed: true, color: request.term, isHypothetical }
+  const question = isHypothetical ? t('Would you vote?') : t('Vote for {candidate}?', { candidate })
+  const log = [words(t('last')), ...describeLastEntry({ index, term })]
+  return [
+    ...(index === 0 || hasRival ? [] : [{ ...style, rows: [[strong(question)], log] }]),
+    { ...style, rows: [[strong(question)]] },
+    { ...style, rows: [[strong(isHypothetical ? t('PreVote?') : t('Vote?'))]] },
+    { ...style, isFramed: false, rows: [[pill('?')]] },
+  ]
+}
+
+/** The longest command that is written out. */
+const MAX_COMMAND_LENGTH = 12
+
+const shorten = (text: string): string =>
+  text.length > MAX_COMMAND_LENGTH ? `${text.slice(0, MAX_COMMAND_LENGTH - 1)}…` : text
+
+/** Formats a command as it will appear in a log. */
+export const formatCommand = (command: ClientCommand): string =>
+  shorten(command.kind === 'Get' ? formatEntryPayload(command) : formatCommandAsInLog(command))
+
+function describeEntries(entries: readonly LogEntry[]): Label[] {
+  const labeled = ({ term, command }: LogEntry): LabelPart => ({
+    kind: 'entry',
+    term,
+    look: 'stored',
+    label: shorten(
+      command.kind === 'Configuration'
+        ? formatCompactConfiguration(command.configuration)
+        : formatEntryPayload(command),
+    ),
+  })
+  const chips = (count: number): Label => ({
+    rows: [
+      [
+        ...entries.slice(0, count).map(({ term }) => termChip(term)),
+        ...(entries.length > count ? [pill(`+${entries.length - count}`)] : []),
+      ],
+    ],
+  })
+  return [
+    ...(entries.length <= 2 ? [row(...entries.map(labeled))] : []),
+    ...(entries.length > 1 ? [chips(entries.length <= 4 ? 4 : 3)] : []),
+    ...(entries.length > 2 ? [chips(1)] : []),
+    row(termChip(entries[0]?.term ?? 0)),
+  ]
+}
+
+/** A heartbeat is routine unless it will change its receiver, will be refused, or has to confirm a read. */
+function describeHeartbeat(message: AppendEntries, { servers }: MessageContext): Label[] {
+  const { term, prevLogIndex, leaderCommit } = message
+  const receiver = servers[message.to - 1]
+  if (receiver === undefined || receiver.state === 'down' || (receiver.unknown?.length ?? 0) > 0) return []
+  if (isConfirmingRead(message.from, message.rpcId, servers)) return notice(t('Still leader?'), term)
+  if (term !== receiver.currentTerm || receiver.role !== 'follower')
+    return [
+      { rows: [[{ kind: 'crown' }, strong(t('term {term}', { term }))]], isFramed: true, color: term },
+      { ...row(DOT), color: term },
+    ]
+  const termThere = receiver.tail.at(prevLogIndex - receiver.lastIndex - 1)
+  if (prevLogIndex > receiver.lastIndex || (termThere ?? message.prevLogTerm) !== message.prevLogTerm) {
+    const probe: LabelPart = { kind: 'entry', term: message.prevLogTerm, label: '', look: 'probe' }
+    return [{ ...row(words(`#${prevLogIndex}`), probe), isFramed: true, color: term }, row(probe)]
+  }
+  const isNews = Math.min(leaderCommit, prevLogIndex) > receiver.commitIndex
+  return isNews ? notice(t('commit #{index}', { index: leaderCommit }), term) : []
+}
+
+const isConfirmingRead = (leader: number, rpcId: number, servers: Frame['servers']): boolean =>
+  servers[leader - 1]?.leaderState?.reads.some(({ index, after }) => index !== null && rpcId > after) === true
+
+function describeAppendReply(message: AppendEntriesReply, { servers }: MessageContext): Label[] {
+  const { lastVouchedIndex, prevLogIndex: index, conflict } = message
+  if (!message.success) {
+    if (message.term > message.requestTerm)
+      return reply('refused', formatStaleTerm(message.requestTerm, message.term))
+    if (conflict === null) return reply('refused', t('refused'))
+    return reply(
+      'refused',
+      conflict.conflictTerm === null ? t('lacks #{index}', { index }) : t('#{index} differs', { index }),
+    )
+  }
+  const leader = servers[message.to - 1]
+  const peer = leader?.role === 'leader' ? leader.peers.find(({ id }) => id === message.from) : undefined
+  if (lastVouchedIndex > Math.min(index, peer?.matchIndex ?? index))
+    return reply('granted', t('has #{index}', { index: lastVouchedIndex }))
+  return isConfirmingRead(message.to, message.rpcId, servers) ? reply('granted', t('still leader')) : []
+}
+
+function describeSnapshot({
+  lastIncludedIndex,
+  lastIncludedTerm,
+  offset,
+  bytes,
+  snapshot,
+}: InstallSnapshot): Label[] {
+  const icon: LabelPart = { kind: 'snapshot' }
+  const range = words(`#1–${lastIncludedIndex}`)
+  const percent = Math.round((100 * (offset + bytes)) / snapshot.bytes)
+  const detail = bytes < snapshot.bytes ? [range, words(`${percent}%`)] : [range]
+  const style = { isFramed: true, color: lastIncludedTerm }
+  return [
+    { ...style, rows: [[icon, strong(t('Snapshot'))], detail] },
+    { ...style, rows: [[icon, range]] },
+    { ...row(icon), color: lastIncludedTerm },
+  ]
+}
+
+function describeClientReply({ result, leader, from }: ClientReply): Label[] {
+  if (result !== null) return reply(isSuccess(result) ? 'granted' : 'refused', formatResult(result))
+  if (leader === null) return reply('refused', t('no leader'))
+  return reply(
+    'refused',
+    leader === from ? t('try later') : t('ask {server}', { server: formatServerName(leader) }),
+  )
+}
+
+/** Whether a command did what its client asked. */
+export const isSuccess = ({ kind }: CommandResult): boolean =>
+  kind === 'Done' || kind === 'Found' || kind === 'SessionOpened'
+
+/** Says in a word or two what became of a command. */
+export function formatResult(result: CommandResult): string {
+  if (result.kind === 'Found') return result.value === null ? t('not found') : shorten(`= ${result.value}`)
+  if (result.kind === 'SessionExpired') return t('expired')
+  return isSuccess(result) ? t('done') : t('not done')
+}

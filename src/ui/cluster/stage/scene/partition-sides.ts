@@ -1,0 +1,56 @@
+import { listPartitionSides, type PartitionSide } from '#analysis/queries/partition.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { formatServerName } from '../../../components/format.ts'
+import type { StageLayout } from '../layout/stage-layout.ts'
+import { type Label, pill } from './label.ts'
+import type { LabelSpace, PlacedLabel } from './label-space.ts'
+
+/** One side of a partition. */
+export interface SceneSide {
+  readonly share: PartitionSide['share']
+  readonly accessibleName: string
+  /** The runs of neighbors on the ring that are shaded together. */
+  readonly arcs: readonly (readonly number[])[]
+  /** Says whether the side is a majority. `null` if there is no room. */
+  readonly placed: PlacedLabel | null
+}
+
+const SHARE_LABELS = { majority: t('Majority'), minority: t('Minority'), neither: t('No majority') } as const
+
+/** Describes the sides of a partition, and places their labels. */
+export function placePartitionSides(frame: Frame, layout: StageLayout, space: LabelSpace): SceneSide[] {
+  return listPartitionSides(frame).map(({ servers, share, voters }) => {
+    const name = SHARE_LABELS[share]
+    const counted = voters === null ? name : t('{share}: {running} of {total}', { share: name, ...voters })
+    const toLabel = (text: string): Label => ({
+      rows: [[pill(text)]],
+      color: share === 'majority' ? 'granted' : 'warning',
+    })
+    return {
+      share,
+      accessibleName: t('{servers}. {share}', {
+        servers: servers.map(formatServerName).join(', '),
+        share: counted,
+      }),
+      arcs: splitIntoArcs(servers, layout.ring),
+      placed: space.place(
+        servers,
+        (layout.width > 34 * layout.fontSize ? [counted, name] : [name]).map(toLabel),
+        'note',
+      ),
+    }
+  })
+}
+
+/** Splits one side's servers into arcs: runs of neighbors on the `ring` of a layout, clockwise. */
+export function splitIntoArcs(side: readonly number[], ring: readonly number[]): number[][] {
+  const next = (id: number) => ring[(ring.indexOf(id) + 1) % ring.length] ?? 0
+  return side
+    .filter((id) => !side.some((other) => next(other) === id))
+    .map((first) => {
+      const arc = [first]
+      for (let id = next(first); side.includes(id); id = next(id)) arc.push(id)
+      return arc
+    })
+}

@@ -1,0 +1,72 @@
+import { countLeadingMatches } from '#core/base/count-while.ts'
+import type { Fact } from '#core/simulation/facts.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { FactRecord } from '#core/simulation/records.ts'
+import { listRecentFacts, type PlaybackMoment } from '#engine/client/run/moment.ts'
+import { smoothstep } from '../../scene/geometry.ts'
+
+/** How long the marks of an event stay on the ring, in milliseconds of viewing time. */
+export const MARK_DURATION_MS = { decision: 3200, tally: 5000, crown: 6000, loss: 2500 } as const
+const FADE_MS = 400
+
+/** Returns a mark's opacity: 1 until shortly before the end of its duration, and 0 after it. */
+export const fadeOut = (ageMs: number, durationMs: number): number =>
+  smoothstep((durationMs - ageMs) / FADE_MS)
+
+/** A fact that may still have a mark on the ring. */
+export interface RecentFact {
+  readonly fact: Fact
+  /** How long ago playback reached it, in milliseconds of viewing time. */
+  readonly ageMs: number
+  /** How far the change that it reports has been drawn, from 0 to 1. */
+  readonly transition: number
+}
+
+const MARKED_KINDS: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
+  'VoteGranted',
+  'VoteRefused',
+  'PreVoteGranted',
+  'PreVoteRefused',
+  'BecameCandidate',
+  'BecameLeader',
+  'TermAdopted',
+  'SteppedDown',
+  'ServerCrashed',
+  'AppendRefused',
+  'ReadAnswered',
+  'ConfigurationAppended',
+])
+
+/** Lists the facts that may still have a mark, newest first. */
+export const listMarkedFacts = (moment: PlaybackMoment): RecentFact[] =>
+  listRecentFacts(moment, MARK_DURATION_MS.crown)
+    .filter(({ fact }) => MARKED_KINDS.has(fact.kind))
+    .map((record) => ({
+      fact: record.fact,
+      ageMs: moment.ageOf(record),
+      transition: record.event === moment.frame.events - 1 ? moment.transition : 1,
+    }))
+    .reverse()
+
+/** A server's refusal of a vote or pre-vote. */
+export type VoteRefusal = Extract<Fact, { kind: 'VoteRefused' | 'PreVoteRefused' }>
+
+/** How many facts may lie between a refusal and its reply, which can wait for a disk write. */
+const MAX_FACTS_BEFORE_REPLY = 200
+
+/** Finds the refusal that a reply carries. Returns `null` for any other message, and if a trace does not show it. */
+export function findVoteRefusal(
+  facts: readonly FactRecord[],
+  { message, cause }: InFlightMessage,
+): VoteRefusal | null {
+  if ((message.kind !== 'RequestVoteReply' && message.kind !== 'PreVoteReply') || message.voteGranted)
+    return null
+  const kind = message.kind === 'PreVoteReply' ? 'PreVoteRefused' : 'VoteRefused'
+  const end = countLeadingMatches(facts, ({ event }) => event <= cause)
+  for (let i = end - 1; i >= Math.max(0, end - MAX_FACTS_BEFORE_REPLY); i--) {
+    const { fact } = facts[i] as FactRecord
+    if (fact.kind !== kind || fact.server !== message.from || fact.candidate !== message.to) continue
+    if (fact.term === message.requestTerm) return fact
+  }
+  return null
+}

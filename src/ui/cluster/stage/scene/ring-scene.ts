@@ -1,0 +1,146 @@
+// The ring as data: a pure function from a moment of playback to shapes and labels. `RingDrawing` draws the result.
+
+import { dequal } from 'dequal'
+import type { MessageId } from '#core/simulation/script.ts'
+import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { smoothstep } from '../../scene/geometry.ts'
+import { getCrownBox, MIN_FONT_SIZE_PX } from '../layout/glyph-metrics.ts'
+import {
+  getNodePosition,
+  interpolateStageLayout,
+  type StageLayout,
+  type StagePane,
+} from '../layout/stage-layout.ts'
+import { layOutStage, type StageContents } from '../layout/topology-layout.ts'
+import { listClients, type SceneClient } from './clients.ts'
+import { placeDecisions, type SceneDecision } from './decisions.ts'
+import { LabelSpace, type PlacedLabel } from './label-space.ts'
+import { listLosses, type SceneLoss } from './losses.ts'
+import { placeMessages, type SceneMessage } from './messages.ts'
+import { placePartitionSides, type SceneSide } from './partition-sides.ts'
+import { listMarkedFacts } from './recent-facts.ts'
+import {
+  describeDisc,
+  findCrown,
+  listServerStandings,
+  listTimers,
+  type SceneCrown,
+  type SceneTimer,
+  type ServerDisc,
+} from './servers.ts'
+import { countTowardMajority, listStatusLabels } from './statuses.ts'
+
+/** What a ring depends on besides the moment. Sizes are in CSS pixels. */
+export interface RingOptions {
+  readonly width: number
+  readonly height: number
+  /** No text is smaller than this. */
+  readonly minFontSize?: number
+  /** Draws each message as a still arrow, and each change at once. */
+  readonly reducedMotion?: boolean
+  /** Draws the end of each server's log beside it, for views that do not show the logs. */
+  readonly showsLogs?: boolean
+  /** The messages that get their labels first, such as the selected one. */
+  readonly focus?: readonly MessageId[]
+}
+
+/** A server on the ring. */
+export interface SceneServer {
+  readonly disc: ServerDisc
+  readonly timers: readonly SceneTimer[]
+  readonly crown: SceneCrown | null
+  /** Its role, vote or tally. `null` if there is no room. */
+  readonly status: PlacedLabel | null
+}
+
+/** Everything on the ring at one moment. No label overlaps a server, another label or the edge of the pane. */
+export interface RingScene {
+  readonly layout: StageLayout
+  readonly cuts: Frame['cuts']
+  readonly sides: readonly SceneSide[]
+  readonly servers: readonly SceneServer[]
+  /** `status` is drawn beside a client whose box is too small for it. */
+  readonly clients: readonly (SceneClient & { readonly status: PlacedLabel | null })[]
+  readonly decisions: readonly SceneDecision[]
+  /** The most important first. */
+  readonly messages: readonly SceneMessage[]
+  readonly losses: readonly SceneLoss[]
+  /** Whether messages are drawn as arrows, because they stand still. */
+  readonly hasArrows: boolean
+}
+
+/** Builds the ring for a moment. Labels get room in this order: tallies, statuses, sides, decisions, messages. */
+export function buildRingScene(playing: PlaybackMoment, options: RingOptions): RingScene {
+  const { width, height, minFontSize = MIN_FONT_SIZE_PX } = options
+  const { reducedMotion = false, showsLogs = false, focus = [] } = options
+  const moment = reducedMotion ? { ...playing, transition: 1 } : playing
+  const { frame, now } = moment
+  const layout = getLayoutAt(moment, { width, height, minFontSize })
+  const recent = listMarkedFacts(moment)
+  const servers = listServerStandings(frame).map((standing) => ({
+    standing,
+    disc: describeDisc(standing, frame, layout),
+    timers: listTimers(standing.server, frame.settings, now),
+    crown: findCrown(standing.server, frame, recent),
+    count: countTowardMajority(standing.server, frame, recent),
+  }))
+  const clients = listClients(moment, layout)
+  const crowned = servers.filter(({ crown }) => crown !== null).map(({ disc }) => disc.id)
+  const space = new LabelSpace(layout, [
+    ...crowned.map((id) => getCrownBox(getNodePosition(layout, id), layout.radius)),
+    ...clients.map(({ box }) => box),
+  ])
+  const statuses = new Map(
+    servers
+      .toSorted((a, b) => Number(a.count === null) - Number(b.count === null))
+      .map(({ standing, count, timers, disc }) => {
+        const hasLease = timers.some(({ kind }) => kind === 'lease')
+        const labels = listStatusLabels({ ...standing, count, hasLease, showsLog: showsLogs })
+        return [disc.id, space.place([disc.id], labels, 'status')]
+      }),
+  )
+  return {
+    layout,
+    cuts: frame.cuts,
+    servers: servers.map(({ disc, timers, crown }) => ({
+      disc,
+      timers,
+      crown,
+      status: statuses.get(disc.id) ?? null,
+    })),
+    clients: clients.map((client) => ({
+      ...client,
+      status: space.place([client.id], client.overflow, 'note'),
+    })),
+    sides: placePartitionSides(frame, layout, space),
+    decisions: placeDecisions(frame, recent, space),
+    messages: placeMessages(moment, { layout, space, crowned, focus, reducedMotion }),
+    losses: listLosses(moment, layout),
+    hasArrows: reducedMotion,
+  }
+}
+
+/** Returns the layout for a moment. While a server is being added, the others move aside for it. */
+function getLayoutAt({ frame, transition }: PlaybackMoment, pane: StagePane): StageLayout {
+  const { servers, topology, lastEvent } = frame
+  const layout = getLayout({ servers: servers.length, topology }, pane)
+  const added = lastEvent?.facts.filter(({ kind }) => kind === 'ServerAdded').length ?? 0
+  if (transition === 1 || added === 0 || topology.sites.length > 0) return layout
+  const before = getLayout({ servers: servers.length - added, topology }, pane)
+  return interpolateStageLayout(before, layout, smoothstep(transition))
+}
+
+const MAX_CACHED_LAYOUTS = 8
+const layouts: { readonly inputs: unknown; readonly layout: StageLayout }[] = []
+
+/** Memoizes `layOutStage`, which is too slow for every frame. */
+function getLayout(contents: StageContents, pane: StagePane): StageLayout {
+  const inputs = [contents, pane]
+  const cached = layouts.find((entry) => dequal(entry.inputs, inputs))
+  if (cached !== undefined) return cached.layout
+  const layout = layOutStage(contents, pane)
+  layouts.unshift({ inputs, layout })
+  layouts.length = Math.min(layouts.length, MAX_CACHED_LAYOUTS)
+  return layout
+}

@@ -1,0 +1,155 @@
+// The label beside a server: its role, its tally of votes or confirmations, and what it is waiting for.
+
+import type { ServerId } from '#core/base/ids.ts'
+import { t, tInContext } from '#core/i18n/translate.ts'
+import { majoritySize } from '#core/raft/model/configuration.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { formatServerName } from '../../../components/format.ts'
+import type { Tally } from '../../scene/TallyGlyph.tsx'
+import { type Label, type LabelPart, pill, strong, words } from './label.ts'
+import { MARK_DURATION_MS, type RecentFact } from './recent-facts.ts'
+import { listServerStatusLabels, type ServerLabelSource } from './server-labels.ts'
+
+/** A count toward a majority, as a server knows it. A joint configuration has two tallies (§6). */
+export interface ServerCount {
+  readonly of: 'votes' | 'confirmations'
+  readonly tallies: readonly Tally[]
+}
+
+/**
+ * Counts a candidate's votes, the votes that have just elected a leader, or the replies that confirm a leader's
+ * read. Returns `null` if there is nothing to count, or a trace does not show it.
+ */
+export function countTowardMajority(
+  server: ServerViewModel,
+  { settings }: Frame,
+  recent: readonly RecentFact[],
+): ServerCount | null {
+  const { id, role, members, peers, currentTerm: term, writing } = server
+  const count = (of: ServerCount['of'], granted: readonly ServerId[], refused: readonly ServerId[] = []) => ({
+    of,
+    tallies: (members.next === null ? [members.voters] : [members.voters, members.next]).map((set) => ({
+      voters: set.length,
+      granted: set.filter((voter) => granted.includes(voter)).length,
+      refused: set.filter((voter) => refused.includes(voter)).length,
+      needed: Math.max(1, majoritySize(set) - Number(settings.countMinority)),
+      term,
+    })),
+  })
+  if (server.state === 'down' || role === 'follower') return null
+  if (role !== 'leader') {
+    if (server.unknown !== undefined) return null
+    const voted = (vote: string) => peers.filter((peer) => peer.vote === vote).map((peer) => peer.id)
+    // A candidate's own vote counts only once it is on disk.
+    const isOwnPending = role === 'candidate' && writing !== null && writing.durableTerm < term
+    return count('votes', isOwnPending ? voted('granted') : [id, ...voted('granted')], voted('refused'))
+  }
+  const read = server.leaderState?.reads.find(({ index }) => index !== null)
+  if (read !== undefined) return count('confirmations', [id, ...read.confirmedBy])
+  for (const { fact, ageMs } of recent) {
+    if (!('rule' in fact) || fact.server !== id) continue
+    if (ageMs >= MARK_DURATION_MS.tally || fact.kind === 'ConfigurationAppended') return null
+    if (fact.kind === 'ReadAnswered' && fact.way.kind === 'readIndex')
+      return count('confirmations', [id, ...fact.way.heard])
+    if (fact.kind === 'BecameLeader') return fact.voters.length === 0 ? null : count('votes', fact.voters)
+  }
+  return null
+}
+
+interface StatusSource extends ServerLabelSource {
+  readonly count: ServerCount | null
+  readonly hasLease: boolean
+  /** Whether to show the end of the log, because no other view does. */
+  readonly showsLog: boolean
+}
+
+/** Returns a server's status from its longest form to its shortest. */
+export function listStatusLabels(source: StatusSource): Label[] {
+  const { server, count } = source
+  const style = { color: server.currentTerm, isHypothetical: server.role === 'pre-candidate' }
+  const log = source.showsLog ? describeLogTail(server) : []
+  const [title, ...notes] = server.state === 'down' ? describeCrashed(server) : describeRunning(source)
+  const heading = title === undefined ? [] : [[title]]
+  const lines = notes.slice(0, 2).map((note) => [note])
+  const variants =
+    count === null
+      ? [[...log, ...heading, ...lines], [...heading, ...lines.slice(0, 1)], heading]
+      : [
+          [
+            ...listTallyRows(count, 1.45),
+            ...(describeCount(server, count) ?? heading),
+            ...lines.slice(0, 1),
+            ...log,
+          ],
+          [...listTallyRows(count, 1.05), ...(describeCount(server, count) ?? heading)],
+          listTallyRows(count, 1.05),
+          listTallyRows(count, 0.75),
+        ]
+  return variants.filter((rows) => rows.length > 0).map((rows) => ({ ...style, rows }))
+}
+
+function listTallyRows({ tallies }: ServerCount, pitchEm: number): LabelPart[][] {
+  const names = [tInContext('voter set', 'old'), tInContext('voter set', 'new')]
+  return tallies.map((tally, i) => [
+    ...(tallies.length > 1 ? [words(names[i] ?? '')] : []),
+    { kind: 'tally', tally, pitchEm: tally.voters > 5 ? 0.75 * pitchEm : pitchEm },
+  ])
+}
+
+/** Says what a leader's tally counts. A candidate's is explained by its role. */
+function describeCount({ role }: ServerViewModel, { of, tallies }: ServerCount): LabelPart[][] | null {
+  const [tally] = tallies
+  if (of === 'confirmations') return [[strong(t('read check'))]]
+  if (role !== 'leader' || tally === undefined || tallies.length > 1) return null
+  return [
+    [
+      strong(
+        t('{votes} of {voters, plural, one {# vote} other {# votes}}', {
+          votes: tally.granted,
+          voters: tally.voters,
+        }),
+      ),
+    ],
+  ]
+}
+
+function describeRunning(source: StatusSource): LabelPart[] {
+  const { server, membership, hasLease } = source
+  const { id, role, votedFor, leaderId, writing } = server
+  const [title = '', ...notes] = listServerStatusLabels(source)
+  // The mark of a vote stays until the voter hears from a leader. A trace does not show when that is.
+  const hasOpenVote = server.unknown === undefined ? leaderId === null : source.vote !== null
+  const showsVote = role === 'follower' && votedFor !== null && votedFor !== id && hasOpenVote
+  return [
+    showsVote ? pill(formatVote(votedFor)) : role === 'follower' ? words(title) : strong(title),
+    ...[
+      ...notes,
+      ...(writing !== null && notes.length === 0 ? [t('writing to disk')] : []),
+      ...(hasLease ? [t('holds a lease')] : []),
+      ...(membership === 'old' ? [t('old config')] : []),
+      ...(membership === 'new' ? [t('new config')] : []),
+      ...(membership === 'both' ? [t('old + new')] : []),
+    ].map(words),
+  ]
+}
+
+/** Shows what a crashed server will restart with (Figure 2, "Persistent state"). A trace does not show its disk. */
+function describeCrashed({ currentTerm: term, votedFor, unknown }: ServerViewModel): LabelPart[] {
+  if (unknown !== undefined) return []
+  return [
+    words(t('disk: term {term}', { term })),
+    ...(votedFor === null ? [] : [words(formatVote(votedFor))]),
+  ]
+}
+
+const formatVote = (candidate: ServerId): string =>
+  t('voted for {candidate}', { candidate: formatServerName(candidate) })
+
+const MAX_TAIL_ENTRIES = 6
+
+function describeLogTail({ tail, lastIndex, commitIndex, unknown }: ServerViewModel): LabelPart[][] {
+  if (tail.length === 0 || unknown?.includes('log')) return []
+  const terms = tail.slice(-MAX_TAIL_ENTRIES)
+  const hidden = lastIndex - terms.length
+  return [[...(hidden > 0 ? [words('…')] : []), { kind: 'log', terms, committed: commitIndex - hidden }]]
+}
