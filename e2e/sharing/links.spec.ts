@@ -20,6 +20,7 @@ import {
   scenarioWithServers,
   serverButton,
   setSlowdown,
+  waitForCluster,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -186,4 +187,31 @@ test('a link opens despite appended text, and a wrong one says so', async ({ pag
   await expect(page.getByText(UNKNOWN_ADDRESS_MESSAGE)).toBeVisible()
   await page.getByRole('button', { name: 'Open the simulator' }).click()
   await expect(serverButton(page, 1)).toBeVisible()
+})
+
+test('a link shows its title and note, and plays up to its moment', async ({ page, newIsolatedPage }) => {
+  await openApp(page, await scenarioLinkAt(scenarioWithServers(5), 200))
+  await page.getByRole('button', { name: 'Share', exact: true }).click()
+  const dialog = dialogByTitle(page, 'Share')
+  const readLink = () => dialog.getByRole('textbox', { name: 'Link' }).inputValue()
+  await dialog.getByRole('textbox', { name: 'Title' }).fill('An election')
+  await dialog.getByRole('textbox', { name: 'Note' }).fill('Watch <b>S3</b>.')
+  await dialog.getByRole('checkbox').check()
+  await expect
+    .poll(async () => decodeScenarioLink((await readLink()).replace(/^[^#]*/, '')))
+    .toHaveProperty('leadIn')
+
+  const other = await newIsolatedPage()
+  await other.emulateMedia({ reducedMotion: 'reduce' })
+  await other.goto(await readLink())
+  await waitForCluster(other)
+  const note = other.getByRole('region', { name: 'Note from the sender' })
+  await expect(note).toHaveText('An election Watch <b>S3</b>.')
+  await expect.poll(() => readTimeMs(other)).toBeGreaterThan(0)
+  await expect(leaderButton(other)).toHaveCount(0)
+  await clickPlay(other)
+  await expect.poll(() => readTimeMs(other), { timeout: 30_000 }).toBe(200)
+  await expectPaused(other)
+  await other.reload()
+  await expect(note).toBeVisible()
 })

@@ -71,24 +71,26 @@ function ComparisonLayout({ onExplore }: Pick<Props, 'onExplore'>) {
         </RunContext>
         <div className="what-if-drawer" data-side-dialog-container />
       </main>
-      <RunContext value={comparison.variant}>
-        <section className="what-if-actions" aria-label={t('Change the what-if run')}>
-          <ActionBar hasDetails={false} />
-        </section>
-      </RunContext>
-      <ComparisonFooter>
-        {!hasRoomForBoth && (
-          <Button
-            variant="quiet"
-            className="what-if-timeline-toggle"
-            title={t('Show the timelines instead of the logs')}
-            aria-pressed={prefersTimeline}
-            onClick={() => setPrefersTimeline(!prefersTimeline)}
-          >
-            <ChartGantt aria-hidden="true" /> <span>{t('Timeline')}</span>
-          </Button>
-        )}
-      </ComparisonFooter>
+      <div className="what-if-controls">
+        <RunContext value={comparison.variant}>
+          <section className="what-if-actions" aria-label={t('Change the what-if run')}>
+            <ActionBar hasDetails={false} />
+          </section>
+        </RunContext>
+        <ComparisonFooter>
+          {!hasRoomForBoth && (
+            <Button
+              variant="quiet"
+              className="what-if-timeline-toggle"
+              title={t('Show the timelines instead of the logs')}
+              aria-pressed={prefersTimeline}
+              onClick={() => setPrefersTimeline(!prefersTimeline)}
+            >
+              <ChartGantt aria-hidden="true" /> <span>{t('Timeline')}</span>
+            </Button>
+          )}
+        </ComparisonFooter>
+      </div>
       <RunContext value={comparison.variant}>
         <ActiveDialog />
       </RunContext>

@@ -12,6 +12,7 @@ import type { FrameSourcePort } from '#engine/client/workers/simulation-client.t
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { addIntervention } from '#services/actions/edit.ts'
 import { pausePlayback, setPlaying } from '#services/actions/playback.ts'
+import { cancelWaitingActions } from '#services/actions/quick-actions.ts'
 import { serializeScenarioCompact } from '#services/persistence/scenario-repository.ts'
 import { setSelection } from '#services/selection/selection.ts'
 import { type ComparisonOptions, endComparison } from '#services/ui-state/ui-store.ts'
@@ -39,6 +40,7 @@ export function startRunComparison(
   const view = getViewStateToSave(original)
   // The panes are small, so a selection's popover would cover other servers.
   setSelection(original, null)
+  cancelWaitingActions(original)
   const { scenario, frame, playing, slowdown, autoRate } = original.state.getState()
   const initialScenario = { ...(whatIf.scenario ?? scenario), stops: [], view }
   const variant = new Run(initialScenario)

@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
-import { act, render, screen, waitFor } from '@testing-library/react'
+import { act, cleanup, render, screen, waitFor } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
-import { expect, test } from 'vitest'
+import { afterEach, expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { crashServer, isolateServer, scriptItemAtMs } from '#core/scenario/script-builders.ts'
@@ -11,6 +11,8 @@ import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-wor
 import { selectServer } from '#services/selection/selection.ts'
 import { RunContext } from '../../hooks/run-context.ts'
 import { ActionBar } from './ActionBar.tsx'
+
+afterEach(cleanup)
 
 /** Renders the bar for a fresh cluster that is paused at `ms`. S3 leads from 183 ms on. */
 async function renderAt(ms: number, changes: Partial<Scenario> = {}) {

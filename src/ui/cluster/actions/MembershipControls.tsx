@@ -44,22 +44,24 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
   return (
     <fieldset className="members-box">
       <legend className="visually-hidden">{t('Members of the cluster')}</legend>
-      <Button
-        variant={changed ? 'plain' : 'primary'}
-        disabledReason={next === null ? t('A cluster can have at most nine servers.') : null}
-        title={t('The new server starts with an empty log and joins the cluster')}
-        onClick={() => add('voter')}
-      >
-        <Plus aria-hidden="true" />
-        {next === null ? t('Add a server') : t('Add {server}', { server: formatNodeName(next) })}
-      </Button>
-      <Button
-        disabledReason={next === null ? t('A cluster can have at most nine servers.') : null}
-        title={t('A learner receives the log but cannot vote until you promote it')}
-        onClick={() => add('learner')}
-      >
-        {t('Add learner')}
-      </Button>
+      {next !== null && (
+        <>
+          <Button
+            variant={changed ? 'plain' : 'primary'}
+            title={t('The new server starts with an empty log and joins the cluster')}
+            onClick={() => add('voter')}
+          >
+            <Plus aria-hidden="true" />
+            {t('Add {server}', { server: formatNodeName(next) })}
+          </Button>
+          <Button
+            title={t('A learner receives the log but cannot vote until you promote it')}
+            onClick={() => add('learner')}
+          >
+            {t('Add learner')}
+          </Button>
+        </>
+      )}
       {clusterLearners(frame.servers).map((server) => (
         <Button
           key={server}
