@@ -10,8 +10,9 @@ import { isPageHidden, onAnimationFrame, requestRedraw } from './frame-loop.ts'
 import type { PlaybackMoment } from './moment.ts'
 import type { RunRecordsCache } from './record-cache.ts'
 import { reportErrorOnce } from './report-error.ts'
+import { SharedClockFollower, type SharedPlaybackClock } from './shared-clock.ts'
 import type { RunState } from './state.ts'
-import { ViewingClock } from './viewing-clock.ts'
+import { stepViewingTime, ViewingClock } from './viewing-clock.ts'
 
 /**
  * A callback that draws one animation frame. It can return `'done'` to unsubscribe.
@@ -35,17 +36,9 @@ interface AnimatedSeek {
   readonly resolve: () => void
 }
 
-/** A clock that drives a `Player` from outside, to keep two side-by-side runs in sync. */
-export interface SharedPlaybackClock {
-  getTime(): { readonly now: number; readonly skip: number | null }
-  /** Called in place of the player's own seek while the player follows this clock. */
-  seek(position: Position): Promise<void>
-}
-
 const WATCHDOG_INTERVAL_MS = 500
 /** The real time that a message would take to cross its link while the user points at it. */
 const POINTED_CROSSING_MS = 10_000
-const SHARED_CLOCK_MARGIN_MICROS = 0.01
 
 /**
  * The playback clock of a run. It converts real time to simulated time, fetches frames from the worker and
@@ -59,10 +52,8 @@ export class Player {
   seekTarget: Position | null = null
   private pointedMessage: InFlightMessage | null = null
   private readonly clock: ViewingClock
-  private externalClock: SharedPlaybackClock | null = null
+  private externalClock: SharedClockFollower | null = null
   private companion: Player | null = null
-  /** The last position that a shared clock asked this player to show. Used to skip duplicate requests. */
-  private lastSync: { readonly epoch: number; readonly position: Position } | null = null
   private readonly state: StoreApi<RunState>
   private readonly records: RunRecordsCache
   private readonly run: PlayerHost
@@ -153,7 +144,7 @@ export class Player {
 
   /** Lets an external clock set this player's time and handle all its seeks. */
   follow(clock: SharedPlaybackClock): void {
-    this.externalClock = clock
+    this.externalClock = new SharedClockFollower(clock)
     this.now = clock.getTime().now
   }
 
@@ -361,22 +352,12 @@ export class Player {
     return pointed === null ? Infinity : (elapsedMs * messageTransitTime(pointed)) / POINTED_CROSSING_MS
   }
 
-  private syncToClock({ epoch, events, at, until, end }: Frame, clock: SharedPlaybackClock): void {
-    const { displayedMs } = this.clock
-    const { now, skip } = clock.getTime()
-    const time = Math.floor(now) as Micros
-    // While the shared clock waits for this run, its own schedule says which events of that instant to show.
-    const heldAt = displayedMs === null ? null : this.schedule.pointAt(displayedMs).events
-    const position: Position =
-      heldAt === null ? { kind: 'time', at: time, skip } : { kind: 'events', events: heldAt }
-    const sync = { epoch: this.epoch, position }
-    const isRequested = dequal(sync, this.lastSync)
-    const isWithinFrame = heldAt === null ? at < time && (time < until || end !== null) : heldAt === events
-    if (epoch === this.epoch && this.seekTarget === null && (isWithinFrame || isRequested)) this.now = now
-    else if (!isRequested) {
-      this.lastSync = sync
-      void this.requestPosition(position)
-    }
+  private syncToClock(frame: Frame, follower: SharedClockFollower): void {
+    const isSettled = frame.epoch === this.epoch && this.seekTarget === null
+    const step = follower.sync(isSettled ? frame : null, this.epoch, this.clock.getHeldEvents())
+    if (step === null) return
+    if ('now' in step) this.now = step.now
+    else void this.requestPosition(step.position)
   }
 
   private advanceAnimatedSeek(frame: Frame, elapsedMs: number, seek: AnimatedSeek): void {
@@ -391,14 +372,17 @@ export class Player {
   private advanceBySchedule(frame: Frame, elapsedMs: number): void {
     // The schedule cannot know what to hold at until the records have arrived.
     if (this.records.lacksFactsUpTo(frame.events)) return
-    const { schedule, clock, companion } = this
-    const stepMs = elapsedMs * this.state.getState().autoRate
-    const from = clock.getTime(frame, this.now)
-    const limit = Math.min(this.now + this.maxStep(elapsedMs), companion?.proposeTime(stepMs) ?? Infinity)
-    const isLimited = schedule.pointAt(from + stepMs).now > limit
-    const viewingMs = isLimited ? Math.max(from, schedule.viewingTimeOf({ at: limit })) : from + stepMs
+    const { schedule, companion } = this
+    const from = this.getViewingTime()
+    const viewingMs = stepViewingTime(
+      { schedule, from },
+      {
+        stepMs: elapsedMs * this.state.getState().autoRate,
+        limit: this.now + this.maxStep(elapsedMs),
+        compared: companion && { clock: companion.clock, from: companion.getViewingTime() },
+      },
+    )
     const point = schedule.pointAt(viewingMs)
-    companion?.advanceUpTo(point.now, stepMs)
     if (isFrameAt(frame, point)) return this.showPoint(frame, point, viewingMs)
     // Keep moving up to the next event while its frame is on the way.
     const edgeMs = schedule.viewingTimeOf({ at: frame.until - 1, events: frame.events })
@@ -410,19 +394,6 @@ export class Player {
   private showPoint({ end }: Frame, { now }: SchedulePoint, viewingMs: number): void {
     this.now = end === null || this.canPlayPastEnd() ? now : end.at
     this.clock.displayedMs = viewingMs
-  }
-
-  /** Returns the simulated time that this compared run's own schedule would reach after `stepMs`, in µs. */
-  private proposeTime(stepMs: number): number {
-    const { now } = this.schedule.pointAt(this.getViewingTime() + stepMs)
-    // Rounding must not leave the shared clock just short of an event that this run holds at.
-    return now + SHARED_CLOCK_MARGIN_MICROS
-  }
-
-  /** Advances this compared run's viewing time by `stepMs`, but not past the shared clock's time `now` (µs). */
-  private advanceUpTo(now: number, stepMs: number): void {
-    const from = this.getViewingTime()
-    this.clock.displayedMs = Math.max(from, Math.min(from + stepMs, this.schedule.viewingTimeOf({ at: now })))
   }
 
   private advanceAtFixedSpeed(frame: Frame, deltaMicros: number): void {
@@ -494,22 +465,8 @@ export class Player {
     const { schedule } = this
     const viewingMs = requested !== null && requested === this.seekTarget ? this.clock.requestedMs : null
     if (viewingMs !== null && this.retryIfMissed(frame, schedule.pointAt(viewingMs))) return
-    let pauseAt =
-      requested === this.playbackTarget && requested === this.seekTarget && requested !== null
-        ? (this.findViolationStop(frame) ?? (frame.breakpoint ? frame.events : null))
-        : null
-    if (pauseAt === frame.events && !frame.breakpoint && viewingMs !== null) {
-      // A violation is shown happening before playback pauses at it.
-      const { at, events } = frame
-      if (schedule.pointAt(viewingMs).transition < 1) {
-        this.animatedSeek = {
-          position: { kind: 'events', events },
-          plan: { at, events, speedup: 1 },
-          resolve() {},
-        }
-        pauseAt = null
-      }
-    }
+    const isPlayback = requested !== null && requested === this.playbackTarget
+    const pauseAt = isPlayback ? this.findStop(frame, viewingMs) : null
     if (pauseAt !== null) {
       this.playbackTarget = null
       this.state.setState({ playing: false })
@@ -580,6 +537,19 @@ export class Player {
     return end !== null && requested.kind === 'time' && this.canPlayPastEnd()
       ? Math.max(time, requested.at)
       : time
+  }
+
+  /** Returns the event count at which playback must pause on its way to a new frame, or `null` if it goes on. */
+  private findStop(frame: Frame, viewingMs: number | null): number | null {
+    const { at, events, breakpoint } = frame
+    const violation = this.findViolationStop(frame)
+    if (breakpoint) return violation ?? events
+    if (violation !== events || viewingMs === null || this.schedule.pointAt(viewingMs).transition === 1)
+      return violation
+    // A violation is shown happening first.
+    const plan = { at, events, speedup: 1 }
+    this.animatedSeek = { position: { kind: 'events', events }, plan, resolve: () => undefined }
+    return null
   }
 
   /**

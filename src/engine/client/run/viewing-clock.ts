@@ -42,6 +42,12 @@ export class ViewingClock {
     return this.displayedMs ?? schedule.viewingTimeOf({ at: now, events: frame.events })
   }
 
+  /** Returns the number of events that have happened if time stands still at the displayed viewing time. */
+  getHeldEvents(): number | null {
+    const { schedule, displayedMs } = this
+    return displayedMs === null ? null : schedule.pointAt(displayedMs).events
+  }
+
   getMoment(frame: Frame, now: number): PlaybackMoment {
     const { schedule, records } = this
     const viewingMs = this.getTime(frame, now)
@@ -63,4 +69,37 @@ export class ViewingClock {
     this.displayedMs = null
     this.requestedMs = null
   }
+}
+
+/** Keeps rounding from leaving a shared clock just short of an event that the compared run holds at. */
+const SHARED_CLOCK_MARGIN_MICROS = 0.01
+
+interface ViewingStep {
+  readonly stepMs: number
+  /** The simulated time that the step must not pass, in µs. */
+  readonly limit: number
+  /** The clock and viewing time of a run that shares the simulated time. It is advanced too. */
+  readonly compared: { readonly clock: ViewingClock; readonly from: number } | null
+}
+
+/** Returns the viewing time after one step of playback. Two compared runs go at the pace of the slower one. */
+export function stepViewingTime(
+  { schedule, from }: { readonly schedule: PlaybackSchedule; readonly from: number },
+  { stepMs, limit, compared }: ViewingStep,
+): number {
+  const comparedNow = compared?.clock.schedule.pointAt(compared.from + stepMs).now ?? Infinity
+  const to = stepUpTo(schedule, from, stepMs, Math.min(limit, comparedNow + SHARED_CLOCK_MARGIN_MICROS))
+  if (compared !== null)
+    compared.clock.displayedMs = stepUpTo(
+      compared.clock.schedule,
+      compared.from,
+      stepMs,
+      schedule.pointAt(to).now,
+    )
+  return to
+}
+
+function stepUpTo(schedule: PlaybackSchedule, from: number, stepMs: number, limit: number): number {
+  if (schedule.pointAt(from + stepMs).now <= limit) return from + stepMs
+  return Math.max(from, schedule.viewingTimeOf({ at: limit }))
 }

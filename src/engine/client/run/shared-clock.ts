@@ -1,0 +1,51 @@
+import { dequal } from 'dequal'
+import type { Micros } from '#core/base/ids.ts'
+import type { Frame, Position } from '../../protocol/protocol.ts'
+
+/** A clock that drives a `Player` from outside, to keep two side-by-side runs in sync. */
+export interface SharedPlaybackClock {
+  getTime(): { readonly now: number; readonly skip: number | null }
+  /** Called in place of the player's own seek while the player follows this clock. */
+  seek(position: Position): Promise<void>
+}
+
+/** Works out what a player must show to keep up with a shared clock. */
+export class SharedClockFollower {
+  private readonly clock: SharedPlaybackClock
+  private lastRequest: { readonly epoch: number; readonly position: Position } | null = null
+
+  constructor(clock: SharedPlaybackClock) {
+    this.clock = clock
+  }
+
+  seek(position: Position): Promise<void> {
+    return this.clock.seek(position)
+  }
+
+  /**
+   * Returns the time at which to draw the displayed frame, or the position to fetch, or `null` if it is on its way.
+   * @param frame The displayed frame, or `null` if it is about to be replaced.
+   * @param epoch The revision number of the player's scenario.
+   * @param heldEvents The number of events to show while the shared clock waits for this run's own schedule.
+   */
+  sync(
+    frame: Frame | null,
+    epoch: number,
+    heldEvents: number | null,
+  ): { readonly now: number } | { readonly position: Position } | null {
+    const { now, skip } = this.clock.getTime()
+    const at = Math.floor(now) as Micros
+    const position: Position =
+      heldEvents === null ? { kind: 'time', at, skip } : { kind: 'events', events: heldEvents }
+    const isRequested = dequal({ epoch, position }, this.lastRequest)
+    if (frame !== null && (isRequested || isWithinFrame(position, frame))) return { now }
+    if (isRequested) return null
+    this.lastRequest = { epoch, position }
+    return { position }
+  }
+}
+
+function isWithinFrame(position: Position, { events, at, until, end }: Frame): boolean {
+  if (position.kind === 'events') return position.events === events
+  return at < position.at && (position.at < until || end !== null)
+}
