@@ -2,6 +2,7 @@ import { ChevronDown, ChevronUp } from 'lucide-react'
 import { type CSSProperties, type ReactNode, useEffect, useLayoutEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
+import { getCauseListStore } from '#services/actions/causes.ts'
 import {
   debuggerVisibilityStore,
   isDebuggerOpen,
@@ -112,8 +113,9 @@ export function Workbench(props: Props) {
 /** The layout of a large screen while the debugger is closed. */
 function PictureLayout({ parts, isStageWide }: { parts: WorkbenchParts; isStageWide: boolean }) {
   const { stage, logs, actions, caption, playback, timeline } = parts
+  const hasCauses = useStore(getCauseListStore(useRun()), ({ list }) => list !== null)
   return (
-    <div className="workbench-center">
+    <div className="workbench-center" data-causes={hasCauses || undefined}>
       <div className="workbench-picture" data-stage={logs ? (isStageWide ? 'wide' : 'normal') : 'alone'}>
         {stage}
         {logs}
