@@ -191,6 +191,7 @@ function TourLayout(props: ActiveTourProps) {
   const index = useTour((tour) => tour.index)
   const count = useTour((tour) => tour.entries.length)
   const shows = useTour((tour) => tour.entries[tour.index]?.step.shows ?? NO_VIEWS)
+  const hasQuestion = useTour((tour) => tour.entries[tour.index]?.step.question != null)
   const run = useRun()
   const experiment = useTourExperiment()
   const hasCluster = experiment === undefined
@@ -254,7 +255,7 @@ function TourLayout(props: ActiveTourProps) {
         }
       />
       {hasCluster ? (
-        <main className="lesson-main">
+        <main className="lesson-main" data-subject={shows.includes('logs') ? 'logs' : 'ring'}>
           <div className="lesson-stage">
             <ClusterStage isLesson showsLogs={!shows.includes('logs')} />
           </div>
@@ -262,7 +263,7 @@ function TourLayout(props: ActiveTourProps) {
           <StepRules withContext />
           <div className="lesson-side">
             {shows.includes('logs') && (
-              <div className="lesson-logs">
+              <div className="lesson-logs" data-question={hasQuestion || undefined}>
                 <PanelErrorBoundary name={t('The log view')}>
                   <LogMatrix />
                 </PanelErrorBoundary>
