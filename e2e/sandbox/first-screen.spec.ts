@@ -38,7 +38,7 @@ const logs = (page: Page) => page.getByRole('region', { name: 'Logs' })
 const measurePicture = (page: Page) =>
   Promise.all([clusterStage(page).boundingBox(), logs(page).boundingBox()])
 
-/** Names the visible controls, apart from the servers, the client and the entries that the picture is made of. */
+/** Names the visible controls, apart from what the run itself draws: servers, clients, entries and episodes. */
 const listControls = (page: Page) =>
   page
     .locator(
@@ -47,7 +47,7 @@ const listControls = (page: Page) =>
     .filter({ visible: true })
     .evaluateAll((controls) =>
       controls
-        .filter((control) => control.closest('.stage svg, .workbench-logs [role=grid]') === null)
+        .filter((control) => control.closest('.stage svg, .workbench-logs svg, .episode-marks') === null)
         .map((control) => control.getAttribute('aria-label') ?? control.textContent ?? '')
         .filter((name) => !/^S\d\b/.test(name)),
     )
@@ -124,17 +124,25 @@ test('the debugger opens in one click, is remembered, and travels with a link @j
   await expect(sidePanel(recipient)).toHaveCount(0)
 })
 
-test('a side dialog makes room for itself, and a panel opens the debugger', async ({ page }) => {
+test('a side dialog or a list of causes makes room for itself, and a panel opens the debugger', async ({
+  page,
+}) => {
   await openApp(page, steady)
+  const expectBesideThePicture = (title: string) =>
+    expect(async () => {
+      const [picture, dialog] = [
+        await logs(page).boundingBox(),
+        await dialogByTitle(page, title).boundingBox(),
+      ]
+      expect((picture?.x ?? 0) + (picture?.width ?? Infinity)).toBeLessThanOrEqual((dialog?.x ?? 0) + 1)
+      expect(dialog?.y, 'below the header').toBeGreaterThanOrEqual(48)
+    }).toPass({ timeout: 15_000 })
   await chooseClusterOption(page, 'Settings')
-  await expect(async () => {
-    const [picture, dialog] = [
-      await logs(page).boundingBox(),
-      await dialogByTitle(page, 'Settings').boundingBox(),
-    ]
-    expect((picture?.x ?? 0) + (picture?.width ?? Infinity)).toBeLessThanOrEqual((dialog?.x ?? 0) + 1)
-  }).toPass()
+  await expectBesideThePicture('Settings')
   await page.keyboard.press('Escape')
+  await page.getByRole('button', { name: 'Why?' }).click()
+  await expectBesideThePicture('Why this happened')
+  await dialogByTitle(page, 'Why this happened').getByRole('button', { name: 'Close' }).click()
   await expect(sidePanel(page)).toHaveCount(0)
   await runCommand(page, 'Safety')
   await expect(sidePanel(page).getByRole('heading', { name: /safety properties hold/ })).toBeInViewport()
