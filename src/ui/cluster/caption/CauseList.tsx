@@ -71,7 +71,7 @@ export function CauseListPopover({ trigger, event, onClose }: CauseListPopoverPr
 const atWindowEdge = (button: HTMLElement) => ({
   contextElement: button,
   getBoundingClientRect() {
-    const { top, height } = (button.parentElement ?? button).getBoundingClientRect()
+    const { top, height } = (button.closest('.live-caption') ?? button).getBoundingClientRect()
     return new DOMRect(document.documentElement.clientWidth - 8, top, 0, height)
   },
 })

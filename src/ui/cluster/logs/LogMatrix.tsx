@@ -67,11 +67,14 @@ interface LiveLogsProps {
   readonly position: LogScrollPosition
 }
 
+/** A narrower box, such as a pane that is about to expand, has no room even for the servers' names. */
+const MIN_WIDTH_PX = 80
+
 /** Renders in every animation frame. */
 function LiveLogs({ options, label, position }: LiveLogsProps) {
   const { player } = useRun()
   const moment = usePlaybackMoment()
-  const isHidden = options.width === 0 || options.height === 0
+  const isHidden = options.width < MIN_WIDTH_PX || options.height === 0
   const scene = moment === null || isHidden ? null : buildLogsScene(moment, options)
   const { first, columns } = chooseLogWindow(scene?.columns)
   useEffect(() => player.setLogWindow({ first, columns }), [player, first, columns])
