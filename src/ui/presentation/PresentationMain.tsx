@@ -7,7 +7,7 @@ import { presentationMinFontSize } from '../cluster/stage/layout/stage-layout.ts
 import { DebuggerPane, useDebuggerTab } from '../debugger/DebuggerPane.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useElementSize } from '../hooks/browser.ts'
-import { useTourStepRules } from '../hooks/use-tour.ts'
+import { useTour, useTourStepRules } from '../hooks/use-tour.ts'
 import { StepRules } from '../tour/StepRules.tsx'
 import { usePresentationZoom } from './hooks.ts'
 import './presentation-caption.css'
@@ -31,6 +31,7 @@ interface Props {
 export function PresentationMain({ hasLogs, algorithm, children }: Props) {
   usePresentationZoom()
   const hasDebugger = useDebuggerTab() !== null
+  const isAboutLogs = useTour((tour) => tour.entries[tour.index]?.step.shows.includes('logs') === true)
   const hasRules = useTourStepRules().length > 0
   const logsBox = useRef<HTMLDivElement>(null)
   // The font size depends on the size of the window.
@@ -38,6 +39,7 @@ export function PresentationMain({ hasLogs, algorithm, children }: Props) {
   return (
     <main
       className="presentation-main"
+      data-subject={isAboutLogs ? 'logs' : 'ring'}
       data-pane={hasDebugger ? 'debugger' : hasLogs ? 'logs' : hasRules ? 'rules' : 'none'}
     >
       <div className="presentation-stage">
