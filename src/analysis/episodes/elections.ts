@@ -13,6 +13,7 @@ interface Candidacy {
 export function findElectionEpisodes(facts: readonly FactRecord[]): Episode[] {
   const episodes: Episode[] = []
   const preVotes = new Map<ServerId, Candidacy>()
+  const latestCandidacies = new Map<ServerId, Candidacy>()
   const lastActivity = new Map<Term, FactRecord>()
   const wonTerms = new Set<Term>()
   let candidacies: Candidacy[] = []
@@ -25,8 +26,9 @@ export function findElectionEpisodes(facts: readonly FactRecord[]): Episode[] {
       case 'BecameCandidate': {
         const { server, term, why } = fact
         const preVote = why === 'PreVotes' || why === 'FewPreVotes' ? preVotes.get(server) : undefined
-        if (!wonTerms.has(term))
-          candidacies.push({ server, term, start: preVote?.start ?? toEpisodeBoundary(record) })
+        const candidacy = { server, term, start: preVote?.start ?? toEpisodeBoundary(record) }
+        latestCandidacies.set(server, candidacy)
+        if (!wonTerms.has(term)) candidacies.push(candidacy)
         lastActivity.set(term, record)
         break
       }
@@ -42,7 +44,8 @@ export function findElectionEpisodes(facts: readonly FactRecord[]): Episode[] {
         let first = candidacies.findLastIndex((other) => other.server === winner && other.term === term)
         // Rivals who stood just before the winner are part of the same story.
         while (first > 0 && candidacies[first - 1]?.term === term) first--
-        const start = candidacies[first]?.start ?? end
+        // Another term may have been won while the winner was waiting for its votes.
+        const start = (candidacies[first] ?? latestCandidacies.get(winner))?.start ?? end
         const failed = first === -1 ? candidacies : candidacies.slice(0, first)
         episodes.push(...joinFailedCandidacies(failed, lastActivity))
         episodes.push({ kind: 'election', winner, term, start, end, isComplete: true })

@@ -36,6 +36,8 @@ export function findCaptionSubject(
   if (latest !== null && (!isAtEvent || latest.record.event === frame.events - 1)) return latest
   const record = findCaptionFact({ facts, factsUpTo: () => factCount }, frame.events)
   if (record === null || (latest !== null && record.event !== frame.events - 1)) return latest
+  // What sets a scenario up, such as its sites, does not replace the opening caption.
+  if (record.at === 0 && !isAtEvent) return null
   const { keyEventGroups } = schedule
   const end = countLeadingMatches(keyEventGroups, ({ event }) => event < frame.events)
   const own = keyEventGroups

@@ -75,7 +75,8 @@ test.for(SCENARIO_IDS)(
     expect(changes.length).toBeGreaterThan(1)
     for (const [i, { viewingMs }] of changes.slice(1).entries())
       expect(viewingMs - (changes[i]?.viewingMs ?? 0)).toBeGreaterThan(MIN_SUBJECT_MS - STEP_MS)
-    for (const { viewingMs, text } of shown.filter((_, i) => i % 5 === 0).reverse())
+    // Time 0 can be exactly at an event, which counts as a step to it.
+    for (const { viewingMs, text } of shown.filter((_, i) => i % 5 === 1).reverse())
       expect(captionAt(playback, viewingMs, true).text, `at ${viewingMs} ms`).toEqual(text)
     for (const { text, frame } of shown) checkLeadership(text?.headline ?? '', frame)
   },
