@@ -6,7 +6,7 @@ import { EntryGlyph } from '../scene/EntryGlyph.tsx'
 import { type Box, estimateLabelWidth } from '../scene/geometry.ts'
 import { LabelGlyph } from '../scene/LabelGlyph.tsx'
 import { TallyGlyph } from '../scene/TallyGlyph.tsx'
-import type { PathShape, Shape } from './scene/shapes.ts'
+import { ALIGNMENTS, type PathShape, type Shape } from './scene/shapes.ts'
 
 interface Props {
   readonly shapes: readonly Shape[]
@@ -24,6 +24,8 @@ export const translateTo = ({ x, y }: Box): string => `translate(${x.toFixed(2)}
 /** Returns the value of an `opacity` attribute, which is left out for an opaque element. */
 export const opacityAttribute = (opacity: number): string | undefined =>
   opacity >= 1 ? undefined : opacity.toFixed(2)
+
+const TEXT_ANCHORS = { left: 'start', center: 'middle', right: 'end' } as const
 
 const colorOf = (term: number | undefined) => (term === undefined ? undefined : { color: termColor(term) })
 
@@ -84,8 +86,7 @@ function drawAtOrigin(shape: Exclude<Shape, PathShape>, minFontSize: number) {
       return (
         <text
           className={`logs-text ${shape.style}`}
-          x={width / 2}
-          y={0.86 * height}
+          x={ALIGNMENTS[shape.align] * width} y={0.86 * height} textAnchor={TEXT_ANCHORS[shape.align]}
           fontSize={shape.fontSize}
         >
           {shape.text}

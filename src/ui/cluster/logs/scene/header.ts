@@ -10,8 +10,7 @@ import { columnOpacity } from './columns.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import { dotPath, trianglePath } from './row-marks.ts'
 import {
-  boxAt,
-  centerOf,
+  type Anchor, boxAt, centerOf,
   expectedShape,
   keepInside,
   labelShape,
@@ -24,6 +23,8 @@ import {
 /** How long a reply stays beside the client, in milliseconds of viewing time. */
 const REPLY_LIFETIME_MS = 2000
 const MAX_COMMANDS = 2
+/** The longest text of a reply, in ems. */
+const MAX_REPLY_WIDTH_EM = 4.2
 
 /** Builds the titles and, as far as there is room, the key to the colors or the markers. */
 export function buildTitles(layout: LogsLayout): Shape[] {
@@ -68,8 +69,8 @@ function buildKey(layout: LogsLayout, left: number, y: number): Shape[] {
     [t('stored'), swatch('stored')],
     [t('committed'), swatch('committed')],
   ]
-  if (options.hasIndexMarkers) items.push(['nextIndex', marker('next')], ['matchIndex', marker('matched')])
-  const end = clientBox(layout).x - size
+  if (options.hasIndexMarkers) items.unshift(['nextIndex', marker('next')], ['matchIndex', marker('matched')])
+  const end = clientBox(layout).x - (MAX_REPLY_WIDTH_EM + 2.3) * layout.fontSize
   let x = left
   const placed = items.map(([text, buildMark]) => {
     const label = textShape(text, { x: x + 1.2 * size, y, align: 'left' }, { fontSize: size, style: 'note' })
@@ -126,11 +127,8 @@ function buildCommands(layout: LogsLayout, client: Box): Shape[] {
     const progress = timing.progressOf(flight, 0.6)
     const height = Math.min(place.height, client.height)
     const start = boxAt({ x: client.x, y: centerOf(client).y, align: 'right' }, place.width, height)
-    // It moves sideways first, so that it comes down the empty column.
-    const box = {
-      ...lerpBox(start, place, progress * progress),
-      x: lerp(start.x, place.x, progress * (2 - progress)),
-    }
+    // It drops to the leader's row first, so that it never seems to enter another log.
+    const box = { ...lerpBox(start, place, progress * (2 - progress)), x: lerp(start.x, place.x, progress * progress) }
     const expected = expectedShape(place, index, 0, timing.easeDuring(flight) * columnOpacity(columns, index))
     const label = formatEntryPayload(message.command)
     shapes.push([expected, { ...expected, look: 'command', label, box, opacity: timing.easeDuring(flight) }])
@@ -140,15 +138,13 @@ function buildCommands(layout: LogsLayout, client: Box): Shape[] {
 
 /** The latest reply travels from the leader's state machine to the client, and stays there for a while. */
 function buildReply(layout: LogsLayout, client: Box): Shape[] {
-  const { frame, timing, minFontSize: fontSize, columns, options } = layout
+  const { frame, timing, fontSize, columns, options } = layout
+  // The reply comes to rest beside the client, or on it if the row of indexes is in the way.
+  const { x, y } = centerOf(client)
+  const rest: Anchor = layout.titleY === null ? { x, y, align: 'center' } : { x: client.x - 0.4 * fontSize, y, align: 'right' }
   const place = (text: string, opacity: number) => {
-    const fitted = truncateLabel(text, fontSize, Math.max(client.width - 2.3 * fontSize, 3 * fontSize))
-    const label = labelShape(
-      fitted,
-      { ...centerOf(client), align: 'center' },
-      { fontSize, tone: 'granted', opacity },
-    )
-    return keepInside(label, options)
+    const fitted = truncateLabel(text, fontSize, MAX_REPLY_WIDTH_EM * fontSize)
+    return keepInside(labelShape(fitted, rest, { fontSize, tone: 'granted', opacity }), options)
   }
   const flight = frame.inFlightMessages.find((one) => describeReply(layout, one) !== null)
   if (flight !== undefined) {
@@ -160,8 +156,7 @@ function buildReply(layout: LogsLayout, client: Box): Shape[] {
     const row = centerOf(cellBox(layout, rowOf(layout, flight.message.from), 1))
     const x = (columns.machines?.x ?? options.width - columns.margin) - label.box.width - 4
     const start = { ...label.box, x, y: row.y - label.box.height / 2 }
-    const box = { ...lerpBox(start, label.box, progress), x: lerp(x, label.box.x, progress ** 4) }
-    return [keepInside({ ...label, box }, options)]
+    return [keepInside({ ...label, box: lerpBox(start, label.box, progress) }, options)]
   }
   const record = timing.facts.findLast(
     ({ fact }) => fact.kind === 'ClientAnswered' || fact.kind === 'ClientSent',

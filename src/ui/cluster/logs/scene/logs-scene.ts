@@ -113,8 +113,9 @@ function buildIndexes({
 function buildInvitation(layout: LogsLayout): Shape[] {
   const { frame, columns, rows, fontSize, options } = layout
   if (frame.servers.some(({ lastIndex, unknown }) => lastIndex > 0 || unknown?.includes('log'))) return []
+  if (frame.clients.some(({ open }) => open.length > 0)) return []
   const places = rows.map((row) => expectedShape(cellBox(layout, row, 1), 1, 0, 0.7))
-  if (options.emptyText === undefined || frame.clients.some(({ open }) => open.length > 0)) return places
+  if (options.emptyText === undefined) return places
   const left = columnX(columns, 2)
   const y = ((rows[0]?.y ?? 0) + (rows.at(-1)?.below.y ?? 0)) / 2
   const room = columns.right - left

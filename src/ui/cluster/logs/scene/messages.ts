@@ -4,7 +4,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { AppendEntries, AppendEntriesReply } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/network.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
-import { type Box, boxesOverlap, lerp, smoothstep } from '../../scene/geometry.ts'
+import {  boxesOverlap, lerp, smoothstep } from '../../scene/geometry.ts'
 import { columnOpacity, columnX } from './columns.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import { buildFollowedMessage } from './repair-shapes.ts'
@@ -17,7 +17,7 @@ import {
   expectedShape,
   keepInside,
   labelShape,
-  type Point,
+  type LabelShape, type Point,
   rightOf,
   type Shape,
 } from './shapes.ts'
@@ -42,7 +42,7 @@ export function buildMessages(layout: LogsLayout): PlacedMessage[] {
   const flights = frame.inFlightMessages.filter((flight) => isNews(layout, flight)).slice(0, MAX_MESSAGES)
   const isBusy = flights.length > MAX_DETAILED_MESSAGES_PER_SERVER * frame.servers.length
   const [followed] = repairs
-  const labels: Box[] = []
+  const labels: LabelShape[] = []
   // The message that arrives last gets the first claim to a label, so that it keeps it for the whole flight.
   return flights.toReversed().map((flight) => {
     const shapes = followed && buildFollowedMessage(layout, followed, flight)
@@ -127,13 +127,19 @@ const pointOnArc = ({ from, to, swing }: Arc, progress: number): Point => ({
   y: lerp(from.y, to.y, progress),
 })
 
+/** Returns the same curve between the right edges of the two cells, where nothing covers an entry. */
+function fromEdges({ from, to, swing }: Arc, { columns }: LogsLayout): Arc {
+  const shift = columns.cellWidth / 2
+  return { from: { ...from, x: from.x + shift }, to: { ...to, x: to.x + shift }, swing: Math.max(0, swing - shift) }
+}
+
 function buildRoute({ from, to, swing }: Arc, term: number, opacity: number): Shape {
   const d = `M${from.x} ${from.y}Q${from.x + 2 * swing} ${(from.y + to.y) / 2} ${to.x} ${to.y}`
   return { kind: 'path', style: 'route', d, term, opacity }
 }
 
-/** @param labels The boxes of the labels placed so far. A label that would cover one becomes a dot. */
-function buildDetailed(layout: LogsLayout, flight: InFlightMessage, labels: Box[]): Shape[] {
+/** @param labels The labels placed so far. A label that would repeat or cover one becomes a dot. */
+function buildDetailed(layout: LogsLayout, flight: InFlightMessage, labels: LabelShape[]): Shape[] {
   const { frame, columns, timing, fontSize, options } = layout
   const { message } = flight
   if (message.kind !== 'AppendEntries' && message.kind !== 'AppendEntriesReply') return []
@@ -142,7 +148,7 @@ function buildDetailed(layout: LogsLayout, flight: InFlightMessage, labels: Box[
   const isReply = message.kind === 'AppendEntriesReply'
   const vouched = isReply && message.success ? message.lastVouchedIndex : message.prevLogIndex
   if (vouched < columns.first || vouched > columns.last) return []
-  const arc = planArc(layout, flight, vouched)
+  const arc = fromEdges(planArc(layout, flight, vouched), layout)
   const progress = timing.progressOf(flight, RESTING_PROGRESS)
   const opacity = timing.survivalOf(flight) * smoothstep(Math.min(progress, 1 - progress) / 0.08)
   const anchor = { ...pointOnArc(arc, progress), align: 'center' } as const
@@ -157,12 +163,12 @@ function buildDetailed(layout: LogsLayout, flight: InFlightMessage, labels: Box[
     labelShape(t('commit {index}', { index }), anchor, { fontSize, tone: 'plain', term, opacity }),
     options,
   )
-  if (index === 0 || labels.some((box) => boxesOverlap(box, label.box)))
+  if (index === 0 || labels.some(({ text, box }) => text === label.text || boxesOverlap(box, label.box)))
     return [
       route,
       { kind: 'rect', style: 'solid', box: boxAt(anchor, 0.8 * fontSize, 0.8 * fontSize), term, opacity },
     ]
-  labels.push(label.box)
+  labels.push(label)
   return [route, label]
 }
 
@@ -196,7 +202,7 @@ function buildCopies(layout: LogsLayout, flight: InFlightMessage, request: Appen
       copy,
     ]
   })
-  const route = buildRoute(arc, request.term, survival * appearance * smoothstep((1 - progress) / 0.1))
+  const route = buildRoute(fromEdges(arc, layout), request.term, survival * appearance * smoothstep((1 - progress) / 0.1))
   if (flight.lost === null) return [route, ...shapes]
   const corner = {
     x: rightOf(boxAt({ ...center, align: 'center' }, scale * columns.cellWidth, 0)),
@@ -208,5 +214,5 @@ function buildCopies(layout: LogsLayout, flight: InFlightMessage, request: Appen
     { ...corner, align: 'center' },
     { fontSize: 0.8 * layout.fontSize, tone: 'refused', opacity },
   )
-  return [route, ...shapes, keepInside(cross, layout.options)]
+  return [...shapes, keepInside(cross, layout.options)]
 }

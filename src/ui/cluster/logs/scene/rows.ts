@@ -162,7 +162,7 @@ function findPreviousLook({ timing }: LogsLayout, index: number, changes: readon
   for (const record of changes) {
     const { fact } = record
     if (fact.kind === 'CommandAppended' && fact.index === index)
-      return fading('command', timing.transitionOf(record, 0, 0.7))
+      return fading('command', timing.transitionOf(record, 0.1, 0.5))
     if (
       (fact.kind === 'Committed' || fact.kind === 'CommitLearned') &&
       index >= fact.first &&

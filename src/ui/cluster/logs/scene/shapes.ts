@@ -31,11 +31,12 @@ export interface EntryShape extends Placed {
   readonly tilt?: number
 }
 
-/** One line of text, centered in its box. */
+/** One line of text. Its box is an estimate, so `align` says which edge it keeps to. */
 export interface TextShape extends Placed {
   readonly kind: 'text'
   readonly text: string
   readonly fontSize: number
+  readonly align: Anchor['align']
   readonly style: 'title' | 'note' | 'strong' | 'warning' | 'loss'
 }
 
@@ -122,7 +123,8 @@ export interface Anchor extends Point {
   readonly align: 'left' | 'center' | 'right'
 }
 
-const ALIGNMENTS = { left: 0, center: 0.5, right: 1 } as const
+/** For each alignment, the fraction of the width that lies left of the anchor. */
+export const ALIGNMENTS = { left: 0, center: 0.5, right: 1 } as const
 
 /** Returns the box of the given size at an anchor. */
 export const boxAt = ({ x, y, align }: Anchor, width: number, height: number): Box => ({
@@ -140,7 +142,7 @@ export function textShape(
 ): TextShape {
   const { fontSize } = options
   const box = boxAt(anchor, estimateLabelWidth(text, fontSize), fontSize)
-  return { kind: 'text', text, box, opacity: 1, ...options }
+  return { kind: 'text', text, box, align: anchor.align, opacity: 1, ...options }
 }
 
 /** Builds a label. Without text, it is only the mark of its tone. */

@@ -57,7 +57,7 @@ export function buildApplyArrow(layout: LogsLayout, server: ServerViewModel): Sh
   const arrow: Shape = { kind: 'path', style: 'arrow', d, opacity }
   const anchor = { x: (start + end) / 2, y: y - 0.8 * fontSize, align: 'center' } as const
   const label = textShape(t('apply'), anchor, { fontSize, style: 'note', opacity: opacity * growth })
-  const fits = label.box.width + 2 * head < end - start && row.height >= 2.2 * fontSize
+  const fits = server.role === 'leader' && label.box.width + 2 * head < end - start && row.height >= 2.2 * fontSize
   return fits ? [arrow, label] : [arrow]
 }
 

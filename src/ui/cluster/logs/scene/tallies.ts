@@ -8,7 +8,7 @@ import { estimateLabelWidth } from '../../scene/geometry.ts'
 import { measureTally, type Tally } from '../../scene/TallyGlyph.tsx'
 import { columnOpacity } from './columns.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
-import { boxAt, centerOf, clamp, type Shape, textShape } from './shapes.ts'
+import { type Anchor, boxAt, centerOf, clamp, type Shape, textShape } from './shapes.ts'
 
 /** How long a tally stays after its entry is committed, in milliseconds of viewing time. */
 const COMMITTED_LIFETIME_MS = 3000
@@ -129,6 +129,8 @@ interface TallyGroup {
 
 /** The space after a label and after each tally, in ems. */
 const GAP_EM = 0.6
+/** The room that a long label needs, in ems. */
+const LABEL_ROOM_EM = 18
 
 function measureGroup({ fontSize }: LogsLayout, count: CopyCount, label: string): TallyGroup {
   const pitch = (count.tallies.length > 1 ? 1 : 1.3) * fontSize
@@ -144,6 +146,7 @@ function measureGroup({ fontSize }: LogsLayout, count: CopyCount, label: string)
 /** Centers each group's tallies under its column, as far as its neighbors and the edges allow. */
 function placeGroups(layout: LogsLayout, groups: readonly TallyGroup[]): PlacedCopyCount[] {
   const { columns, options, fontSize } = layout
+  const end = options.width - columns.margin
   let start = columns.margin
   let remaining = groups.reduce((total, { width }) => total + width, 0)
   return groups
@@ -151,27 +154,24 @@ function placeGroups(layout: LogsLayout, groups: readonly TallyGroup[]): PlacedC
     .map((group) => {
       const { count, width, labelWidth } = group
       const middle = centerOf(cellBox(layout, rowOf(layout, count.leader), count.index)).x
-      const talliesWidth = width - labelWidth - GAP_EM * fontSize
-      const x = clamp(
-        middle - talliesWidth / 2 - labelWidth,
-        start,
-        options.width - columns.margin - remaining,
-      )
+      const tallyStart = middle - (width - labelWidth - GAP_EM * fontSize) / 2
+      // Near the left edge, the label follows the tallies, so that they can stay under their column.
+      const isLabelFirst = tallyStart - LABEL_ROOM_EM * fontSize >= start || remaining > end - tallyStart
+      const x = clamp(isLabelFirst ? tallyStart - labelWidth : tallyStart, start, end - remaining)
       start = x + width
       remaining -= width
-      return { ...count, shapes: [...buildColumnBand(layout, count), ...buildGroup(layout, group, x)] }
+      return { ...count, shapes: [...buildColumnBand(layout, count), ...buildGroup(layout, group, x, isLabelFirst)] }
     })
 }
 
 function buildGroup(
   layout: LogsLayout,
   { count, label, labelWidth, pitch }: TallyGroup,
-  left: number,
-): Shape[] {
-  const { fontSize, tallyY: y } = layout
+  left: number, isLabelFirst: boolean): Shape[] {
+ const { fontSize, tallyY: y } = layout
   const { status } = count
   const opacity = count.opacity * (status === 'waiting' ? 1 - 0.55 * sumFocus(layout) : 1)
-  let x = left + labelWidth
+  let x = isLabelFirst ? left + labelWidth : left
   const tallies = count.tallies.map((tally): Shape => {
     const { width, height } = measureTally(tally, pitch)
     const box = boxAt({ x, y, align: 'left' }, width, height)
@@ -180,7 +180,7 @@ function buildGroup(
   })
   if (label === '') return tallies
   const style = status === 'waiting' ? 'note' : status === 'held' ? 'warning' : 'strong'
-  const anchor = { x: left + labelWidth - GAP_EM * fontSize, y, align: 'right' } as const
+  const anchor: Anchor = isLabelFirst ? { x: left + labelWidth - GAP_EM * fontSize, y, align: 'right' } : { x, y, align: 'left' }
   return [textShape(label, anchor, { fontSize, style, opacity }), ...tallies]
 }
 
