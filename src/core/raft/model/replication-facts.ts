@@ -35,6 +35,8 @@ export type ReplicationFact =
       readonly leader: ServerId
       readonly first: LogIndex
       readonly last: LogIndex
+      /** How many entries at the start of the request the server already had. Absent if none. */
+      readonly known?: number
     }
   | {
       readonly kind: 'EntriesKnown'

@@ -125,7 +125,8 @@ function storeEntries(server: Server, request: AppendEntries, vouched: LogIndex,
     if (entry !== undefined) appendToLog(server.log, entry)
   }
   out.persist(server)
-  out.fact({ kind: 'EntriesAppended', server: server.id, rule: '§5.3', leader, first: from, last: vouched })
+  const range = { first: from, last: vouched, ...(known > 0 && { known }) }
+  out.fact({ kind: 'EntriesAppended', server: server.id, rule: '§5.3', leader, ...range })
   for (const { index, command } of entries)
     if (index >= from && command.kind === 'Configuration')
       adoptConfiguration(server, index, command.configuration, context)

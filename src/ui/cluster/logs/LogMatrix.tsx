@@ -52,7 +52,11 @@ export function LogMatrix({ minFontSize, comparison }: Props) {
     hasIndexMarkers: useIsDebuggerOpen(),
     reducedMotion: useMediaQuery('(prefers-reduced-motion: reduce)'),
     scrollOffset: position[0],
-    emptyText: hasEnded ? t('No entries were appended.') : run.isRecorded ? t('No entries yet.') : t('No entries yet: send a command.'),
+    emptyText: hasEnded
+      ? t('No entries were appended.')
+      : run.isRecorded
+        ? t('No entries yet.')
+        : t('No entries yet: send a command.'),
   }
   return (
     <section className="logs" aria-label={label} ref={box} style={{ '--logs-rows': rows } as CSSProperties}>

@@ -86,7 +86,9 @@ function drawAtOrigin(shape: Exclude<Shape, PathShape>, minFontSize: number) {
       return (
         <text
           className={`logs-text ${shape.style}`}
-          x={ALIGNMENTS[shape.align] * width} y={0.86 * height} textAnchor={TEXT_ANCHORS[shape.align]}
+          x={ALIGNMENTS[shape.align] * width}
+          y={0.86 * height}
+          textAnchor={TEXT_ANCHORS[shape.align]}
           fontSize={shape.fontSize}
         >
           {shape.text}

@@ -10,7 +10,9 @@ import { columnOpacity } from './columns.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import { dotPath, trianglePath } from './row-marks.ts'
 import {
-  type Anchor, boxAt, centerOf,
+  type Anchor,
+  boxAt,
+  centerOf,
   expectedShape,
   keepInside,
   labelShape,
@@ -128,7 +130,10 @@ function buildCommands(layout: LogsLayout, client: Box): Shape[] {
     const height = Math.min(place.height, client.height)
     const start = boxAt({ x: client.x, y: centerOf(client).y, align: 'right' }, place.width, height)
     // It drops to the leader's row first, so that it never seems to enter another log.
-    const box = { ...lerpBox(start, place, progress * (2 - progress)), x: lerp(start.x, place.x, progress * progress) }
+    const box = {
+      ...lerpBox(start, place, progress * (2 - progress)),
+      x: lerp(start.x, place.x, progress * progress),
+    }
     const expected = expectedShape(place, index, 0, timing.easeDuring(flight) * columnOpacity(columns, index))
     const label = formatEntryPayload(message.command)
     shapes.push([expected, { ...expected, look: 'command', label, box, opacity: timing.easeDuring(flight) }])
@@ -141,7 +146,8 @@ function buildReply(layout: LogsLayout, client: Box): Shape[] {
   const { frame, timing, fontSize, columns, options } = layout
   // The reply comes to rest beside the client, or on it if the row of indexes is in the way.
   const { x, y } = centerOf(client)
-  const rest: Anchor = layout.titleY === null ? { x, y, align: 'center' } : { x: client.x - 0.4 * fontSize, y, align: 'right' }
+  const rest: Anchor =
+    layout.titleY === null ? { x, y, align: 'center' } : { x: client.x - 0.4 * fontSize, y, align: 'right' }
   const place = (text: string, opacity: number) => {
     const fitted = truncateLabel(text, fontSize, MAX_REPLY_WIDTH_EM * fontSize)
     return keepInside(labelShape(fitted, rest, { fontSize, tone: 'granted', opacity }), options)

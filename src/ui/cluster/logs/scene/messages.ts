@@ -4,7 +4,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { AppendEntries, AppendEntriesReply } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/network.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
-import {  boxesOverlap, lerp, smoothstep } from '../../scene/geometry.ts'
+import { boxesOverlap, lerp, smoothstep } from '../../scene/geometry.ts'
 import { columnOpacity, columnX } from './columns.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import { buildFollowedMessage } from './repair-shapes.ts'
@@ -16,8 +16,9 @@ import {
   entryShape,
   expectedShape,
   keepInside,
+  type LabelShape,
   labelShape,
-  type LabelShape, type Point,
+  type Point,
   rightOf,
   type Shape,
 } from './shapes.ts'
@@ -130,7 +131,11 @@ const pointOnArc = ({ from, to, swing }: Arc, progress: number): Point => ({
 /** Returns the same curve between the right edges of the two cells, where nothing covers an entry. */
 function fromEdges({ from, to, swing }: Arc, { columns }: LogsLayout): Arc {
   const shift = columns.cellWidth / 2
-  return { from: { ...from, x: from.x + shift }, to: { ...to, x: to.x + shift }, swing: Math.max(0, swing - shift) }
+  return {
+    from: { ...from, x: from.x + shift },
+    to: { ...to, x: to.x + shift },
+    swing: Math.max(0, swing - shift),
+  }
 }
 
 function buildRoute({ from, to, swing }: Arc, term: number, opacity: number): Shape {
@@ -202,7 +207,11 @@ function buildCopies(layout: LogsLayout, flight: InFlightMessage, request: Appen
       copy,
     ]
   })
-  const route = buildRoute(fromEdges(arc, layout), request.term, survival * appearance * smoothstep((1 - progress) / 0.1))
+  const route = buildRoute(
+    fromEdges(arc, layout),
+    request.term,
+    survival * appearance * smoothstep((1 - progress) / 0.1),
+  )
   if (flight.lost === null) return [route, ...shapes]
   const corner = {
     x: rightOf(boxAt({ ...center, align: 'center' }, scale * columns.cellWidth, 0)),

@@ -8,7 +8,7 @@ import { type Box, lerp, smoothstep } from '../../scene/geometry.ts'
 import { columnOpacity } from './columns.ts'
 import { PUSH_PHASE } from './erasures.ts'
 import { type Band, cellBox, type LogsLayout, laneOf, rowOf } from './layout.ts'
-import { findSending, REPAIR_LIFETIME_MS, type Repair } from './repairs.ts'
+import { REPAIR_LIFETIME_MS, type Repair } from './repairs.ts'
 import { snapshotBox } from './rows.ts'
 import {
   centerOf,
@@ -152,14 +152,14 @@ const ARRIVALS: ReadonlySet<FactRecord['fact']['kind']> = new Set([
 
 type Check = Omit<ConsistencyCheck, 'shapes'>
 
-function readCheck({ frame, timing }: LogsLayout, { fact, cause }: FactRecord): Check | null {
+function readCheck({ frame }: LogsLayout, { fact }: FactRecord): Check | null {
   const termAt = (id: number, index: number) => {
     const server = frame.servers[id - 1]
     if (server?.snapshot?.lastIncludedIndex === index) return server.snapshot.lastIncludedTerm
     return server?.entries.find((entry) => entry.index === index)?.term || null
   }
   if (fact.kind === 'EntriesAppended') {
-    const index = Math.min(fact.first, findSending(timing.facts, cause, fact.server)?.first ?? Infinity) - 1
+    const index = fact.first - 1 - (fact.known ?? 0)
     const [leaderTerm, followerTerm] = [termAt(fact.leader, index), termAt(fact.server, index)]
     // A broken rule can accept a request whose check fails.
     if (leaderTerm === null || leaderTerm !== followerTerm) return null
@@ -200,7 +200,7 @@ function buildCheck(
   const shapes: Shape[] = [
     ...buildGuide(layout, repair, index, fade),
     { kind: 'rect', style: matches ? 'match' : 'mismatch', box: outline, opacity },
-    buildVerdict(layout, check, cellBox(layout, lane, index), opacity),
+    buildVerdict(layout, check, { record, probe: cellBox(layout, lane, index), opacity }),
   ]
   if (leaderTerm !== null) shapes.push(buildProbe(layout, lane, { index, term: leaderTerm, opacity: fade }))
   if (followerTerm === null) shapes.push(expectedShape(cell, index, 0, opacity))
@@ -216,7 +216,11 @@ function buildCheck(
 }
 
 /** The comparison in words, to the left of the probe if there is room. */
-function buildVerdict(layout: LogsLayout, check: Check, probe: Box, opacity: number): Shape {
+function buildVerdict(
+  layout: LogsLayout,
+  check: Check,
+  { record, probe, opacity }: { record: FactRecord; probe: Box; opacity: number },
+): Shape {
   const { fontSize, options } = layout
   const { index, leaderTerm, followerTerm, matches } = check
   const style = { fontSize, tone: matches ? 'granted' : 'refused', opacity } as const
@@ -224,12 +228,17 @@ function buildVerdict(layout: LogsLayout, check: Check, probe: Box, opacity: num
   const gap = 0.7 * fontSize
   const terms = { leaderTerm: leaderTerm ?? '', followerTerm: followerTerm ?? '' }
   const texts = matches
-    ? [t('same up to here'), `${leaderTerm} = ${followerTerm}`, '']
+    ? [t('same up to here'), `${leaderTerm} = ${followerTerm}`]
     : followerTerm === null
       ? [t('no entry {index}', { index })]
       : [t('term {leaderTerm} ≠ {followerTerm}', terms), `${leaderTerm} ≠ ${followerTerm}`]
   const labels = texts.map((text) => labelShape(text, { x: probe.x - gap, y, align: 'right' }, style))
-  const onRight = labelShape(texts[0] ?? '', { x: rightOf(probe) + gap, y, align: 'left' }, style)
+  // The request's entries are on the right until the transition is nearly over.
+  const onRight = labelShape(
+    texts[0] ?? '',
+    { x: rightOf(probe) + gap, y, align: 'left' },
+    { ...style, opacity: opacity * layout.timing.transitionOf(record, 0.75, 1) },
+  )
   return keepInside(labels.find(({ box }) => box.x >= 1) ?? onRight, options)
 }
 

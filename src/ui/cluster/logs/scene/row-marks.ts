@@ -3,13 +3,24 @@
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PeerViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
-import { estimateLabelWidth, truncateLabel } from '../../scene/geometry.ts'
-import { columnOpacity, columnX } from './columns.ts'
+import { formatServerName } from '../../../components/format.ts'
+import { type Box, estimateLabelWidth, truncateLabel } from '../../scene/geometry.ts'
+import { columnOpacity } from './columns.ts'
 import { type Erasure, PUSH_PHASE } from './erasures.ts'
 import { cellBox, type LogsLayout, laneOf, rowOf } from './layout.ts'
 import { findNextIndexPosition } from './repair-shapes.ts'
 import { snapshotBox } from './rows.ts'
-import { centerOf, clamp, entryShape, keepInside, lerpBox, rightOf, type Shape, textShape } from './shapes.ts'
+import {
+  centerOf,
+  clamp,
+  entryShape,
+  keepInside,
+  lerpBox,
+  rightOf,
+  type Shape,
+  type TextShape,
+  textShape,
+} from './shapes.ts'
 
 /** Builds the entries that were pushed out of a log, struck through, with a word on what happened. */
 export function buildErasedEntries(layout: LogsLayout, erasure: Erasure): Shape[] {
@@ -22,7 +33,8 @@ export function buildErasedEntries(layout: LogsLayout, erasure: Erasure): Shape[
     0,
     row.height,
   )
-  const band = { y: space.y + (space.height - height) / 2, height }
+  // They stay closer to the row that they left than to its neighbor.
+  const band = { y: space.y + (space === row.above ? 0.62 : 0.38) * (space.height - height), height }
   const push = timing.transitionOf(record, ...PUSH_PHASE)
   const visible = entries.filter(({ index }) => index >= columns.first && index <= columns.last)
   const shapes = visible.flatMap((entry): Shape[] => {
@@ -36,20 +48,34 @@ export function buildErasedEntries(layout: LogsLayout, erasure: Erasure): Shape[
       entryShape(entry, { ...placed, look: leader === null ? 'unwritten' : 'stored', opacity: 1 - push }),
     ]
   })
-  if (height < 0.8 * fontSize) return shapes
-  const text = leader === null ? t('lost') : t('erased')
-  const before = columnX(columns, visible[0]?.index ?? columns.first) - 0.6 * fontSize
-  const after = columnX(columns, (visible.at(-1)?.index ?? columns.first) + 1) + 0.2 * fontSize
-  const { y } = centerOf(cellBox(layout, band, 1))
-  const fitsBefore = before > estimateLabelWidth(text, fontSize)
-  const anchor = fitsBefore
-    ? ({ x: before, y, align: 'right' } as const)
-    : ({ x: after, y, align: 'left' } as const)
-  const opacity = visible.length === 0 ? 0 : erasure.opacity * timing.transitionOf(record, 0.7, 1)
-  return [
-    ...shapes,
-    keepInside(textShape(text, anchor, { fontSize, style: 'loss', opacity }), layout.options),
-  ]
+  const [first, last] = [visible[0], visible.at(-1)]
+  if (first === undefined || last === undefined || height < 0.8 * fontSize) return shapes
+  const span = {
+    ...cellBox(layout, band, first.index),
+    width: (last.index - first.index + 1) * columns.pitch,
+  }
+  return [...shapes, labelErasure(layout, erasure, span)]
+}
+
+/** Says what happened, beside the box that the entries fill. Between two rows, it has to name the server. */
+function labelErasure({ timing, fontSize, options }: LogsLayout, erasure: Erasure, span: Box): Shape {
+  const server = formatServerName(erasure.server)
+  const texts =
+    erasure.leader === null
+      ? [t('lost by {server}', { server }), t('lost')]
+      : [t('erased from {server}', { server }), t('erased')]
+  const { y } = centerOf(span)
+  const style = {
+    fontSize,
+    style: 'loss',
+    opacity: erasure.opacity * timing.transitionOf(erasure.record, 0.7, 1),
+  } as const
+  const labels = texts.flatMap((text) => [
+    textShape(text, { x: span.x - 0.6 * fontSize, y, align: 'right' }, style),
+    textShape(text, { x: rightOf(span) + 0.2 * fontSize, y, align: 'left' }, style),
+  ])
+  const fitting = labels.find(({ box }) => box.x >= 0 && rightOf(box) <= options.width)
+  return fitting ?? keepInside(labels.at(-2) as TextShape, options)
 }
 
 /** Builds the entries that a snapshot is replacing, until it covers them (§7). */

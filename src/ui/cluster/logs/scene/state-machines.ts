@@ -50,14 +50,15 @@ export function buildApplyArrow(layout: LogsLayout, server: ServerViewModel): Sh
   const opacity = Math.min(1, 4 * growth) * timing.opacityOf(record, CHANGE_LIFETIME_MS) * (1 - row.recession)
   const start = Math.max(columns.left, rightOf(cellBox(layout, row, server.lastIndex))) + 4
   const end = columns.machines.x - 4
-  if (opacity === 0 || end - start < fontSize) return []
+  if (opacity === 0 || server.lastIndex < columns.first || end - start < fontSize) return []
   const { y } = centerOf(cellBox(layout, row, 1))
   const head = 0.4 * fontSize
   const d = `M${start} ${y}H${lerp(start + head, end, growth)}m${-head} ${-head}l${head} ${head}l${-head} ${head}`
   const arrow: Shape = { kind: 'path', style: 'arrow', d, opacity }
   const anchor = { x: (start + end) / 2, y: y - 0.8 * fontSize, align: 'center' } as const
   const label = textShape(t('apply'), anchor, { fontSize, style: 'note', opacity: opacity * growth })
-  const fits = server.role === 'leader' && label.box.width + 2 * head < end - start && row.height >= 2.2 * fontSize
+  const fits =
+    server.role === 'leader' && label.box.width + 2 * head < end - start && row.height >= 2.2 * fontSize
   return fits ? [arrow, label] : [arrow]
 }
 

@@ -68,7 +68,8 @@ function listWaitingCounts(layout: LogsLayout, leader: ServerViewModel): CopyCou
   const waiting = leader.entries.filter(({ index }) => index > leader.commitIndex)
   const own = waiting.find(({ term }) => term === leader.currentTerm)
   const earlier = waiting
-    .filter(({ term }) => term < leader.currentTerm)
+    // An earlier leader may have committed an entry without this one knowing.
+    .filter(({ index, term }) => term < leader.currentTerm && index > layout.frame.committed)
     .map(({ index }) => countCopies(layout, leader, index))
   const held = earlier.findLast(hasMajority)
   const current = own === undefined ? undefined : countCopies(layout, leader, own.index)
@@ -160,15 +161,20 @@ function placeGroups(layout: LogsLayout, groups: readonly TallyGroup[]): PlacedC
       const x = clamp(isLabelFirst ? tallyStart - labelWidth : tallyStart, start, end - remaining)
       start = x + width
       remaining -= width
-      return { ...count, shapes: [...buildColumnBand(layout, count), ...buildGroup(layout, group, x, isLabelFirst)] }
+      return {
+        ...count,
+        shapes: [...buildColumnBand(layout, count), ...buildGroup(layout, group, x, isLabelFirst)],
+      }
     })
 }
 
 function buildGroup(
   layout: LogsLayout,
   { count, label, labelWidth, pitch }: TallyGroup,
-  left: number, isLabelFirst: boolean): Shape[] {
- const { fontSize, tallyY: y } = layout
+  left: number,
+  isLabelFirst: boolean,
+): Shape[] {
+  const { fontSize, tallyY: y } = layout
   const { status } = count
   const opacity = count.opacity * (status === 'waiting' ? 1 - 0.55 * sumFocus(layout) : 1)
   let x = isLabelFirst ? left + labelWidth : left
@@ -180,7 +186,9 @@ function buildGroup(
   })
   if (label === '') return tallies
   const style = status === 'waiting' ? 'note' : status === 'held' ? 'warning' : 'strong'
-  const anchor: Anchor = isLabelFirst ? { x: left + labelWidth - GAP_EM * fontSize, y, align: 'right' } : { x, y, align: 'left' }
+  const anchor: Anchor = isLabelFirst
+    ? { x: left + labelWidth - GAP_EM * fontSize, y, align: 'right' }
+    : { x, y, align: 'left' }
   return [textShape(label, anchor, { fontSize, style, opacity }), ...tallies]
 }
 

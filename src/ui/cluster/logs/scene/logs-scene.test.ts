@@ -1,0 +1,143 @@
+import { describe, expect, test } from 'vitest'
+import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import type { Host } from '#core/simulation/host.ts'
+import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import { entriesOf } from '../../stage/testing/oracle-run.ts'
+import { LogOracle } from '../testing/log-oracle.ts'
+import {
+  ALL_LIBRARY_IDS,
+  buildRunScene,
+  libraryRun,
+  playRun,
+  randomRun,
+  TYPICAL_LIBRARY_IDS,
+} from '../testing/logs-runs.ts'
+import type { LogsScene } from './logs-scene.ts'
+import { type EntryShape, formatEntryLabel, type Shape } from './shapes.ts'
+
+const SEEDS = Array.from({ length: byTestSize({ quick: 4, full: 150 }) }, (_, i) => 1000 * FUZZ_SEED + i)
+const LIBRARY_IDS = byTestSize({ quick: TYPICAL_LIBRARY_IDS, full: ALL_LIBRARY_IDS })
+
+const entryShapes = (shapes: readonly Shape[], look: EntryShape['look']) =>
+  shapes.filter((shape): shape is EntryShape => shape.kind === 'entry' && shape.look === look)
+const isShown = ({ columns }: LogsScene, index: number) => index >= columns.first && index <= columns.last
+const hostOf = ({ world }: LogOracle, id: number) => world.hosts[id - 1] as Host
+
+describe('the picture agrees with the simulation', () => {
+  test.for([...LIBRARY_IDS.map(libraryRun), ...SEEDS.map((seed) => randomRun(seed))])('$name', (run) => {
+    const oracle = new LogOracle(run.scenario)
+    let checked = -1
+    for (const moment of playRun(run, 150)) {
+      // The states between two events differ only in where things are, so look at each state once.
+      if (moment.frame.events === checked || moment.transition < 1) continue
+      checked = moment.frame.events
+      oracle.advanceTo(checked)
+      const scene = buildRunScene(run, moment)
+      checkRows(scene, oracle)
+      checkTallies(scene, oracle)
+      checkMessages(scene, oracle)
+      checkConsistencyCheck(scene, oracle)
+      checkErasures(scene, oracle, moment)
+    }
+    expect(checked).toBeGreaterThan(0)
+  })
+})
+
+function checkRows(scene: LogsScene, oracle: LogOracle): void {
+  const drawn = scene.rows.map(({ isLeader, cells, snapshot, machine }) => ({
+    isLeader,
+    cells: cells.map(({ entry, status }) => [entry.index, entry.term, status === 'committed']),
+    snapshot: snapshot?.snapshot.lastCompactedIndex ?? null,
+    store: machine?.store ?? null,
+  }))
+  const expected = oracle.world.hosts.map(({ up, server: { role, log, commitIndex, store } }, i) => ({
+    isLeader: up && role === 'leader',
+    cells: entriesOf(log)
+      .filter(({ index }) => isShown(scene, index))
+      .map(({ index, term }) => [index, term, index <= commitIndex]),
+    snapshot: log.base > scene.columns.offset + 1 ? log.base : drawn[i]?.snapshot,
+    store: up && scene.columns.machines !== null ? [...store] : null,
+  }))
+  expect(drawn).toEqual(expected)
+  for (const { server, cells, machine } of scene.rows) {
+    const { disk, server: state } = hostOf(oracle, server.id)
+    const onDisk = ({ index, term }: { index: number; term: number }) =>
+      index <= disk.log.base || entriesOf(disk.log)[index - disk.log.base - 1]?.term === term
+    expect(cells.filter(({ look, entry }) => look !== 'unwritten' && !onDisk(entry))).toEqual([])
+    for (const { text } of machine?.store ? machine.texts : []) {
+      const [key = '', value] = text.split(/ ?= ?/)
+      if (!text.endsWith('…')) expect(state.store.get(key)).toBe(value)
+    }
+  }
+}
+
+function checkTallies({ tallies }: LogsScene, oracle: LogOracle): void {
+  for (const { leader, index, status, tallies: counts } of tallies) {
+    const { server } = hostOf(oracle, leader)
+    const { voters = [], next = null } = server.configurations.at(-1)?.configuration ?? {}
+    const hasCopy = (id: number) =>
+      (id === leader
+        ? server.durableIndex
+        : (server.peers.find((peer) => peer.id === id)?.matchIndex ?? 0)) >= index
+    const expected = (next === null ? [voters] : [voters, next]).map((set) => ({
+      voters: set.length,
+      granted: set.filter(hasCopy).length,
+      needed: Math.floor(set.length / 2) + 1,
+    }))
+    expect(counts).toMatchObject(expected)
+    expect(server.role).toBe('leader')
+    expect(status === 'committed').toBe(index <= server.commitIndex)
+    if (status !== 'held') continue
+    expect(index).toBeGreaterThan(oracle.world.committed)
+    expect(expected.every(({ granted, needed }) => granted >= needed)).toBe(true)
+    expect(entriesOf(server.log)[index - server.log.base - 1]?.term).toBeLessThan(server.currentTerm)
+  }
+}
+
+function checkMessages(scene: LogsScene, { world }: LogOracle): void {
+  const flights = world.network.inFlight.all()
+  for (const { flight, shapes } of scene.messages) {
+    const message = flights.find(({ serial }) => serial === flight.serial)?.message
+    expect(message).toBeDefined()
+    if (message?.kind !== 'AppendEntries') continue
+    for (const { index, term, label } of entryShapes(shapes, 'stored')) {
+      const entry = message.entries[index - message.prevLogIndex - 1]
+      expect([term, label]).toEqual([entry?.term, label && entry && formatEntryLabel(entry.command)])
+    }
+    for (const { index, term } of entryShapes(shapes, 'probe'))
+      expect([index, term]).toEqual([message.prevLogIndex, message.prevLogTerm])
+  }
+  const drawn = new Set(scene.messages.map(({ flight }) => flight.serial))
+  const missing = flights.filter(({ message, lost, serial }) => {
+    const host = world.hosts[message.to - 1]
+    if (message.kind !== 'AppendEntries' || lost !== null || !host?.up || host.paused) return false
+    const isNew = (message.entries.at(-1)?.index ?? 0) > host.server.log.length
+    return isNew && message.term >= host.server.currentTerm && !drawn.has(serial)
+  })
+  if (flights.length <= 40) expect(missing).toEqual([])
+}
+
+function checkConsistencyCheck({ check }: LogsScene, oracle: LogOracle): void {
+  if (check === null) return
+  const { server, index, leaderTerm, followerTerm, matches } = check
+  expect(matches).toBe(leaderTerm !== null && leaderTerm === followerTerm)
+  const isReceived = oracle.received
+    .get(server)
+    ?.some(
+      ({ prevLogIndex, prevLogTerm, ownTerm }) =>
+        prevLogIndex === index && prevLogTerm === (leaderTerm ?? prevLogTerm) && ownTerm === followerTerm,
+    )
+  expect(isReceived, `a request checked entry ${index} of S${server}`).toBe(true)
+}
+
+function checkErasures(scene: LogsScene, oracle: LogOracle, { frame }: PlaybackMoment): void {
+  for (const { server, shapes } of scene.erasures) {
+    const erased = (oracle.erased.get(server) ?? []).filter(({ index }) => isShown(scene, index))
+    expect(entryShapes(shapes, 'erased').map(({ index, term }) => [index, term])).toEqual(
+      erased.map(({ index, term }) => [index, term]),
+    )
+  }
+  const { lastErasure } = oracle
+  if (lastErasure?.events === frame.events)
+    expect(scene.erasures.map(({ server }) => server)).toContain(lastErasure.server)
+}

@@ -1,0 +1,121 @@
+import { dequal } from 'dequal'
+import { expect, test } from 'vitest'
+
+import {
+  buildScenario,
+  buildScenarioViewState,
+  expireElectionTimer,
+  initialDiskState,
+  scriptItemAtMs,
+} from '#core/scenario/script-builders.ts'
+import { buildRunScene, libraryRun, type NamedRun, playRun } from '../testing/logs-runs.ts'
+import type { LogsScene } from './logs-scene.ts'
+import type { LogsSceneOptions } from './options.ts'
+
+/** Plays a run and lists what `read` finds in its scenes, without repetitions. */
+function watch<T>(
+  run: NamedRun,
+  read: (scene: LogsScene) => T | null,
+  options?: Partial<LogsSceneOptions>,
+): T[] {
+  const seen: T[] = []
+  for (const moment of playRun(run, 100)) {
+    const value = read(buildRunScene(run, moment, options))
+    if (value !== null && !dequal(value, seen.at(-1))) seen.push(value)
+  }
+  return seen
+}
+
+const readCheck = ({ check }: LogsScene) =>
+  check && [check.server, check.index, check.leaderTerm, check.followerTerm]
+
+const readErased = ({ erasures }: LogsScene, id: number) =>
+  erasures
+    .find(({ server }) => server === id)
+    ?.shapes.flatMap((shape) => (shape.kind === 'entry' && shape.look === 'erased' ? [shape] : [])) ?? null
+
+test('Figure 7 follows the follower with the most to repair back to the last shared entry (§5.3)', () => {
+  const run = libraryRun('figure-7')
+  expect(watch(run, readCheck).slice(0, 3)).toEqual([
+    [7, 10, 6, 3],
+    [7, 6, 5, 2],
+    [7, 3, 1, 1],
+  ])
+  expect(watch(run, (scene) => readErased(scene, 7)?.map(({ term }) => term) ?? null)).toEqual([
+    [2, 2, 2, 3, 3, 3, 3, 3],
+  ])
+})
+
+test('the selected server is followed instead, here one whose log is merely short', () => {
+  expect(watch(libraryRun('figure-7'), readCheck, { selected: 3 }).slice(0, 2)).toEqual([
+    [3, 10, 6, null],
+    [3, 4, 4, 4],
+  ])
+})
+
+test.for([
+  { width: 390, height: 230 },
+  { width: 480, height: 260 },
+  { width: 590, height: 520, minFontSize: 20 },
+])('all of Figure 7 fits into $width × $height', (size) => {
+  expect(
+    watch(libraryRun('figure-7'), ({ columns }) => columns.first === 1 && columns.last >= 12, size),
+  ).toEqual([true])
+})
+
+test('Figure 8 shows an entry from an earlier term past the majority line, but not committed (§5.4.2)', () => {
+  const held = watch(libraryRun('figure-8-overwritten'), ({ tallies, rows }) => {
+    const count = tallies.find(({ status }) => status === 'held')
+    return count
+      ? [count.index, count.tallies[0]?.granted, rows[count.leader - 1]?.cells[count.index - 1]?.look]
+      : null
+  })
+  expect(held).toContainEqual([2, 3, 'stored'])
+})
+
+test('a write to the minority never crosses the line, and stays visible in both logs that lose it', () => {
+  const run = libraryRun('minority-leader')
+  const counts = watch(
+    run,
+    ({ tallies }) =>
+      tallies.find(({ leader, index }) => leader === 1 && index > 1)?.tallies[0]?.granted ?? null,
+  )
+  expect(counts).toEqual([1, 2])
+  const labels = watch(run, (scene) => [1, 2].map((id) => readErased(scene, id)?.[0]?.label))
+  expect(labels).toContainEqual(['x←2', 'x←2'])
+})
+
+test('a follower above its leader gets the request from below, and its erased entries leave upward', () => {
+  const initial = ['12', '13', '13'].map((terms) => initialDiskState(3, null, terms))
+  const script = [scriptItemAtMs(1, expireElectionTimer(3))]
+  const run = {
+    name: '',
+    scenario: buildScenario({
+      name: '',
+      seed: 1,
+      servers: 3,
+      initial,
+      script,
+      view: buildScenarioViewState(0),
+    }),
+  }
+  const sides = watch(run, (scene) => {
+    const probe = scene.check?.shapes.find((shape) => shape.kind === 'entry' && shape.look === 'probe')
+    const erased = readErased(scene, 1)?.[0]
+    const { y = 0 } = scene.rows[0]?.nameBox ?? {}
+    return probe?.kind === 'entry' && erased ? [probe.box.y > y, erased.box.y <= y] : null
+  })
+  expect(sides).toEqual([[true, true]])
+})
+
+test('with reduced motion, the picture changes only at events and when marks expire', () => {
+  const run = libraryRun('figure-7')
+  const read = ({ rows, messages }: LogsScene) => [
+    rows.map(({ nameBox }) => nameBox),
+    messages.map(({ shapes }) => shapes),
+  ]
+  const events = new Set<number>()
+  for (const { frame } of playRun(run, 100)) events.add(frame.events)
+  expect(watch(run, read, { reducedMotion: true }).length).toBeLessThan(events.size)
+  expect(watch(run, read).length).toBeGreaterThan(events.size)
+})

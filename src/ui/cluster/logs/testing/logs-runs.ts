@@ -1,0 +1,74 @@
+// The runs on which the picture of the logs is tested.
+
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { millis } from '#core/base/ids.ts'
+import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
+import { OracleRun, Random } from '../../stage/testing/oracle-run.ts'
+import { randomIntervention, randomSetup } from '../../stage/testing/random-runs.ts'
+import { buildLogsScene, type LogsScene } from '../scene/logs-scene.ts'
+import type { LogsSceneOptions } from '../scene/options.ts'
+
+/** A scenario with a name for test titles. */
+export interface NamedRun {
+  readonly name: string
+  readonly scenario: Scenario
+}
+
+/** Between them, these show repairs, two leaders, snapshots, joint consensus, slow disks and a burst of commands. */
+export const TYPICAL_LIBRARY_IDS = [
+  'figure-7',
+  'figure-8-overwritten',
+  'minority-leader',
+  'long-absent-snapshot',
+  'replace-two-joint',
+  'unwritten',
+  'burst',
+]
+export const ALL_LIBRARY_IDS = SCENARIO_LIBRARY.map(({ id }) => id)
+
+/** @throws Error if the library has no such scenario. */
+export function libraryRun(name: string): NamedRun {
+  const entry = SCENARIO_LIBRARY.find(({ id }) => id === name)
+  if (entry === undefined) throw new Error(`the library has no scenario ${name}`)
+  return { name, scenario: entry.scenario }
+}
+
+/** Returns a run with random settings, faults and commands, each of which writes a new value. */
+export function randomRun(seed: number, servers?: number): NamedRun {
+  const random = new Random(seed)
+  const setup = randomSetup(seed, random)
+  const run = new OracleRun({ ...setup, servers: servers ?? setup.servers }, random)
+  run.play(400)
+  for (let i = 0; i < 24 && run.world.halted === null; i++) {
+    const act = randomIntervention(run, false)
+    const command = { kind: 'Put', key: random.pick(['x', 'y', 'color']), value: String(i) } as const
+    run.act(act.kind === 'Command' ? { ...act, command } : act)
+    run.play(random.below(random.pick([5, 40, 300])))
+  }
+  run.act({ kind: 'Heal' })
+  return {
+    name: `seed ${seed} with ${run.world.setup.servers} servers`,
+    scenario: { ...DEFAULT_SCENARIO, ...run.world.setup },
+  }
+}
+
+/** The log window that the page asks for. */
+export const PAGE_LOG_WINDOW = { first: 'head', columns: 48 } as const
+
+/** Plays a run at Auto speed until shortly after its script ends. */
+export function playRun({ scenario }: NamedRun, stepMs: number): Generator<PlaybackMoment> {
+  const until = Math.max(0, ...scenario.script.map(({ at }) => at)) + millis(500)
+  return playMoments(scenario, { stepMs, until, window: PAGE_LOG_WINDOW })
+}
+
+/** Builds the scene of a run's moment, by default at its size on a laptop. */
+export function buildRunScene(
+  { scenario }: NamedRun,
+  moment: PlaybackMoment,
+  options: Partial<LogsSceneOptions> = {},
+): LogsScene {
+  const initialLength = Math.max(0, ...(scenario.initial ?? []).map(({ log }) => log.length))
+  return buildLogsScene(moment, { width: 745, height: 420, initialLength, ...options })
+}
