@@ -1,4 +1,11 @@
-import { expectPaused, openApp, openTimeline, scenarioLinkAt, scenarioWithServers } from '../support/app.ts'
+import {
+  expectPaused,
+  logGrid,
+  openApp,
+  openTimeline,
+  scenarioLinkAt,
+  scenarioWithServers,
+} from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
 const link = await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 900)
@@ -6,8 +13,7 @@ const link = await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 90
 // Forced-colors mode overrides every background that is not a system color.
 const MARKS = [
   ['the playhead', '.timeline-playhead', '::before'],
-  ['a commit index', '.logs-mark.commit', undefined],
-  ['a match index', '.logs-mark.match', undefined],
+
   ['the open tab', '[role=tab][aria-selected=true]', undefined],
 ] as const
 
@@ -31,4 +37,7 @@ test('every marker is visible in forced-colors mode', async ({ page }) => {
     expect.soft(mark, what).not.toBe(background)
     expect.soft(mark, what).not.toBe('rgba(0, 0, 0, 0)')
   }
+  const logsBackground = await logGrid(page).evaluate((grid) => getComputedStyle(grid).backgroundColor)
+  for (const selector of ['.scene-entry.committed .entry-face', '.logs-path.matched'])
+    await expect(logGrid(page).locator(selector).first()).not.toHaveCSS('fill', logsBackground)
 })

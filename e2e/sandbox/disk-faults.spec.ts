@@ -63,5 +63,5 @@ test('entries retained behind a snapshot stay in the log matrix', async ({ page 
   await openApp(page, await scenarioLinkAt(afterOneWrite({ snapshotAt: 2, retainedEntries: 1 }), 300))
   await expect(logGrid(page).getByLabel(/entry 2: .*covered by the snapshot but retained/)).toHaveCount(3)
   await expect(logGrid(page).getByLabel(/snapshot of entries 1 to 2/)).toHaveCount(3)
-  await expectNoAxeViolations(page, 'retained entries', '.logs-frame')
+  await expectNoAxeViolations(page, 'retained entries', '.logs')
 })

@@ -88,11 +88,9 @@ test('losing a committed entry ends the run and highlights the entry', async ({ 
   await expect(panel(page)).toContainText(sourceText('propertyViolated', { property: 'Leader Completeness' }))
   await expect(row(page, 'Leader Completeness').last()).toContainText('violated')
   const cell = logGrid(page).getByRole('gridcell', { name: /^S5, entry 2:/ })
-  await expect(cell).toHaveCSS('outline-style', 'solid')
-  await expect(logGrid(page).getByRole('gridcell', { name: /^S5, entry 1:/ })).toHaveCSS(
-    'outline-style',
-    'none',
-  )
+  await expect(cell).toHaveClass(/violation/)
+  await expect(cell.locator('.logs-outline')).toHaveCSS('stroke-width', '3.5px')
+  await expect(logGrid(page).getByRole('gridcell', { name: /^S5, entry 1:/ })).not.toHaveClass(/violation/)
   await openTimeline(page)
   await expect(page.getByRole('button', { name: 'Go to the violation of Leader Completeness' })).toBeVisible()
   const chain = panel(page).getByRole('list', { name: 'How it happened' })

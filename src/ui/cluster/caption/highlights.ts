@@ -32,12 +32,3 @@ export function useHighlightTargets(): readonly HighlightTarget[] {
   }, [record, deciding])
   return stepTargets ?? eventTargets
 }
-
-/**
- * Returns a server's highlighted log indexes as a space-separated string, which React can compare by value.
- */
-export const serializeHighlightedEntries = (targets: readonly HighlightTarget[], server: number): string =>
-  targets
-    .map((target) => (target.kind === 'entry' && (target.server ?? server) === server ? target.index : ''))
-    .join(' ')
-    .trim()

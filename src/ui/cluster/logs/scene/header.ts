@@ -97,7 +97,7 @@ function clientBox({ columns, titleY, indexY, fontSize, options }: LogsLayout): 
 
 /** Builds the client, the commands on their way from it to a leader's log, and the replies. */
 export function buildClient(layout: LogsLayout): Shape[] {
-  const { frame, columns, titleY, fontSize } = layout
+  const { frame, fontSize } = layout
   const clients = frame.clients.filter(({ open, done }) => open.length + done.length > 0)
   if (clients.length === 0) return []
   const box = clientBox(layout)
@@ -106,14 +106,15 @@ export function buildClient(layout: LogsLayout): Shape[] {
     { kind: 'rect', style: 'client', box, opacity: 1 },
     textShape(name, { ...centerOf(box), align: 'center' }, { fontSize, style: 'strong' }),
   ]
-  const hasRoom = titleY !== null || columns.machines !== null
-  return hasRoom
+  return hasClientRoom(layout)
     ? [...client, ...buildCommands(layout, box), ...buildReply(layout, box)]
     : buildCommands(layout, box)
 }
 
+const hasClientRoom = ({ titleY, columns }: LogsLayout) => titleY !== null || columns.machines !== null
+
 function buildCommands(layout: LogsLayout, client: Box): Shape[] {
-  const { frame, columns, timing } = layout
+  const { frame, columns, timing, fontSize } = layout
   const queued = new Map<number, number>()
   const shapes: Shape[][] = []
   for (const flight of frame.inFlightMessages) {
@@ -128,15 +129,32 @@ function buildCommands(layout: LogsLayout, client: Box): Shape[] {
     const place = cellBox(layout, rowOf(layout, leader.id), index)
     const progress = timing.progressOf(flight, 0.6)
     const height = Math.min(place.height, client.height)
-    const start = boxAt({ x: client.x, y: centerOf(client).y, align: 'right' }, place.width, height)
+    const label = formatEntryPayload(message.command)
+    const width = Math.max(place.width, Math.min(estimateLabelWidth(label, fontSize) + 8, 6 * fontSize))
+    const start = boxAt(
+      { x: hasClientRoom(layout) ? client.x : rightOf(client), y: centerOf(client).y, align: 'right' },
+      width,
+      height,
+    )
     // It drops to the leader's row first, so that it never seems to enter another log.
+    const { y, height: droppedHeight } = lerpBox(start, place, progress * (2 - progress))
     const box = {
-      ...lerpBox(start, place, progress * (2 - progress)),
-      x: lerp(start.x, place.x, progress * progress),
+      ...lerpBox(start, place, progress ** 3),
+      x: lerp(start.x, place.x, progress ** 2),
+      y,
+      height: droppedHeight,
     }
     const expected = expectedShape(place, index, 0, timing.easeDuring(flight) * columnOpacity(columns, index))
-    const label = formatEntryPayload(message.command)
-    shapes.push([expected, { ...expected, look: 'command', label, box, opacity: timing.easeDuring(flight) }])
+    shapes.push([
+      expected,
+      {
+        ...expected,
+        look: 'command',
+        label,
+        box: keepInside({ box, opacity: 1 }, layout.options).box,
+        opacity: timing.easeDuring(flight),
+      },
+    ])
   }
   return shapes.slice(0, MAX_COMMANDS).flat()
 }

@@ -165,7 +165,11 @@ function buildDetailed(layout: LogsLayout, flight: InFlightMessage, labels: Labe
   const index = findNewCommit(message, frame.servers[message.to - 1] as ServerViewModel)
   const { term } = message
   const label = keepInside(
-    labelShape(t('commit {index}', { index }), anchor, { fontSize, tone: 'plain', term, opacity }),
+    labelShape(
+      t('commit {index}', { index }),
+      { ...anchor, x: anchor.x - 0.5 * fontSize, align: 'left' },
+      { fontSize, tone: 'plain', term, opacity },
+    ),
     options,
   )
   if (index === 0 || labels.some(({ text, box }) => text === label.text || boxesOverlap(box, label.box)))
@@ -181,7 +185,9 @@ function buildDetailed(layout: LogsLayout, flight: InFlightMessage, labels: Labe
 function buildCopies(layout: LogsLayout, flight: InFlightMessage, request: AppendEntries): Shape[] {
   const { frame, columns, timing } = layout
   const follower = frame.servers[request.to - 1] as ServerViewModel
-  const entries = request.entries.filter(({ index }) => index >= columns.first && index <= columns.last)
+  // Of a backlog that will not arrive, only the newest entry is news.
+  const sent = willBeHandled(flight, follower) ? request.entries : request.entries.slice(-1)
+  const entries = sent.filter(({ index }) => index >= columns.first && index <= columns.last)
   const last = entries.at(-1)
   if (last === undefined || entries.length > MAX_COPIES) return buildThinMark(layout, flight)
   const arc = planArc(layout, flight, last.index)

@@ -198,7 +198,7 @@ function buildCheck(
   const cell = cellBox(layout, rowOf(layout, repair.server), index)
   const outline = inflate(cell, outlineMargin(layout))
   const shapes: Shape[] = [
-    ...buildGuide(layout, repair, index, fade),
+    ...buildGuide(layout, repair, index, matches ? fade - opacity : fade),
     { kind: 'rect', style: matches ? 'match' : 'mismatch', box: outline, opacity },
     buildVerdict(layout, check, { record, probe: cellBox(layout, lane, index), opacity }),
   ]

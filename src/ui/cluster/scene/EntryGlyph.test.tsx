@@ -1,0 +1,35 @@
+// @vitest-environment jsdom
+import { render } from '@testing-library/react'
+import { expect, test } from 'vitest'
+import { EntryGlyph } from './EntryGlyph.tsx'
+import { estimateLabelWidth } from './geometry.ts'
+
+const SIZES = [
+  { width: 68, height: 48 },
+  { width: 40, height: 28 },
+  { width: 44, height: 18 },
+  { width: 21, height: 12 },
+]
+
+test.for(SIZES)(
+  'a long command and a long term share a cell of $width × $height without touching',
+  (size) => {
+    for (const term of [7, 12, 345]) {
+      const { container } = render(
+        <svg aria-hidden="true">
+          <EntryGlyph look="stored" term={term} label="color←turquoise" minFontSize={10} {...size} />
+        </svg>,
+      )
+      const [first, second] = [...container.querySelectorAll('text')].map((text) => {
+        const [x = 0, y = 0, fontSize = 0] = ['x', 'y', 'font-size'].map((name) =>
+          Number(text.getAttribute(name)),
+        )
+        const width = estimateLabelWidth(text.textContent, fontSize)
+        const left = text.matches('.entry-term') ? x : x - width / 2
+        expect([left >= 0, left + width <= size.width, fontSize >= 10]).toEqual([true, true, true])
+        return { left, right: left + width, top: y - 0.75 * fontSize, bottom: y }
+      })
+      expect(!first || !second || first.right <= second.left || first.bottom <= second.top).toBe(true)
+    }
+  },
+)
