@@ -5,7 +5,7 @@ import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { InProcessSimulationWorker } from '../../worker/testing/in-process-worker.ts'
 import { TRANSITION_MS } from '../schedule/schedule.ts'
 import { HeadlessPlayback } from '../schedule/testing/play-moments.ts'
-import type { PlaybackMoment } from './moment.ts'
+import { listRecentFacts, type PlaybackMoment } from './moment.ts'
 import { Run } from './run.ts'
 import { runStubbedAnimationFrames, stubAnimationFrames } from './testing/animation-frames.ts'
 
@@ -116,6 +116,15 @@ test.for([true, false])('an edit during a hold is shown at once (playing: %s)', 
   await respond()
   expect(momentOf(run).frame.servers[0]?.state).toBe('down')
   expect(momentOf(run)).toMatchObject({ now: at, transition: playing ? 0 : 1 })
+})
+
+test('a moment that outlives its records can still be read', async () => {
+  const run = await open({ ...FRESH_SCENARIO, view: { ...FRESH_SCENARIO.view, at: millis(300) } }, false)
+  const moment = momentOf(run)
+  expect(listRecentFacts(moment, Infinity)).not.toEqual([])
+  void run.open({ ...FRESH_SCENARIO, seed: 99 })
+  await respond()
+  expect(listRecentFacts(moment, Infinity)).toEqual([])
 })
 
 test('the position while playback waits for an event does not include that event', async () => {
