@@ -15,8 +15,8 @@ const MESSAGES_PER_STATUS_CHANGE = 8
 
 /** A sliding window of a run's messages, facts and server status changes, each in event order. */
 export class RunRecords {
-  readonly messages: MessageRecord[] = []
-  readonly facts: FactRecord[] = []
+  messages: MessageRecord[] = []
+  facts: FactRecord[] = []
   /** The initial status of every server, followed by each change. */
   readonly statusChanges: ServerStatusChange[] = []
   /**
@@ -50,6 +50,11 @@ export class RunRecords {
     if (messages[index]?.serial === serial) return index
     const found = countLeadingMatches(messages, (record) => record.serial < serial)
     return messages[found]?.serial === serial ? found : -1
+  }
+
+  /** Whether `evictOldest` would remove messages or facts. */
+  protected get isOverfull(): boolean {
+    return Math.max(this.messages.length, this.facts.length) >= 2 * this.minRetained
   }
 
   /** Removes the records of `event` and all later events. */

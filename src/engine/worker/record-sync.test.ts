@@ -42,5 +42,5 @@ test('resends all records after a missed response', () => {
   const before = facts.slice(-100)
   facts.length = 0
   show(6000, -1)
-  expect(facts.slice(-100)).toEqual(before)
+  expect(records.facts.slice(-100)).toEqual(before)
 })

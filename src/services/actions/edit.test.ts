@@ -224,6 +224,18 @@ describe('a slow worker, which simulates its way there from an earlier moment', 
     expect(await listDisplayedTimes(() => undoEdit(run))).toEqual([5000])
   })
 
+  test('leaves the displayed moment whole while it replaces the records', async () => {
+    const moment = run.player.getMoment()
+    const facts = moment?.facts.slice()
+    expect(facts?.length).toBeGreaterThan(0)
+    port.clockStepMs = 50
+    void run.open({ ...other, view: { ...other.view, at: millis(9000) } })
+    while (run.state.getState().seekProgress === null) await port.respond()
+    expect(run.player.getMoment()).toBe(moment)
+    await port.respondToAll()
+    expect(moment?.facts).toEqual(facts)
+  })
+
   test('goes straight to the moment at which a scenario opens', async () => {
     const late = { ...other, view: { ...other.view, at: millis(9000) } }
     expect(await listDisplayedTimes(() => run.open(late))).toEqual([5000, 9000])

@@ -75,6 +75,7 @@ export class Player {
   private isCancelled = false
   /** The latest state that the current seek has passed on its way, whether or not it is displayed. */
   private unfinishedFrame: Frame | null = null
+  private lastMoment: PlaybackMoment | null = null
   private stopLoop: (() => void) | null = null
   private readonly listeners = new Set<PlaybackTickListener>()
   private settleCallbacks: (() => void)[] = []
@@ -322,7 +323,11 @@ export class Player {
   /** Returns the displayed position for drawing, or `null` before the first frame. */
   getMoment(): PlaybackMoment | null {
     const { frame } = this.state.getState()
-    return frame === null ? null : this.clock.getMoment(frame, this.now)
+    if (frame === null) return null
+    // After an edit, the records no longer belong to the displayed frame, so its picture stands still.
+    if (frame.epoch === this.epoch || this.lastMoment?.frame !== frame)
+      this.lastMoment = this.clock.getMoment(frame, this.now)
+    return this.lastMoment
   }
 
   private tick(elapsedMs: number): void {

@@ -28,6 +28,7 @@ export class RunRecordsCache extends RunRecords {
     const { from, changed } = delta
     if (from < this.upTo || changed.length > 0) this.rewrites++
     if (from < this.upTo) this.truncations++
+    if (from < this.upTo) this.copyLists()
     this.truncateFrom(from)
     for (const record of delta.messages) this.messages.push(record)
     for (const change of delta.statusChanges) this.statusChanges.push(change)
@@ -36,11 +37,18 @@ export class RunRecordsCache extends RunRecords {
       const index = this.indexOfMessage(record.serial)
       if (index >= 0) this.messages[index] = record
     }
+    if (this.isOverfull) this.copyLists()
     this.evictOldest()
     this.deltaNumber = delta.number
     this.upTo = delta.upTo
     this.knownTo = delta.knownTo
     this.version++
+  }
+
+  /** Leaves the current lists to the playback moments that are still being drawn, before records are removed. */
+  private copyLists(): void {
+    this.messages = this.messages.slice()
+    this.facts = this.facts.slice()
   }
 
   /**
