@@ -18,7 +18,7 @@ interface Props {
 export function measureLabel({ text, tone, fontSize }: Props) {
   const height = 1.7 * fontSize
   if (text === '') return { width: height, height }
-  return { width: estimateLabelWidth(text, fontSize) + fontSize * (tone === 'plain' ? 1 : 2.3), height }
+  return { width: estimateLabelWidth(text, fontSize) + fontSize * (tone === 'plain' ? 1.1 : 2.6), height }
 }
 
 /** Draws a few words in a pill with its top left corner at the origin, such as a reply and its reason. */

@@ -1,3 +1,4 @@
+import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { RingLabelGlyph } from './drawing/RingLabelGlyph.tsx'
 import { type Label, layOutLabel, pill, strong, termChip } from './scene/label.ts'
@@ -9,7 +10,10 @@ const listItems = (): readonly (readonly [Label, string])[] => [
   [{ rows: [[termChip(1), termChip(2)]] }, t('Each term has its own color.')],
   [
     { rows: [[{ kind: 'crown' }]], color: 2 },
-    t('The leader wears a crown. The arc around any other server is its election timer.'),
+    joinSentences(
+      t('The leader wears a crown. The arc around any other server is its election timer.'),
+      t('A thin arc around the leader is its lease, and one inside it is its CheckQuorum timer.'),
+    ),
   ],
   [
     {

@@ -1,6 +1,7 @@
 import { memo, type ReactNode } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Box } from '../../scene/geometry.ts'
+import { getOuterRadius } from '../layout/glyph-metrics.ts'
 import { formatPath } from '../layout/message-paths.ts'
 import { directionTo, moveBy } from '../layout/polygon.ts'
 import { formatSvgTransform, getNodePosition, type StageLayout } from '../layout/stage-layout.ts'
@@ -9,7 +10,7 @@ import type { RingScene } from '../scene/ring-scene.ts'
 import { buttonProps, DECORATIVE } from './button-props.ts'
 import { Links, PartitionBands } from './LinkGlyphs.tsx'
 import { LossMarks, MessageGlyphs, MessageTrails } from './MessageGlyphs.tsx'
-import { PlacedLabelGlyph, RingLabelGlyph } from './RingLabelGlyph.tsx'
+import { getLabelColor, PlacedLabelGlyph, RingLabelGlyph } from './RingLabelGlyph.tsx'
 import { type ServerEmphasis, ServerGlyph } from './ServerGlyph.tsx'
 import { SiteLabels, SiteOutlines } from './SiteGlyphs.tsx'
 import './ring.css'
@@ -52,9 +53,6 @@ export function RingDrawing({ scene, interaction, underlay, children }: Props) {
       {underlay}
       <MessageTrails messages={messages} hasArrows={scene.hasArrows} fontSize={layout.fontSize} />
       <LossMarks losses={scene.losses} fontSize={layout.fontSize} />
-      {scene.decisions.map(({ server, box, opacity }) => (
-        <DecisionPointer key={server} layout={layout} server={server} opacity={opacity} {...box} />
-      ))}
       {scene.clients.map(
         ({ id, tether }) => tether && <path key={id} className="client-tether" d={formatPath(tether)} />,
       )}
@@ -106,6 +104,12 @@ function Labels({ scene: { layout, servers, clients, sides, decisions } }: { rea
         ))}
         {decisions.map((decision) => (
           <g key={decision.server} className="ring-decision" opacity={decision.opacity}>
+            <DecisionPointer
+              layout={layout}
+              server={decision.server}
+              color={getLabelColor(decision.label)}
+              {...decision.box}
+            />
             <PlacedLabelGlyph placed={decision} layout={layout} />
           </g>
         ))}
@@ -117,11 +121,11 @@ function Labels({ scene: { layout, servers, clients, sides, decisions } }: { rea
 interface PointerProps extends Box {
   readonly layout: StageLayout
   readonly server: number
-  readonly opacity: number
+  readonly color: string
 }
 
 /** Joins a card to its server with the tail of a speech bubble. */
-const DecisionPointer = memo(function DecisionPointer({ layout, server, opacity, ...box }: PointerProps) {
+const DecisionPointer = memo(function DecisionPointer({ layout, server, color, ...box }: PointerProps) {
   const center = getNodePosition(layout, server)
   const inset = Math.min(0.8 * layout.fontSize, box.height / 2)
   const base = {
@@ -130,11 +134,11 @@ const DecisionPointer = memo(function DecisionPointer({ layout, server, opacity,
   }
   const along = directionTo(center, base)
   const corners = [
-    moveBy(center, along, layout.radius),
+    moveBy(center, along, getOuterRadius(layout.radius)),
     ...[-0.7, 0.7].map((side) => moveBy(base, { x: along.y, y: -along.x }, side * inset)),
   ]
   const d = `M${corners.map(({ x, y }) => `${x} ${y}`).join('L')}z`
-  return <path className="ring-pointer" d={d} opacity={opacity} />
+  return <path d={d} style={{ fill: color }} fillOpacity={0.55} />
 })
 
 interface ClientProps {

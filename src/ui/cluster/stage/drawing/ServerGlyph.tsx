@@ -127,10 +127,9 @@ const Crown = memo(function Crown({ kind, term, progress, opacity, scale }: Scen
       className={`server-crown ${kind}`}
       style={{ color: termColor(term) }}
       opacity={opacity}
-      transform={`scale(${scale}) translate(${3 * fall} -57) rotate(${32 * fall}) scale(${size}) translate(-13 -8)`}
+      transform={`scale(${scale}) translate(${4 * fall} -58) rotate(${50 * fall}) scale(${size}) translate(-13 -8)`}
     >
       <path d={CROWN_SVG_PATH} />
-      {kind === 'fallen' && <path className="server-crown-strike" d="M-1 19 27-1" opacity={fall} />}
     </g>
   )
 })

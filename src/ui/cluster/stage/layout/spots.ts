@@ -99,16 +99,18 @@ function listFreeSpots(layout: StageLayout, node: number, size: Size): Spot[] {
   const center = getNodePosition(layout, node)
   const clamp = (value: number, max: number) =>
     Math.max(EDGE_MARGIN_PX, Math.min(max - EDGE_MARGIN_PX, value))
-  return [0.25, 1.7].flatMap((gapEm) =>
+  const crowns = servers.map((at) => getCrownBox(at, radius))
+  return [0.3, 1.7].flatMap((gapEm) =>
     Array.from({ length: DIRECTIONS }, (_, i) => (2 * Math.PI * i) / DIRECTIONS).flatMap((angle) => {
       const direction = { x: Math.sin(angle), y: Math.cos(angle) }
       const boxAt = (distance: number) => boxAround(moveBy(center, direction, distance), size)
-      let distance = 0
-      while (distanceToNode(layout, node, boxAt(distance)) < gapEm * fontSize) distance += 2
+      // Moving by the missing gap never overshoots.
+      let distance = Math.min(size.width, size.height) / 2
+      for (let missing = Infinity; missing > 0.5; distance += missing)
+        missing = gapEm * fontSize - distanceToNode(layout, node, boxAt(distance))
       const { x, y } = boxAt(distance)
       const box = { ...size, x: clamp(x, width - size.width), y: clamp(y, height - size.height) }
       const gap = distanceToNode(layout, node, box)
-      const crowns = servers.map((at) => getCrownBox(at, radius))
       if (gap <= 0 || !isClearOfLayout(layout, box) || crowns.some((crown) => boxesOverlap(box, crown)))
         return []
       // A label that is nearer to another server would be misread as that server's.

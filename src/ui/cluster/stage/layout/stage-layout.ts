@@ -119,6 +119,10 @@ const getShortestLink = (servers: readonly StagePoint[]): number =>
     ? Infinity
     : Math.min(...servers.map((at, i) => distanceBetween(at, cornerAt(servers, i + 1))))
 
+/** Whether the stage is large enough, for its text, to show several exchanges at once. */
+export const isRoomy = ({ width, height, fontSize }: StageLayout): boolean =>
+  width * height > 1400 * fontSize ** 2
+
 /** Returns the size of a client's box that holds only its name. */
 export const getSmallClientSize = (em: number): Size => ({ width: 2.6 * em, height: 1.9 * em })
 

@@ -6,6 +6,7 @@ import type { ComparedLogs } from '#core/raft/model/election-facts.ts'
 import type { Fact } from '#core/simulation/facts.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
+import { isRoomy } from '../layout/stage-layout.ts'
 import { type Label, type LabelPart, strong, termChip, words } from './label.ts'
 import type { LabelSpace, PlacedLabel } from './label-space.ts'
 import { fadeOut, MARK_DURATION_MS, type RecentFact, type VoteRefusal } from './recent-facts.ts'
@@ -16,20 +17,19 @@ export interface SceneDecision extends PlacedLabel {
   readonly opacity: number
 }
 
-/** More cards than this at once would leave no subject. */
-const MAX_DECISIONS = 4
-
 /** Places each server's latest decision. A card never moves aside for a newer one: it shrinks or goes. */
 export function placeDecisions(
   frame: Frame,
   recent: readonly RecentFact[],
   space: LabelSpace,
 ): SceneDecision[] {
+  // More cards than this at once would leave no subject.
+  const limit = isRoomy(space.layout) ? 4 : 2
   const withoutCards = space.copy()
   const decided = new Set<ServerId>()
   const placed: SceneDecision[] = []
   for (const { fact, ageMs, transition } of recent) {
-    if (ageMs >= MARK_DURATION_MS.decision || placed.length === MAX_DECISIONS) break
+    if (ageMs >= MARK_DURATION_MS.decision || placed.length === limit) break
     // A new election is a new subject.
     if (fact.kind === 'BecameCandidate' && fact.why === 'TimedOut') break
     if (!('rule' in fact) || decided.has(fact.server)) continue

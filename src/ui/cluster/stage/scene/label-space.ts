@@ -15,7 +15,7 @@ export const LABEL_GAP_PX = 2
 
 /** Hands out the room on the stage for one scene. Whatever asks first has priority. */
 export class LabelSpace {
-  private readonly layout: StageLayout
+  readonly layout: StageLayout
   private readonly taken: Box[]
 
   /** @param taken The boxes of the crowns and clients that are drawn. */

@@ -45,7 +45,7 @@ export const LOG_CELL_EM = 1.15
 function measurePart(part: LabelPart, em: number): Size {
   switch (part.kind) {
     case 'text':
-      return { width: estimateLabelWidth(part.text, em), height: 1.35 * em }
+      return { width: estimateLabelWidth(part.text, part.isStrong ? 1.05 * em : em), height: 1.35 * em }
     case 'pill':
       return measureLabel({ ...part, fontSize: em })
     case 'entry': {

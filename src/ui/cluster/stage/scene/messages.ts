@@ -23,7 +23,7 @@ import {
   type Track,
 } from '../layout/message-paths.ts'
 import { distanceBetween } from '../layout/polygon.ts'
-import type { StageLayout } from '../layout/stage-layout.ts'
+import { isRoomy } from '../layout/stage-layout.ts'
 import { type Label, layOutLabel } from './label.ts'
 import { LABEL_GAP_PX, type LabelSpace } from './label-space.ts'
 import { listMessageLabels } from './message-labels.ts'
@@ -45,7 +45,6 @@ export interface SceneMessage {
 }
 
 interface Options {
-  readonly layout: StageLayout
   readonly space: LabelSpace
   /** The servers that wear a crown, which a message must not cover. */
   readonly crowned: readonly number[]
@@ -54,8 +53,6 @@ interface Options {
   readonly reducedMotion: boolean
 }
 
-/** How many messages may have a label at once. The rest are plain shapes. */
-const MAX_LABELED_MESSAGES = 6
 /** With more messages than this in flight, only those in focus and those of an election are more than dots. */
 const HEAVY_LOAD_MESSAGES = 32
 /** Where a message stands on its arrow with reduced motion. The two directions of a link then do not collide. */
@@ -69,76 +66,107 @@ const BROADCAST_KINDS: ReadonlySet<MessageKind> = new Set(['RequestVote', 'PreVo
 /** A label must fit for a whole stretch of its way, so that it changes size only a few times. */
 const STRETCHES = 5
 
-/** A message with the size at which it is drawn. */
-interface Mover {
-  readonly flight: InFlightMessage
-  readonly track: Track
-  readonly size: Size
-}
-
 /** Places the messages in flight and those queued at paused servers, the most important first. */
 export function placeMessages(moment: PlaybackMoment, options: Options): SceneMessage[] {
-  const { frame, now, facts } = moment
-  const { layout, space, crowned, focus, reducedMotion } = options
+  const { frame, facts, transition } = moment
   const flights = [...frame.inFlightMessages, ...frame.servers.flatMap(({ waiting }) => waiting)]
-  const fractionAt = ({ flight, track, size }: Mover, time: number) => {
-    if (reducedMotion && flight.arrivesAt > frame.at) return fractionOnTrack(track, STILL_PROGRESS)
-    const progress = messageProgressFraction(flight, time)
-    const headStart = BROADCAST_KINDS.has(flight.message.kind) && size.width > dotSize.width ? HEAD_START : 0
-    return fractionOnTrack(track, progress + headStart * (1 - progress) * (1 - 2 * progress))
-  }
-  const boxAt = (mover: Mover, time: number) =>
-    boxAround(pointOnPath(mover.track.path, fractionAt(mover, time)), mover.size)
-  const toMover = (flight: InFlightMessage, { width, height }: Size): Mover => {
-    const size = { width, height }
-    return { flight, size, track: getTrack(layout, { ...flight.name, crowned }, size) }
-  }
-  const labeled: Mover[] = []
-  const fits = (mover: Mover, time: number) => {
-    const box = boxAt(mover, time)
-    const padded = growBox(box, LABEL_GAP_PX)
-    const isPresent = ({ flight }: Mover) => time === now || (flight.sentAt <= time && time <= flight.at)
-    return (
-      space.isFree(box) &&
-      !labeled.some((other) => isPresent(other) && boxesOverlap(padded, boxAt(other, time)))
-    )
-  }
-  const dotSize = { width: 0.6 * layout.fontSize, height: 0.6 * layout.fontSize }
+  const traffic = new Traffic(moment, options)
   const rankOf = (flight: InFlightMessage) =>
-    focus.some((name) => isSameMessageId(name, flight.name)) ? 0 : rankMessage(flight, moment)
+    options.focus.some((name) => isSameMessageId(name, flight.name)) ? 0 : rankMessage(flight, moment)
   return flights
     .map((flight) => ({ flight, rank: rankOf(flight) }))
     .sort((a, b) => a.rank - b.rank || a.flight.serial - b.flight.serial)
-    .map(({ flight, rank }): SceneMessage => {
-      const opacity = flight.cause === frame.events - 1 ? Math.min(1, 0.2 + 1.5 * moment.transition) : 1
+    .map(({ flight, rank }) => {
       const mayHaveLabel = flights.length <= HEAVY_LOAD_MESSAGES || rank <= ELECTION_RANK
       const labels = mayHaveLabel ? listMessageLabels(flight, { servers: frame.servers, facts }) : []
-      for (const label of labeled.length < MAX_LABELED_MESSAGES ? labels : labels.slice(-1)) {
-        const mover = toMover(flight, layOutLabel(label, layout.fontSize))
-        // A plain shape may pass under anything, which is calmer than if it came and went.
-        const isShape = label === labels.at(-1)
-        const times = [now, ...listStretchTimes(flight, now)]
-        const { path, first, last } = mover.track
-        if (!isShape && (first > last || !times.every((time) => fits(mover, time)))) continue
-        if (!isShape) labeled.push(mover)
-        const [whole, fraction] = [toMover(flight, dotSize).track, fractionAt(mover, now)]
-        const trail = {
-          behind: slicePath(path, whole.first, fraction),
-          ahead: slicePath(path, fraction, whole.last),
-        }
-        return { flight, box: boxAt(mover, now), label, isShape, isRoutine: false, opacity, trail }
-      }
-      const isRoutine = mayHaveLabel || rank === ROUTINE_RANK
       return {
         flight,
-        box: boxAt(toMover(flight, dotSize), now),
-        label: null,
-        isShape: true,
-        isRoutine,
-        opacity,
-        trail: null,
+        isRoutine: mayHaveLabel ? labels.length === 0 : rank === ROUTINE_RANK,
+        opacity: flight.cause === frame.events - 1 ? Math.min(1, 0.2 + 1.5 * transition) : 1,
+        ...traffic.add(flight, labels),
       }
     })
+}
+
+/** A message with the label that it is drawn with, or `null` for a dot. */
+interface Mover {
+  readonly flight: InFlightMessage
+  readonly label: Label | null
+  readonly size: Size
+  readonly track: Track
+}
+
+/** Gives each message the longest label that stays clear of everything placed before it. */
+class Traffic {
+  private readonly moment: PlaybackMoment
+  private readonly options: Options
+  private readonly labeled: Mover[] = []
+
+  constructor(moment: PlaybackMoment, options: Options) {
+    this.moment = moment
+    this.options = options
+  }
+
+  /** @param labels From the longest to the plain shape, which may pass under anything rather than come and go. */
+  add(
+    flight: InFlightMessage,
+    labels: readonly Label[],
+  ): Pick<SceneMessage, 'box' | 'label' | 'isShape' | 'trail'> {
+    const { now } = this.moment
+    const fitting = this.findFitting(flight, labels.slice(0, -1))
+    if (fitting !== null) this.labeled.push(fitting)
+    const mover = fitting ?? this.createMover(flight, labels.at(-1) ?? null)
+    const trail = mover.label && this.getTrail(mover)
+    return { box: this.boxAt(mover, now), label: mover.label, isShape: fitting === null, trail }
+  }
+
+  private findFitting(flight: InFlightMessage, labels: readonly Label[]): Mover | null {
+    if (this.labeled.length >= (isRoomy(this.options.space.layout) ? 6 : 4)) return null
+    for (const label of labels) {
+      const mover = this.createMover(flight, label)
+      const times = [this.moment.now, ...listStretchTimes(flight, this.moment.now)]
+      if (mover.track.first <= mover.track.last && times.every((time) => this.fits(mover, time))) return mover
+    }
+    return null
+  }
+
+  private fits(mover: Mover, time: number): boolean {
+    const box = this.boxAt(mover, time)
+    const padded = growBox(box, LABEL_GAP_PX)
+    const isInTheWay = (other: Mover) =>
+      (time === this.moment.now || (other.flight.sentAt <= time && time <= other.flight.at)) &&
+      boxesOverlap(padded, this.boxAt(other, time))
+    return this.options.space.isFree(box) && !this.labeled.some(isInTheWay)
+  }
+
+  private createMover(flight: InFlightMessage, label: Label | null): Mover {
+    const { crowned, space } = this.options
+    const { fontSize } = space.layout
+    const { width, height } =
+      label === null ? { width: 0.6 * fontSize, height: 0.6 * fontSize } : layOutLabel(label, fontSize)
+    const { from, to } = flight.name
+    const size = { width, height }
+    return { flight, label, size, track: getTrack(space.layout, { from, to, crowned }, size) }
+  }
+
+  private fractionAt({ flight, label, track }: Mover, time: number): number {
+    const isQueued = this.moment.frame.servers[flight.name.to - 1]?.waiting.includes(flight) === true
+    if (isQueued) return fractionOnTrack(track, 1)
+    if (this.options.reducedMotion) return fractionOnTrack(track, STILL_PROGRESS)
+    const progress = messageProgressFraction(flight, time)
+    const headStart = label !== null && BROADCAST_KINDS.has(flight.message.kind) ? HEAD_START : 0
+    return fractionOnTrack(track, progress + headStart * (1 - progress) * (1 - 2 * progress))
+  }
+
+  private boxAt(mover: Mover, time: number): Box {
+    return boxAround(pointOnPath(mover.track.path, this.fractionAt(mover, time)), mover.size)
+  }
+
+  private getTrail(mover: Mover): SceneMessage['trail'] {
+    const { path, first, last } = this.createMover(mover.flight, null).track
+    const fraction = this.fractionAt(mover, this.moment.now)
+    return { behind: slicePath(path, first, fraction), ahead: slicePath(path, fraction, last) }
+  }
 }
 
 /** Returns the start, middle and end of the stretch of its way that a message is on, in µs. */

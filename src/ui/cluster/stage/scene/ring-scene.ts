@@ -96,7 +96,13 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
       .toSorted((a, b) => Number(a.count === null) - Number(b.count === null))
       .map(({ standing, count, timers, disc }) => {
         const hasLease = timers.some(({ kind }) => kind === 'lease')
-        const labels = listStatusLabels({ ...standing, count, hasLease, showsLog: showsLogs })
+        const labels = listStatusLabels({
+          ...standing,
+          count,
+          hasLease,
+          showsLog: showsLogs,
+          isCrowded: servers.length > 5,
+        })
         return [disc.id, space.place([disc.id], labels, 'status')]
       }),
   )
@@ -115,7 +121,7 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
     })),
     sides: placePartitionSides(frame, layout, space),
     decisions: placeDecisions(frame, recent, space),
-    messages: placeMessages(moment, { layout, space, crowned, focus, reducedMotion }),
+    messages: placeMessages(moment, { space, crowned, focus, reducedMotion }),
     losses: listLosses(moment, layout),
     hasArrows: reducedMotion,
   }

@@ -6,6 +6,7 @@ import { majoritySize } from '#core/raft/model/configuration.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
 import type { Tally } from '../../scene/TallyGlyph.tsx'
+import { ROLE_TITLES } from '../../selectors/roles.ts'
 import { type Label, type LabelPart, pill, strong, words } from './label.ts'
 import { MARK_DURATION_MS, type RecentFact } from './recent-facts.ts'
 import { listServerStatusLabels, type ServerLabelSource } from './server-labels.ts'
@@ -61,6 +62,8 @@ interface StatusSource extends ServerLabelSource {
   readonly hasLease: boolean
   /** Whether to show the end of the log, because no other view does. */
   readonly showsLog: boolean
+  /** Whether the ring is too full to spell out that a server is an ordinary follower. */
+  readonly isCrowded: boolean
 }
 
 /** Returns a server's status from its longest form to its shortest. */
@@ -78,7 +81,7 @@ export function listStatusLabels(source: StatusSource): Label[] {
           [
             ...listTallyRows(count, 1.45),
             ...(describeCount(server, count) ?? heading),
-            ...lines.slice(0, 1),
+            ...(count.of === 'votes' ? lines.slice(0, 1) : []),
             ...log,
           ],
           [...listTallyRows(count, 1.05), ...(describeCount(server, count) ?? heading)],
@@ -99,7 +102,10 @@ function listTallyRows({ tallies }: ServerCount, pitchEm: number): LabelPart[][]
 /** Says what a leader's tally counts. A candidate's is explained by its role. */
 function describeCount({ role }: ServerViewModel, { of, tallies }: ServerCount): LabelPart[][] | null {
   const [tally] = tallies
-  if (of === 'confirmations') return [[strong(t('read check'))]]
+  if (of === 'confirmations') {
+    const isConfirmed = tallies.every(({ granted, needed }) => granted >= needed)
+    return [[strong(isConfirmed ? t('read confirmed') : t('confirming a read'))]]
+  }
   if (role !== 'leader' || tally === undefined || tallies.length > 1) return null
   return [
     [
@@ -120,10 +126,13 @@ function describeRunning(source: StatusSource): LabelPart[] {
   // The mark of a vote stays until the voter hears from a leader. A trace does not show when that is.
   const hasOpenVote = server.unknown === undefined ? leaderId === null : source.vote !== null
   const showsVote = role === 'follower' && votedFor !== null && votedFor !== id && hasOpenVote
+  const heading = showsVote ? pill(formatVote(votedFor)) : role === 'follower' ? words(title) : strong(title)
+  const isObvious = source.isCrowded && !showsVote && title === ROLE_TITLES.follower
   return [
-    showsVote ? pill(formatVote(votedFor)) : role === 'follower' ? words(title) : strong(title),
+    ...(isObvious ? [] : [heading]),
     ...[
       ...notes,
+      ...(server.waitingCount > 0 ? [t('{count} queued', { count: server.waitingCount })] : []),
       ...(writing !== null && notes.length === 0 ? [t('writing to disk')] : []),
       ...(hasLease ? [t('holds a lease')] : []),
       ...(membership === 'old' ? [t('old config')] : []),

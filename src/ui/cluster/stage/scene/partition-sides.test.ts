@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest'
+import { millis, serverId } from '#core/base/ids.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { stepThrough } from '../testing/ring-runs.ts'
+import { splitIntoArcs } from './partition-sides.ts'
+import { buildRingScene } from './ring-scene.ts'
+
+test('an arc can wrap around the ring', () => {
+  expect(splitIntoArcs([1, 3, 6, 7], [1, 2, 3, 4, 5, 6, 7])).toEqual([[3], [6, 7, 1]])
+})
+
+test.for([
+  ['a phone', { width: 390, height: 300 }],
+  ['a laptop', { width: 480, height: 400 }],
+  ['a projector', { width: 688, height: 540, minFontSize: 20 }],
+] as const)('on %s, both sides of a partition get a label', ([, pane]) => {
+  for (let servers = 2; servers <= 9; servers++)
+    for (let split = 1; split < servers; split++) {
+      const act = {
+        kind: 'Partition',
+        groups: [Array.from({ length: split }, (_, i) => serverId(i + 1))],
+      } as const
+      const script = [{ at: millis(1), skip: 0, act }]
+      const moments = [...stepThrough({ ...DEFAULT_SCENARIO, servers, script }, 1)]
+      const sides = moments.flatMap((moment) => buildRingScene(moment, pane).sides)
+      expect(
+        sides.filter(({ placed }) => placed !== null),
+        `${split} of ${servers}`,
+      ).toHaveLength(2)
+    }
+})

@@ -1,0 +1,127 @@
+import { describe, expect, test, vi } from 'vitest'
+import { messages as chinese } from '#content/locales/zh-CN.po'
+import { millis } from '#core/base/ids.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { HeadlessPlayback, playMoments } from '#engine/client/schedule/testing/play-moments.ts'
+import { type Box, boxesOverlap } from '../../scene/geometry.ts'
+import { boxAround, centerOfBox, distanceToBox, getCrownBox } from '../layout/glyph-metrics.ts'
+import { createRandomScenario, getLibraryScenario } from '../testing/ring-runs.ts'
+import { findMessageAtPoint } from './messages.ts'
+import { buildRingScene, type RingScene } from './ring-scene.ts'
+
+const LAPTOP = { width: 620, height: 480 }
+const PANES = {
+  laptop: LAPTOP,
+  phone: { width: 390, height: 300 },
+  debugger: { width: 440, height: 400, showsLogs: true },
+  projector: { width: 640, height: 500, minFontSize: 20 },
+  'reduced motion': { ...LAPTOP, reducedMotion: true },
+}
+
+/** Lists what is cut off, covers a server, or overlaps something else, and the tallies that found no room. */
+function findDefects({ layout, servers, clients, sides, decisions, messages }: RingScene): string[] {
+  const placed = [
+    ...[...servers, ...clients].map(({ status }) => status),
+    ...sides.map((side) => side.placed),
+  ]
+  const labels = [...placed, ...decisions, ...messages.filter(({ isShape }) => !isShape), ...clients]
+  const boxes = labels.flatMap((item) =>
+    item === null ? [] : { name: JSON.stringify(item.label), ...item.box },
+  )
+  const fixed = [
+    ...layout.servers.flatMap((at, i) => (servers[i]?.crown ? getCrownBox(at, layout.radius) : [])),
+    ...layout.sites.map(({ label }) => boxAround(label, label)),
+  ]
+  const isInside = ({ x, y, width, height }: Box) =>
+    x >= 0 && y >= 0 && x + width <= layout.width && y + height <= layout.height
+  return [
+    ...boxes.filter((box) => !isInside(box)).map(({ name }) => `cut off: ${name}`),
+    ...boxes
+      .filter((box) => layout.servers.some((at) => distanceToBox(at, box) < layout.radius))
+      .map(({ name }) => `on a server: ${name}`),
+    ...boxes
+      .filter((box) => [...boxes, ...fixed].some((other) => other !== box && boxesOverlap(box, other)))
+      .map(({ name }) => `overlaps: ${name}`),
+    ...servers
+      .filter(({ disc, status }) => disc.role === 'candidate' && status === null && layout.sites.length === 0)
+      .map(({ disc }) => `no tally: ${disc.id}`),
+  ]
+}
+
+describe.for(['en', 'zh-CN'])('in %s', (locale) => {
+  test.for([3, 5, 9])('no label of %i servers overlaps or is cut off', async (servers) => {
+    // Some labels are translated when their module loads.
+    vi.resetModules()
+    const { activateCatalog, SOURCE_CATALOG } = await import('#core/i18n/translate.ts')
+    activateCatalog(locale === 'en' ? SOURCE_CATALOG : { locale, messages: chinese })
+    const { buildRingScene: build } = await import('./ring-scene.ts')
+    const runs = byTestSize({ quick: 1, full: 12, long: 100 })
+    for (let seed = servers; seed < servers + runs; seed++)
+      for (const moment of playMoments(createRandomScenario(seed, servers), {
+        stepMs: 530,
+        until: millis(900),
+      }))
+        for (const [name, pane] of Object.entries(PANES))
+          expect(findDefects(build(moment, pane)), `${name}, seed ${seed}, ${moment.now} µs`).toEqual([])
+  })
+})
+
+test('scrubbing to a position gives the same scene as playing to it', () => {
+  const scenario = createRandomScenario(2, 5)
+  const stepMs = 370
+  const played = Array.from(playMoments(scenario, { stepMs, until: millis(800) }), (moment) =>
+    buildRingScene(moment, LAPTOP),
+  )
+  const scrubbed = new HeadlessPlayback(scenario)
+  expect(played.some(({ decisions }) => decisions.length > 0)).toBe(true)
+  for (const [i, scene] of [...played.entries()].reverse())
+    expect(buildRingScene(scrubbed.momentAt(i * stepMs), LAPTOP)).toEqual(scene)
+})
+
+test('nothing that happens in a run moves a server', () => {
+  const moments = playMoments(getLibraryScenario('minority-leader'), { stepMs: 900, until: millis(1200) })
+  expect(new Set(Array.from(moments, (moment) => buildRingScene(moment, LAPTOP).layout)).size).toBe(1)
+})
+
+test('a message changes its label only a few times on its way', () => {
+  const widths = new Map<number, number[]>()
+  for (const moment of playMoments(getLibraryScenario('split-vote'), { stepMs: 33, until: millis(500) }))
+    for (const { flight, box } of buildRingScene(moment, LAPTOP).messages) {
+      const earlier = widths.get(flight.serial) ?? []
+      if (earlier.at(-1) !== box.width) widths.set(flight.serial, [...earlier, box.width])
+    }
+  expect(Math.max(...Array.from(widths.values(), ({ length }) => length))).toBeLessThanOrEqual(5)
+})
+
+test('a click on a label picks its message', () => {
+  const moments = playMoments(getLibraryScenario('split-vote'), { stepMs: 500, until: millis(200) })
+  const scenes = Array.from(moments, (moment) => buildRingScene(moment, LAPTOP).messages)
+  const clicks = scenes.flatMap((messages) =>
+    messages
+      .filter(({ isShape }) => !isShape)
+      .map(
+        ({ flight, box }) =>
+          findMessageAtPoint(messages, { ...centerOfBox(box), x: box.x + 1 }, 16) === flight,
+      ),
+  )
+  expect(new Set(clicks)).toEqual(new Set([true]))
+})
+
+test('under heavy load, messages are dots', () => {
+  const settings = { ...DEFAULT_SCENARIO.settings, clientRate: 1000, pipeline: 16 }
+  const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, servers: 9, settings })
+  playback.frameAt({ kind: 'time', at: millis(700) })
+  const { messages } = buildRingScene(
+    playback.momentAt(playback.schedule.viewingTimeOf({ at: millis(600) })),
+    LAPTOP,
+  )
+  expect(messages.length).toBeGreaterThan(32)
+  expect(messages.filter(({ label }) => label !== null)).toEqual([])
+})
+
+test('a message stopped by a partition leaves a mark, but a routine heartbeat does not', () => {
+  const moments = playMoments(getLibraryScenario('minority-leader'), { stepMs: 400, until: millis(700) })
+  const losses = Array.from(moments, (moment) => buildRingScene(moment, LAPTOP).losses).flat()
+  expect(new Set(losses.map(({ record }) => record.routine))).toEqual(new Set([false]))
+})

@@ -1,0 +1,210 @@
+// Checks what the ring claims against a second simulation of the same run. The oracle reads only the servers'
+// state and the messages, never the facts that the scene is built from.
+import { expect, test } from 'vitest'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { isServer, type ServerId } from '#core/base/ids.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
+import { lastIndex, lastTerm } from '#core/raft/model/log.ts'
+import type { Message, PreVote, RequestVote } from '#core/raft/model/messages.ts'
+import { copyServer, currentConfiguration, type Server } from '#core/raft/model/server.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { World } from '#core/simulation/world.ts'
+import { createRandomScenario, getLibraryScenario, stepThrough } from '../testing/ring-runs.ts'
+import type { Label } from './label.ts'
+import { listMessageLabels } from './message-labels.ts'
+import { buildRingScene, type RingScene } from './ring-scene.ts'
+
+/** Large enough for every label to have its longest form. */
+const PANE = { width: 2400, height: 1800 }
+
+/** Writes a label as text, with each entry's term in brackets. */
+const read = (label: Label | undefined): string =>
+  (label?.rows ?? [])
+    .flat()
+    .flatMap((part) => ('text' in part ? part.text : part.kind === 'entry' ? `[${part.term}]` : []))
+    .join(' ')
+
+const lastEntry = (index: number, term: number) => (index === 0 ? 'empty' : `#${index} [${term}]`)
+
+/** Works out by Figure 2 how a voter answers, unless it still hears a leader. */
+function decide(voter: Server, request: RequestVote | PreVote) {
+  const { term, from, lastLogIndex, lastLogTerm } = request
+  const { currentTerm, votedFor, log } = voter
+  if (term < currentTerm)
+    return {
+      kind: 'stale',
+      card: `term [${term}] < [${currentTerm}]`,
+      reply: `term ${term} < ${currentTerm}`,
+    }
+  if (term === currentTerm && votedFor !== null && votedFor !== from)
+    return { kind: 'taken', card: `voted for S${votedFor}`, reply: `voted for S${votedFor}` }
+  const order = Math.sign(lastLogTerm - lastTerm(log)) || Math.sign(lastLogIndex - lastIndex(log))
+  const compared = [
+    lastEntry(lastLogIndex, lastLogTerm),
+    '<=>'[order + 1],
+    lastEntry(lastIndex(log), lastTerm(log)),
+  ]
+  const card = lastLogIndex + lastIndex(log) === 0 ? 'both logs empty' : compared.join(' ')
+  if (order >= 0) return { kind: 'granted', card: `${card} S${from} is up-to-date`, reply: null }
+  const flaw = lastLogIndex > 0 && lastLogTerm < lastTerm(log) ? 'older' : 'shorter'
+  return { kind: flaw, card: `${card} S${from}’s log is ${flaw}`, reply: 'log behind' }
+}
+
+/** Follows a run, and checks the scene after each event. */
+class RingOracle {
+  private readonly world: World
+  private readonly seen: Set<string>
+  /** The reasons for which each voter has refused each candidate, by `voter candidate term`. */
+  private readonly reasons = new Map<string, Set<string | null>>()
+  /** The voters whose votes each candidate has received, by `candidate term`. */
+  private readonly votes = new Map<string, Set<ServerId>>()
+
+  constructor(scenario: Scenario, seen: Set<string>) {
+    this.world = new World(scenario)
+    this.seen = seen
+  }
+
+  step(scene: RingScene, labelsOf: (serial: number) => readonly Label[]): void {
+    const { world } = this
+    const before = world.hosts.map(({ server }) => copyServer(server))
+    const [next, scriptDone] = [world.network.inFlight.peek(), world.scriptDone]
+    world.advance()
+    const hasLanded = next?.lost === null && !world.network.inFlight.all().includes(next)
+    const host = next && isServer(next.message.to) ? world.hostOf(next.message.to) : undefined
+    const wasHandled = hasLanded && scriptDone === world.scriptDone && host?.up && !host.paused
+    const receiver = host && before[host.id - 1]
+    if (wasHandled && receiver) this.checkArrival(next.message, receiver, scene)
+    for (const [i, { server, up }] of world.hosts.entries()) this.checkServer(server, up, before[i], scene)
+    this.checkMessages(scene, labelsOf)
+  }
+
+  private checkArrival(message: Message, was: Server, scene: RingScene): void {
+    const card = scene.decisions.find(({ server }) => server === was.id)?.label
+    const { server } = this.world.hosts[was.id - 1] as World['hosts'][number]
+    if (message.kind === 'RequestVoteReply' && message.voteGranted && message.term === was.currentTerm)
+      addTo(this.votes, `${was.id} ${message.requestTerm}`, message.from)
+    if (message.kind !== 'RequestVote' && message.kind !== 'PreVote') {
+      if (was.role !== 'leader' || server.currentTerm === was.currentTerm || server.role !== 'follower')
+        return
+      expect(read(card)).toBe(`term [${was.currentTerm}] < [${server.currentTerm}] steps down`)
+      return void this.seen.add('steps down')
+    }
+    const key = `${was.id} ${message.from} ${message.term}`
+    if (read(card).endsWith('has a leader')) {
+      const { preVote, checkQuorum, reads } = this.world.settings
+      expect(preVote || checkQuorum || reads === 'lease').toBe(true)
+      addTo(this.reasons, key, 'has a leader')
+      if (server.currentTerm === was.currentTerm && server.votedFor === was.votedFor) {
+        addTo(this.reasons, key, decide(was, message).reply)
+        return void this.seen.add('has a leader')
+      }
+    }
+    const expected = decide(was, message)
+    addTo(this.reasons, key, expected.reply)
+    // Repeating a vote decides nothing.
+    const isRepeat = was.votedFor === message.from && was.currentTerm === message.term
+    if (isRepeat || read(card).endsWith('breaks a rule')) return
+    expect(read(card)).toContain(expected.card)
+    expect(card).toMatchObject({
+      color: expected.reply === null ? 'granted' : 'refused',
+      isHypothetical: message.kind === 'PreVote',
+    })
+    this.seen.add(expected.kind)
+  }
+
+  private checkServer(server: Server, isUp: boolean, was: Server | undefined, scene: RingScene): void {
+    const { id, role, currentTerm, durableTerm } = server
+    const { crown, status } = scene.servers[id - 1] as RingScene['servers'][number]
+    const leads = isUp && role === 'leader'
+    expect(crown?.kind === 'worn').toBe(leads)
+    if (was?.role === 'leader' && !leads && crown?.kind !== 'offered') expect(crown?.kind).toBe('fallen')
+    const tallies = status?.label.rows.flat().flatMap((part) => (part.kind === 'tally' ? part.tally : []))
+    const { voters, next } = currentConfiguration(server)
+    const expectTallies = (agrees: (voter: ServerId) => boolean, kind: string) => {
+      const sets = next === null ? [voters] : [voters, next]
+      expect(tallies).toMatchObject(
+        sets.map((set) => ({
+          voters: set.length,
+          granted: set.filter(agrees).length,
+          needed: (set.length >> 1) + 1,
+        })),
+      )
+      this.seen.add(next === null ? kind : 'joint tally')
+    }
+    const hasVoted = (voter: ServerId) =>
+      voter === id ? durableTerm === currentTerm : this.votes.get(`${id} ${currentTerm}`)?.has(voter) === true
+    const pendingRead = leads ? server.reads.find(({ index }) => index !== null) : undefined
+    const acked = (voter: ServerId) => server.peers.find((peer) => peer.id === voter)?.ackedRpc ?? Infinity
+    if (isUp && role === 'candidate') expectTallies(hasVoted, 'votes')
+    else if (pendingRead !== undefined) expectTallies((voter) => acked(voter) > pendingRead.after, 'read')
+    else if (leads && was?.role === 'candidate') expectTallies(hasVoted, 'victory')
+    else if (role === 'follower') expect(tallies ?? []).toEqual([])
+  }
+
+  private checkMessages(scene: RingScene, labelsOf: (serial: number) => readonly Label[]): void {
+    const flights = [...this.world.network.inFlight.all(), ...this.world.hosts.flatMap(({ inbox }) => inbox)]
+    const serials = (list: readonly { serial: number }[]) => list.map(({ serial }) => serial).sort()
+    expect(serials(scene.messages.map(({ flight }) => flight))).toEqual(serials(flights))
+    for (const { message, serial } of flights) {
+      const labels = labelsOf(serial)
+      const drawn = scene.messages.find(({ flight }) => flight.serial === serial)?.label
+      if (drawn != null) expect(labels).toContainEqual(drawn)
+      if (message.kind === 'AppendEntries' && message.entries.length > 0) {
+        const parts = labels[0]?.rows.flat() ?? []
+        const terms = parts.flatMap((part) => (part.kind === 'entry' ? part.term : []))
+        const more = Number(parts.find((part) => part.kind === 'pill')?.text ?? 0)
+        expect(terms).toEqual(message.entries.slice(0, message.entries.length - more).map(({ term }) => term))
+        this.seen.add('entries')
+      }
+      if ((message.kind === 'RequestVoteReply' || message.kind === 'PreVoteReply') && !message.voteGranted)
+        expect(this.reasons.get(`${message.from} ${message.to} ${message.requestTerm}`)).toContain(
+          read(labels[0]),
+        )
+      if (message.kind === 'AppendEntriesReply' && read(labels[0]).startsWith('has'))
+        expect([message.success, read(labels[0])]).toEqual([true, `has #${message.lastVouchedIndex}`])
+    }
+  }
+}
+
+function addTo<T>(map: Map<string, Set<T>>, key: string, value: T): void {
+  map.set(key, (map.get(key) ?? new Set<T>()).add(value))
+}
+
+function check(scenario: Scenario, seen: Set<string>): void {
+  const oracle = new RingOracle(scenario, seen)
+  for (const moment of stepThrough(scenario, byTestSize({ quick: 200, full: 1500 }))) {
+    const scene = buildRingScene(moment, PANE)
+    const context = { servers: moment.frame.servers, facts: moment.facts }
+    oracle.step(scene, (serial) =>
+      scene.messages.flatMap(({ flight }) =>
+        flight.serial === serial ? listMessageLabels(flight, context) : [],
+      ),
+    )
+  }
+}
+
+test('in the library, tallies, comparisons, reasons and entries agree with the simulation', () => {
+  const all = SCENARIO_LIBRARY.map(({ id }) => id)
+  const some = ['split-vote', 'figure-7', 'minority-leader', 'stale-read-read-index']
+  const seen = new Set<string>()
+  for (const id of byTestSize({ quick: some, full: all })) check(getLibraryScenario(id), seen)
+  expect([...seen]).toEqual(
+    expect.arrayContaining([
+      'granted',
+      'taken',
+      'older',
+      'shorter',
+      'steps down',
+      'votes',
+      'victory',
+      'read',
+    ]),
+  )
+})
+
+test('in random runs, they agree too', () => {
+  const seen = new Set<string>()
+  for (let seed = 1; seed <= byTestSize({ quick: 10, full: 150, long: 1500 }); seed++)
+    check(createRandomScenario(seed), seen)
+  expect([...seen]).toEqual(expect.arrayContaining(['granted', 'has a leader', 'entries', 'joint tally']))
+})

@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest'
+import { logIndex, micros, NEVER, term } from '#core/base/ids.ts'
+import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/settings.ts'
+import type { ServerViewModel } from '#engine/protocol/protocol.ts'
+import { IDLE_LEADER_STATE } from '../../testing/fixtures.ts'
+import { listTimers } from './servers.ts'
+
+const leaderState = { ...IDLE_LEADER_STATE, leaseUntil: micros(375_000), quorumDue: micros(450_000) }
+const writing = {
+  until: micros(305_000),
+  durableIndex: logIndex(3),
+  durableTerm: term(1),
+  durableVote: null,
+  held: 0,
+}
+const IDLE = {
+  state: 'up',
+  electionDue: NEVER,
+  clockRate: 1000,
+  leaderState: null,
+  writing: null,
+  diskLatency: null,
+}
+const SETTINGS = { ...BASIC_CLUSTER_SETTINGS, diskLatency: micros(20_000) }
+
+test.for<[string, Partial<ServerViewModel>, Record<string, number>]>([
+  ['an election timer', { electionSetAt: micros(250_000), electionDue: micros(450_000) }, { election: 0.75 }],
+  [
+    'a lease and CheckQuorum last for the minimum election timeout',
+    { leaderState },
+    { lease: 0.5, quorum: 1 },
+  ],
+  ['a clock at half speed', { leaderState, clockRate: 500 }, { lease: 0.25, quorum: 0.5 }],
+  ['a write lasts for the disk latency', { writing }, { write: 0.25 }],
+  ['a server’s own disk latency', { writing, diskLatency: micros(5000) }, { write: 1 }],
+  ['a stalled write', { writing: { ...writing, until: NEVER } }, {}],
+  ['a crashed server', { writing, state: 'down' }, {}],
+])('timers at 300 ms: %s', ([, overrides, expected]) => {
+  const timers = listTimers({ ...IDLE, ...overrides } as ServerViewModel, SETTINGS, 300_000)
+  expect(Object.fromEntries(timers.map(({ kind, remaining }) => [kind, remaining]))).toEqual(expected)
+})
