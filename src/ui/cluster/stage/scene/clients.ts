@@ -44,6 +44,8 @@ export function listClients({ frame, facts }: PlaybackMoment, layout: StageLayou
       ...texts.map((text) => ({ ...style, rows: [[words(title)], [strong(text)]] })),
       ...(texts.length === 0 ? [{ rows: [[words(title)]] }] : []),
     ].find((label) => fitsIn(label, at, layout))
+    // A status beside the box would be in the way of the client's messages, which say the same.
+    const isTalking = frame.inFlightMessages.some(({ message }) => message.from === id || message.to === id)
     const server = pending?.server ?? (place?.kind === 'server' ? place.server : null)
     const track = server === null ? null : getTrack(layout, { from: id, to: server, crowned: [] }, POINT)
     return {
@@ -57,7 +59,8 @@ export function listClients({ frame, facts }: PlaybackMoment, layout: StageLayou
         isStale && t('its last reply was stale'),
       ),
       label: inside ?? { rows: [[words(name)]] },
-      overflow: inside === undefined ? texts.map((text) => ({ ...style, rows: [[pill(text)]] })) : [],
+      overflow:
+        inside === undefined && !isTalking ? texts.map((text) => ({ ...style, rows: [[pill(text)]] })) : [],
       isStale,
       tether: track === null ? null : slicePath(track.path, track.first, track.last),
     }
@@ -101,5 +104,5 @@ function describeOperation(
   if (isLost(operation)) return ended(t('lost'), 'refused')
   if (state === 'given up') return ended(t('no reply'), 'refused')
   const several = t('{count} pending', { count: pending })
-  return { texts: pending > 2 ? [several] : [t('waits for {command}', { command }), `${command}…`, several] }
+  return { texts: pending > 2 ? [several] : [t('waits for {command}', { command }), command, several] }
 }

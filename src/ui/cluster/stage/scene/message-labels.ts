@@ -115,14 +115,27 @@ function describeVoteRequest(request: RequestVote | PreVote, { servers }: Messag
 }
 
 /** The longest command that is written out. */
-const MAX_COMMAND_LENGTH = 12
+const MAX_COMMAND_LENGTH = 14
 
 const shorten = (text: string): string =>
   text.length > MAX_COMMAND_LENGTH ? `${text.slice(0, MAX_COMMAND_LENGTH - 1)}…` : text
 
-/** Formats a command as it will appear in a log. */
-export const formatCommand = (command: ClientCommand): string =>
-  shorten(command.kind === 'Get' ? formatEntryPayload(command) : formatCommandAsInLog(command))
+/** Formats a command as it will appear in a log, and a membership change as `+S4 −S1`. */
+export function formatCommand(command: ClientCommand): string {
+  switch (command.kind) {
+    case 'Get':
+      return shorten(formatEntryPayload(command))
+    case 'ChangeMembers': {
+      const list = (sign: string, ids: readonly number[]) =>
+        ids.length === 0 ? [] : sign + ids.map(formatServerName).join()
+      return shorten([list('+', command.add), list('−', command.remove)].flat().join(' '))
+    }
+    case 'AddLearner':
+      return `+${formatServerName(command.server)}`
+    default:
+      return shorten(formatCommandAsInLog(command))
+  }
+}
 
 function describeEntries(entries: readonly LogEntry[]): Label[] {
   const labeled = ({ term, command }: LogEntry): LabelPart => ({

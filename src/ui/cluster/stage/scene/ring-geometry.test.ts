@@ -1,5 +1,5 @@
-import { describe, expect, test, vi } from 'vitest'
-import { messages as chinese } from '#content/locales/zh-CN.po'
+import { describe, expect, test } from 'vitest'
+import { importInChinese } from '#content/locales/testing/chinese.ts'
 import { millis } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
@@ -9,6 +9,8 @@ import { boxAround, centerOfBox, distanceToBox, getCrownBox } from '../layout/gl
 import { createRandomScenario, getLibraryScenario } from '../testing/ring-runs.ts'
 import { findMessageAtPoint } from './messages.ts'
 import { buildRingScene, type RingScene } from './ring-scene.ts'
+
+const inChinese = await importInChinese(() => import('./ring-scene.ts'))
 
 const LAPTOP = { width: 620, height: 480 }
 const PANES = {
@@ -50,16 +52,12 @@ function findDefects({ layout, servers, clients, sides, decisions, messages }: R
 }
 
 describe.for(['en', 'zh-CN'])('in %s', (locale) => {
-  test.for([3, 5, 9])('no label of %i servers overlaps or is cut off', async (servers) => {
-    // Some labels are translated when their module loads.
-    vi.resetModules()
-    const { activateCatalog, SOURCE_CATALOG } = await import('#core/i18n/translate.ts')
-    activateCatalog(locale === 'en' ? SOURCE_CATALOG : { locale, messages: chinese })
-    const { buildRingScene: build } = await import('./ring-scene.ts')
+  test.for([3, 5, 9])('no label of %i servers overlaps or is cut off', (servers) => {
+    const build = locale === 'en' ? buildRingScene : inChinese.buildRingScene
     const runs = byTestSize({ quick: 1, full: 12, long: 100 })
     for (let seed = servers; seed < servers + runs; seed++)
       for (const moment of playMoments(createRandomScenario(seed, servers), {
-        stepMs: 530,
+        stepMs: byTestSize({ quick: 1130, full: 430 }),
         until: millis(900),
       }))
         for (const [name, pane] of Object.entries(PANES))
