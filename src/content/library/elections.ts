@@ -73,7 +73,7 @@ export const splitVoteExample = scenarioToLibraryEntry('Leader election', splitV
   description: msg(
     'Three servers start an election at almost the same time, and none gets three votes. New random timeouts break the tie.',
   ),
-  watchFor: msg('Watch the votes: each has the color of the candidate that receives it.'),
+  watchFor: msg('Watch the candidates’ tallies: none reaches the majority line in term 1.'),
   steps: [
     [
       152,

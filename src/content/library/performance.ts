@@ -124,7 +124,7 @@ export const parallelWriteExamples = defineExampleScenarioVariants(
     description: msg(
       'The leader writes an entry to its disk before sending it. The command waits for two consecutive disk writes (Thesis §10.2.1).',
     ),
-    watchFor: msg('Watch the bar under S1, which shows its disk write.'),
+    watchFor: msg('Watch the bar inside S1, which shows its disk write.'),
     steps: [
       [
         350,
@@ -144,7 +144,7 @@ export const parallelWriteExamples = defineExampleScenarioVariants(
     description: msg(
       'The leader sends an entry while still writing it to disk. The entry is committed sooner (Thesis §10.2.1).',
     ),
-    watchFor: msg('Watch the bar under S1, which shows its disk write.'),
+    watchFor: msg('Watch the bar inside S1, which shows its disk write.'),
     steps: [
       [
         320,
@@ -183,7 +183,7 @@ export const crashBeforeWriteExample = defineLibraryEntry(
     description: msg(
       'An entry is committed because enough followers have stored it. S1 crashes before its own slow disk write finishes, but later receives the entry from the new leader (Thesis §10.2.1).',
     ),
-    watchFor: msg('Watch the dashed entry under S1.'),
+    watchFor: msg('Watch the dotted entry in S1’s log.'),
     steps: [
       [
         256,

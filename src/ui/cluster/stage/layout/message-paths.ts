@@ -12,7 +12,7 @@ export interface MessagePath {
 }
 
 /** Returns the path between two nodes. A client's path bends into the ring to get around other servers. */
-export function getMessagePath(layout: StageLayout, from: number, to: number): MessagePath {
+function getMessagePath(layout: StageLayout, from: number, to: number): MessagePath {
   const [start, end] = [getNodePosition(layout, from), getNodePosition(layout, to)]
   const middle = mix(start, end, 0.5)
   if (getClientBox(layout, Math.max(from, to)) === undefined) return { start, control: middle, end }

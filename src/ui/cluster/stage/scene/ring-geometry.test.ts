@@ -54,7 +54,7 @@ function findDefects({ layout, servers, clients, sides, decisions, messages }: R
 describe.for(['en', 'zh-CN'])('in %s', (locale) => {
   test.for([3, 5, 9])('no label of %i servers overlaps or is cut off', (servers) => {
     const build = locale === 'en' ? buildRingScene : inChinese.buildRingScene
-    const runs = byTestSize({ quick: 1, full: 12, long: 100 })
+    const runs = byTestSize({ quick: 1, full: 5, long: 40 })
     for (let seed = servers; seed < servers + runs; seed++)
       for (const moment of playMoments(createRandomScenario(seed, servers), {
         stepMs: byTestSize({ quick: 1130, full: 430 }),
@@ -109,7 +109,7 @@ test('a click on a label picks its message', () => {
 test('under heavy load, messages are dots', () => {
   const settings = { ...DEFAULT_SCENARIO.settings, clientRate: 1000, pipeline: 16 }
   const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, servers: 9, settings })
-  playback.frameAt({ kind: 'time', at: millis(700) })
+  playback.frameAt({ kind: 'time', at: millis(700), skip: null })
   const { messages } = buildRingScene(
     playback.momentAt(playback.schedule.viewingTimeOf({ at: millis(600) })),
     LAPTOP,

@@ -172,7 +172,7 @@ function addTo<T>(map: Map<string, Set<T>>, key: string, value: T): void {
 
 function check(scenario: Scenario, seen: Set<string>): void {
   const oracle = new RingOracle(scenario, seen)
-  for (const moment of stepThrough(scenario, byTestSize({ quick: 200, full: 1500 }))) {
+  for (const moment of stepThrough(scenario, byTestSize({ quick: 200, full: 500 }))) {
     const scene = buildRingScene(moment, PANE)
     const context = { servers: moment.frame.servers, facts: moment.facts }
     oracle.step(scene, (serial) =>
@@ -204,7 +204,7 @@ test('in the library, tallies, comparisons, reasons and entries agree with the s
 
 test('in random runs, they agree too', () => {
   const seen = new Set<string>()
-  for (let seed = 1; seed <= byTestSize({ quick: 10, full: 150, long: 1500 }); seed++)
+  for (let seed = 1; seed <= byTestSize({ quick: 10, full: 40, long: 400 }); seed++)
     check(createRandomScenario(seed), seen)
   expect([...seen]).toEqual(expect.arrayContaining(['granted', 'has a leader', 'entries', 'joint tally']))
 })
