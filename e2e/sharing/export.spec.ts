@@ -73,8 +73,10 @@ test('the current view exports as self-contained images @journey', async ({ page
       return download(page)
     }
     await exportDialog.getByRole('radio', { name: 'Video' }).check()
+    await exportDialog.getByLabel('Episode').selectOption({ index: 1 })
+    await expect(exportDialog.getByRole('spinbutton', { name: 'To (ms)' })).not.toHaveValue('372')
     await exportDialog.getByLabel('Speed').selectOption('1/50×')
-    // Start a 30-second video, which leaves time to cancel.
+    // Start a long video, which leaves time to cancel.
     await exportDialog.getByRole('spinbutton', { name: 'To (ms)' }).fill('940')
     await exportDialog.getByRole('button', { name: 'Save' }).click()
     await expect(exportDialog.getByRole('progressbar')).toBeVisible()
@@ -90,7 +92,7 @@ test('the current view exports as self-contained images @journey', async ({ page
       await Promise.all([decoder.completed, decoder.tracks.ready])
       return decoder.tracks.selectedTrack?.frameCount
     }, gif.toString('base64'))
-    expect(frames).toBe(15)
+    expect(frames).toBe(24)
     // The app's Content Security Policy blocks video.
     await page.goto('about:blank')
     const played = await page.evaluate(async (data) => {

@@ -1,6 +1,7 @@
 import { Copy, Download } from 'lucide-react'
 import { useCallback, useEffect, useId, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
+import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { downloadFile } from '#services/persistence/files.ts'
@@ -15,19 +16,16 @@ import {
   copyImageToClipboard,
   EXPORT_IMAGE_SECTIONS,
   EXPORT_IMAGE_THEMES,
+  EXPORT_LOG_WINDOW,
   type ExportImageSection,
   type ExportImageTheme,
-  type FrameToExport,
   ImageRenderer,
   layOutExportImage,
 } from './image/image-renderer.tsx'
-import {
-  getDefaultVideoRange,
-  VideoRangeFields,
-  type VideoTimeRange,
-  validateVideoRange,
-} from './VideoRangeFields.tsx'
+import { useSimulateRange, VideoRangeFields } from './VideoRangeFields.tsx'
 import { canEncodeVideo, renderVideo, type VideoExportOptions } from './video.ts'
+import { getDefaultVideoRange, type VideoRange, validateVideoRange } from './video-range.ts'
+import '#ui/components/dialog.css'
 import './export-panel.css'
 
 const SECTION_LABELS = { stage: t('Servers'), logs: t('Logs'), timeline: t('Timeline') } as const
@@ -47,26 +45,26 @@ interface ExportOptions {
 /** The most recently chosen export options, restored when the dialog reopens. */
 let lastOptions: ExportOptions = { sections: ['stage', 'logs'], theme: 'light', format: 'svg', scale: 2 }
 
-const MAX_LOG_COLUMNS = 24
-
 /** The part of the Share dialog that exports the current state as SVG or PNG, or a time range as a video or GIF. */
 export function ExportPanel() {
   const run = useRun()
   const source = usePausedState(run)
   const [options, setOptions] = useState(lastOptions)
-  const [chosenRange, setRange] = useState<VideoTimeRange | null>(null)
+  const [chosenRange, setRange] = useState<VideoRange | null>(null)
   const { sections, theme, format, scale } = options
   const updateOptions = (change: Partial<ExportOptions>) => {
     lastOptions = { ...options, ...change }
     setOptions(lastOptions)
   }
-  const image = useRenderedImage(run, source, sections, theme)
-  const { progress, exportVideo } = useVideoExport(run, MAX_LOG_COLUMNS)
+  const image = useRenderedImage(run, source?.moment ?? null, sections, theme)
+  const { progress, exportVideo } = useVideoExport(run)
   const name = toScenarioFileName(run.state.getState().scenario.name).replace('.whitewater.json', '')
   const isVideo = format === 'video' || format === 'gif'
-  const range = chosenRange ?? getDefaultVideoRange(run, source?.now ?? 0)
+  const { schedule } = run.player
+  const range = chosenRange ?? source?.defaultRange ?? null
+  useSimulateRange(isVideo ? range : null)
   const save = () => {
-    if (image === null) return
+    if (image === null || range === null) return
     if (isVideo) void exportVideo({ ...range, sections, theme, format }, name)
     else void downloadImage(image, `${name}.${format}`, format === 'png' ? scale : null)
   }
@@ -77,7 +75,7 @@ export function ExportPanel() {
       <Button
         key="main"
         variant={progress === null ? 'primary' : 'plain'}
-        disabledReason={isVideo && progress === null ? validateVideoRange(range) : null}
+        disabledReason={isVideo && progress === null ? range && validateVideoRange(range, schedule) : null}
         onClick={progress?.cancel ?? save}
       >
         {progress === null && <Download aria-hidden="true" />}
@@ -131,7 +129,7 @@ export function ExportPanel() {
               onChange={(value) => updateOptions({ scale: value })}
             />
           )}
-          {isVideo && source !== null && <VideoRangeFields range={range} onChange={setRange} />}
+          {isVideo && range !== null && <VideoRangeFields range={range} onChange={setRange} />}
         </fieldset>
       </div>
       {actions}
@@ -162,55 +160,57 @@ async function downloadImage(image: SvgImage, name: string, scale: number | null
   }
 }
 
-/**
- * Pauses playback and fetches the current frame with enough log entries for export. Returns `null` while
- * loading.
- */
-function usePausedState(run: Run): FrameToExport | null {
-  const [source, setSource] = useState<FrameToExport | null>(null)
+interface PausedState {
+  /** The displayed moment, with enough log entries for an export. */
+  readonly moment: PlaybackMoment
+  readonly defaultRange: VideoRange
+}
+
+/** Pauses playback and returns what is to be exported, or `null` while that is loading. */
+function usePausedState(run: Run): PausedState | null {
+  const [state, setState] = useState<PausedState | null>(null)
   useEffect(() => {
     let isCanceled = false
     const load = async () => {
+      const { player } = run
       pausePlayback(run)
-      await Promise.all([run.player.settled(), loadExportFonts()])
-      const { frame } = run.state.getState()
-      const { now } = run.player
-      if (frame === null) return
-      const fullFrame = await run.frameAt(run.player.currentPosition(frame), {
-        first: 'head',
-        columns: MAX_LOG_COLUMNS,
-      })
-      if (!isCanceled) setSource({ frame: fullFrame ?? frame, now })
+      await Promise.all([player.settled(), loadExportFonts()])
+      const shown = run.state.getState().frame
+      const frame = shown && (await run.frameAt(player.currentPosition(shown), EXPORT_LOG_WINDOW))
+      const moment = player.getMoment()
+      if (isCanceled || moment === null) return
+      const defaultRange = getDefaultVideoRange(run.state.getState(), player.schedule, moment.now)
+      setState({ moment: { ...moment, frame: frame ?? moment.frame }, defaultRange })
     }
     void load()
     return () => {
       isCanceled = true
     }
   }, [run])
-  return source
+  return state
 }
 
 function useRenderedImage(
   run: Run,
-  source: FrameToExport | null,
+  moment: PlaybackMoment | null,
   sections: readonly ExportImageSection[],
   theme: ExportImageTheme,
 ): SvgImage | null {
   const [image, setImage] = useState<SvgImage | null>(null)
   useEffect(() => {
-    if (source === null) return
+    if (moment === null) return
     // Deferred, because the renderer calls `flushSync`, which is not allowed inside an effect.
     const timer = setTimeout(() => {
       const renderer = new ImageRenderer(run, theme)
       const title = t('{name}, {time} ms', {
         name: formatScenarioTitle(run.state.getState().scenario.name),
-        time: formatMillisWithoutUnit(source.now),
+        time: formatMillisWithoutUnit(moment.now),
       })
-      setImage(renderer.render(layOutExportImage(sections, source.frame), source, title))
+      setImage(renderer.render(layOutExportImage(sections, moment.frame), moment, { title }))
       renderer.dispose()
     })
     return () => clearTimeout(timer)
-  }, [run, source, sections, theme])
+  }, [run, moment, sections, theme])
   return image
 }
 
@@ -226,7 +226,7 @@ interface VideoExportProgress {
  * Returns a function that renders and downloads a video, and its progress (`null` when idle). Unmounting
  * cancels the export.
  */
-function useVideoExport(run: Run, columns: number) {
+function useVideoExport(run: Run) {
   const [progress, setProgress] = useState<VideoExportProgress | null>(null)
   const activeController = useRef<AbortController | null>(null)
   useEffect(() => () => activeController.current?.abort(), [])
@@ -240,7 +240,7 @@ function useVideoExport(run: Run, columns: number) {
       const onProgress = (done: number) => !signal.aborted && setProgress({ done, canvas, cancel })
       onProgress(0)
       try {
-        const file = await renderVideo(run, options, { columns, canvas, signal, onProgress })
+        const file = await renderVideo(run, options, { canvas, signal, onProgress })
         if (file === null) return
         downloadFile(name + file.extension, file.blob, file.blob.type)
         showToast(t('Saved as {name}', { name: name + file.extension }))
@@ -251,7 +251,7 @@ function useVideoExport(run: Run, columns: number) {
         setProgress(null)
       }
     },
-    [run, columns],
+    [run],
   )
   return { progress, exportVideo }
 }

@@ -1,55 +1,49 @@
-import { useId } from 'react'
+import { useEffect, useId, useState } from 'react'
+import type { Episode } from '#analysis/episodes/episode.ts'
+import { formatEpisodeLabel } from '#content/narration/episodes.ts'
+import { micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { PLAYBACK_SLOWDOWNS } from '#core/scenario/scenario.ts'
-import { getFixedSlowdown } from '#engine/client/run/fixed-speed.ts'
-import type { Run } from '#engine/client/run/run.ts'
-import { formatPlaybackSpeed } from '#ui/components/format.ts'
-import { getVideoDurationSeconds } from './video.ts'
+import { AUTO_RATES } from '#engine/client/run/state.ts'
+import { listEpisodes } from '#services/actions/replay.ts'
+import { formatRunSpeed } from '#ui/cluster/playback/SpeedMenuItems.tsx'
+import { formatMillisWithoutUnit } from '#ui/components/format.ts'
+import { useRun } from '#ui/hooks/run-context.ts'
+import { EXPORT_LOG_WINDOW } from './image/image-renderer.tsx'
+import {
+  getEpisodeRange,
+  getVideoDurationSeconds,
+  type VideoRange,
+  validateVideoRange,
+} from './video-range.ts'
+import '#ui/components/field.css'
 
-/** The range of simulated time (µs) to export as a video, and the factor by which the video slows it down. */
-export interface VideoTimeRange {
-  readonly from: number
-  readonly to: number
-  readonly slowdown: number
+interface Props {
+  readonly range: VideoRange
+  readonly onChange: (range: VideoRange) => void
 }
 
-const DEFAULT_VIDEO_SECONDS = 8
-const MAX_VIDEO_SECONDS = 180
+const MAX_LISTED_EPISODES = 40
 
-/**
- * Returns the default time range for a video export: a short period that ends at the current time (µs), or
- * starts there if the run or tour step has only just begun.
- */
-export function getDefaultVideoRange(run: Run, now: number): VideoTimeRange {
-  const { scenario } = run.state.getState()
-  const slowdown = getFixedSlowdown(run.state.getState())
-  const defaultDuration = (DEFAULT_VIDEO_SECONDS * 1e6) / slowdown
-  const times = scenario.stops.map(({ at }) => at)
-  const from = Math.max(0, now - defaultDuration, ...times.filter((at) => at < now))
-  if (now - from > defaultDuration / 8) return { from, to: now, slowdown }
-  return { from: now, to: Math.min(now + defaultDuration, ...times.filter((at) => at > now)), slowdown }
-}
-
-/** Returns a user-facing error message if a video range is empty or too long, or `null` if it is valid. */
-export function validateVideoRange({ from, to, slowdown }: VideoTimeRange): string | null {
-  if (!(from >= 0 && to > from)) return t('The end time must be after the start time.')
-  if (getVideoDurationSeconds({ from, to, slowdown }) > MAX_VIDEO_SECONDS)
-    return t('A video can be at most three minutes long. Choose a shorter range or a higher speed.')
-  return null
-}
-
-/** Form fields for a video's start, end and speed, with the resulting duration or a validation error. */
-export function VideoRangeFields({
-  range,
-  onChange,
-}: {
-  range: VideoTimeRange
-  onChange: (range: VideoTimeRange) => void
-}) {
+/** Form fields for a video's episode or times and its speed, with the resulting duration or a validation error. */
+export function VideoRangeFields({ range, onChange }: Props) {
+  const run = useRun()
   const id = useId()
-  const error = validateVideoRange(range)
+  const { schedule } = run.player
+  const [episodes] = useState(() => listEpisodes(run).slice(-MAX_LISTED_EPISODES))
+  const [chosen, setChosen] = useState(-1)
+  // The time fields keep what the user types, so only a new key can replace their text.
+  const [fieldsKey, setFieldsKey] = useState(0)
+  const chooseEpisode = (index: number) => {
+    setChosen(index)
+    const episode = episodes[index]
+    if (episode === undefined) return
+    setFieldsKey(fieldsKey + 1)
+    onChange({ ...range, ...getEpisodeRange(episode, schedule) })
+  }
+  const error = validateVideoRange(range, schedule)
   const field = (name: 'from' | 'to', label: string) => (
-    <label>
+    <label key={`${name} ${fieldsKey}`}>
       {label}
       <input
         className="field"
@@ -58,39 +52,96 @@ export function VideoRangeFields({
         step="any"
         defaultValue={Math.round(range[name] / 100) / 10}
         aria-invalid={error !== null}
-        onChange={({ currentTarget }) => onChange({ ...range, [name]: currentTarget.valueAsNumber * 1000 })}
+        onChange={({ currentTarget }) => {
+          setChosen(-1)
+          onChange({ ...range, [name]: currentTarget.valueAsNumber * 1000 })
+        }}
       />
     </label>
   )
   return (
     <div className="export-option">
       <div className="export-range">
-        {field('from', t('From (ms)'))}
-        {field('to', t('To (ms)'))}
-        <label htmlFor={id}>
-          {t('Speed')}
-          <select
-            id={id}
-            className="field"
-            value={range.slowdown}
-            onChange={({ currentTarget }) => onChange({ ...range, slowdown: Number(currentTarget.value) })}
-          >
-            {[...new Set([...PLAYBACK_SLOWDOWNS, range.slowdown])]
-              .sort((a, b) => a - b)
-              .map((slowdown) => (
-                <option key={slowdown} value={slowdown}>
-                  {formatPlaybackSpeed(slowdown)}
+        {episodes.length > 0 && (
+          <label className="export-episode" htmlFor={id}>
+            {t('Episode')}
+            <select
+              id={id}
+              className="field"
+              value={chosen}
+              onChange={({ currentTarget }) => chooseEpisode(Number(currentTarget.value))}
+            >
+              <option value={-1}>{t('Custom range')}</option>
+              {episodes.map((episode, i) => (
+                <option key={i} value={i}>
+                  {formatEpisodeOption(episode)}
                 </option>
               ))}
-          </select>
-        </label>
+            </select>
+          </label>
+        )}
+        {field('from', t('From (ms)'))}
+        {field('to', t('To (ms)'))}
+        <SpeedField range={range} onChange={onChange} />
       </div>
       <p className="export-note" role="status">
         {error ??
           t('The video will be {seconds, plural, one {# second} other {# seconds}} long.', {
-            seconds: Math.round(getVideoDurationSeconds(range)),
+            seconds: Math.round(getVideoDurationSeconds(range, schedule)),
           })}
       </p>
     </div>
   )
+}
+
+const formatEpisodeOption = (episode: Episode): string =>
+  t('{name}, {time} ms', {
+    name: formatEpisodeLabel(episode, 0),
+    time: formatMillisWithoutUnit(episode.start.at),
+  })
+
+/** Offers the speeds of the playback bar. */
+function SpeedField({ range, onChange }: Props) {
+  const id = useId()
+  const [fixed] = useState(
+    () => new Set([...PLAYBACK_SLOWDOWNS, ...(range.slowdown === 'auto' ? [] : [range.slowdown])]),
+  )
+  const speeds = [
+    ...AUTO_RATES.map((autoRate) => ({ slowdown: 'auto' as const, autoRate })),
+    ...[...fixed].sort((a, b) => a - b).map((slowdown) => ({ slowdown, autoRate: range.autoRate })),
+  ]
+  return (
+    <label htmlFor={id}>
+      {t('Speed')}
+      <select
+        id={id}
+        className="field"
+        value={speeds.findIndex(
+          ({ slowdown, autoRate }) => slowdown === range.slowdown && autoRate === range.autoRate,
+        )}
+        onChange={({ currentTarget }) => onChange({ ...range, ...speeds[Number(currentTarget.value)] })}
+      >
+        {speeds.map((speed, i) => (
+          <option key={i} value={i}>
+            {formatRunSpeed(speed)}
+          </option>
+        ))}
+      </select>
+    </label>
+  )
+}
+
+/**
+ * Simulates to the end of a valid range, and renders again once that is done. Until then the playback schedule lacks
+ * the holds that lie ahead, so the video's duration is an underestimate.
+ */
+export function useSimulateRange(range: VideoRange | null): void {
+  const run = useRun()
+  const [, setSimulatedTo] = useState(0)
+  const to = range !== null && validateVideoRange(range, run.player.schedule) === null ? range.to : 0
+  useEffect(() => {
+    if (to <= run.player.now) return
+    const end = { kind: 'time', at: micros(Math.floor(to)), skip: null } as const
+    void run.frameAt(end, EXPORT_LOG_WINDOW).then(() => setSimulatedTo(to))
+  }, [run, to])
 }

@@ -1,43 +1,30 @@
+import { GIFEncoder } from 'gifenc'
 import type { Micros } from '#core/base/ids.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { drawSvgOnCanvas } from '#ui/images/svg-image.ts'
+import { indexChangedPixels } from './gif-frame.ts'
 import {
+  EXPORT_LOG_WINDOW,
   type ExportImageSection,
   type ExportImageTheme,
   ImageRenderer,
   layOutExportImage,
 } from './image/image-renderer.tsx'
 import { timelineViewportBetween } from './image/timeline-image.ts'
+import { getVideoDurationSeconds, getViewingTimeInVideo, type VideoRange } from './video-range.ts'
 
 /** The time range, content and file format of a video export. */
-export interface VideoExportOptions {
-  /** Start and end in simulated µs. */
-  readonly from: number
-  readonly to: number
-  /** Seconds of video per second of simulated time. */
-  readonly slowdown: number
+export interface VideoExportOptions extends VideoRange {
   readonly sections: readonly ExportImageSection[]
   readonly theme: ExportImageTheme
   readonly format: VideoFormat
 }
 
 /** Output width in pixels. GIFs are narrower because they compress much worse. */
-const OUTPUT_WIDTH_PX = { video: 1440, gif: 900 } as const
-/** How long the last frame stays on screen at the end of a video. */
-const FINAL_HOLD_SECONDS = 1
-
-/** Returns a video's duration in seconds, including the pause at the end. */
-export const getVideoDurationSeconds = ({
-  from,
-  to,
-  slowdown,
-}: Pick<VideoExportOptions, 'from' | 'to' | 'slowdown'>): number =>
-  ((to - from) * slowdown) / 1e6 + FINAL_HOLD_SECONDS
+const OUTPUT_WIDTH_PX = { video: 1440, gif: 960 } as const
 
 interface RenderJob {
-  /** The maximum number of log entries to show per server. */
-  readonly columns: number
   /** The canvas on which each video frame is drawn before it is encoded. */
   readonly canvas: HTMLCanvasElement
   readonly signal: AbortSignal
@@ -46,23 +33,24 @@ interface RenderJob {
 }
 
 /**
- * Renders and encodes a video frame by frame without moving the playhead. Resolves to `null` if aborted, and
+ * Renders and encodes a video frame by frame, on the page's playback schedule, without moving the playhead.
+ * Resolves to `null` if aborted, and
  * rejects if the simulation or the encoder fails.
  */
 export async function renderVideo(
   run: Run,
   options: VideoExportOptions,
-  { columns, canvas, signal, onProgress }: RenderJob,
+  { canvas, signal, onProgress }: RenderJob,
 ): Promise<{ readonly blob: Blob; readonly extension: string } | null> {
-  const { from, to, slowdown, sections, theme, format } = options
+  const { from, to, sections, theme, format } = options
   const fetchFrame = async (time: number): Promise<Frame> => {
     const position = { kind: 'time', at: Math.floor(time) as Micros, skip: null } as const
-    const frame = await run.frameAt(position, { first: 'head', columns })
+    const frame = await run.frameAt(position, EXPORT_LOG_WINDOW)
     if (frame === null) throw new Error('the simulation does not answer')
     return frame
   }
-  const last = await fetchFrame(to)
-  const layout = layOutExportImage(sections, last)
+  const layout = layOutExportImage(sections, await fetchFrame(to))
+  let frame = await fetchFrame(from)
   const { width } = layout.boxes.find(({ section }) => section === 'timeline') ?? layout
   const view = timelineViewportBetween(from, to, width)
   // Video codecs require even dimensions.
@@ -71,15 +59,17 @@ export async function renderVideo(
   canvas.height = 2 * Math.round((layout.height * scale) / 2)
   // The GIF encoder reads back every frame's pixels.
   canvas.getContext('2d', { willReadFrequently: format === 'gif' })
-  const encoder = await (format === 'gif' ? createGifEncoder : createVideoEncoder)(canvas)
+  const encoder = format === 'gif' ? createGifEncoder(canvas) : await createVideoEncoder(canvas)
   const renderer = new ImageRenderer(run, theme)
   try {
-    const count = Math.max(1, Math.round(getVideoDurationSeconds(options) * VIDEO_FRAME_RATES[format]))
-    let frame = await fetchFrame(from)
+    const frameRate = VIDEO_FRAME_RATES[format]
+    const count = Math.round(getVideoDurationSeconds(options, run.player.schedule) * frameRate)
     for (let i = 0; i < count; i++) {
-      const now = Math.min(to, from + ((i / VIDEO_FRAME_RATES[format]) * 1e6) / slowdown)
-      if (now >= frame.until) frame = await fetchFrame(now)
-      await drawSvgOnCanvas(canvas, renderer.render(layout, { frame, now }, '', view))
+      const viewingMs = getViewingTimeInVideo(options, run.player.schedule, i / frameRate)
+      const moment = await run.momentAt(viewingMs, EXPORT_LOG_WINDOW, frame)
+      if (moment === null) throw new Error('the simulation does not answer')
+      frame = moment.frame
+      await drawSvgOnCanvas(canvas, renderer.render(layout, moment, { view }))
       await encoder.addFrame(i)
       if (signal.aborted) return null
       onProgress((i + 1) / count)
@@ -107,7 +97,7 @@ interface VideoFileEncoder {
 }
 
 /** Frames per second for each output format. */
-const VIDEO_FRAME_RATES = { video: 30, gif: 12.5 } as const
+const VIDEO_FRAME_RATES = { video: 30, gif: 20 } as const
 type VideoFormat = keyof typeof VIDEO_FRAME_RATES
 
 /** Whether WebCodecs video encoding is available. Most browsers require a secure context. */
@@ -152,11 +142,7 @@ async function createVideoEncoder(canvas: HTMLCanvasElement): Promise<VideoFileE
   }
 }
 
-/** Colors per GIF frame: 256 palette entries minus one for transparency. */
-const MAX_GIF_COLORS = 255
-
-async function createGifEncoder(canvas: HTMLCanvasElement): Promise<VideoFileEncoder> {
-  const { applyPalette, GIFEncoder, quantize } = await import('gifenc')
+function createGifEncoder(canvas: HTMLCanvasElement): VideoFileEncoder {
   const { width, height } = canvas
   const encoder = GIFEncoder()
   let previous: Uint32Array | null = null
@@ -165,12 +151,8 @@ async function createGifEncoder(canvas: HTMLCanvasElement): Promise<VideoFileEnc
     async addFrame() {
       const pixels = canvas.getContext('2d')?.getImageData(0, 0, width, height).data
       if (pixels === undefined) throw new Error('the browser shows no pixels')
-      const palette = quantize(pixels, MAX_GIF_COLORS)
-      const indexes = applyPalette(pixels, palette)
       const current = new Uint32Array(pixels.buffer)
-      // Unchanged pixels become transparent, which compresses well.
-      if (previous !== null)
-        for (let i = 0; i < current.length; i++) if (current[i] === previous[i]) indexes[i] = palette.length
+      const { palette, indexes } = indexChangedPixels(current, previous)
       encoder.writeFrame(indexes, width, height, {
         palette: [...palette, [0, 0, 0]],
         delay: 1000 / VIDEO_FRAME_RATES.gif,

@@ -1,6 +1,5 @@
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
-import { logIndex } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { TourStep } from '#core/scenario/tour-step.ts'
@@ -84,7 +83,7 @@ export async function captureHandoutSteps(
   // unnamed, always choose.
   const choosesViews = scenario.name === '' || scenario.stops.some(({ shows }) => shows.length > 0)
   const run = new Run(scenario)
-  run.player.setLogWindow({ first: logIndex(1), columns: MAX_LOG_COLUMNS })
+  run.player.setLogWindow(LOG_WINDOW)
   run.start()
   try {
     const steps: HandoutStep[] = []
@@ -94,7 +93,7 @@ export async function captureHandoutSteps(
       const request =
         question?.kind === 'winners' ? { kind: question.kind, position: getTourStepPosition(step) } : null
       const response = request && (await run.request(request))
-      const frozenRun = freezeRun(run, scenario, step)
+      const frozenRun = await freezeRun(run, scenario, step)
       const whatIfRun = question?.kind === 'what if' ? await simulateWhatIf(run, scenario, question) : null
       const hasLogs = !choosesViews || step.shows.includes('logs')
       steps.push({
@@ -112,24 +111,29 @@ export async function captureHandoutSteps(
   }
 }
 
-const MAX_LOG_COLUMNS = 40
+const LOG_WINDOW = { first: 'head', columns: 64 } as const
 
 async function simulateWhatIf(run: Run, scenario: Scenario, question: WhatIfQuestion): Promise<Run> {
   run.keepsLaterInterventions = true
   addIntervention(run, question.act)
   await run.player.seek({ kind: 'time', at: question.until, skip: null })
-  const frozenRun = freezeRun(run, scenario, null)
+  const frozenRun = await freezeRun(run, scenario, null)
   await run.open(scenario)
   return frozenRun
 }
 
 type WhatIfQuestion = Extract<NonNullable<TourStep['question']>, { readonly kind: 'what if' }>
 
-/** Copies the current frame into a read-only run without a worker. */
-function freezeRun({ state, player }: Run, scenario: Scenario, step: TourStep | null): Run {
-  const { frame } = state.getState()
+/** Copies the displayed frame, and the records from which its scenes are built, into a run without a worker. */
+async function freezeRun(run: Run, scenario: Scenario, step: TourStep | null): Promise<Run> {
+  const { state, player, records } = run
+  const shown = state.getState().frame
+  // A seek resolves before all records have arrived.
+  const frame = shown && (await run.frameAt(player.currentPosition(shown), LOG_WINDOW))
   if (frame === null) throw new Error('the simulation has failed')
   const frozenRun = new Run({ ...scenario, stops: step === null ? [] : [step] }, true)
+  const { facts, messages, statusChanges } = records
+  frozenRun.records.applyDelta({ ...frame.recordDelta, from: 0, changed: [], facts, messages, statusChanges })
   frozenRun.state.setState({ frame, playing: false })
   frozenRun.player.now = player.now
   return frozenRun

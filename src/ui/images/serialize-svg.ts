@@ -8,7 +8,7 @@ const GEOMETRY_ATTRIBUTES = ['x', 'y', 'width', 'height', 'rx', 'r', 'cx', 'cy',
  * Serializes a mounted SVG element as standalone markup, with computed styles inlined and text converted to
  * outlines. Returns an empty string if the element is hidden.
  */
-export function serializeSvgElement(element: Element, isUsed = false): string {
+export function serializeSvgElement(element: Element): string {
   const style = getComputedStyle(element)
   const isVisible = style.display !== 'none' && style.visibility !== 'hidden' && style.opacity !== '0'
   if (!isVisible) return ''
@@ -23,13 +23,8 @@ export function serializeSvgElement(element: Element, isUsed = false): string {
         style,
         [...element.children].map((child) => serializeSvgElement(child)).join(''),
       )
-    case 'use': {
-      const used = document.getElementById(element.getAttribute('href')?.slice(1) ?? '')
-      return used === null ? '' : serializeGroup(element, style, serializeSvgElement(used, true))
-    }
     case 'text':
-      // Text with an ID is drawn only where a `<use>` in the top layer references it.
-      return element.id !== '' && !isUsed ? '' : serializeText(element, style)
+      return serializeText(element, style)
     default:
       return serializeShape(element, style)
   }
@@ -50,7 +45,8 @@ function serializeGroup(element: Element, { opacity }: CSSStyleDeclaration, chil
 }
 
 function serializeText(element: Element, style: CSSStyleDeclaration): string {
-  const { fill, stroke, fontFamily, fontWeight, fontSize, textAnchor, strokeWidth } = style
+  const { fill, fillOpacity, opacity, stroke, fontFamily, fontWeight, fontSize, textAnchor, strokeWidth } =
+    style
   const content = element.textContent ?? ''
   if (content === '') return ''
   const markup = renderTextAsSvg({
@@ -62,6 +58,7 @@ function serializeText(element: Element, style: CSSStyleDeclaration): string {
     size: Number.parseFloat(fontSize),
     anchor: textAnchor,
     fill,
+    alpha: Number(opacity) * Number(fillOpacity),
     halo: stroke === 'none' ? undefined : { color: stroke, width: Number.parseFloat(strokeWidth) },
   })
   const transform = element.getAttribute('transform')

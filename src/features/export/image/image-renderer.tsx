@@ -1,10 +1,9 @@
-import type { ReactNode } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot, type Root } from 'react-dom/client'
 import { t } from '#core/i18n/translate.ts'
-import { createPlaybackMoment, type PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import type { Frame } from '#engine/protocol/protocol.ts'
+import type { Frame, LogWindow } from '#engine/protocol/protocol.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { LogsDrawing } from '#ui/cluster/logs/LogsDrawing.tsx'
 import { buildLogsScene } from '#ui/cluster/logs/scene/logs-scene.ts'
@@ -28,19 +27,15 @@ export const EXPORT_IMAGE_THEMES = ['light', 'dark', 'black'] as const
 /** The color theme of an exported image or video. */
 export type ExportImageTheme = (typeof EXPORT_IMAGE_THEMES)[number]
 
-/** The simulation state and time that an exported image shows. */
-export interface FrameToExport {
-  readonly frame: Frame
-  /** Simulated time in µs. */
-  readonly now: number
-}
+/** The log entries that a frame must include to be exported. */
+export const EXPORT_LOG_WINDOW: LogWindow = { first: 'head', columns: 48 }
 
 const MARGIN_PX = 16
-/** Width of the cluster diagram, logs or timeline when nothing is placed beside it. */
+/** Width of the ring, logs or timeline when nothing is placed beside it. */
 const FULL_WIDTH_PX = 904
-const STAGE_HEIGHT_PX = 560
-/** The cluster diagram's size and the logs' width when the two are side by side. */
-const SIDE_BY_SIDE_PX = { width: 640, height: 460, logs: 670 }
+const SIDE_BY_SIDE_WIDTHS_PX = { stage: 480, logs: 660 }
+/** Exports end up on slides, where they are seen from afar or scaled down. */
+const MIN_FONT_SIZE_PX = 12
 
 interface SectionBox {
   readonly section: ExportImageSection
@@ -67,7 +62,7 @@ export class ImageRenderer {
   constructor(run: Run, theme: ExportImageTheme) {
     this.run = run
     this.timeline = new TimelineImageRenderer(run)
-    this.container.className = 'export-offscreen stage'
+    this.container.className = 'export-offscreen'
     this.container.dataset['theme'] = theme
     this.container.inert = true
     this.container.translate = false
@@ -80,18 +75,21 @@ export class ImageRenderer {
     this.container.remove()
   }
 
+  /** @param options.view The timeline's range. By default it ends at the moment. */
   render(
     { boxes, width, height }: ImageLayout,
-    source: FrameToExport,
-    title: string,
-    view?: TimelineViewport,
+    moment: PlaybackMoment,
+    { title = '', view }: { readonly title?: string; readonly view?: TimelineViewport },
   ): SvgImage {
+    flushSync(() => this.root.render(<Drawings boxes={boxes} moment={moment} run={this.run} />))
     const background = formatSvgColorAttributes(
       'fill',
       getComputedStyle(this.container).getPropertyValue('--bg'),
     )
-    const groups = boxes.map((box) => {
-      const inside = this.renderSection(box, source, view)
+    const groups = boxes.map((box, i) => {
+      const drawing = this.container.children[i]
+      const inside =
+        drawing === undefined ? this.drawTimeline(box, moment, view) : serializeSvgElement(drawing)
       return `<g transform="translate(${box.x} ${box.y})">${inside}</g>`
     })
     const svg = [
@@ -104,72 +102,47 @@ export class ImageRenderer {
     return { svg, width, height }
   }
 
-  private renderSection(
-    { section, width, height }: SectionBox,
-    source: FrameToExport,
-    view?: TimelineViewport,
+  private drawTimeline(
+    { width, height }: SectionBox,
+    { now, frame }: PlaybackMoment,
+    view = timelineViewportEndingAt(now, width),
   ): string {
-    const { frame, now } = source
-    switch (section) {
-      case 'stage': {
-        const options = { width, height, showsLogs: width === FULL_WIDTH_PX }
-        return this.renderDrawing(<RingDrawing scene={buildRingScene(this.getMoment(source), options)} />)
-      }
-      case 'logs': {
-        const options = { width, height, ...getRunLogsOptions(this.run) }
-        return this.renderDrawing(<LogsDrawing scene={buildLogsScene(this.getMoment(source), options)} />)
-      }
-      case 'timeline': {
-        const shown = view ?? timelineViewportEndingAt(now, width)
-        return this.timeline.draw(now, frame.servers.length, { view: shown, height }, this.container)
-      }
-    }
-  }
-
-  private renderDrawing(drawing: ReactNode): string {
-    flushSync(() => this.root.render(drawing))
-    return [...this.container.children].map((child) => serializeSvgElement(child)).join('')
-  }
-
-  private getMoment({ frame, now }: FrameToExport): PlaybackMoment {
-    const { records, player } = this.run
-    const { schedule } = player
-    const viewingMs = schedule.viewingTimeOf({ at: now, events: frame.events })
-    return createPlaybackMoment({ frame, now, transition: 1, viewingMs, records, schedule })
+    return this.timeline.draw(now, frame.servers.length, { view, height }, this.container)
   }
 }
 
-/**
- * Lays out the selected sections of an exported image: the stage and logs side by side, with the timeline
- * below.
- */
+/** Draws the ring and the logs as the page does, with one SVG element for each of their boxes. */
+function Drawings({ boxes, moment, run }: Pick<ImageLayout, 'boxes'> & { moment: PlaybackMoment; run: Run }) {
+  const showsLogs = !boxes.some(({ section }) => section === 'logs')
+  return boxes.map(({ section, width, height }) => {
+    const size = { width, height, minFontSize: MIN_FONT_SIZE_PX }
+    if (section === 'timeline') return null
+    return section === 'stage' ? (
+      <RingDrawing key={section} scene={buildRingScene(moment, { ...size, showsLogs })} />
+    ) : (
+      <LogsDrawing key={section} scene={buildLogsScene(moment, { ...size, ...getRunLogsOptions(run) })} />
+    )
+  })
+}
+
+/** Lays out the selected sections of an exported image: the ring and logs side by side, with the timeline below. */
 export function layOutExportImage(sections: readonly ExportImageSection[], frame: Frame): ImageLayout {
-  const has = (section: ExportImageSection) => sections.includes(section)
-  const isSideBySide = has('stage') && has('logs')
-  const logs = { width: isSideBySide ? SIDE_BY_SIDE_PX.logs : FULL_WIDTH_PX, height: SIDE_BY_SIDE_PX.height }
-  const stage = isSideBySide ? SIDE_BY_SIDE_PX : { width: FULL_WIDTH_PX, height: STAGE_HEIGHT_PX }
-  const rowHeight = Math.max(has('stage') ? stage.height : 0, has('logs') ? logs.height : 0)
+  const servers = frame.servers.length
+  const row = sections.filter((section) => section !== 'timeline')
   const boxes: SectionBox[] = []
-  if (has('stage'))
-    boxes.push({ section: 'stage', x: MARGIN_PX, y: MARGIN_PX, width: stage.width, height: rowHeight })
-  if (has('logs')) {
-    const x = isSideBySide ? 2 * MARGIN_PX + stage.width : MARGIN_PX
-    boxes.push({ section: 'logs', x, y: MARGIN_PX + Math.round((rowHeight - logs.height) / 2), ...logs })
+  let [x, y] = [MARGIN_PX, MARGIN_PX]
+  for (const section of row) {
+    const width = row.length > 1 ? SIDE_BY_SIDE_WIDTHS_PX[section] : FULL_WIDTH_PX
+    const height = row.includes('logs') ? Math.max(400, 220 + 40 * servers) : 560
+    boxes.push({ section, x, y: MARGIN_PX, width, height })
+    x += width + MARGIN_PX
+    y = height + 2 * MARGIN_PX
   }
-  if (has('timeline')) {
-    const width = Math.max(FULL_WIDTH_PX, ...boxes.map((box) => box.x + box.width - MARGIN_PX))
-    const height = getTimelineImageHeight(frame.servers.length)
-    boxes.push({
-      section: 'timeline',
-      x: MARGIN_PX,
-      y: rowHeight === 0 ? MARGIN_PX : rowHeight + 2 * MARGIN_PX,
-      width,
-      height,
-    })
-  }
-  const width = Math.max(...boxes.map((box) => box.x + box.width)) + MARGIN_PX
-  const height = Math.max(...boxes.map((box) => box.y + box.height)) + MARGIN_PX
-  return { boxes, width, height }
+  const width = Math.max(x, FULL_WIDTH_PX + 2 * MARGIN_PX)
+  if (!sections.includes('timeline')) return { boxes, width, height: y }
+  const height = getTimelineImageHeight(servers)
+  boxes.push({ section: 'timeline', x: MARGIN_PX, y, width: width - 2 * MARGIN_PX, height })
+  return { boxes, width, height: y + height + MARGIN_PX }
 }
 
 /** Copies an image to the clipboard as a PNG and reports the outcome in a toast. */

@@ -56,7 +56,7 @@ function FixedSpeedSubmenu() {
 }
 
 /** Names a run's speed: "Auto", a multiple of it such as "0.5×", or a fraction of real time such as "1/50×". */
-export const formatRunSpeed = ({ slowdown, autoRate }: RunState): string =>
+export const formatRunSpeed = ({ slowdown, autoRate }: Pick<RunState, 'slowdown' | 'autoRate'>): string =>
   slowdown === 'auto' ? formatAutoRate(autoRate) : formatPlaybackSpeed(slowdown)
 
 const formatAutoRate = (rate: number): string => (rate === 1 ? formatPlaybackSpeed('auto') : `${rate}×`)

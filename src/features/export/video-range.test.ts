@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest'
+import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
+import { millis } from '#core/base/ids.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
+import { findLibraryEntry } from '#services/persistence/library.ts'
+import {
+  getDefaultVideoRange,
+  getEpisodeRange,
+  getVideoDurationSeconds,
+  getViewingTimeInVideo,
+  type VideoRange,
+  validateVideoRange,
+} from './video-range.ts'
+
+const scenario = findLibraryEntry('figure-7')?.scenario as Scenario
+const playback = new HeadlessPlayback(scenario)
+playback.frameAt({ kind: 'time', at: millis(1500), skip: null })
+const { schedule, records } = playback
+const AUTO = { slowdown: 'auto', autoRate: 1 } as const
+
+/** Lists the moments of a video with 20 frames per second. */
+const film = (range: VideoRange) =>
+  Array.from({ length: Math.round(20 * getVideoDurationSeconds(range, schedule)) }, (_, i) =>
+    playback.momentAt(getViewingTimeInVideo(range, schedule, i / 20)),
+  )
+
+test('the video of an episode shows all of it, and each erasure in motion', () => {
+  const repair = findEpisodes(records).find(({ kind }) => kind === 'repair')
+  if (repair === undefined) throw new Error('Figure 7 has no repair')
+  const moments = film({ ...getEpisodeRange(repair, schedule), ...AUTO })
+  expect(moments[0]?.frame.events).toBeLessThanOrEqual(repair.start.event)
+  expect(moments.at(-1)?.frame.events).toBeGreaterThan(repair.end.event)
+  expect(moments.at(-1)?.transition).toBe(1)
+  const erasures = records.facts.filter(({ fact }) => fact.kind === 'EntriesErased')
+  expect(erasures).not.toEqual([])
+  for (const { event } of erasures)
+    expect(
+      moments.filter(({ frame, transition }) => frame.events === event + 1 && transition < 1).length,
+    ).toBeGreaterThan(5)
+})
+
+test('a multiple of Auto scales the duration, apart from the final second', () => {
+  const range = { from: 0, to: millis(400), ...AUTO }
+  expect(getVideoDurationSeconds({ ...range, autoRate: 2 }, schedule) - 1).toBeCloseTo(
+    (getVideoDurationSeconds(range, schedule) - 1) / 2,
+  )
+})
+
+test('a fixed speed advances evenly, without holds', () => {
+  const moments = film({ from: 0, to: millis(400), slowdown: 5, autoRate: 1 })
+  expect(moments).toHaveLength(60)
+  for (const [i, { now, transition }] of moments.entries()) {
+    expect(now / 1000).toBeCloseTo(Math.min(400, 10 * i), 2)
+    expect(transition).toBe(1)
+  }
+})
+
+test.each([0, 300, 1000])('the default range at %i ms is valid, and begins or ends there', (ms) => {
+  const range = getDefaultVideoRange(new Run(scenario).state.getState(), schedule, millis(ms))
+  expect(validateVideoRange(range, schedule)).toBeNull()
+  expect([range.from, range.to]).toContain(millis(ms))
+})
+
+test.each([
+  { from: 5, to: 5 },
+  { from: Number.NaN, to: 5 },
+  { from: 0, to: 1e12 },
+])('$from to $to µs is refused', (times) => {
+  expect(validateVideoRange({ ...times, ...AUTO }, schedule)).not.toBeNull()
+})
