@@ -237,7 +237,7 @@ test('exports a video with every frame', async () => {
   await expectShown('.export-preview img')
   await driver.findElement(By.xpath('//label[normalize-space()="Video"]')).click()
   // At full speed, the video is little more than the second for which it holds the last frame.
-  await driver.findElement(By.xpath('//option[normalize-space()="real time"]')).click()
+  await driver.findElement(By.xpath('//option[normalize-space()="1×"]')).click()
   await click('Save')
   const savedFile = () => driver.executeScript<string | null>('return window.savedFile')
   await expect.poll(savedFile, { timeout: 120_000 }).toMatch(/^data:video\//)

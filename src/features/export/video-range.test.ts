@@ -33,7 +33,9 @@ test('the video of an episode shows all of it, and each erasure in motion', () =
   expect(moments[0]?.frame.events).toBeLessThanOrEqual(repair.start.event)
   expect(moments.at(-1)?.frame.events).toBeGreaterThan(repair.end.event)
   expect(moments.at(-1)?.transition).toBe(1)
-  const erasures = records.facts.filter(({ fact }) => fact.kind === 'EntriesErased')
+  const erasures = records.facts.filter(
+    ({ fact, event }) => fact.kind === 'EntriesErased' && event <= repair.end.event,
+  )
   expect(erasures).not.toEqual([])
   for (const { event } of erasures)
     expect(

@@ -15,7 +15,7 @@ import { chromiumLaunchOptions } from '../../../e2e/support/chromium.mjs'
 import { startStaticServer } from '../../../e2e/support/serve.mjs'
 
 const TARGET = 'docs/repair.gif'
-const RANGE_MS = { from: 630, to: 760 }
+const RANGE_MS = { from: 590, to: 770 }
 
 const write = (server: number, key: string, value: string) => ({
   ...clientRequest(server, buildPutCommand(key, value)),
@@ -23,23 +23,24 @@ const write = (server: number, key: string, value: string) => ({
 })
 
 /**
- * S1 accepts two writes that it cannot commit. The majority moves on through two terms, so that after healing the
- * leader's first AppendEntries to S1 is refused (§5.3).
+ * S2 accepts two writes that it cannot commit. The majority moves on through two terms, so that after healing the
+ * leader's first AppendEntries to S2 is refused (§5.3).
  */
 const SCENARIO: Scenario = {
   ...FRESH_SCENARIO,
+  seed: 1,
   servers: 3,
   script: [
-    scriptItemAtMs(10, expireElectionTimer(1)),
-    scriptItemAtMs(100, write(1, 'x', '1')),
-    scriptItemAtMs(200, partitionNetwork([1])),
-    scriptItemAtMs(220, write(1, 'x', '2')),
-    scriptItemAtMs(240, write(1, 'x', '3')),
-    scriptItemAtMs(260, expireElectionTimer(2)),
-    scriptItemAtMs(340, write(2, 'x', '4')),
-    scriptItemAtMs(420, expireElectionTimer(3)),
-    scriptItemAtMs(500, write(3, 'x', '5')),
-    scriptItemAtMs(640, HEAL_NETWORK),
+    scriptItemAtMs(10, expireElectionTimer(2)),
+    scriptItemAtMs(100, write(2, 'x', '1')),
+    scriptItemAtMs(200, partitionNetwork([2])),
+    scriptItemAtMs(220, write(2, 'x', '2')),
+    scriptItemAtMs(240, write(2, 'x', '3')),
+    scriptItemAtMs(260, expireElectionTimer(3)),
+    scriptItemAtMs(340, write(3, 'x', '4')),
+    scriptItemAtMs(420, expireElectionTimer(1)),
+    scriptItemAtMs(500, write(1, 'x', '5')),
+    scriptItemAtMs(663, HEAL_NETWORK),
   ],
 }
 

@@ -33,7 +33,7 @@ export const EXPORT_LOG_WINDOW: LogWindow = { first: 'head', columns: 48 }
 const MARGIN_PX = 16
 /** Width of the ring, logs or timeline when nothing is placed beside it. */
 const FULL_WIDTH_PX = 904
-const SIDE_BY_SIDE_WIDTHS_PX = { stage: 480, logs: 660 }
+const SIDE_BY_SIDE_WIDTHS_PX = { stage: 460, logs: 620 }
 /** Exports end up on slides, where they are seen from afar or scaled down. */
 const MIN_FONT_SIZE_PX = 12
 
@@ -133,7 +133,7 @@ export function layOutExportImage(sections: readonly ExportImageSection[], frame
   let [x, y] = [MARGIN_PX, MARGIN_PX]
   for (const section of row) {
     const width = row.length > 1 ? SIDE_BY_SIDE_WIDTHS_PX[section] : FULL_WIDTH_PX
-    const height = row.includes('logs') ? Math.max(400, 220 + 40 * servers) : 560
+    const height = row.includes('logs') ? Math.max(360, 220 + 40 * servers) : 560
     boxes.push({ section, x, y: MARGIN_PX, width, height })
     x += width + MARGIN_PX
     y = height + 2 * MARGIN_PX
