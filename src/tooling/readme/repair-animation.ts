@@ -19,7 +19,7 @@ const RANGE_MS = { from: 590, to: 770 }
 
 const write = (server: number, key: string, value: string) => ({
   ...clientRequest(server, buildPutCommand(key, value)),
-  once: true,
+  once: true as const,
 })
 
 /**
