@@ -143,7 +143,7 @@ test.describe('a malformed frame', () => {
   }
 
   test('that breaks only the timeline leaves the rest of the page working', async ({ page }) => {
-    await page.setViewportSize({ width: 1440, height: 900 })
+    await page.addInitScript(() => localStorage.setItem('whitewater.panes', '{"timeline":{"isOpen":true}}'))
     await injectMalformedFrames(page, 100, 'frame.safety.notes = undefined')
     await openApp(page)
     await setSlowdown(page, 1)

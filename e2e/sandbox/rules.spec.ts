@@ -57,7 +57,7 @@ test('enabling PreVote takes effect and survives a reload and a link', async ({ 
   await expect(serverButton(page, 1, 'term 1')).toBeVisible()
 })
 
-test('an unsafe setting is flagged in the dialog and in the toolbar', async ({ page }) => {
+test('an unsafe setting is flagged in the dialog and on the stage', async ({ page }) => {
   await openApp(page)
   await clickPause(page)
   await chooseClusterOption(page, 'Settings')

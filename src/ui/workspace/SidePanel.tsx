@@ -21,6 +21,7 @@ export type SidePanelTabs = readonly [SidePanelTab, ...SidePanelTab[]]
 /** The debugger's tabbed column. */
 export const SidePanel = ({ tabs }: { tabs: SidePanelTabs }) => (
   <aside className="panels side-panel" aria-label={t('Side panel')}>
+    <h2 className="visually-hidden">{t('Debugger')}</h2>
     <PanelErrorBoundary name={t('The panel')}>
       <SideTabs tabs={tabs} />
     </PanelErrorBoundary>

@@ -8,7 +8,7 @@ import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatInteger } from '../../components/format.ts'
-import { RunErrorBoundary } from '../../errors/boundaries.tsx'
+import { RunErrorBoundary, ToastErrorBoundary } from '../../errors/boundaries.tsx'
 import { FatalErrorScreen } from '../../errors/FatalErrorScreen.tsx'
 import { useElementSize } from '../../hooks/browser.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
@@ -78,7 +78,9 @@ function StageContent({ isLesson = false, showsLogs = false, sideBySide = null, 
           sceneRef={scene}
         />
       )}
-      <ClusterStatusChips isLesson={isLesson} isSideBySide={sideBySide !== null} safetyChip={safetyChip} />
+      <ToastErrorBoundary>
+        <ClusterStatusChips isLesson={isLesson} isSideBySide={sideBySide !== null} safetyChip={safetyChip} />
+      </ToastErrorBoundary>
       <SeekProgressOverlay />
     </section>
   )
