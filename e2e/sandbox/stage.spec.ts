@@ -8,6 +8,7 @@ import {
   expectPaused,
   findTextSmallerThan,
   finishAnimations,
+  leaderButton,
   openApp,
   playbackControls,
   playheadSlider,
@@ -180,7 +181,9 @@ test('the seek bar and the Speed menu control playback', async ({ page }) => {
   await openApp(page, quiet)
   const width = (await playheadSlider(page).boundingBox())?.width ?? 0
   await playheadSlider(page).click({ position: { x: 0.8 * width, y: 15 } })
-  await expect.poll(() => readTimeMs(page)).toBeCloseTo(240, -1)
+  // The bar is linear in viewing time, and this point lies well past the election.
+  await expect(leaderButton(page)).toHaveCount(1)
+  await expect.poll(() => readTimeMs(page)).toBeGreaterThan(300)
   await playbackControls(page).getByRole('button', { name: 'Speed 4×' }).click()
   await expect(page.getByRole('menuitemradio', { checked: true })).toContainText('4×')
   await expectNoAxeViolations(page, 'the Speed menu', '[role=menu]')

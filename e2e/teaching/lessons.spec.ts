@@ -22,27 +22,31 @@ async function openLesson(page: Page, id: string, at = 1): Promise<void> {
   await expect(stepPanel(page)).toContainText(/\w/)
 }
 
-test('a first-time user is offered a lesson, completes it, and is not asked again @journey', async ({
-  page,
-}) => {
-  test.slow()
-  await openApp(page)
-  await page.getByRole('button', { name: 'Take the 3-minute tour' }).click()
-  const lesson = getLesson('raft-in-three-minutes')
-  await expect(page.getByRole('heading', { level: 1 })).toContainText(lesson.title)
-  for (const [i, { text }] of listLessonSteps(lesson.id).entries()) {
-    await waitForTourStep(page)
-    await expect(stepPanel(page)).toContainText(toShownText(text))
-    const graded = listGradedQuestions(lesson).find(({ stepIndex }) => stepIndex === i)
-    if (graded !== undefined) await submitAnswer(page, graded, graded.correct)
-    await page.keyboard.press('Space')
-  }
-  await expect(stepPanel(page)).toContainText(/Your score: (\d+) of \1/)
-  await page.goto('/#/learn')
-  await expect(page.locator('.learn-first')).toContainText('Review')
-  await page.getByRole('link', { name: 'Explore' }).click()
-  await expect(serverButton(page, 1)).toBeVisible()
-  await expect(page.getByRole('button', { name: 'Take the 3-minute tour' })).toHaveCount(0)
+test.describe('on the first screen', () => {
+  test.use({ debuggerOpen: false })
+
+  test('a first-time user is offered a lesson, completes it, and is not asked again @journey', async ({
+    page,
+  }) => {
+    test.slow()
+    await openApp(page)
+    await page.getByRole('button', { name: 'Take the 3-minute tour' }).click()
+    const lesson = getLesson('raft-in-three-minutes')
+    await expect(page.getByRole('heading', { level: 1 })).toContainText(lesson.title)
+    for (const [i, { text }] of listLessonSteps(lesson.id).entries()) {
+      await waitForTourStep(page)
+      await expect(stepPanel(page)).toContainText(toShownText(text))
+      const graded = listGradedQuestions(lesson).find(({ stepIndex }) => stepIndex === i)
+      if (graded !== undefined) await submitAnswer(page, graded, graded.correct)
+      await page.keyboard.press('Space')
+    }
+    await expect(stepPanel(page)).toContainText(/Your score: (\d+) of \1/)
+    await page.goto('/#/learn')
+    await expect(page.locator('.learn-first')).toContainText('Review')
+    await page.getByRole('link', { name: 'Explore' }).click()
+    await expect(serverButton(page, 1)).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Take the 3-minute tour' })).toHaveCount(0)
+  })
 })
 
 test('digits jump to steps unless single-key shortcuts are off', async ({ page }) => {
