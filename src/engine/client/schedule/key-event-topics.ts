@@ -10,6 +10,8 @@ interface KeyEventTraits {
   readonly showsEveryTransition?: true
   /** Whether the picture moves on right after the transition, because what follows is the point. */
   readonly isBrief?: true
+  /** Whether it is passed over while another group is the subject, so that a busy moment still flows. */
+  readonly isMinor?: true
 }
 
 /** An isolated candidate is idle for up to two seconds between its elections, which must not renew them. */
@@ -18,7 +20,7 @@ const PER_COMMAND = { allowance: 3, renewalMs: 1000 } as const
 const ALWAYS = { allowance: Infinity, renewalMs: 0 } as const
 
 /** The topics of key events, most important first. An event with several takes the first. */
-export const KEY_EVENT_TOPICS = {
+const KEY_EVENT_TOPICS = {
   violation: ALWAYS,
   serverFault: { ...ALWAYS, showsEveryTransition: true },
   environment: ALWAYS,
@@ -40,8 +42,9 @@ export const KEY_EVENT_TOPICS = {
   appendRefused: { ...REPEATABLE, allowance: 8 },
   snapshotSent: REPEATABLE,
   snapshotTaken: { ...REPEATABLE, allowance: 2 },
-  reply: PER_COMMAND,
-  retry: { ...REPEATABLE, allowance: 2 },
+  reply: { ...PER_COMMAND, isBrief: true },
+  retry: { ...REPEATABLE, allowance: 2, isBrief: true },
+  staleTerm: { ...REPEATABLE, allowance: 1, isBrief: true, isMinor: true },
   messageFault: REPEATABLE,
   ruleBroken: REPEATABLE,
   request: { ...PER_COMMAND, isBrief: true },
@@ -130,9 +133,11 @@ function findSubjectOfFact(fact: Fact): KeyEventSubject | null {
       return { topic: 'voteGranted', kind, term: fact.term }
     case 'VoteRefused':
     case 'PreVoteRefused':
+      if (fact.why.kind === 'StaleTerm') return { topic: 'staleTerm', kind, reason: 'StaleTerm' }
       return { topic: 'voteRefused', kind, term: fact.term, reason: fact.why.kind }
     case 'AppendRefused':
-      return { topic: 'appendRefused', kind, ...(fact.why.kind === 'StaleTerm' && { reason: 'StaleTerm' }) }
+      if (fact.why.kind === 'StaleTerm') return { topic: 'staleTerm', kind, reason: 'StaleTerm' }
+      return { topic: 'appendRefused', kind }
     case 'TermAdopted':
       return fact.role === 'leader' ? { topic: 'stepDown', kind } : null
     case 'EntriesKnown':

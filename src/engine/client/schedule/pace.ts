@@ -122,5 +122,5 @@ export class Pace {
 }
 
 /** Returns the average latency of a link in µs, at least 1. */
-export const getAverageLatency = ({ latencyMin, latencyMax }: PaceSettings): number =>
+const getAverageLatency = ({ latencyMin, latencyMax }: PaceSettings): number =>
   Math.max(1, (latencyMin + latencyMax) / 2)

@@ -162,6 +162,16 @@ describe('the pace', () => {
     expect(durationMs).toBeLessThan(1000 * seconds)
   })
 
+  test('a deposed leader’s stale requests are held at no more than once', () => {
+    const groups = [[s3], [1, 2, 4, 5].map(serverId)]
+    for (let healMs = 1200; healMs < 1250; healMs += 10) {
+      const scenario = scenarioWith({}, [400, { kind: 'Partition', groups }], [healMs, { kind: 'Heal' }])
+      const topics = listTopics(simulate(scenario, millis(1500)))
+      const afterHeal = topics.slice(topics.lastIndexOf('environment') + 1)
+      expect([['stepDown'], ['staleTerm', 'stepDown']]).toContainEqual(afterHeal)
+    }
+  })
+
   test('a fault under a workload is worth watching again', () => {
     const playback = simulate(
       scenarioWith({ clientRate: 100 }, [1500, { kind: 'Crash', server: s3 }]),

@@ -147,20 +147,17 @@ export class PlaybackSchedule {
     for (const { fact } of facts) if (fact.kind === 'SettingsChanged') this.pace.changeSettings(fact.settings)
     const travelMs = this.endMs - this.stillMs
     const isJoining = this.grouper.join(subject, facts, travelMs)
+    if (!isJoining && getKeyEventTraits(subject.topic).isMinor && this.getRemainingSubjectMs() > 0) return
     if (!isJoining && !this.grouper.start(subject, facts, travelMs)) return
     if (!isJoining) this.startGroup(subject, facts)
     const holdMs = this.chooseHoldMs(subject, facts, isJoining)
     if (holdMs > 0) this.hold(event, holdMs)
   }
 
-  private chooseHoldMs(
-    { topic, reason }: KeyEventSubject,
-    facts: readonly FactRecord[],
-    isJoining: boolean,
-  ): number {
+  private chooseHoldMs({ topic }: KeyEventSubject, facts: readonly FactRecord[], isJoining: boolean): number {
     const { to, dueAt } = this.mainProbe
     // A round of probes holds where the eye is: at the follower with the most to repair, even if others refuse first.
-    if (topic === 'appendRefused' && reason === undefined && this.at <= dueAt)
+    if (topic === 'appendRefused' && this.at <= dueAt)
       return facts.some(({ fact }) => fact.kind === 'AppendRefused' && fact.server === to) ? HOLD_MS : 0
     const { showsEveryTransition, isBrief } = getKeyEventTraits(topic)
     if (isJoining) return showsEveryTransition ? TRANSITION_MS : 0
@@ -170,9 +167,13 @@ export class PlaybackSchedule {
   private startGroup(subject: KeyEventSubject, facts: readonly FactRecord[]): void {
     const { event, at } = facts[0] as FactRecord
     // The previous hold could not know how soon this event would come, so the rest of its time is spent here.
-    const waitMs = (this.groups.at(-1)?.viewingMs ?? -Infinity) + MIN_SUBJECT_MS - this.endMs
+    const waitMs = this.getRemainingSubjectMs()
     if (waitMs > 0) this.standStill({ events: event, isHold: false }, waitMs)
     this.groups.push({ ...subject, event, at, viewingMs: this.endMs, facts })
+  }
+
+  private getRemainingSubjectMs(): number {
+    return (this.groups.at(-1)?.viewingMs ?? -Infinity) + MIN_SUBJECT_MS - this.endMs
   }
 
   private hold(event: number, ms: number): void {
