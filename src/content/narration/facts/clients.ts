@@ -107,7 +107,7 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost'> = {
     const values = { client, command, server, attempt }
     return {
       ...(attempt === 1 && {
-        summary: [claim('clientSent', '{client} sends {command} to {server}.', values)],
+        summary: [claim('clientSent', /* id: clientSends */ '{client} sends {command} to {server}.', values)],
       }),
       statement:
         attempt > 1

@@ -151,7 +151,7 @@ function currentEventRows({ lastEvent }: Pick<Frame, 'lastEvent'>): EventListRow
 const sentenceCache = new WeakMap<Fact, EventSentence>()
 
 /** Returns the sentence for a fact, memoized by object identity. Facts are immutable. */
-export function describeFactCached(fact: Fact): EventSentence {
+function describeFactCached(fact: Fact): EventSentence {
   let sentence = sentenceCache.get(fact)
   if (sentence === undefined) {
     sentence = describeFact(fact)
