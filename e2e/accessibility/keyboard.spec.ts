@@ -134,9 +134,14 @@ test('the main workflow needs only a keyboard @journey', async ({ page }) => {
     await expect.poll(() => readTimeMs(page)).toBe(0)
     await press(page, 'PageDown')
     const caption = page.getByRole('region', { name: 'What happened' })
-    await expect(caption).toContainText(sourcePattern('becameCandidate'))
-    const votes = ['S5', 'S4', 'S2', 'S1'].map((server) => sourcePattern('votedStatement', { server }))
-    for (const sentence of [...votes, sourcePattern('wasElectedByOthers', { server: 'S3' })]) {
+    await expect(caption).toContainText(sourcePattern('startsElection'))
+    const votes = [
+      sourcePattern('votesFor', { server: 'S5' }),
+      ...['S4 and S5', 'S2, S4 and S5', 'S1, S2, S4 and S5'].map((servers) =>
+        sourcePattern('groupVoted', { servers }),
+      ),
+    ]
+    for (const sentence of [...votes, sourcePattern('isNowLeader', { server: 'S3' })]) {
       await press(page, 'PageDown')
       await expect(caption).toContainText(sentence)
     }

@@ -29,7 +29,7 @@ test('a caption describes the displayed state, not the state at the time of its 
   await causes.nth(1).click()
   await expect(now).toContainText(sourceText('commandIsCommitted', { command: 'x←5' }))
   await causes.nth(2).click()
-  await expect(now).toContainText(sourceText('entryIsOnMajority'))
+  await expect(now).toContainText(sourceText('entryNeedsMajority', { server: 'S1' }))
 })
 
 test('Why? traces an election to a slow disk, and moves the playhead only to visit a cause', async ({

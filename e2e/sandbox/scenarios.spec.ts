@@ -107,7 +107,7 @@ test('an intervention truncates the tour, and undo restores it', async ({ page }
 test('a scenario without a tour shows the live caption', async ({ page }) => {
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('split-vote'), 174))
   await expect(page.getByRole('region', { name: 'Now' })).toContainText(
-    sourceText('doesNotVote', { server: 'S1', candidate: 'S2' }),
+    sourceText('votesFor', { server: 'S3', candidate: 'S2' }),
   )
   await expect(tourBar(page)).toBeHidden()
 })

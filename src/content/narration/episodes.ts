@@ -8,7 +8,7 @@ import { formatNodeList } from './sentence.ts'
 export function formatEpisodeLabel(episode: Episode, othersInMark: number): string {
   switch (episode.kind) {
     case 'election':
-      return episode.winner === null ? t('Voting') : t('Election')
+      return t('Election')
     case 'command':
       return othersInMark > 0 ? t('Commands') : formatCommand(episode.command) || t('Command')
     case 'membership':
@@ -31,7 +31,7 @@ export function describeEpisode(episode: Episode, othersInMark: number): string 
     case 'election': {
       const { winner, term } = episode
       return winner === null
-        ? t('Replay the voting up to term {term}', { term })
+        ? t('Replay the undecided election in term {term}', { term })
         : t('Replay the election of {server} in term {term}', { server: formatNodeName(winner), term })
     }
     case 'command':

@@ -1,5 +1,10 @@
 import type { ServerId } from '#core/base/ids.ts'
-import { claim } from './claim.ts'
+import type { ClientCommand } from '#core/raft/model/commands.ts'
+import { type Claim, claim } from './claim.ts'
+
+/** The headline for a command that a leader has appended, while it is on its way to a majority. */
+export const describeCopying = (server: ServerId, command: ClientCommand): Claim =>
+  claim('isCopyingCommand', '{server} is copying {command} to the followers.', { server, command })
 
 /** Sentences that replace the second sentence of a summary as the cluster changes after the event. */
 export const CAPTION_UPDATES = {
@@ -21,6 +26,8 @@ export const CAPTION_UPDATES = {
     'entryAwaitsStalledDisk',
     'The entry is waiting to be written, but the disk has stalled.',
   ),
+  entryNeedsMajority: (server: ServerId) =>
+    claim('entryNeedsMajority', 'It is committed once {server} knows that a majority has it.', { server }),
   entryIsOnMajority: claim('entryIsOnMajority', 'It is now stored on a majority.'),
   entryCanBeLost: claim('entryCanBeLost', 'It can still be lost.'),
   entryIsUncommitted: claim('entryIsUncommitted', 'It is not committed yet.'),

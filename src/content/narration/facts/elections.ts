@@ -234,9 +234,7 @@ function describeVoteGrant(fact: FactOfKind<'VoteGranted'>, server: ServerId): F
     }
   const headline = claim('voted', /* id: votesFor */ '{server} votes for {candidate}.', values)
   return {
-    summary: fact.broke?.includes('voteTwice')
-      ? [headline]
-      : [headline, claim('votesOnce', 'Each server has one vote per term.')],
+    summary: fact.broke?.includes('voteTwice') ? [headline] : [headline, summarizeVoteReason(fact)],
     statement: claim(
       'voted',
       /* id: votedStatement */ '{server} <b>voted for {candidate} in term {term}</b>.',
@@ -245,6 +243,12 @@ function describeVoteGrant(fact: FactOfKind<'VoteGranted'>, server: ServerId): F
     explanation: [explainVoteGrant(fact), describeReplyWaitingForDisk(fact)],
   }
 }
+
+/** The comparison of logs is the more telling reason for a vote, unless there is nothing to compare. */
+const summarizeVoteReason = ({ candidate, logs, broke }: FactOfKind<'VoteGranted'>): Claim =>
+  logs !== undefined && logs.theirs.index > 0 && passedLogCheck(broke)
+    ? claim('candidateIsUpToDate', '{candidate}’s log is at least as up-to-date.', { candidate })
+    : claim('votesOnce', 'Each server has one vote per term.')
 
 /** Names the conditions for a vote (§5.2, §5.4.1), except those that the voter broke. */
 function explainVoteGrant({ candidate, mayHaveVoted, broke }: FactOfKind<'VoteGranted'>): Claim | null {

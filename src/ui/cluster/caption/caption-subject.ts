@@ -6,12 +6,13 @@ import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { KeyEventGroup } from '#engine/client/schedule/key-event-groups.ts'
 import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
 import { combineSimultaneousFacts } from './combine-facts.ts'
+import { isSameDeed } from './group-facts.ts'
 
 /** What a caption is about. */
 export interface CaptionSubject {
   /** The index of the first of the events that share the caption. It identifies the subject as more of them happen. */
   readonly firstEvent: number
-  /** The most important fact of the latest of those events. */
+  /** The fact that the headline is about. */
   readonly record: FactRecord
   /** The facts of all of those events so far. */
   readonly neighbors: readonly FactRecord[]
@@ -43,20 +44,31 @@ export function findCaptionSubject(
   const own = keyEventGroups
     .slice(Math.max(0, end - MAX_INTERLEAVED_GROUPS), end)
     .find((other) => other.facts.some(({ event }) => event === record.event))
-  return (own && findSubjectOfGroup(own, moment)) ?? { firstEvent: record.event, record, neighbors: [record] }
+  return (
+    (own && findSubjectOfGroup(own, moment, { isStep: true })) ?? {
+      firstEvent: record.event,
+      record,
+      neighbors: [record],
+    }
+  )
 }
 
 function findSubjectOfGroup(
   group: KeyEventGroup,
   { frame, facts, factCount }: PlaybackMoment,
+  { isStep = false } = {},
 ): CaptionSubject | null {
   const neighbors = group.facts.filter(({ event }) => event < frame.events)
-  const key = neighbors.findLast(({ fact }) => fact.kind === group.kind)
+  const keys = neighbors.filter(({ fact }) => fact.kind === group.kind)
+  const [first] = keys
+  // The sentence stays with what happened first, so that it can be read. A fault always gets its answer, though.
+  const followsLatest = isStep || group.topic === 'serverFault' || group.topic === 'environment'
+  const key = keys.findLast((other) => followsLatest || (first !== undefined && isSameDeed(other, first)))
   if (key === undefined) return null
   // A broken rule or a lost disk explains the key event. A candidate that gives up its own election does not.
   const others = neighbors.filter(({ event, fact }) => event === key.event && fact.kind !== 'TermAdopted')
   const record = pickRecord([key, ...others], facts, factCount)
-  return record && { firstEvent: group.event, record, neighbors: [...neighbors, record] }
+  return record && { firstEvent: group.event, record, neighbors }
 }
 
 /**

@@ -1,5 +1,5 @@
 import { canServerReachQuorum, runningLeaders } from '#analysis/queries/cluster.ts'
-import { formatClaim } from '#content/narration/facts/claim.ts'
+import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
 import { describeFact, listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { summarizeFactGroup } from '#content/narration/facts/groups.ts'
 import { describeDuration, formatNodeList, formatSentenceParts } from '#content/narration/sentence.ts'
@@ -51,13 +51,32 @@ export function buildCaptionText(
   const headline = shared[0] ?? current[0] ?? listFactClaims(record.fact).statement
   // A command is usually lost by an erasure or a commit, which takes the headline.
   const loss = neighbors.find((other) => other.fact.kind === 'CommandLost' && other.fact !== record.fact)
-  const detail = (loss && listCurrentClaims(loss, moment.frame)[0]) ?? shared[1] ?? current[1]
+  const detail =
+    (loss && listCurrentClaims(loss, moment.frame)[0]) ??
+    describeRivalVotes({ record, neighbors }, moment) ??
+    shared[1] ??
+    current[1]
   return {
     headline: formatClaim(headline),
     detail: detail === undefined ? '' : formatClaim(detail),
     event,
     rule,
   }
+}
+
+/** In a split vote, says who votes for another candidate than the one in the headline. */
+function describeRivalVotes(
+  { record, neighbors }: Omit<CaptionSubject, 'firstEvent'>,
+  { facts }: PlaybackMoment,
+): Claim | undefined {
+  const vote = record.fact
+  if (vote.kind !== 'VoteGranted') return undefined
+  const rival = neighbors.find(({ fact }) => fact.kind === 'VoteGranted' && fact.candidate !== vote.candidate)
+  return (
+    rival &&
+    (summarizeFactGroup(groupSimilarFacts(rival, neighbors, facts))[0] ??
+      listFactClaims(rival.fact).summary?.[0])
+  )
 }
 
 /** Says who leads. Returns `null` while a leader is paused, which is too uncertain a state to sum up. */

@@ -58,13 +58,23 @@ function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
   return { frame, record, caption: `${headline} ${detail}`, events: lines.join('\n') }
 }
 
-test('a command can be lost only until a majority has stored it', () => {
-  expect(play(115, 5).caption).toContain(sourceText('entryCanBeLost'))
-  expect(play(125, 5).caption).toContain(sourceText('entryIsOnMajority'))
+/** Returns the caption of the command if its leader is isolated at `ms`. */
+function describeCutOffCommand(ms: number, servers: number): string {
+  const { frame } = play(ms, servers, scriptItemAt(ms, { kind: 'Isolate', server: 1 }))
+  return buildEventCaptionText(play(ms, servers).record, frame).detail
+}
+
+test('a command that is on its way to a majority is being copied', () => {
+  expect(play(115, 5).caption).toContain(sourceText('isCopyingCommand', { server: 'S1', command: 'x←1' }))
+})
+
+test('once its leader is cut off, a command can be lost unless a majority has stored it', () => {
+  expect(describeCutOffCommand(115, 5)).toContain(sourceText('entryCanBeLost'))
+  expect(describeCutOffCommand(125, 5)).toContain(sourceText('entryIsOnMajority'))
 })
 
 test('a command that half of the servers have stored cannot be lost', () => {
-  expect(play(115, 2).caption).toContain(sourceText('entryIsUncommitted'))
+  expect(describeCutOffCommand(115, 2)).toContain(sourceText('entryIsUncommitted'))
 })
 
 test('a caption that no longer holds is put in the past tense', () => {

@@ -2,12 +2,13 @@ import { dequal } from 'dequal'
 import {
   areConnected,
   canSendMessage,
+  canServerReachQuorum,
   compareLogRecency,
   currentLeader,
   getCommitStateAtIndex,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
-import { CAPTION_UPDATES } from '#content/narration/facts/caption-updates.ts'
+import { CAPTION_UPDATES, describeCopying } from '#content/narration/facts/caption-updates.ts'
 import type { Claim } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
@@ -27,7 +28,22 @@ export function listCurrentClaims({ fact, event }: FactRecord, frame: Frame): re
   const [headline] = summary
   if (headline === undefined || !(stillHolds(fact, frame) ?? event === frame.events - 1)) return []
   const update = currentDetail(fact, frame)
-  return update === null ? summary : [headline, update]
+  if (update === null) return summary
+  if (fact.kind !== 'CommandAppended' || !isBeingCopied(fact.server, update, frame)) return [headline, update]
+  return [describeCopying(fact.server, fact.command), CAPTION_UPDATES.entryNeedsMajority(fact.server)]
+}
+
+/** Whether a leader's new entry, whose state is `progress`, only has to reach a simple majority that is in reach. */
+function isBeingCopied(id: ServerId, progress: Claim, frame: Frame): boolean {
+  const { entryCanBeLost, entryIsUncommitted, entryIsOnMajority } = CAPTION_UPDATES
+  const leader = findServer(frame, id)
+  return (
+    [entryCanBeLost, entryIsUncommitted, entryIsOnMajority].includes(progress) &&
+    !frame.settings.countMinority &&
+    leader?.members.next === null &&
+    leader.members.voters.length > 1 &&
+    canServerReachQuorum(frame, leader)
+  )
 }
 
 const findServer = ({ servers }: Frame, id: ServerId): ServerViewModel | undefined =>

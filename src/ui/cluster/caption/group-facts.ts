@@ -19,11 +19,7 @@ export function groupSimilarFacts(
   neighbors: readonly FactRecord[],
   facts: readonly FactRecord[],
 ): FactGroup & { readonly records: readonly FactRecord[] } {
-  const deed = identifyDeed(record.fact)
-  const records =
-    deed === null
-      ? [record]
-      : neighbors.filter(({ fact }) => fact.kind === record.fact.kind && dequal(identifyDeed(fact), deed))
+  const records = [...new Set([...neighbors, record])].filter((other) => isSameDeed(other, record))
   const servers = new Set(records.flatMap(({ fact }) => ('server' in fact ? fact.server : [])))
   const [command = null, ...others] = records.map((member) => findCommand(member, facts))
   return {
@@ -32,6 +28,13 @@ export function groupSimilarFacts(
     servers: [...servers].sort((a, b) => a - b),
     command: others.every((other) => other === command) ? command : null,
   }
+}
+
+/** Whether two records can share a sentence, such as two votes for the same candidate. */
+export function isSameDeed(a: FactRecord, b: FactRecord): boolean {
+  if (a === b) return true
+  const deed = a.fact.kind === b.fact.kind ? identifyDeed(a.fact) : null
+  return deed !== null && dequal(deed, identifyDeed(b.fact))
 }
 
 /** Returns what facts of one kind must have in common to share a sentence, or `null` if this one stands alone. */

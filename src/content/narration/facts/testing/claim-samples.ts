@@ -3,7 +3,7 @@ import { clientId, micros, serverId } from '#core/base/ids.ts'
 import { BREAKABLE_RULES } from '#core/raft/model/settings.ts'
 import type { SimulationEventTrigger } from '#core/simulation/event-context.ts'
 import type { Fact, FactKind } from '#core/simulation/facts.ts'
-import { CAPTION_UPDATES } from '../caption-updates.ts'
+import { CAPTION_UPDATES, describeCopying } from '../caption-updates.ts'
 import type { Claim } from '../claim.ts'
 import { listClaimsWithoutFacts, listFactClaims } from '../describe-fact.ts'
 import type { FactDescription } from '../fact-description.ts'
@@ -25,9 +25,12 @@ export const SAMPLE_TRIGGERS: readonly SimulationEventTrigger[] = [
   { kind: 'Act', item: { at: micros(0), skip: 0, act: { kind: 'Heal' } } },
 ]
 
-export const SAMPLE_UPDATES: readonly Claim[] = Object.values(CAPTION_UPDATES).map((update) =>
-  typeof update === 'function' ? update(serverId(1)) : update,
-)
+export const SAMPLE_UPDATES: readonly Claim[] = [
+  ...Object.values(CAPTION_UPDATES).map((update) =>
+    typeof update === 'function' ? update(serverId(1)) : update,
+  ),
+  describeCopying(serverId(1), { kind: 'Put', key: 'x', value: '3' }),
+]
 
 /** Each distinct caption for one or several servers, with and without a command. */
 export const SAMPLE_GROUP_SUMMARIES: readonly (readonly Claim[])[] = SAMPLE_FACTS.flatMap((fact) =>

@@ -32,6 +32,12 @@ const ELECTION_FACT_SAMPLES = {
   ],
   VoteGranted: [
     { ...s5, candidate: 1, again: false },
+    {
+      ...s5,
+      candidate: 1,
+      again: false,
+      logs: { mine: { index: 2, term: 1 }, theirs: { index: 3, term: 1 } },
+    },
     { ...s5, candidate: 1, again: true },
     { ...s5, candidate: 1, again: false, mayHaveVoted: true },
     { ...s5, candidate: 1, again: false, mayHaveVoted: true, broke: ['voteWithoutComparing'] },

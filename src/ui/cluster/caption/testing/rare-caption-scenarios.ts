@@ -93,6 +93,7 @@ const ELECTIONS = {
 }
 
 const REPLICATION = {
+  'a command while half of the cluster is down': shortRun({ servers: 2 }, ELECT_S1, [60, crash(2), put()]),
   'a snapshot write holds some heartbeats': shortRun(
     { settings: { snapshotAt: 1, retainedEntries: 5 } },
     ELECT_S1,

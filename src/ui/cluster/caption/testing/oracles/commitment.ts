@@ -107,6 +107,16 @@ export const OLD_ENTRY_ORACLES: Oracles = {
 /** Oracles for how far the entry that a leader has just appended has come. */
 export const NEW_ENTRY_ORACLES: Oracles = {
   entryIsUncommitted: (e) => !isNewEntryCommitted(e),
+  isCopyingCommand(e) {
+    const command = e.got('ClientRequest')?.command
+    const isReplicating = isCurrentLeader(e.now, e.id) && e.current.peers.length > 0
+    return isReplicating && e.current.commitIndex < newIndex(e) && command && { command }
+  },
+  entryNeedsMajority: (e) =>
+    e.current.commitIndex < newIndex(e) &&
+    e.current.currentTerm === e.is.currentTerm &&
+    currentConfiguration(e.current).next === null &&
+    !e.now.settings.countMinority,
   entryIsCommitted: isNewEntryCommitted,
   entryIsOnMajority: (e) => isMajority(e.current, (id) => stores(e, hostIn(e.now, id), newIndex(e))),
   entryCanBeLost: (e) =>
