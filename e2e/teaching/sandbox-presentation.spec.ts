@@ -35,7 +35,7 @@ test('a selected message is dropped', async ({ page }) => {
   await expect(actionBar(page).getByText('S3 → S1 RequestVote')).toBeVisible()
   await actionBar(page).getByRole('button', { name: 'Drop' }).click()
   await expect(page.getByRole('region', { name: 'What happened' })).toContainText(
-    sourcePattern('messageDropped'),
+    sourcePattern('messageDroppedSummary'),
   )
 })
 

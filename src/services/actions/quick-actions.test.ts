@@ -95,7 +95,7 @@ async function tellStory(session: Session, pausesMs: readonly number[], isMinori
   const offered = () => findRepairToReplay(frame(), run.state.getState().scenario, listEpisodes(run))
   await waitUntil(() => offered() !== 'under way')
   expect(offered()).toMatchObject({ kind: 'repair', isComplete: true })
-  await waitUntil(() => findCommandToRetry(frame()) !== null)
+  expect(findCommandToRetry(frame())).not.toBeNull()
 }
 
 describe('split, write on both sides and heal', () => {

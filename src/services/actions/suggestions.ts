@@ -110,11 +110,12 @@ export function findRepairToReplay(
   const done = script.slice(0, frame.scriptDone)
   const heal = done.findLast(({ act }) => act.kind === 'Heal')
   if (heal === undefined || frame.cuts.length > 0) return null
+  // An episode looks complete between one follower's repair and the next one's.
+  if (isOverwriteDue(frame)) return 'under way'
   const lastActAt = done.at(-1)?.at ?? heal.at
   const repair = episodes.find(({ kind, end }) => kind === 'repair' && end.at >= lastActAt)
   if (repair?.isComplete && repair.end.event < frame.events) return repair
-  const hasBegun = repair !== undefined && repair.start.event < frame.events
-  return hasBegun || isOverwriteDue(frame) ? 'under way' : null
+  return repair !== undefined && repair.start.event < frame.events ? 'under way' : null
 }
 
 /** Whether an unanswered command still has its entry, although the leader has one from a later term. */

@@ -465,7 +465,13 @@ function describeMessageLoss(fact: FactOfKind<'MessageLost'>): FactDescription {
       }
     case 'Dropped':
       return {
-        summary: [claim('messageWasDropped', '{message} to {recipient} was dropped.', values)],
+        summary: [
+          claim(
+            'messageWasDropped',
+            /* id: messageDroppedSummary */ '{message} to {recipient} was dropped.',
+            values,
+          ),
+        ],
         statement: claim(
           'messageWasDropped',
           /* id: messageDropped */ '<b>Dropped</b>: {message} to {recipient}.',

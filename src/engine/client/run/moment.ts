@@ -39,10 +39,7 @@ export function createPlaybackMoment(source: PlaybackMomentSource): PlaybackMome
     now,
     transition,
     facts: records.facts,
-    // A view can keep a moment past an edit, which truncates the records in place.
-    get factCount() {
-      return records.factsUpTo(frame.events)
-    },
+    factCount: records.factsUpTo(frame.events),
     messages: records.messages,
     ageOf: (record) => Math.max(0, viewingMs - schedule.viewingTimeOfEvent(record)),
   }

@@ -121,10 +121,11 @@ test.for([true, false])('an edit during a hold is shown at once (playing: %s)', 
 test('a moment that outlives its records can still be read', async () => {
   const run = await open({ ...FRESH_SCENARIO, view: { ...FRESH_SCENARIO.view, at: millis(300) } }, false)
   const moment = momentOf(run)
-  expect(listRecentFacts(moment, Infinity)).not.toEqual([])
+  const facts = listRecentFacts(moment, Infinity)
+  expect(facts).not.toEqual([])
   void run.open({ ...FRESH_SCENARIO, seed: 99 })
   await respond()
-  expect(listRecentFacts(moment, Infinity)).toEqual([])
+  expect(listRecentFacts(moment, Infinity)).toEqual(facts)
 })
 
 test('the position while playback waits for an event does not include that event', async () => {
