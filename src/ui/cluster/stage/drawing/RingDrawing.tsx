@@ -147,7 +147,11 @@ interface ClientProps {
   readonly onPick: (() => void) | undefined
 }
 
-function ClientGlyph({ client: { box, label, accessibleName, isStale }, layout, onPick }: ClientProps) {
+const ClientGlyph = memo(function ClientGlyph({
+  client: { box, label, accessibleName, isStale },
+  layout,
+  onPick,
+}: ClientProps) {
   const { width, height } = layOutLabel(label, layout.fontSize)
   return (
     <g
@@ -162,4 +166,4 @@ function ClientGlyph({ client: { box, label, accessibleName, isStale }, layout, 
       </g>
     </g>
   )
-}
+})

@@ -43,14 +43,20 @@ export const RingLabelGlyph = memo(function RingLabelGlyph(props: Props) {
 }, dequal)
 
 /** Draws a label in its box, or nothing if it found no room. */
-export function PlacedLabelGlyph({ placed, layout }: { placed: PlacedLabel | null; layout: StageLayout }) {
+export const PlacedLabelGlyph = memo(function PlacedLabelGlyph({
+  placed,
+  layout,
+}: {
+  placed: PlacedLabel | null
+  layout: StageLayout
+}) {
   if (placed === null) return null
   return (
     <g transform={formatSvgTransform(placed.box)}>
       <RingLabelGlyph label={placed.label} fontSize={layout.fontSize} minFontSize={layout.minFontSize} />
     </g>
   )
-}
+})
 
 function Part({ placed, label, fontSize, minFontSize }: Props & { placed: MeasuredLabel['parts'][number] }) {
   const { part, width, height } = placed

@@ -3,7 +3,8 @@ import { type ClientId, formatNodeName } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClientOperation } from '#core/simulation/clients.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { FactRecord } from '#core/simulation/records.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import type { Box } from '../../scene/geometry.ts'
 import { isStaleRead } from '../../selectors/messages.ts'
 import { boxAround } from '../layout/glyph-metrics.ts'
@@ -27,7 +28,7 @@ export interface SceneClient {
 }
 
 /** Describes the clients, each with what it is waiting for or what became of its last command. */
-export function listClients({ frame, facts }: PlaybackMoment, layout: StageLayout): SceneClient[] {
+export function listClients(frame: Frame, facts: readonly FactRecord[], layout: StageLayout): SceneClient[] {
   return frame.clients.flatMap(({ id, open, done }, i) => {
     const [at, place = null] = [layout.clients[i], layout.clientPlaces[i]]
     const [pending, last] = [open.at(-1), done.at(-1)]

@@ -9,6 +9,7 @@ import { formatServerName } from '../../../components/format.ts'
 import { isRoomy } from '../layout/stage-layout.ts'
 import { type Label, type LabelPart, strong, termChip, words } from './label.ts'
 import type { LabelSpace, PlacedLabel } from './label-space.ts'
+import { memoizeByObject } from './memoize.ts'
 import { fadeOut, MARK_DURATION_MS, type RecentFact, type VoteRefusal } from './recent-facts.ts'
 
 /** A server's latest decision, on a card beside it. */
@@ -33,14 +34,12 @@ export function placeDecisions(
     // A new election is a new subject.
     if (fact.kind === 'BecameCandidate' && fact.why === 'TimedOut') break
     if (!('rule' in fact) || decided.has(fact.server)) continue
-    const decision = describeDecision(fact)
-    if (decision === null) continue
+    const cards = listCards(fact, null)
+    if (cards.length === 0) continue
     const { server } = fact
     decided.add(server)
     if (frame.servers[server - 1]?.state === 'down') continue
-    const card = withoutCards
-      .find([server], listVariants(decision), 'note')
-      .find(({ box }) => space.isFree(box))
+    const card = withoutCards.find([server], cards, 'note').find(({ box }) => space.isFree(box))
     if (card === undefined) continue
     space.take(card.box)
     const opacity = Math.min(0.3 + 2 * transition, fadeOut(ageMs, MARK_DURATION_MS.decision))
@@ -48,6 +47,11 @@ export function placeDecisions(
   }
   return placed
 }
+
+const listCards = memoizeByObject((fact: Fact): readonly Label[] => {
+  const decision = describeDecision(fact)
+  return decision === null ? [] : listVariants(decision)
+})
 
 interface Decision {
   /** The other server's value on the left, and the deciding server's on the right. */

@@ -5,6 +5,7 @@ import { estimateLabelWidth } from '../../scene/geometry.ts'
 import { type LabelTone, measureLabel } from '../../scene/LabelGlyph.tsx'
 import { measureTally, type Tally } from '../../scene/TallyGlyph.tsx'
 import type { Size } from '../layout/glyph-metrics.ts'
+import { memoizeByObject } from './memoize.ts'
 
 /** One item in a row of a label. */
 export type LabelPart =
@@ -71,7 +72,7 @@ export interface MeasuredLabel extends Size {
 }
 
 /** Lays out a label at a font size of `em` CSS pixels, with every row centered. */
-export function layOutLabel({ rows, isFramed }: Label, em: number): MeasuredLabel {
+export const layOutLabel = memoizeByObject(({ rows, isFramed }: Label, em: number): MeasuredLabel => {
   const [gap, padX, padY] = [0.3 * em, isFramed ? 0.45 * em : 0, isFramed ? 0.3 * em : 0]
   const sizes = rows.map((row) => row.map((part) => ({ part, ...measurePart(part, em) })))
   const widths = sizes.map((row) => row.reduce((sum, { width }) => sum + width + gap, -gap))
@@ -88,4 +89,4 @@ export function layOutLabel({ rows, isFramed }: Label, em: number): MeasuredLabe
     })
   })
   return { width, height: Math.ceil(y - 0.1 * em + padY), parts }
-}
+})

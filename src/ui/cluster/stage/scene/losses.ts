@@ -34,10 +34,11 @@ export function listLosses(moment: PlaybackMoment, layout: StageLayout): SceneLo
   const { frame, messages, facts, now } = moment
   const end = countLeadingMatches(messages, ({ event }) => event < frame.events)
   const losses: SceneLoss[] = []
+  let fadedUpTo = -1
   for (let i = end - 1; i >= Math.max(0, end - MAX_SEARCHED_MESSAGES) && losses.length < MAX_LOSSES; i--) {
     const record = messages[i] as MessageRecord
     const { from, to, endsAt, serial } = record
-    if (!record.lost || endsAt > now || record.unseen !== undefined) continue
+    if (!record.lost || endsAt > now || endsAt < fadedUpTo || record.unseen !== undefined) continue
     const progress = record.place / 1e6
     const isAtCut = Math.abs(progress - 0.5) < 0.001
     if (record.routine && (isAtCut || progress === 1)) continue
@@ -52,6 +53,7 @@ export function listLosses(moment: PlaybackMoment, layout: StageLayout): SceneLo
       ]
     const event = before?.at === endsAt ? before.event : Math.max(record.event, before?.event ?? 0) + 1
     const opacity = fadeOut(moment.ageOf({ event, at: endsAt }), MARK_DURATION_MS.loss)
+    if (opacity === 0) fadedUpTo = endsAt
     if (opacity === 0 || frame.inFlightMessages.some((flight) => flight.serial === serial)) continue
     const em = layout.fontSize
     const track = getTrack(layout, { from, to, crowned: [] }, { width: em, height: em })

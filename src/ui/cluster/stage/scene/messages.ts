@@ -26,7 +26,8 @@ import { distanceBetween } from '../layout/polygon.ts'
 import { isRoomy } from '../layout/stage-layout.ts'
 import { type Label, layOutLabel } from './label.ts'
 import { LABEL_GAP_PX, type LabelSpace } from './label-space.ts'
-import { listMessageLabels } from './message-labels.ts'
+import { memoizeByObject } from './memoize.ts'
+import { listMessageLabels, type MessageContext } from './message-labels.ts'
 
 /** A message on the ring. */
 export interface SceneMessage {
@@ -68,7 +69,7 @@ const STRETCHES = 5
 
 /** Places the messages in flight and those queued at paused servers, the most important first. */
 export function placeMessages(moment: PlaybackMoment, options: Options): SceneMessage[] {
-  const { frame, facts, transition } = moment
+  const { frame, facts, factCount, transition } = moment
   const flights = [...frame.inFlightMessages, ...frame.servers.flatMap(({ waiting }) => waiting)]
   const traffic = new Traffic(moment, options)
   const rankOf = (flight: InFlightMessage) =>
@@ -78,7 +79,7 @@ export function placeMessages(moment: PlaybackMoment, options: Options): SceneMe
     .sort((a, b) => a.rank - b.rank || a.flight.serial - b.flight.serial)
     .map(({ flight, rank }) => {
       const mayHaveLabel = flights.length <= HEAVY_LOAD_MESSAGES || rank <= ELECTION_RANK
-      const labels = mayHaveLabel ? listMessageLabels(flight, { servers: frame.servers, facts }) : []
+      const labels = mayHaveLabel ? getLabels(flight, { servers: frame.servers, facts, factCount }) : []
       return {
         flight,
         isRoutine: mayHaveLabel ? labels.length === 0 : rank === ROUTINE_RANK,
@@ -87,6 +88,10 @@ export function placeMessages(moment: PlaybackMoment, options: Options): SceneMe
       }
     })
 }
+
+const getLabels = memoizeByObject<InFlightMessage, MessageContext & { factCount: number }, Label[]>(
+  listMessageLabels,
+)
 
 /** A message with the label that it is drawn with, or `null` for a dot. */
 interface Mover {

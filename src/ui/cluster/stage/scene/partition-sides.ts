@@ -2,7 +2,7 @@ import { listPartitionSides, type PartitionSide } from '#analysis/queries/partit
 import { t } from '#core/i18n/translate.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
-import type { StageLayout } from '../layout/stage-layout.ts'
+import { isRoomy, type StageLayout } from '../layout/stage-layout.ts'
 import { type Label, pill } from './label.ts'
 import type { LabelSpace, PlacedLabel } from './label-space.ts'
 
@@ -34,11 +34,7 @@ export function placePartitionSides(frame: Frame, layout: StageLayout, space: La
         share: counted,
       }),
       arcs: splitIntoArcs(servers, layout.ring),
-      placed: space.place(
-        servers,
-        (layout.width > 34 * layout.fontSize ? [counted, name] : [name]).map(toLabel),
-        'note',
-      ),
+      placed: space.place(servers, (isRoomy(layout) ? [counted, name] : [name]).map(toLabel), 'note'),
     }
   })
 }

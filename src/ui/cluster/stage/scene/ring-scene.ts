@@ -17,6 +17,7 @@ import { listClients, type SceneClient } from './clients.ts'
 import { placeDecisions, type SceneDecision } from './decisions.ts'
 import { LabelSpace, type PlacedLabel } from './label-space.ts'
 import { listLosses, type SceneLoss } from './losses.ts'
+import { memoizeByObject } from './memoize.ts'
 import { placeMessages, type SceneMessage } from './messages.ts'
 import { placePartitionSides, type SceneSide } from './partition-sides.ts'
 import { listMarkedFacts } from './recent-facts.ts'
@@ -29,7 +30,7 @@ import {
   type SceneTimer,
   type ServerDisc,
 } from './servers.ts'
-import { countTowardMajority, listStatusLabels } from './statuses.ts'
+import { countTowardMajority, listStatusLabels, type ServerCount } from './statuses.ts'
 
 /** What a ring depends on besides the moment. Sizes are in CSS pixels. */
 export interface RingOptions {
@@ -78,54 +79,78 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
   const { frame, now } = moment
   const layout = getLayoutAt(moment, { width, height, minFontSize })
   const recent = listMarkedFacts(moment)
-  const servers = listServerStandings(frame).map((standing) => ({
-    standing,
-    disc: describeDisc(standing, frame, layout),
-    timers: listTimers(standing.server, frame.settings, now),
-    crown: findCrown(standing.server, frame, recent),
-    count: countTowardMajority(standing.server, frame, recent),
-  }))
-  const clients = listClients(moment, layout)
-  const crowned = servers.filter(({ crown }) => crown !== null).map(({ disc }) => disc.id)
-  const space = new LabelSpace(layout, [
-    ...crowned.map((id) => getCrownBox(getNodePosition(layout, id), layout.radius)),
-    ...clients.map(({ box }) => box),
-  ])
-  const statuses = new Map(
-    servers
-      .toSorted((a, b) => Number(a.count === null) - Number(b.count === null))
-      .map(({ standing, count, timers, disc }) => {
-        const hasLease = timers.some(({ kind }) => kind === 'lease')
-        const labels = listStatusLabels({
-          ...standing,
-          count,
-          hasLease,
-          showsLog: showsLogs,
-          isCrowded: servers.length > 5,
-        })
-        return [disc.id, space.place([disc.id], labels, 'status')]
-      }),
-  )
+  const timers = frame.servers.map((server) => listTimers(server, frame.settings, now))
+  const crowns = frame.servers.map((server) => findCrown(server, frame, recent))
+  const crowned = frame.servers.filter((_, i) => crowns[i] !== null).map(({ id }) => id)
+  const still = placeStillParts(frame, {
+    layout,
+    crowned,
+    showsLogs,
+    counts: frame.servers.map((server) => countTowardMajority(server, frame, recent)),
+    leases: timers.map((running) => running.some(({ kind }) => kind === 'lease')),
+    facts: moment.facts,
+    factCount: moment.factCount,
+  })
+  const space = still.space.copy()
   return {
     layout,
     cuts: frame.cuts,
-    servers: servers.map(({ disc, timers, crown }) => ({
+    servers: still.servers.map(({ disc, status }, i) => ({
       disc,
-      timers,
-      crown,
-      status: statuses.get(disc.id) ?? null,
+      status,
+      timers: timers[i] ?? [],
+      crown: crowns[i] ?? null,
     })),
-    clients: clients.map((client) => ({
-      ...client,
-      status: space.place([client.id], client.overflow, 'note'),
-    })),
-    sides: placePartitionSides(frame, layout, space),
+    clients: still.clients,
+    sides: still.sides,
     decisions: placeDecisions(frame, recent, space),
     messages: placeMessages(moment, { space, crowned, focus, reducedMotion }),
     losses: listLosses(moment, layout),
     hasArrows: reducedMotion,
   }
 }
+
+interface StillInputs extends Pick<PlaybackMoment, 'facts' | 'factCount'> {
+  readonly layout: StageLayout
+  readonly crowned: readonly number[]
+  readonly showsLogs: boolean
+  /** Each server's tallies and whether it holds a lease, indexed by ID − 1. */
+  readonly counts: readonly (ServerCount | null)[]
+  readonly leases: readonly boolean[]
+}
+
+/** Places what neither moves nor fades, and returns it with the space that is left. */
+const placeStillParts = memoizeByObject((frame: Frame, inputs: StillInputs) => {
+  const { layout, crowned, counts, leases } = inputs
+  const clients = listClients(frame, inputs.facts, layout)
+  const space = new LabelSpace(layout, [
+    ...crowned.map((id) => getCrownBox(getNodePosition(layout, id), layout.radius)),
+    ...clients.map(({ box }) => box),
+  ])
+  const shared = { showsLog: inputs.showsLogs, isCrowded: frame.servers.length > 5 }
+  const servers = listServerStandings(frame)
+    .map((standing, i) => ({
+      ...standing,
+      ...shared,
+      count: counts[i] ?? null,
+      hasLease: leases[i] === true,
+    }))
+    .sort((a, b) => Number(a.count === null) - Number(b.count === null))
+    .map((source) => ({
+      disc: describeDisc(source, frame, layout),
+      status: space.place([source.server.id], listStatusLabels(source), 'status'),
+    }))
+    .sort((a, b) => a.disc.id - b.disc.id)
+  return {
+    servers,
+    clients: clients.map((client) => ({
+      ...client,
+      status: space.place([client.id], client.overflow, 'note'),
+    })),
+    sides: placePartitionSides(frame, layout, space),
+    space,
+  }
+})
 
 /** Returns the layout for a moment. While a server is being added, the others move aside for it. */
 function getLayoutAt({ frame, transition }: PlaybackMoment, pane: StagePane): StageLayout {

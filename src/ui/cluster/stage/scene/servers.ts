@@ -25,22 +25,14 @@ export interface ServerDisc {
   readonly lines: readonly { readonly text: string; readonly y: number; readonly fontSize: number }[]
 }
 
-const sourceCache = new WeakMap<Frame, readonly ServerLabelSource[]>()
-
 /** Returns each server with its standing in the cluster. */
-export function listServerStandings(frame: Frame): readonly ServerLabelSource[] {
-  const { servers } = frame
-  const sources =
-    sourceCache.get(frame) ??
-    servers.map((server) => ({
-      server,
-      ...getMembershipStatus(servers, server),
-      round: findServerWithCurrentMembership(servers)?.leaderState?.change?.round ?? 0,
-      vote: findVoteInUndecidedElection(server, servers),
-    }))
-  sourceCache.set(frame, sources)
-  return sources
-}
+export const listServerStandings = ({ servers }: Frame): ServerLabelSource[] =>
+  servers.map((server) => ({
+    server,
+    ...getMembershipStatus(servers, server),
+    round: findServerWithCurrentMembership(servers)?.leaderState?.change?.round ?? 0,
+    vote: findVoteInUndecidedElection(server, servers),
+  }))
 
 /** Returns the server that a follower voted for if it is still a candidate in the same term, otherwise `null`. */
 function findVoteInUndecidedElection(voter: ServerViewModel, servers: Frame['servers']): ServerId | null {
