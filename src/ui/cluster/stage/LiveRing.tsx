@@ -53,7 +53,14 @@ export function LiveRing({ options, isLesson, sideBySide = null, hoveredLink = n
   const highlighted = highlights.flatMap((target) => (target.kind === 'message' ? [target.message] : []))
   const focus = [...selected, ...highlighted]
   const reducedMotion = useMemo(reducedMotionQuery, []).matches
-  const scene = moment && buildRingScene(moment, { ...options, focus, reducedMotion })
+  const scene =
+    moment &&
+    buildRingScene(moment, {
+      ...options,
+      focus,
+      reducedMotion,
+      selected: selection?.kind === 'server' ? selection.server : null,
+    })
   useLayoutEffect(() => {
     if (sceneRef !== undefined) sceneRef.current = scene
   })

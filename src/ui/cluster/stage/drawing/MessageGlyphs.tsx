@@ -74,10 +74,8 @@ export function MessageTrails({ messages, hasArrows, fontSize }: TrailsProps) {
 function getTrailColor(label: Label): string {
   const part = label.rows[0]?.[0]
   if (label.color !== undefined) return getLabelColor(label)
-  if (part?.kind === 'entry') return getLabelColor({ ...label, color: part.term })
-  return getLabelColor(
-    part?.kind === 'pill' && part.tone !== 'plain' ? { ...label, color: part.tone } : label,
-  )
+  if (part?.kind === 'entry') return getLabelColor({ color: part.term })
+  return getLabelColor(part?.kind === 'pill' && part.tone !== 'plain' ? { color: part.tone } : label)
 }
 
 function formatArrowhead({ start, control, end }: MessagePath, size: number): string {

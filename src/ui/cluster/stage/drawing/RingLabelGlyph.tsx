@@ -20,7 +20,7 @@ interface Props {
 const OUTCOME_COLORS = { granted: 'var(--good)', refused: 'var(--bad)', warning: 'var(--warn)' } as const
 
 /** Returns the CSS color of a label's frame and strong words. */
-export const getLabelColor = ({ color }: Label): string =>
+export const getLabelColor = ({ color }: { readonly color?: Label['color'] }): string =>
   typeof color === 'string' ? OUTCOME_COLORS[color] : color ? termColor(color) : 'var(--ink-2)'
 
 /** Draws a label with its top left corner at the origin. */
@@ -65,6 +65,7 @@ function Part({ placed, label, fontSize, minFontSize }: Props & { placed: Measur
       return (
         <text
           className={part.isStrong ? 'ring-text strong' : 'ring-text'}
+          style={part.color === undefined ? undefined : { color: getLabelColor(part) }}
           x={width / 2}
           y={height / 2 + 0.35 * fontSize}
           fontSize={fontSize}
@@ -106,6 +107,8 @@ function Part({ placed, label, fontSize, minFontSize }: Props & { placed: Measur
           <path d="M4.5 4.8h7M4.5 8h7M4.5 11.2h7" />
         </g>
       )
+    case 'stretch':
+      return null
     case 'dot':
       return <circle className="ring-icon" cx={width / 2} cy={height / 2} r={width / 2} />
   }

@@ -127,7 +127,7 @@ const Crown = memo(function Crown({ kind, term, progress, opacity, scale }: Scen
       className={`server-crown ${kind}`}
       style={{ color: termColor(term) }}
       opacity={opacity}
-      transform={`scale(${scale}) translate(${4 * fall} -58) rotate(${50 * fall}) scale(${size}) translate(-13 -8)`}
+      transform={`scale(${scale}) translate(${4 * fall} -58) rotate(${40 * fall}) scale(${size}) translate(-13 -8)`}
     >
       <path d={CROWN_SVG_PATH} />
     </g>

@@ -129,7 +129,7 @@ export const getSmallClientSize = (em: number): Size => ({ width: 2.6 * em, heig
 /** Puts C1 in the top left corner and C2 in another. A box has room for a status unless a server is in the way. */
 function placeClients(servers: readonly StagePoint[], radius: number, em: number, pane: Size): CenteredBox[] {
   const margin = Math.min(12, 0.02 * pane.height)
-  const sizes = [{ width: 9.4 * em, height: 3.3 * em }, getSmallClientSize(em)]
+  const sizes = [{ width: 10 * em, height: 3.3 * em }, getSmallClientSize(em)]
   const inCorner = (size: Size, right: number, down: number): CenteredBox => ({
     ...size,
     x: lerp(margin + size.width / 2, pane.width - margin - size.width / 2, right),

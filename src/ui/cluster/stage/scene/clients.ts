@@ -4,13 +4,13 @@ import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClientOperation } from '#core/simulation/clients.ts'
 import type { FactRecord } from '#core/simulation/records.ts'
-import type { Frame } from '#engine/protocol/protocol.ts'
+import type { ClientViewModel, Frame } from '#engine/protocol/protocol.ts'
 import type { Box } from '../../scene/geometry.ts'
 import { isStaleRead } from '../../selectors/messages.ts'
 import { boxAround } from '../layout/glyph-metrics.ts'
 import { getTrack, type MessagePath, slicePath } from '../layout/message-paths.ts'
 import type { StageLayout } from '../layout/stage-layout.ts'
-import { type Label, layOutLabel, pill, strong, words } from './label.ts'
+import { type Label, type LabelPart, layOutLabel, pill, words } from './label.ts'
 import { formatCommand, formatResult, isSuccess } from './message-labels.ts'
 
 /** A client that has a place or has sent a command. */
@@ -31,23 +31,22 @@ export interface SceneClient {
 export function listClients(frame: Frame, facts: readonly FactRecord[], layout: StageLayout): SceneClient[] {
   return frame.clients.flatMap(({ id, open, done }, i) => {
     const [at, place = null] = [layout.clients[i], layout.clientPlaces[i]]
-    const [pending, last] = [open.at(-1), done.at(-1)]
-    if (at === undefined || (place === null && pending === undefined && last === undefined)) return []
+    const last = done.at(-1)
+    if (at === undefined || (place === null && open.length === 0 && last === undefined)) return []
     const name = formatNodeName(id)
     const isStale = last !== undefined && isStaleRead(facts, id, last)
     const title = t('Client {client}', { client: name })
-    // A command that was sent after the pending ones is the more recent news.
-    const latest = pending === undefined || (last?.serial ?? 0) > pending.serial ? last : pending
-    const lost = open.find((operation) => isLost(operation) && operation.lostIn > (latest?.cause ?? -1))
-    const { texts, color } = describeOperation(lost ?? latest, open.length, isStale)
+    const lines = listShownOperations(open, done).map((operation) =>
+      describeOperation(operation, open.length, isStale && operation === last),
+    )
+    const inside = listBoxLabels(name, title, lines).find((label) => fitsIn(label, at, layout))
+    const { texts = [], color } = lines.at(-1) ?? {}
     const style = color === undefined ? {} : { color }
-    const inside = [
-      ...texts.map((text) => ({ ...style, rows: [[words(title)], [strong(text)]] })),
-      ...(texts.length === 0 ? [{ rows: [[words(title)]] }] : []),
-    ].find((label) => fitsIn(label, at, layout))
     // A status beside the box would be in the way of the client's messages, which say the same.
     const isTalking = frame.inFlightMessages.some(({ message }) => message.from === id || message.to === id)
-    const server = pending?.server ?? (place?.kind === 'server' ? place.server : null)
+    const server =
+      open.findLast((operation) => !isLost(operation))?.server ??
+      (place?.kind === 'server' ? place.server : null)
     const track = server === null ? null : getTrack(layout, { from: id, to: server, crowned: [] }, POINT)
     return {
       id,
@@ -68,10 +67,50 @@ export function listClients(frame: Frame, facts: readonly FactRecord[], layout: 
   })
 }
 
+/**
+ * Picks the one or two commands to show: the latest, and before it an earlier one that has had no reply, such as a
+ * write to a minority.
+ */
+function listShownOperations(
+  open: ClientViewModel['open'],
+  done: ClientViewModel['done'],
+): ClientOperation[] {
+  const latest = [...open, ...done].reduce<ClientOperation | undefined>(
+    (best, operation) => (operation.serial > (best?.serial ?? 0) ? operation : best),
+    undefined,
+  )
+  const unanswered =
+    open.length > MAX_LISTED_COMMANDS ? undefined : open.findLast((other) => other !== latest)
+  return [unanswered, open.length > MAX_LISTED_COMMANDS ? open.at(-1) : latest].filter(
+    (shown) => shown !== undefined,
+  )
+}
+
+/** With more commands pending than this, a client only counts them. */
+const MAX_LISTED_COMMANDS = 3
+
+interface StatusLine {
+  readonly texts: readonly string[]
+  readonly color?: Label['color']
+}
+
+/** Returns what a client's box could say, from the longest form to the shortest. */
+function listBoxLabels(name: string, title: string, lines: readonly StatusLine[]): Label[] {
+  const toParts = (line: StatusLine | undefined) =>
+    (line?.texts ?? []).map((text): LabelPart => ({ kind: 'text', text, isStrong: true, color: line?.color }))
+  const [latest, earlier] = [toParts(lines.at(-1)), toParts(lines.at(-2))]
+  if (lines.length === 0) return [{ rows: [[words(title)]] }]
+  return [
+    ...earlier.flatMap((first) =>
+      latest.slice(0, 2).map((second) => ({ rows: [[words(name), first], [second]] })),
+    ),
+    ...latest.map((part) => ({ rows: [[words(title)], [part]] })),
+  ]
+}
+
 const POINT = { width: 0, height: 0 }
 
-const isLost = (operation: ClientOperation): operation is ClientOperation & { lostIn: number } =>
-  operation.lostIn !== undefined
+const isLost = ({ lostIn }: ClientOperation): boolean => lostIn !== undefined
 
 function fitsIn(label: Label, { width, height }: Box, { fontSize }: StageLayout): boolean {
   const size = layOutLabel(label, fontSize)
@@ -79,12 +118,7 @@ function fitsIn(label: Label, { width, height }: Box, { fontSize }: StageLayout)
 }
 
 /** Says what became of a command, in a long form and a short one. */
-function describeOperation(
-  operation: ClientOperation | undefined,
-  pending: number,
-  isStale: boolean,
-): { readonly texts: readonly string[]; readonly color?: Label['color'] } {
-  if (operation === undefined) return { texts: [] }
+function describeOperation(operation: ClientOperation, pending: number, isStale: boolean): StatusLine {
   const { result, state } = operation
   const command = formatCommand(operation.command)
   const ended = (outcome: string, color: Label['color']) => ({
@@ -105,5 +139,8 @@ function describeOperation(
   if (isLost(operation)) return ended(t('lost'), 'refused')
   if (state === 'given up') return ended(t('no reply'), 'refused')
   const several = t('{count} pending', { count: pending })
-  return { texts: pending > 2 ? [several] : [t('waits for {command}', { command }), command, several] }
+  return {
+    texts:
+      pending > MAX_LISTED_COMMANDS ? [several] : [t('waits for {command}', { command }), command, several],
+  }
 }

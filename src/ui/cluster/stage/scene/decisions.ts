@@ -1,16 +1,16 @@
-// A decision is drawn beside the server that made it: the two things that it compared, and the result.
+// Chooses which decisions are drawn beside the servers that made them, and where.
 
+import { dequal } from 'dequal'
 import type { ServerId } from '#core/base/ids.ts'
-import { t } from '#core/i18n/translate.ts'
-import type { ComparedLogs } from '#core/raft/model/election-facts.ts'
+import type { RaftFact } from '#core/raft/model/facts.ts'
 import type { Fact } from '#core/simulation/facts.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { formatServerName } from '../../../components/format.ts'
+import { boxAround } from '../layout/glyph-metrics.ts'
+import { getTrack, pointOnPath } from '../layout/message-paths.ts'
 import { isRoomy } from '../layout/stage-layout.ts'
-import { type Label, type LabelPart, strong, termChip, words } from './label.ts'
+import { listCards } from './decision-cards.ts'
 import type { LabelSpace, PlacedLabel } from './label-space.ts'
-import { memoizeByObject } from './memoize.ts'
-import { fadeOut, MARK_DURATION_MS, type RecentFact, type VoteRefusal } from './recent-facts.ts'
+import { fadeOut, MARK_DURATION_MS, type RecentFact } from './recent-facts.ts'
 
 /** A server's latest decision, on a card beside it. */
 export interface SceneDecision extends PlacedLabel {
@@ -18,160 +18,78 @@ export interface SceneDecision extends PlacedLabel {
   readonly opacity: number
 }
 
-/** Places each server's latest decision. A card never moves aside for a newer one: it shrinks or goes. */
+/** How long the cards of an election outlast the arrival of the crown, in milliseconds of viewing time. */
+const AFTER_VICTORY_MS = 1500
+
+/**
+ * Places the servers' latest decisions, the newest first. One grant stands for all, and a decision that another
+ * server has just made is not repeated. A card never moves aside for a newer one: it shrinks or goes.
+ */
 export function placeDecisions(
   frame: Frame,
   recent: readonly RecentFact[],
   space: LabelSpace,
 ): SceneDecision[] {
-  // More cards than this at once would leave no subject.
-  const limit = isRoomy(space.layout) ? 4 : 2
   const withoutCards = space.copy()
   const decided = new Set<ServerId>()
   const placed: SceneDecision[] = []
-  for (const { fact, ageMs, transition } of recent) {
-    if (ageMs >= MARK_DURATION_MS.decision || placed.length === limit) break
-    // A new election is a new subject.
-    if (fact.kind === 'BecameCandidate' && fact.why === 'TimedOut') break
-    if (!('rule' in fact) || decided.has(fact.server)) continue
+  let sinceVictoryMs = 0
+  for (const item of recent) {
+    const { fact, ageMs, transition } = item
+    const opacity = Math.min(
+      fadeOut(ageMs, MARK_DURATION_MS.decision),
+      fadeOut(sinceVictoryMs, AFTER_VICTORY_MS),
+    )
+    if (opacity === 0 || startsNewSubject(fact) || placed.length === (isRoomy(space.layout) ? 3 : 2)) break
+    if (fact.kind === 'BecameLeader') sinceVictoryMs = ageMs
     const cards = listCards(fact, null)
-    if (cards.length === 0) continue
+    if (!('rule' in fact) || cards.length === 0 || decided.has(fact.server)) continue
     const { server } = fact
     decided.add(server)
-    if (frame.servers[server - 1]?.state === 'down') continue
-    const card = withoutCards.find([server], cards, 'note').find(({ box }) => space.isFree(box))
+    const isAnotherGrant =
+      cards[0]?.color === 'granted' && placed.some(({ label }) => label.color === 'granted')
+    if (isAnotherGrant || isOver(fact, frame) || isRepeat(item, recent)) continue
+    const card = keepReplyClear(withoutCards, fact)
+      .find([server], cards, 'note')
+      .find(({ box }) => space.isFree(box))
     if (card === undefined) continue
     space.take(card.box)
-    const opacity = Math.min(0.3 + 2 * transition, fadeOut(ageMs, MARK_DURATION_MS.decision))
-    placed.push({ ...card, server, opacity })
+    placed.push({ ...card, server, opacity: Math.min(0.3 + 2 * transition, opacity) })
   }
   return placed
 }
 
-const listCards = memoizeByObject((fact: Fact): readonly Label[] => {
-  const decision = describeDecision(fact)
-  return decision === null ? [] : listVariants(decision)
-})
+const startsNewSubject = (fact: Fact): boolean =>
+  (fact.kind === 'BecameCandidate' && fact.why === 'TimedOut') ||
+  fact.kind === 'CommandAppended' ||
+  fact.kind === 'ServerCrashed' ||
+  fact.kind === 'Partitioned' ||
+  fact.kind === 'Healed'
 
-interface Decision {
-  /** The other server's value on the left, and the deciding server's on the right. */
-  readonly comparison: readonly LabelPart[]
-  /** The outcome in words, the longest form first. */
-  readonly results: readonly string[]
-  readonly tone: 'granted' | 'refused'
-  readonly isHypothetical?: boolean
-}
+/** Whether the stale leader that a server refused has stepped down since. */
+const isOver = (fact: Fact, { servers }: Frame): boolean =>
+  fact.kind === 'AppendRefused' && servers[fact.leader - 1]?.role !== 'leader'
 
-function listVariants({ comparison, results, tone, isHypothetical = false }: Decision): Label[] {
-  const card = (...rows: (readonly LabelPart[])[]) => ({ rows, isFramed: true, color: tone, isHypothetical })
-  const verdicts = results.map((result) => [strong(result)])
-  // Words alone explain nothing without the outcome, whereas a comparison of values does.
-  const essence = comparison.length > 2 ? comparison : (verdicts.at(-1) ?? comparison)
-  return [...verdicts.map((verdict) => card(comparison, verdict)), card(essence)]
-}
-
-function describeDecision(fact: Fact): Decision | null {
-  switch (fact.kind) {
-    case 'VoteGranted':
-    case 'PreVoteGranted': {
-      if (fact.logs === undefined) return null
-      const candidate = formatServerName(fact.candidate)
-      return {
-        comparison: compareLogs(fact.logs),
-        results:
-          fact.broke === undefined
-            ? [t('{candidate} is up-to-date', { candidate }), t('up-to-date')]
-            : [t('breaks a rule')],
-        tone: 'granted',
-        isHypothetical: fact.kind === 'PreVoteGranted',
-      }
-    }
-    case 'VoteRefused':
-    case 'PreVoteRefused':
-      return { ...describeRefusal(fact), tone: 'refused', isHypothetical: fact.kind === 'PreVoteRefused' }
-    case 'TermAdopted':
-      if (fact.role !== 'leader') return null
-      return { comparison: compareTerms(fact.was, fact.term), results: [t('steps down')], tone: 'refused' }
-    case 'SteppedDown': {
-      const why = fact.why.kind === 'Removed' ? t('not a member') : t('hears no majority')
-      return { comparison: [words(why)], results: [t('steps down')], tone: 'refused' }
-    }
-    case 'AppendRefused':
-      if (fact.why.kind !== 'StaleTerm') return null
-      return { ...describeStaleTerm(fact.leader, fact.why.theirs, fact.why.mine), tone: 'refused' }
-    default:
-      return null
+/** Whether another server showed the same card shortly before. The answer holds for as long as the card would last. */
+function isRepeat(item: RecentFact, recent: readonly RecentFact[]): boolean {
+  const [card] = listCards(item.fact, null)
+  const maxAgeMs = item.ageMs + MARK_DURATION_MS.crown - MARK_DURATION_MS.decision
+  for (const { fact, ageMs } of recent.slice(recent.indexOf(item) + 1)) {
+    if (ageMs > maxAgeMs || startsNewSubject(fact) || item.fact.kind === 'TermAdopted') return false
+    if (dequal(listCards(fact, null)[0], card)) return getServer(fact) !== getServer(item.fact)
   }
+  return false
 }
 
-type Reason = Pick<Decision, 'comparison' | 'results'>
+const getServer = (fact: Fact) => ('rule' in fact ? fact.server : null)
 
-function describeRefusal(refusal: VoteRefusal): Reason {
-  const { why, term } = refusal
-  const candidate = formatServerName(refusal.candidate)
-  switch (why.kind) {
-    case 'LogBehind':
-      return {
-        comparison: compareLogs(why),
-        results:
-          why.theirs.term < why.mine.term && why.theirs.index > 0
-            ? [t('{candidate}’s log is older', { candidate }), t('older log')]
-            : [t('{candidate}’s log is shorter', { candidate }), t('shorter log')],
-      }
-    case 'StaleTerm':
-      return describeStaleTerm(refusal.candidate, term, why.mine)
-    case 'AlreadyVoted':
-      return {
-        comparison: [words(t('{candidate} is too late', { candidate }))],
-        results: [formatRefusalReason(refusal)],
-      }
-    case 'HearsLeader': {
-      const leader =
-        why.leader === null ? [] : [words(t('hears {leader}', { leader: formatServerName(why.leader) }))]
-      return { comparison: [{ kind: 'crown' }, ...leader], results: [formatRefusalReason(refusal)] }
-    }
-  }
+/** Returns a copy of the space in which the start of the way of a decision's reply is taken. */
+function keepReplyClear(space: LabelSpace, fact: RaftFact): LabelSpace {
+  const to = 'candidate' in fact ? fact.candidate : fact.kind === 'AppendRefused' ? fact.leader : null
+  if (to === null) return space
+  const size = { width: 1.7 * space.layout.fontSize, height: 1.7 * space.layout.fontSize }
+  const track = getTrack(space.layout, { from: fact.server, to, crowned: [] }, size)
+  const copy = space.copy()
+  copy.take(boxAround(pointOnPath(track.path, track.first), size))
+  return copy
 }
-
-const describeStaleTerm = (sender: ServerId, theirs: number, mine: number): Reason => ({
-  comparison: compareTerms(theirs, mine),
-  results: [t('{server}’s term is stale', { server: formatServerName(sender) }), t('stale term')],
-})
-
-/** Returns the parts that show a log's last entry: its index and its term. */
-export const describeLastEntry = ({ index, term }: { index: number; term: number }): LabelPart[] =>
-  index === 0 ? [words(t('empty'))] : [words(`#${index}`), termChip(term)]
-
-/** Compares two last entries by term, and then by index (§5.4.1). */
-function compareLogs({ theirs, mine }: ComparedLogs): LabelPart[] {
-  if (theirs.index === 0 && mine.index === 0) return [words(t('both logs empty'))]
-  const order = theirs.term - mine.term || theirs.index - mine.index
-  return [...describeLastEntry(theirs), strong(formatOrder(order)), ...describeLastEntry(mine)]
-}
-
-const compareTerms = (left: number, right: number): LabelPart[] => [
-  words(t('term')),
-  termChip(left),
-  strong(formatOrder(left - right)),
-  termChip(right),
-]
-
-const formatOrder = (difference: number): string => (difference === 0 ? '=' : difference < 0 ? '<' : '>')
-
-/** Says in a few words why a vote was refused, such as "voted for S2". */
-export function formatRefusalReason({ why, term }: VoteRefusal): string {
-  switch (why.kind) {
-    case 'LogBehind':
-      return t('log behind')
-    case 'StaleTerm':
-      return formatStaleTerm(term, why.mine)
-    case 'AlreadyVoted':
-      return t('voted for {candidate}', { candidate: formatServerName(why.votedFor) })
-    case 'HearsLeader':
-      return t('has a leader')
-  }
-}
-
-/** Compares a request's term with that of the server that refused it. */
-export const formatStaleTerm = (stale: number, current: number): string =>
-  t('term {stale} {relation} {current}', { stale, relation: formatOrder(stale - current), current })

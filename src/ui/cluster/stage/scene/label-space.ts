@@ -49,7 +49,9 @@ export class LabelSpace {
       .flatMap((label, rank) => {
         const { width, height } = layOutLabel(label, layout.fontSize)
         return nodes.flatMap((node) => {
-          const spot = listSpots(layout, node, { width, height }, purpose).find(({ box }) => this.isFree(box))
+          const spots = listSpots(layout, node, { width, height }, purpose)
+          // A plain word such as "Follower" matters too little to move around.
+          const spot = (isPlainWord(label) ? spots.slice(0, 1) : spots).find(({ box }) => this.isFree(box))
           return spot === undefined ? [] : { label, box: spot.box, cost: spot.cost + SHORTENING_COST * rank }
         })
       })
@@ -67,3 +69,8 @@ export class LabelSpace {
 
 /** What dropping to the next shorter variant costs, on the scale of `Spot.cost`. */
 const SHORTENING_COST = 4
+
+function isPlainWord({ rows }: Label): boolean {
+  const [part, other] = rows.flat()
+  return other === undefined && part?.kind === 'text' && !part.isStrong
+}

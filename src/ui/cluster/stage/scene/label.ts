@@ -9,14 +9,21 @@ import { memoizeByObject } from './memoize.ts'
 
 /** One item in a row of a label. */
 export type LabelPart =
-  /** Words. `strong` ones are bold and take the label's color. */
-  | { readonly kind: 'text'; readonly text: string; readonly isStrong: boolean }
+  /** Words. `strong` ones are bold and take their own color or the label's. */
+  | {
+      readonly kind: 'text'
+      readonly text: string
+      readonly isStrong: boolean
+      readonly color?: Label['color']
+    }
   | { readonly kind: 'pill'; readonly text: string; readonly tone: LabelTone }
   /** A log entry. Without a label, it is a small chip that shows only the term. */
   | { readonly kind: 'entry'; readonly term: number; readonly label: string; readonly look: EntryLook }
   | { readonly kind: 'tally'; readonly tally: Tally; readonly pitchEm: number }
   /** The last entries of a log, as small cells. The first `committed` of them are solid. */
   | { readonly kind: 'log'; readonly terms: readonly number[]; readonly committed: number }
+  /** Pushes the parts on either side of it to the ends of the row. */
+  | { readonly kind: 'stretch' }
   | { readonly kind: 'crown' | 'snapshot' | 'dot' }
 
 /** What a label shows. */
@@ -59,6 +66,8 @@ function measurePart(part: LabelPart, em: number): Size {
       return measureTally(part.tally, part.pitchEm * em)
     case 'log':
       return { width: part.terms.length * LOG_CELL_EM * em, height: 1.35 * em }
+    case 'stretch':
+      return { width: 0, height: 0 }
     case 'dot':
       return { width: 0.9 * em, height: 0.9 * em }
     default:
@@ -81,11 +90,14 @@ export const layOutLabel = memoizeByObject(({ rows, isFramed }: Label, em: numbe
   const parts = sizes.flatMap((row, i) => {
     const rowHeight = Math.max(...row.map(({ height }) => height))
     const middle = y + rowHeight / 2
-    let right = (width - (widths[i] ?? 0)) / 2 - gap
+    const slack = width - 2 * padX - (widths[i] ?? 0)
+    const stretches = row.some(({ part }) => part.kind === 'stretch')
+    let x = padX + (stretches ? 0 : slack / 2)
     y += rowHeight + 0.1 * em
-    return row.map((size) => {
-      right += gap + size.width
-      return { ...size, x: right - size.width, y: middle - size.height / 2 }
+    return row.map(({ part, width, height }) => {
+      const placed = { part, width, height, x, y: middle - height / 2 }
+      x += (part.kind === 'stretch' ? slack : width) + gap
+      return placed
     })
   })
   return { width, height: Math.ceil(y - 0.1 * em + padY), parts }

@@ -18,7 +18,7 @@ import type { FactRecord } from '#core/simulation/records.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { formatCompactConfiguration } from '../../selectors/members.ts'
-import { describeLastEntry, formatRefusalReason, formatStaleTerm } from './decisions.ts'
+import { describeLastEntry, formatRefusalReason, formatStaleTerm } from './decision-cards.ts'
 import { type Label, type LabelPart, pill, strong, termChip, words } from './label.ts'
 import { findVoteRefusal } from './recent-facts.ts'
 

@@ -4,6 +4,8 @@ import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/network.ts'
 import type { MessageId } from '#core/simulation/script.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import { listRepairs } from '../../logs/scene/repairs.ts'
+import { SceneTiming } from '../../logs/scene/timing.ts'
 import { type Box, boxesOverlap, lerp } from '../../scene/geometry.ts'
 import { isSameMessageId, messageProgressFraction } from '../../selectors/messages.ts'
 import {
@@ -51,6 +53,8 @@ interface Options {
   readonly crowned: readonly number[]
   /** The selected and highlighted messages, which get their labels first. */
   readonly focus: readonly MessageId[]
+  /** The selected server. */
+  readonly selected: number | null
   readonly reducedMotion: boolean
 }
 
@@ -72,6 +76,13 @@ export function placeMessages(moment: PlaybackMoment, options: Options): SceneMe
   const { frame, facts, factCount, transition } = moment
   const flights = [...frame.inFlightMessages, ...frame.servers.flatMap(({ waiting }) => waiting)]
   const traffic = new Traffic(moment, options)
+  // While the logs follow one repair, the leader's exchanges with the other followers recede.
+  const [repair] =
+    flights.length === 0
+      ? []
+      : listRepairs(frame, new SceneTiming(moment, options.reducedMotion), options.selected)
+  const recedes = ({ message: { from, to } }: InFlightMessage, rank: number) =>
+    repair !== undefined && rank > CLIENT_RANK && from !== repair.server && to !== repair.server
   const rankOf = (flight: InFlightMessage) =>
     options.focus.some((name) => isSameMessageId(name, flight.name)) ? 0 : rankMessage(flight, moment)
   return flights
@@ -79,19 +90,23 @@ export function placeMessages(moment: PlaybackMoment, options: Options): SceneMe
     .sort((a, b) => a.rank - b.rank || a.flight.serial - b.flight.serial)
     .map(({ flight, rank }) => {
       const mayHaveLabel = flights.length <= HEAVY_LOAD_MESSAGES || rank <= ELECTION_RANK
-      const labels = mayHaveLabel ? getLabels(flight, { servers: frame.servers, facts, factCount }) : []
+      const labels = mayHaveLabel
+        ? getLabels(flight, { events: frame.events, factCount, servers: frame.servers, facts })
+        : []
       return {
         flight,
         isRoutine: mayHaveLabel ? labels.length === 0 : rank === ROUTINE_RANK,
         opacity: flight.cause === frame.events - 1 ? Math.min(1, 0.2 + 1.5 * transition) : 1,
-        ...traffic.add(flight, labels),
+        ...traffic.add(flight, recedes(flight, rank) ? labels.slice(-1) : labels),
       }
     })
 }
 
-const getLabels = memoizeByObject<InFlightMessage, MessageContext & { factCount: number }, Label[]>(
-  listMessageLabels,
-)
+const getLabels = memoizeByObject<
+  InFlightMessage,
+  MessageContext & { events: number; factCount: number },
+  Label[]
+>(listMessageLabels)
 
 /** A message with the label that it is drawn with, or `null` for a dot. */
 interface Mover {
@@ -182,6 +197,7 @@ function listStretchTimes({ legAt, at }: InFlightMessage, now: number): number[]
 }
 
 const ELECTION_RANK = 2
+const CLIENT_RANK = 3
 const ROUTINE_RANK = 7
 
 /** Orders the messages by their claim to a label. A lower rank comes first. */
@@ -198,7 +214,7 @@ function rankMessage({ message, lost }: InFlightMessage, { frame }: PlaybackMome
       return ELECTION_RANK
     case 'ClientRequest':
     case 'ClientReply':
-      return 3
+      return CLIENT_RANK
     case 'AppendEntriesReply':
       return message.success && message.lastVouchedIndex === message.prevLogIndex ? ROUTINE_RANK : 5
     default:

@@ -34,6 +34,9 @@ const MARKED_KINDS: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'ServerCrashed',
   'AppendRefused',
   'ReadAnswered',
+  'CommandAppended',
+  'Partitioned',
+  'Healed',
   'ConfigurationAppended',
 ])
 

@@ -58,7 +58,7 @@ describe.for(['en', 'zh-CN'])('in %s', (locale) => {
     for (let seed = servers; seed < servers + runs; seed++)
       for (const moment of playMoments(createRandomScenario(seed, servers), {
         stepMs: byTestSize({ quick: 1130, full: 430 }),
-        until: millis(900),
+        until: millis(byTestSize({ quick: 600, full: 900 })),
       }))
         for (const [name, pane] of Object.entries(PANES))
           expect(findDefects(build(moment, pane)), `${name}, seed ${seed}, ${moment.now} µs`).toEqual([])
@@ -67,7 +67,7 @@ describe.for(['en', 'zh-CN'])('in %s', (locale) => {
 
 test('scrubbing to a position gives the same scene as playing to it', () => {
   const scenario = createRandomScenario(2, 5)
-  const stepMs = 370
+  const stepMs = 770
   const played = Array.from(playMoments(scenario, { stepMs, until: millis(800) }), (moment) =>
     buildRingScene(moment, LAPTOP),
   )

@@ -24,7 +24,10 @@ const read = (label: Label | undefined): string =>
     .flatMap((part) => ('text' in part ? part.text : part.kind === 'entry' ? `[${part.term}]` : []))
     .join(' ')
 
-const lastEntry = (index: number, term: number) => (index === 0 ? 'empty' : `#${index} [${term}]`)
+const DIFFERENCES = {
+  term: ['older last term', 'newer last term'],
+  index: ['shorter log', 'longer log'],
+} as const
 
 /** Works out by Figure 2 how a voter answers, unless it still hears a leader. */
 function decide(voter: Server, request: RequestVote | PreVote) {
@@ -37,23 +40,34 @@ function decide(voter: Server, request: RequestVote | PreVote) {
       reply: `term ${term} < ${currentTerm}`,
     }
   if (term === currentTerm && votedFor !== null && votedFor !== from)
-    return { kind: 'taken', card: `voted for S${votedFor}`, reply: `voted for S${votedFor}` }
+    return {
+      kind: 'taken',
+      card: `S${from} is too late voted for S${votedFor}`,
+      reply: `voted for S${votedFor}`,
+    }
   const order = Math.sign(lastLogTerm - lastTerm(log)) || Math.sign(lastLogIndex - lastIndex(log))
-  const compared = [
-    lastEntry(lastLogIndex, lastLogTerm),
+  const isByTerm = lastLogTerm !== lastTerm(log) && lastLogIndex > 0 && lastIndex(log) > 0
+  const side = (index: number, entryTerm: number) =>
+    index === 0 ? ['empty'] : isByTerm ? [`#${index}`, `[${entryTerm}]`] : [`[${entryTerm}]`, `#${index}`]
+  const kind = order === 0 ? 'as up-to-date' : DIFFERENCES[isByTerm ? 'term' : 'index'][order < 0 ? 0 : 1]
+  const sides = [
+    side(lastLogIndex, lastLogTerm),
     '<=>'[order + 1],
-    lastEntry(lastIndex(log), lastTerm(log)),
+    side(lastIndex(log), lastTerm(log)).reverse(),
   ]
-  const card = lastLogIndex + lastIndex(log) === 0 ? 'both logs empty' : compared.join(' ')
-  if (order >= 0) return { kind: 'granted', card: `${card} S${from} is up-to-date`, reply: null }
-  const flaw = lastLogIndex > 0 && lastLogTerm < lastTerm(log) ? 'older' : 'shorter'
-  return { kind: flaw, card: `${card} S${from}’s log is ${flaw}`, reply: 'log behind' }
+  const card =
+    lastLogIndex + lastIndex(log) === 0
+      ? `both logs empty S${from}`
+      : `S${from}’s last my last ${sides.flat().join(' ')} ${kind}`
+  return { kind, card, reply: order < 0 ? 'log behind' : null }
 }
 
 /** Follows a run, and checks the scene after each event. */
 class RingOracle {
   private readonly world: World
   private readonly seen: Set<string>
+  /** The cards that the decisions so far called for. The ring may leave out one that it has just shown. */
+  private readonly cards = new Set<string>()
   /** The reasons for which each voter has refused each candidate, by `voter candidate term`. */
   private readonly reasons = new Map<string, Set<string | null>>()
   /** The voters whose votes each candidate has received, by `candidate term`. */
@@ -90,20 +104,22 @@ class RingOracle {
       return void this.seen.add('steps down')
     }
     const key = `${was.id} ${message.from} ${message.term}`
-    if (read(card).endsWith('has a leader')) {
-      const { preVote, checkQuorum, reads } = this.world.settings
-      expect(preVote || checkQuorum || reads === 'lease').toBe(true)
-      addTo(this.reasons, key, 'has a leader')
-      if (server.currentTerm === was.currentTerm && server.votedFor === was.votedFor) {
-        addTo(this.reasons, key, decide(was, message).reply)
-        return void this.seen.add('has a leader')
-      }
-    }
+    const { preVote, checkQuorum, reads } = this.world.settings
+    // A voter that disregards a request stays as it was, which a granted vote or a new term would not.
+    const mayHearLeader =
+      (preVote || checkQuorum || reads === 'lease') &&
+      server.currentTerm === was.currentTerm &&
+      server.votedFor === was.votedFor
     const expected = decide(was, message)
     addTo(this.reasons, key, expected.reply)
-    // Repeating a vote decides nothing.
-    const isRepeat = was.votedFor === message.from && was.currentTerm === message.term
-    if (isRepeat || read(card).endsWith('breaks a rule')) return
+    if (mayHearLeader) addTo(this.reasons, key, 'has a leader')
+    const isRepeat = this.cards.has(expected.card)
+    this.cards.add(expected.card)
+    // Granting the same vote again decides nothing.
+    if (was.votedFor === message.from && was.currentTerm === message.term) return
+    if (card === undefined) return expect(isRepeat || mayHearLeader).toBe(true)
+    if (mayHearLeader && read(card).endsWith('has a leader')) return void this.seen.add('has a leader')
+    if (read(card).endsWith('breaks a rule')) return
     expect(read(card)).toContain(expected.card)
     expect(card).toMatchObject({
       color: expected.reply === null ? 'granted' : 'refused',
@@ -190,10 +206,10 @@ test('in the library, tallies, comparisons, reasons and entries agree with the s
   for (const id of byTestSize({ quick: some, full: all })) check(getLibraryScenario(id), seen)
   expect([...seen]).toEqual(
     expect.arrayContaining([
-      'granted',
+      'newer last term',
       'taken',
-      'older',
-      'shorter',
+      'older last term',
+      'shorter log',
       'steps down',
       'votes',
       'victory',
@@ -206,5 +222,7 @@ test('in random runs, they agree too', () => {
   const seen = new Set<string>()
   for (let seed = 1; seed <= byTestSize({ quick: 10, full: 40, long: 400 }); seed++)
     check(createRandomScenario(seed), seen)
-  expect([...seen]).toEqual(expect.arrayContaining(['granted', 'has a leader', 'entries', 'joint tally']))
+  expect([...seen]).toEqual(
+    expect.arrayContaining(['as up-to-date', 'has a leader', 'entries', 'joint tally']),
+  )
 })

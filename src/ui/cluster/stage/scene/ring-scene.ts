@@ -30,7 +30,7 @@ import {
   type SceneTimer,
   type ServerDisc,
 } from './servers.ts'
-import { countTowardMajority, listStatusLabels, type ServerCount } from './statuses.ts'
+import { countTowardMajority, findOpenVote, listStatusLabels, type ServerCount } from './statuses.ts'
 
 /** What a ring depends on besides the moment. Sizes are in CSS pixels. */
 export interface RingOptions {
@@ -44,6 +44,8 @@ export interface RingOptions {
   readonly showsLogs?: boolean
   /** The messages that get their labels first, such as the selected one. */
   readonly focus?: readonly MessageId[]
+  /** The selected server. If its log is being repaired, that exchange is the subject. */
+  readonly selected?: number | null
 }
 
 /** A server on the ring. */
@@ -74,7 +76,7 @@ export interface RingScene {
 /** Builds the ring for a moment. Labels get room in this order: tallies, statuses, sides, decisions, messages. */
 export function buildRingScene(playing: PlaybackMoment, options: RingOptions): RingScene {
   const { width, height, minFontSize = MIN_FONT_SIZE_PX } = options
-  const { reducedMotion = false, showsLogs = false, focus = [] } = options
+  const { reducedMotion = false, showsLogs = false, focus = [], selected = null } = options
   const moment = reducedMotion ? { ...playing, transition: 1 } : playing
   const { frame, now } = moment
   const layout = getLayoutAt(moment, { width, height, minFontSize })
@@ -104,7 +106,7 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
     clients: still.clients,
     sides: still.sides,
     decisions: placeDecisions(frame, recent, space),
-    messages: placeMessages(moment, { space, crowned, focus, reducedMotion }),
+    messages: placeMessages(moment, { space, crowned, focus, selected, reducedMotion }),
     losses: listLosses(moment, layout),
     hasArrows: reducedMotion,
   }
@@ -132,6 +134,7 @@ const placeStillParts = memoizeByObject((frame: Frame, inputs: StillInputs) => {
     .map((standing, i) => ({
       ...standing,
       ...shared,
+      openVote: findOpenVote(standing, frame),
       count: counts[i] ?? null,
       hasLease: leases[i] === true,
     }))

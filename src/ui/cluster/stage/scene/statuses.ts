@@ -50,6 +50,8 @@ export function countTowardMajority(
   for (const { fact, ageMs } of recent) {
     if (!('rule' in fact) || fact.server !== id) continue
     if (ageMs >= MARK_DURATION_MS.tally || fact.kind === 'ConfigurationAppended') return null
+    // The logs now count copies, and two tallies at once would be confusing.
+    if (fact.kind === 'CommandAppended') return null
     if (fact.kind === 'ReadAnswered' && fact.way.kind === 'readIndex')
       return count('confirmations', [id, ...fact.way.heard])
     if (fact.kind === 'BecameLeader') return fact.voters.length === 0 ? null : count('votes', fact.voters)
@@ -60,10 +62,20 @@ export function countTowardMajority(
 interface StatusSource extends ServerLabelSource {
   readonly count: ServerCount | null
   readonly hasLease: boolean
+  /** The server that it voted for, while that election is open or it has yet to hear from the winner. */
+  readonly openVote: ServerId | null
   /** Whether to show the end of the log, because no other view does. */
   readonly showsLog: boolean
   /** Whether the ring is too full to spell out that a server is an ordinary follower. */
   readonly isCrowded: boolean
+}
+
+/** Returns the `openVote` of a server's status. A trace does not show when a voter hears from the winner. */
+export function findOpenVote({ server, vote }: ServerLabelSource, { servers }: Frame): ServerId | null {
+  const { role, votedFor, leaderId, currentTerm, unknown } = server
+  if (role !== 'follower' || votedFor === null || leaderId !== null || unknown !== undefined) return vote
+  const candidate = servers[votedFor - 1]
+  return candidate?.role === 'leader' && candidate.currentTerm === currentTerm ? votedFor : vote
 }
 
 /** Returns a server's status from its longest form to its shortest. */
@@ -121,13 +133,15 @@ function describeCount({ role }: ServerViewModel, { of, tallies }: ServerCount):
 
 function describeRunning(source: StatusSource): LabelPart[] {
   const { server, membership, hasLease } = source
-  const { id, role, votedFor, leaderId, writing } = server
+  const { role, writing } = server
   const [title = '', ...notes] = listServerStatusLabels(source)
-  // The mark of a vote stays until the voter hears from a leader. A trace does not show when that is.
-  const hasOpenVote = server.unknown === undefined ? leaderId === null : source.vote !== null
-  const showsVote = role === 'follower' && votedFor !== null && votedFor !== id && hasOpenVote
-  const heading = showsVote ? pill(formatVote(votedFor)) : role === 'follower' ? words(title) : strong(title)
-  const isObvious = source.isCrowded && !showsVote && title === ROLE_TITLES.follower
+  const heading =
+    source.openVote !== null
+      ? pill(formatVote(source.openVote))
+      : role === 'follower'
+        ? words(title)
+        : strong(title)
+  const isObvious = source.isCrowded && source.openVote === null && title === ROLE_TITLES.follower
   return [
     ...(isObvious ? [] : [heading]),
     ...[

@@ -1,0 +1,153 @@
+import type { ServerId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { ComparedLogs } from '#core/raft/model/election-facts.ts'
+import type { Fact } from '#core/simulation/facts.ts'
+import { formatServerName } from '../../../components/format.ts'
+import { type Label, type LabelPart, strong, termChip, words } from './label.ts'
+import { memoizeByObject } from './memoize.ts'
+import type { VoteRefusal } from './recent-facts.ts'
+
+/** Returns the card for a fact, from its longest form to its shortest. Returns none if the fact is no decision. */
+export const listCards = memoizeByObject((fact: Fact): readonly Label[] => {
+  const decision = describeDecision(fact)
+  return decision === null ? [] : listVariants(decision)
+})
+
+interface Decision {
+  /** The other server's value on the left, and the deciding server's on the right. */
+  readonly comparison: readonly LabelPart[]
+  /** For two logs: a row that says whose entry is whose, and the difference that decided. */
+  readonly explanation?: { readonly heading: readonly LabelPart[]; readonly reason: string } | undefined
+  /** The outcome in words, the longest form first. */
+  readonly results: readonly string[]
+  readonly tone: 'granted' | 'refused'
+  readonly isHypothetical?: boolean
+}
+
+function listVariants({ comparison, explanation, results, tone, isHypothetical = false }: Decision): Label[] {
+  const card = (...rows: (readonly LabelPart[])[]) => ({ rows, isFramed: true, color: tone, isHypothetical })
+  const verdicts = results.map((result) => [strong(result)])
+  // Words alone explain nothing without the outcome, whereas a comparison of values does.
+  const essence = comparison.length > 2 ? comparison : (verdicts.at(-1) ?? comparison)
+  return [
+    ...(explanation === undefined
+      ? []
+      : [card(explanation.heading, comparison, [strong(explanation.reason)])]),
+    ...verdicts.map((verdict) => card(comparison, verdict)),
+    card(essence),
+  ]
+}
+
+function describeDecision(fact: Fact): Decision | null {
+  switch (fact.kind) {
+    case 'VoteGranted':
+    case 'PreVoteGranted': {
+      if (fact.logs === undefined) return null
+      const compared = compareLogs(fact.logs, formatServerName(fact.candidate))
+      const broken = { comparison: compared.comparison, results: [t('breaks a rule')] }
+      const isHypothetical = fact.kind === 'PreVoteGranted'
+      return { ...(fact.broke === undefined ? compared : broken), tone: 'granted', isHypothetical }
+    }
+    case 'VoteRefused':
+    case 'PreVoteRefused':
+      return { ...describeRefusal(fact), tone: 'refused', isHypothetical: fact.kind === 'PreVoteRefused' }
+    case 'TermAdopted':
+      if (fact.role !== 'leader') return null
+      return { comparison: compareTerms(fact.was, fact.term), results: [t('steps down')], tone: 'refused' }
+    case 'SteppedDown': {
+      const why = fact.why.kind === 'Removed' ? t('not a member') : t('hears no majority')
+      return { comparison: [words(why)], results: [t('steps down')], tone: 'refused' }
+    }
+    case 'AppendRefused':
+      if (fact.why.kind !== 'StaleTerm') return null
+      return { ...describeStaleTerm(fact.leader, fact.why.theirs, fact.why.mine), tone: 'refused' }
+    default:
+      return null
+  }
+}
+
+type Reason = Pick<Decision, 'comparison' | 'explanation' | 'results'>
+
+function describeRefusal(refusal: VoteRefusal): Reason {
+  const { why, term } = refusal
+  const candidate = formatServerName(refusal.candidate)
+  switch (why.kind) {
+    case 'LogBehind':
+      return compareLogs(why, candidate)
+    case 'StaleTerm':
+      return describeStaleTerm(refusal.candidate, term, why.mine)
+    case 'AlreadyVoted':
+      return {
+        comparison: [words(t('{candidate} is too late', { candidate }))],
+        results: [formatRefusalReason(refusal)],
+      }
+    case 'HearsLeader': {
+      const leader =
+        why.leader === null ? [] : [words(t('hears {leader}', { leader: formatServerName(why.leader) }))]
+      return { comparison: [{ kind: 'crown' }, ...leader], results: [formatRefusalReason(refusal)] }
+    }
+  }
+}
+
+const describeStaleTerm = (sender: ServerId, theirs: number, mine: number): Reason => ({
+  comparison: compareTerms(theirs, mine),
+  results: [t('{server}’s term is stale', { server: formatServerName(sender) }), t('stale term')],
+})
+
+/** Returns the parts that show a log's last entry: its index and its term. */
+export const describeLastEntry = ({ index, term }: { index: number; term: number }): LabelPart[] =>
+  index === 0 ? [words(t('empty'))] : [words(`#${index}`), termChip(term)]
+
+/** Compares two last entries by term, and then by index (§5.4.1). What decides is next to the sign between them. */
+function compareLogs({ theirs, mine }: ComparedLogs, candidate: string): Reason {
+  if (theirs.index === 0 && mine.index === 0)
+    return {
+      comparison: [words(t('both logs empty'))],
+      results: [t('{candidate} is up-to-date', { candidate }), t('up-to-date')],
+    }
+  const order = theirs.term - mine.term || theirs.index - mine.index
+  const isByTerm = theirs.term !== mine.term && theirs.index > 0 && mine.index > 0
+  const inward = (entry: ComparedLogs['mine']) =>
+    isByTerm || entry.index === 0
+      ? describeLastEntry(entry)
+      : [termChip(entry.term), strong(`#${entry.index}`)]
+  const [behind, ahead] = isByTerm
+    ? [t('older last term'), t('newer last term')]
+    : [t('shorter log'), t('longer log')]
+  const reason = order === 0 ? t('as up-to-date') : order < 0 ? behind : ahead
+  return {
+    comparison: [...inward(theirs), strong(formatOrder(order)), ...inward(mine).reverse()],
+    explanation: {
+      heading: [words(t('{candidate}’s last', { candidate })), { kind: 'stretch' }, words(t('my last'))],
+      reason,
+    },
+    results: [reason],
+  }
+}
+
+const compareTerms = (left: number, right: number): LabelPart[] => [
+  words(t('term')),
+  termChip(left),
+  strong(formatOrder(left - right)),
+  termChip(right),
+]
+
+const formatOrder = (difference: number): string => (difference === 0 ? '=' : difference < 0 ? '<' : '>')
+
+/** Says in a few words why a vote was refused, such as "voted for S2". */
+export function formatRefusalReason({ why, term }: VoteRefusal): string {
+  switch (why.kind) {
+    case 'LogBehind':
+      return t('log behind')
+    case 'StaleTerm':
+      return formatStaleTerm(term, why.mine)
+    case 'AlreadyVoted':
+      return t('voted for {candidate}', { candidate: formatServerName(why.votedFor) })
+    case 'HearsLeader':
+      return t('has a leader')
+  }
+}
+
+/** Compares a request's term with that of the server that refused it. */
+export const formatStaleTerm = (stale: number, current: number): string =>
+  t('term {stale} {relation} {current}', { stale, relation: formatOrder(stale - current), current })
