@@ -9,7 +9,7 @@ import {
   embedScriptPlugin,
   serviceWorkerPlugin,
 } from './src/tooling/vite/script-plugins.ts'
-import { compileHintPlugin, startupBudgetPlugin } from './src/tooling/vite/startup-plugins.ts'
+import { startupBudgetPlugin } from './src/tooling/vite/startup-budget-plugin.ts'
 
 const ISOLATED_LAYERS = '{engine/client,services,ui,features,app,tooling}'
 const testsIn = (folders: string) => [`src/${folders}/**/*.test.{ts,tsx}`]
@@ -25,7 +25,6 @@ export default defineConfig({
     embedScriptPlugin(),
     browserSupportPlugin(),
     preloadPlugin(),
-    compileHintPlugin(),
     startupBudgetPlugin(),
     linkPreviewPlugin(),
     contentSecurityPolicyPlugin(),

@@ -65,7 +65,8 @@ test('the current view exports as self-contained images @journey', async ({ page
   expect(svg.width).toBeGreaterThan(1000)
   expect([png.width, png.height]).toEqual([2 * svg.width, 2 * svg.height])
   expect(svg.dark).toBeGreaterThan(0.02)
-  expect(png.dark).toBeCloseTo(svg.dark, 2)
+  // At twice the size, less of each edge is lost to anti-aliasing.
+  expect(Math.abs(png.dark / svg.dark - 1)).toBeLessThan(0.1)
 
   await test.step('a time range exports as a video and a GIF', async () => {
     const exportAs = async (format: string) => {

@@ -6,3 +6,12 @@ applyTheme()
 
 // A module script's error event fires only after the document is parsed, so this listener cannot miss it.
 document.querySelector('script[type=module]')?.addEventListener('error', () => showAppLoadError())
+
+// The files of a linked lesson or scenario arrive while the main script loads. `preloadPlugin` lists them.
+for (const { dataset, content: href } of document.querySelectorAll<HTMLMetaElement>(
+  'meta[name=route-preload]',
+)) {
+  if (!location.hash.startsWith(dataset['route'] ?? '')) continue
+  const kind = href.endsWith('.css') ? { rel: 'preload', as: 'style' } : { rel: 'modulepreload' }
+  document.head.append(Object.assign(document.createElement('link'), { crossOrigin: '', href }, kind))
+}

@@ -35,29 +35,24 @@ export const preloadPlugin = (): Plugin => ({
       return [
         ...fonts.map((name) => link(name, { rel: 'preload', as: 'font', type: 'font/woff2' })),
         ...links,
-        {
-          tag: 'script',
-          children: (await bundleClassicScript(THEME_SCRIPT)) + buildRoutePreloadScript(bundle),
-          injectTo: 'body',
-        },
+        ...listRoutePreloads(bundle),
+        { tag: 'script', children: await bundleClassicScript(THEME_SCRIPT), injectTo: 'body' },
       ]
     },
   },
 })
 
-/** Returns a script that preloads the files of the route in the URL, so that they arrive while the app starts. */
-function buildRoutePreloadScript(bundle: Rolldown.OutputBundle): string {
+/** Lists the files that each kind of link needs, as tags for the inline script, which preloads those of its URL. */
+function listRoutePreloads(bundle: Rolldown.OutputBundle): HtmlTagDescriptor[] {
   const mainChunks = listChunksOf(MAIN_MODULE, bundle)
-  const routes = Object.entries(ROUTE_MODULES).map(([prefix, module]) => {
+  return Object.entries(ROUTE_MODULES).flatMap(([prefix, module]) => {
     const chunks = listChunksOf(module, bundle).filter((chunk) => !mainChunks.includes(chunk))
-    const links = [
-      ...chunks.map(({ fileName }) => ({ rel: 'modulepreload', href: fileName })),
-      ...listStyleSheets(chunks).map((href) => ({ rel: 'preload', as: 'style', href })),
-    ]
-    return [prefix, links]
+    return [...chunks.map(({ fileName }) => fileName), ...listStyleSheets(chunks)].map((file) => ({
+      tag: 'meta',
+      attrs: { name: 'route-preload', 'data-route': prefix, content: `./${file}` },
+      injectTo: 'head',
+    }))
   })
-  return `for (const [prefix, links] of ${JSON.stringify(routes)}) if (location.hash.startsWith(prefix))
-for (const link of links) document.head.append(Object.assign(document.createElement('link'), { crossOrigin: '' }, link))`
 }
 
 const link = (file: string, attrs: Record<string, string | boolean>): HtmlTagDescriptor => ({

@@ -5,7 +5,7 @@ import OUTLINES from '../fonts/outlines.json'
 const SCENE_FOLDERS = ['scene', 'stage/scene', 'stage/drawing', 'logs/scene'].map(
   (name) => `src/ui/cluster/${name}`,
 )
-const COMMENTS = /\/\*[^]*?\*\/|\/\/.*/g
+const COMMENTS = /\/\*[\s\S]*?\*\/|\/\/.*/g
 
 test('exports have an outline for every symbol that the scenes write', () => {
   const files = SCENE_FOLDERS.flatMap((folder) => readdirSync(folder).map((name) => `${folder}/${name}`))

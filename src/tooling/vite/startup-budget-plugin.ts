@@ -3,12 +3,14 @@ import type { Plugin, Rolldown } from 'vite'
 import { listChunksOf, listStyleSheets, MAIN_MODULE } from './chunks.ts'
 
 /** The limit on what the home page downloads before it runs: scripts, styles, fonts and the simulation worker. */
-const MAX_STARTUP_GZIP_BYTES = 600_000
+const MAX_STARTUP_GZIP_BYTES = 440_000
 /** The simulation worker and the fonts. */
 const STARTUP_ASSETS = /^assets\/(worker-.+\.js|.+\.woff2)$/
 /** Large modules that the first screen does not need. */
 const ON_DEMAND_MODULES = [
-  /\/@base-ui\/react\/(menu|dialog|popover|autocomplete)\//,
+  /\/@base-ui\/react\/(menu|dialog|popover|autocomplete|tabs)\//,
+  /\/node_modules\/(d3|react-resizable-panels)\//,
+  /\/src\/ui\/cluster\/(timeline\/Timeline|algorithm\/AlgorithmPanel)\.tsx/,
   /\/src\/content\/(lessons\/course\/|library\/library\.ts)/,
   /\/src\/core\/simulation\/world\.ts/,
 ]
@@ -43,20 +45,3 @@ const isOnDemand = (id: string): boolean => ON_DEMAND_MODULES.some((pattern) => 
 
 const gzipSize = (file: Rolldown.OutputBundle[string] | undefined): number =>
   file === undefined ? 0 : gzipSync(file.type === 'chunk' ? file.code : file.source).length
-
-/**
- * Asks V8 to compile the main script in the background while it downloads, instead of function by function on the
- * main thread (https://v8.dev/blog/explicit-compile-hints). Other engines ignore the comment.
- */
-export const compileHintPlugin = (): Plugin => ({
-  name: 'whitewater-compile-hint',
-  apply: 'build',
-  generateBundle: {
-    // The hint must precede the code that Vite prepends.
-    order: 'post',
-    handler(_, bundle) {
-      for (const chunk of listChunksOf(MAIN_MODULE, bundle))
-        chunk.code = `//# allFunctionsCalledOnLoad\n${chunk.code}`
-    },
-  },
-})
