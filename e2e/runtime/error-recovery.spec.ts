@@ -222,7 +222,8 @@ test.describe('a rendering worker failure', () => {
           const context = canvas.getContext('2d')
           return context?.getImageData(0, 0, canvas.width, canvas.height).data.some((byte) => byte > 0)
         })
-    await expect.poll(isPainted).toBe(true)
+    // Until the failure is noticed, the canvas belongs to the worker and cannot be read.
+    await expect(async () => expect(await isPainted()).toBe(true)).toPass({ timeout: 15_000 })
   })
 })
 
@@ -235,6 +236,8 @@ test.describe('a chunk that fails to load', () => {
     await openExport(page)
     await expect(page.getByText(sourceText('partNotLoaded'))).toBeVisible()
     await setSlowdown(page, 1)
+    // The Share dialog paused playback.
+    await clickPlay(page)
     await expect(leaderButton(page)).toBeVisible()
   })
 

@@ -92,7 +92,7 @@ const PROGRESS_DELAY_MS = 300
 /** Shows the progress of a long seek, with a button to stop it. */
 function SeekProgressOverlay() {
   const isSeeking = useRunState(
-    ({ status, seekProgress }) => status.kind === 'ready' && seekProgress !== null,
+    ({ status, seekProgress }) => status.kind !== 'failed' && seekProgress !== null,
   )
   const [isLong, setLong] = useState(false)
   useEffect(() => {
