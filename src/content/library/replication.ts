@@ -265,7 +265,7 @@ export const noOpEntryExamples = defineExampleScenarioVariants(
     description: msg(
       'C1’s write was committed, but the next leader does not know that. It cannot apply the write until a client writes again (§5.4.2, §8).',
     ),
-    watchFor: msg('Watch entry 1: it stays dashed.'),
+    watchFor: msg('Watch entry 1: it stays pale.'),
     targets: [highlightEntry(1)],
     steps: [
       [

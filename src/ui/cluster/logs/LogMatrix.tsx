@@ -56,10 +56,11 @@ export function LogMatrix({ minFontSize, comparison }: Props) {
       ? t('No entries were appended.')
       : run.isRecorded
         ? t('No entries yet.')
-        : t('No entries yet: send a command.'),
+        : t('Send a command to add the first entry.'),
   }
   return (
     <section className="logs" aria-label={label} ref={box} style={{ '--logs-rows': rows } as CSSProperties}>
+      <h2 className="visually-hidden">{label}</h2>
       <LiveLogs options={options} label={label} position={position} />
     </section>
   )

@@ -40,8 +40,8 @@ export const EntryGlyph = memo(function EntryGlyph(props: Props) {
   )
 })
 
-/** A command needs at least this width, in ems. */
-const MIN_LABEL_WIDTH_EM = 1.8
+/** A command is not shortened to less than this width, in ems, below or beside the term. */
+const MIN_LABEL_WIDTH_EM = { below: 1.8, beside: 3 } as const
 
 function EntryText(props: Props) {
   const { look, term, label, width, height, minFontSize } = props
@@ -51,9 +51,13 @@ function EntryText(props: Props) {
     return <CenteredText {...props} text={truncateLabel(label, minFontSize, width - 5)} />
   const termSize = Math.max(minFontSize, 0.25 * height)
   const isStacked = height - termSize - 5 >= minFontSize
-  const left = isStacked ? 2.5 : estimateLabelWidth(termText, termSize) + 6
+  const left = isStacked ? 2.5 : estimateLabelWidth(termText, termSize) + 0.1 * height + 4
   const room = width - left - 2.5
-  const hasRoom = room >= MIN_LABEL_WIDTH_EM * minFontSize && height >= minFontSize + 3
+  const needed = Math.min(
+    estimateLabelWidth(label, 1),
+    isStacked ? MIN_LABEL_WIDTH_EM.below : MIN_LABEL_WIDTH_EM.beside,
+  )
+  const hasRoom = room >= needed * minFontSize && height >= minFontSize + 3
   if (look === 'probe' || label === '' || !hasRoom) return <CenteredText {...props} text={termText} />
   const fitted = truncateLabel(label, minFontSize, room)
   const largest = isStacked ? Math.min(0.35 * height, height - termSize - 5) : 0.5 * height

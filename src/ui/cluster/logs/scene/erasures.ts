@@ -5,6 +5,10 @@ import type { SceneTiming } from './timing.ts'
 
 /** How long erased entries stay visible, in milliseconds of viewing time. */
 export const ERASED_LIFETIME_MS = 10_000
+/** How long they stay if a later repair needs the room. */
+const CROWDED_LIFETIME_MS = 5000
+/** Erasures that are closer together than this belong to the same story, and stay together. */
+const SAME_STORY_MS = 2000
 
 /** Entries that recently left the end of a log. */
 export interface Erasure {
@@ -25,10 +29,26 @@ export function listErasures(timing: SceneTiming): Erasure[] {
       continue
     if (fact.removed === undefined) continue
     const leader = fact.kind === 'EntriesErased' ? fact.leader : null
-    const opacity = timing.opacityOf(record, ERASED_LIFETIME_MS)
+    const opacity = measureOpacity(timing, record)
     latest.set(fact.server, { server: fact.server, leader, entries: fact.removed, record, opacity })
   }
   return [...latest.values()].filter(({ opacity }) => opacity > 0)
+}
+
+function measureOpacity(timing: SceneTiming, record: FactRecord): number {
+  const opacity = timing.opacityOf(record, ERASED_LIFETIME_MS)
+  if (opacity === 0) return 0
+  const later = timing.facts.find(
+    (other) =>
+      other.event > record.event &&
+      (other.fact.kind === 'AppendRefused' || other.fact.kind === 'EntriesErased') &&
+      timing.ageOf(record) - timing.ageOf(other) > SAME_STORY_MS,
+  )
+  if (later === undefined) return opacity
+  return Math.min(
+    opacity,
+    Math.max(timing.opacityOf(record, CROWDED_LIFETIME_MS), timing.opacityOf(later, 0)),
+  )
 }
 
 /** The part of a transition in which new entries push the old ones out. The match is shown before it. */

@@ -1,14 +1,15 @@
+import { t } from '#core/i18n/translate.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
-import { truncateLabel } from '../../scene/geometry.ts'
+import { estimateLabelWidth } from '../../scene/geometry.ts'
 import { columnOpacity, columnX, type LogColumns } from './columns.ts'
+import { buildConsistencyCheck, type ConsistencyCheck } from './consistency-check.ts'
 import { buildClient, buildTitles } from './header.ts'
-import { cellBox, type LogsLayout, layOutLogs } from './layout.ts'
+import { type LogsLayout, layOutLogs } from './layout.ts'
 import { buildMessages, type PlacedMessage } from './messages.ts'
 import type { LogsSceneOptions } from './options.ts'
-import { buildConsistencyCheck, type ConsistencyCheck } from './repair-shapes.ts'
 import { buildErasedEntries, buildFoldingEntries, buildIndexMarkers, buildRowNote } from './row-marks.ts'
 import { buildRows, type LogRow } from './rows.ts'
-import { expectedShape, type Shape, type TextShape, textShape } from './shapes.ts'
+import { clamp, type Shape, type TextShape, textShape } from './shapes.ts'
 import { buildApplyArrow } from './state-machines.ts'
 import { buildTallies, type PlacedCopyCount } from './tallies.ts'
 import { SceneTiming } from './timing.ts'
@@ -65,7 +66,7 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
     messages: buildMessages(layout),
     titles: buildTitles(layout),
     marks: [
-      ...buildInvitation(layout),
+      ...buildEmptyNote(layout),
       ...buildFoldingEntries(layout),
       ...frame.servers.flatMap((server) => [
         ...buildRowNote(layout, server),
@@ -109,23 +110,16 @@ function buildIndexes({
   })
 }
 
-/** While all logs are empty, shows where the first entry will go. */
-function buildInvitation(layout: LogsLayout): Shape[] {
-  const { frame, columns, rows, fontSize, options } = layout
-  if (frame.servers.some(({ lastIndex, unknown }) => lastIndex > 0 || unknown?.includes('log'))) return []
-  if (frame.clients.some(({ open }) => open.length > 0)) return []
-  const places = rows.map((row) => expectedShape(cellBox(layout, row, 1), 1, 0, 0.7))
-  if (options.emptyText === undefined) return places
-  const left = columnX(columns, 2)
+/** Says so while all logs are empty, until a command is on its way. */
+function buildEmptyNote({ frame, columns, rows, fontSize, minFontSize, options }: LogsLayout): Shape[] {
+  const { emptyText } = options
+  const hasEntries = frame.servers.some(({ lastIndex, unknown }) => lastIndex > 0 || unknown?.includes('log'))
+  if (emptyText === undefined || hasEntries || frame.clients.some(({ open }) => open.length > 0)) return []
+  const room = columns.right - columns.left
+  const size = clamp(room / estimateLabelWidth(emptyText, 1), minFontSize, fontSize)
   const y = ((rows[0]?.y ?? 0) + (rows.at(-1)?.below.y ?? 0)) / 2
-  const room = columns.right - left
-  const size = Math.max(
-    layout.minFontSize,
-    Math.min(1.15 * fontSize, room / (0.6 * options.emptyText.length)),
-  )
-  const anchor = { x: left + room / 2, y, align: 'center' } as const
+  const fitted = estimateLabelWidth(emptyText, size) <= room + 0.01 ? emptyText : t('No entries yet.')
   return [
-    ...places,
-    textShape(truncateLabel(options.emptyText, size, room), anchor, { fontSize: size, style: 'note' }),
+    textShape(fitted, { x: columns.left + room / 2, y, align: 'center' }, { fontSize: size, style: 'note' }),
   ]
 }

@@ -4,7 +4,8 @@ import { t } from '#core/i18n/translate.ts'
 import type { AppendEntries, AppendEntriesReply } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/network.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
-import { boxesOverlap, lerp, smoothstep } from '../../scene/geometry.ts'
+import { type Box, boxesOverlap, lerp, smoothstep } from '../../scene/geometry.ts'
+import { buildRoute, fromEdges, planArc, pointOnArc } from './arcs.ts'
 import { columnOpacity, columnX } from './columns.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import { buildFollowedMessage } from './repair-shapes.ts'
@@ -18,7 +19,6 @@ import {
   keepInside,
   type LabelShape,
   labelShape,
-  type Point,
   rightOf,
   type Shape,
 } from './shapes.ts'
@@ -28,8 +28,16 @@ const MAX_DETAILED_MESSAGES_PER_SERVER = 2
 const MAX_MESSAGES = 40
 /** The most entries of one message that fly as separate copies. */
 const MAX_COPIES = 3
+/** The size of a copy that has no room for its label, relative to a cell. */
+const CHIP_SCALE = 0.22
 /** Where a message stands with reduced motion. */
 const RESTING_PROGRESS = 0.62
+
+/** What the messages placed so far occupy. Later ones shrink to plain shapes instead of covering them. */
+interface Taken {
+  readonly labels: LabelShape[]
+  readonly cards: Box[]
+}
 
 /** A message in flight, and the shapes that show it. */
 export interface PlacedMessage {
@@ -43,14 +51,17 @@ export function buildMessages(layout: LogsLayout): PlacedMessage[] {
   const flights = frame.inFlightMessages.filter((flight) => isNews(layout, flight)).slice(0, MAX_MESSAGES)
   const isBusy = flights.length > MAX_DETAILED_MESSAGES_PER_SERVER * frame.servers.length
   const [followed] = repairs
-  const labels: LabelShape[] = []
+  const taken: Taken = { labels: [], cards: [] }
   // The message that arrives last gets the first claim to a label, so that it keeps it for the whole flight.
-  return flights.toReversed().map((flight) => {
-    const shapes = followed && buildFollowedMessage(layout, followed, flight)
-    if (shapes) return { flight, shapes }
-    const isThin = isBusy || (followed !== undefined && isBesideRepair(layout, flight))
-    return { flight, shapes: isThin ? buildThinMark(layout, flight) : buildDetailed(layout, flight, labels) }
-  })
+  return flights
+    .toReversed()
+    .map((flight) => {
+      const shapes = followed && buildFollowedMessage(layout, followed, flight)
+      if (shapes) return { flight, shapes }
+      const isThin = isBusy || (followed !== undefined && isBesideRepair(layout, flight))
+      return { flight, shapes: isThin ? buildThinMark(layout, flight) : buildDetailed(layout, flight, taken) }
+    })
+    .toReversed()
 }
 
 const isBesideRepair = ({ repairs }: LogsLayout, flight: InFlightMessage): boolean =>
@@ -105,51 +116,13 @@ function buildThinMark(layout: LogsLayout, flight: InFlightMessage): Shape[] {
   return width > 0 ? [{ kind: 'rect', style: 'solid', box, term: message.term, opacity }] : []
 }
 
-/** The curve on which a message travels from one row to another. It swings out to the right of a column. */
-interface Arc {
-  readonly from: Point
-  readonly to: Point
-  readonly swing: number
-}
-
-function planArc(layout: LogsLayout, { message }: InFlightMessage, index: number): Arc {
-  const { columns, options } = layout
-  const [from, to] = [message.from, message.to].map((id) =>
-    centerOf(cellBox(layout, rowOf(layout, id), index)),
-  )
-  const start = from as Point
-  const room = (columns.machines?.x ?? options.width) - 0.42 * columns.cellWidth - start.x
-  const swing = columns.pitch * (0.72 + 0.3 * Math.abs(message.to - message.from))
-  return { from: start, to: to as Point, swing: clamp(swing, 0, room) }
-}
-
-const pointOnArc = ({ from, to, swing }: Arc, progress: number): Point => ({
-  x: from.x + 4 * swing * progress * (1 - progress),
-  y: lerp(from.y, to.y, progress),
-})
-
-/** Returns the same curve between the right edges of the two cells, where nothing covers an entry. */
-function fromEdges({ from, to, swing }: Arc, { columns }: LogsLayout): Arc {
-  const shift = columns.cellWidth / 2
-  return {
-    from: { ...from, x: from.x + shift },
-    to: { ...to, x: to.x + shift },
-    swing: Math.max(0, swing - shift),
-  }
-}
-
-function buildRoute({ from, to, swing }: Arc, term: number, opacity: number): Shape {
-  const d = `M${from.x} ${from.y}Q${from.x + 2 * swing} ${(from.y + to.y) / 2} ${to.x} ${to.y}`
-  return { kind: 'path', style: 'route', d, term, opacity }
-}
-
-/** @param labels The labels placed so far. A label that would repeat or cover one becomes a dot. */
-function buildDetailed(layout: LogsLayout, flight: InFlightMessage, labels: LabelShape[]): Shape[] {
+function buildDetailed(layout: LogsLayout, flight: InFlightMessage, taken: Taken): Shape[] {
+  const { labels } = taken
   const { frame, columns, timing, fontSize, options } = layout
   const { message } = flight
   if (message.kind !== 'AppendEntries' && message.kind !== 'AppendEntriesReply') return []
   if (message.kind === 'AppendEntries' && message.entries.length > 0)
-    return buildCopies(layout, flight, message)
+    return buildCopies(layout, flight, message, taken.cards)
   const isReply = message.kind === 'AppendEntriesReply'
   const vouched = isReply && message.success ? message.lastVouchedIndex : message.prevLogIndex
   if (vouched < columns.first || vouched > columns.last) return []
@@ -182,7 +155,12 @@ function buildDetailed(layout: LogsLayout, flight: InFlightMessage, labels: Labe
 }
 
 /** Copies of the entries fly from the leader's cells to the same columns of the follower. */
-function buildCopies(layout: LogsLayout, flight: InFlightMessage, request: AppendEntries): Shape[] {
+function buildCopies(
+  layout: LogsLayout,
+  flight: InFlightMessage,
+  request: AppendEntries,
+  cards: Box[],
+): Shape[] {
   const { frame, columns, timing } = layout
   const follower = frame.servers[request.to - 1] as ServerViewModel
   // Of a backlog that will not arrive, only the newest entry is news.
@@ -193,10 +171,23 @@ function buildCopies(layout: LogsLayout, flight: InFlightMessage, request: Appen
   const arc = planArc(layout, flight, last.index)
   const progress = timing.progressOf(flight, RESTING_PROGRESS)
   const [from, to] = [rowOf(layout, request.from), rowOf(layout, request.to)]
-  const center = pointOnArc(arc, progress)
+  // It comes out of the right edge of the leader's cell, and lands on the follower's.
+  const route = fromEdges(arc, layout)
+  const center = pointOnArc({ ...arc, from: route.from, swing: (arc.swing + route.swing) / 2 }, progress)
   const fullHeight = lerp(from.height, to.height, progress)
   const smallest = clamp((2 * layout.minFontSize + 8) / fullHeight, 0.8, 1)
-  const scale = lerp(1, smallest, smoothstep(Math.min(progress, 1 - progress) / 0.25))
+  const flying = lerp(1, smallest, smoothstep((1 - progress) / 0.25))
+  const spanAt = (size: number) => {
+    const width = size * (columns.cellWidth + (entries.length - 1) * columns.pitch)
+    return boxAt(
+      { ...center, x: center.x + (size * columns.cellWidth) / 2, align: 'right' },
+      width,
+      size * fullHeight,
+    )
+  }
+  const clearance = measureClearance(spanAt(flying), [cellBox(layout, from, last.index), ...cards])
+  const scale = lerp(CHIP_SCALE, flying, Math.max(clearance, smoothstep((progress - 0.85) / 0.15)))
+  cards.push(spanAt(scale))
   const survival =
     timing.survivalOf(flight) * (follower.state === 'up' ? 1 : smoothstep((1 - progress) / 0.2))
   const appearance = timing.easeDuring(flight)
@@ -204,21 +195,22 @@ function buildCopies(layout: LogsLayout, flight: InFlightMessage, request: Appen
     const x = center.x - (last.index - entry.index) * columns.pitch * scale
     const box = boxAt({ x, y: center.y, align: 'center' }, scale * columns.cellWidth, scale * fullHeight)
     const visibility = columnOpacity(columns, entry.index)
-    // The copy appears as it leaves, so that it does not hide the leader's own entry.
+
     const opacity = visibility * survival * smoothstep(progress / 0.05)
-    const copy = entryShape(entry, { look: 'stored', box, opacity, hasLabel: columns.hasLabels })
+    const copy = entryShape(entry, {
+      look: 'stored',
+      box,
+      opacity,
+      hasLabel: columns.hasLabels && scale > 0.65,
+    })
     if (!willBeHandled(flight, follower) || entry.index <= follower.lastIndex) return [copy]
     return [
       expectedShape(cellBox(layout, to, entry.index), entry.index, entry.term, visibility * appearance),
       copy,
     ]
   })
-  const route = buildRoute(
-    fromEdges(arc, layout),
-    request.term,
-    survival * appearance * smoothstep((1 - progress) / 0.1),
-  )
-  if (flight.lost === null) return [route, ...shapes]
+  const trail = buildRoute(route, request.term, survival * appearance * smoothstep((1 - progress) / 0.1))
+  if (flight.lost === null) return [trail, ...shapes]
   const corner = {
     x: rightOf(boxAt({ ...center, align: 'center' }, scale * columns.cellWidth, 0)),
     y: center.y,
@@ -230,4 +222,17 @@ function buildCopies(layout: LogsLayout, flight: InFlightMessage, request: Appen
     { fontSize: 0.8 * layout.fontSize, tone: 'refused', opacity },
   )
   return [...shapes, keepInside(cross, layout.options)]
+}
+
+/** Returns 1 if a box is clear of all the others, and falls to 0 as it comes to overlap one. */
+function measureClearance(box: Box, others: readonly Box[]): number {
+  const center = centerOf(box)
+  const separations = others.map((other) => {
+    const { x, y } = centerOf(other)
+    return Math.max(
+      (2 * Math.abs(x - center.x)) / (box.width + other.width),
+      (2 * Math.abs(y - center.y)) / (box.height + other.height),
+    )
+  })
+  return smoothstep((Math.min(...separations) - 0.6) / 0.4)
 }

@@ -1,27 +1,13 @@
-// The followed repair: its requests and replies, and the consistency check that they lead to (§5.3).
+// The followed repair: its requests and replies, drawn in the columns that they concern (§5.3).
 
-import { t } from '#core/i18n/translate.ts'
 import type { AppendEntries } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/network.ts'
-import type { FactRecord } from '#core/simulation/records.ts'
-import { type Box, lerp, smoothstep } from '../../scene/geometry.ts'
+import { smoothstep } from '../../scene/geometry.ts'
 import { columnOpacity } from './columns.ts'
-import { PUSH_PHASE } from './erasures.ts'
 import { type Band, cellBox, type LogsLayout, laneOf, rowOf } from './layout.ts'
-import { REPAIR_LIFETIME_MS, type Repair } from './repairs.ts'
+import type { Repair } from './repairs.ts'
 import { snapshotBox } from './rows.ts'
-import {
-  centerOf,
-  clamp,
-  entryShape,
-  expectedShape,
-  inflate,
-  keepInside,
-  labelShape,
-  lerpBox,
-  rightOf,
-  type Shape,
-} from './shapes.ts'
+import { centerOf, clamp, entryShape, inflate, labelShape, lerpBox, rightOf, type Shape } from './shapes.ts'
 
 /** Builds a request or reply of the followed repair. Returns `null` for any other message. */
 export function buildFollowedMessage(
@@ -32,10 +18,18 @@ export function buildFollowedMessage(
   const { timing, columns, fontSize } = layout
   const { message } = flight
   const [leader, lane] = [rowOf(layout, repair.leader), laneOf(layout, repair)]
-  const bandAt = (progress: number) => lerpBox(cellBox(layout, leader, 1), cellBox(layout, lane, 1), progress)
+  // A message leaves from the edge of the leader's row, so that it never hides the entries that it copies.
+  const height = 0.6 * lane.height
+  const margin = 2 * outlineMargin(layout)
+  const start = {
+    y: repair.leader < repair.server ? leader.y + leader.height + margin : leader.y - margin - height,
+    height,
+  }
+  const bandAt = (progress: number) => lerpBox(cellBox(layout, start, 1), cellBox(layout, lane, 1), progress)
   if (flight === repair.requests[0]) {
-    const progress = timing.progressOf(flight, 1)
-    const opacity = smoothstep(progress / 0.06)
+    // It hurries over the other rows, whose entries it could be mistaken for.
+    const progress = 1 - (1 - timing.progressOf(flight, 1)) ** 2.5
+    const opacity = smoothstep(progress / 0.12)
     if (message.kind === 'AppendEntries')
       return [
         ...buildGuide(layout, repair, message.prevLogIndex, opacity),
@@ -60,7 +54,12 @@ export function buildFollowedMessage(
 }
 
 /** A dashed probe in column prevLogIndex, with the entries behind it. */
-function buildRequest(layout: LogsLayout, request: AppendEntries, band: Band, opacity: number): Shape[] {
+export function buildRequest(
+  layout: LogsLayout,
+  request: AppendEntries,
+  band: Band,
+  opacity: number,
+): Shape[] {
   const { columns } = layout
   const { prevLogIndex, prevLogTerm, entries, term } = request
   const copies = entries.map((entry) =>
@@ -81,9 +80,11 @@ function buildRequest(layout: LogsLayout, request: AppendEntries, band: Band, op
   return [halo, { kind: 'rect', style: 'envelope', box, term, opacity }, ...shown]
 }
 
-const outlineMargin = ({ columns }: LogsLayout) => clamp(0.09 * columns.pitch, 2, 4.5)
+/** How far an outline is from the cells inside it, in CSS pixels. */
+export const outlineMargin = ({ columns }: LogsLayout) => clamp(0.09 * columns.pitch, 2, 4.5)
 
-const buildProbe = (
+/** The term that a request expects the follower to have at `index`. */
+export const buildProbe = (
   layout: LogsLayout,
   band: Band,
   { index, term, opacity }: { index: number; term: number; opacity: number },
@@ -99,156 +100,15 @@ const buildProbe = (
   }) as const
 
 /** A dotted line between the two entries that the consistency check compares. */
-function buildGuide(layout: LogsLayout, { server, leader }: Repair, index: number, opacity: number): Shape[] {
+export function buildGuide(
+  layout: LogsLayout,
+  { server, leader }: Repair,
+  index: number,
+  opacity: number,
+): Shape[] {
   const [from, to] = [leader, server].map((id) => centerOf(cellBox(layout, rowOf(layout, id), index)))
   if (from === undefined || to === undefined) return []
   const reach = (Math.sign(to.y - from.y) * rowOf(layout, server).height) / 2
   const d = `M${from.x} ${from.y}V${to.y - reach}`
   return [{ kind: 'path', style: 'guide', d, opacity: opacity * columnOpacity(layout.columns, index) }]
-}
-
-/** The outcome of a consistency check. */
-export interface ConsistencyCheck {
-  readonly server: number
-  /** The request's prevLogIndex. */
-  readonly index: number
-  /** The term of the leader's entry there, or `null` if the frame does not include it. */
-  readonly leaderTerm: number | null
-  /** The term of the follower's entry there, or `null` if it has none. */
-  readonly followerTerm: number | null
-  readonly matches: boolean
-  readonly shapes: readonly Shape[]
-}
-
-/** Builds the last consistency check of the followed repair. It stays until the next request draws near. */
-export function buildConsistencyCheck(layout: LogsLayout): ConsistencyCheck | null {
-  const { timing, repairs } = layout
-  const [repair] = repairs
-  const record = repair?.steps.findLast(({ fact }) => ARRIVALS.has(fact.kind))
-  if (repair === undefined || record === undefined) return null
-  const check = readCheck(layout, record)
-  if (check === null) return null
-  const [next] = repair.requests
-  const approach = next === undefined ? 0 : smoothstep(timing.progressOf(next, 1) / 0.4)
-  const isCurrent = timing.opacityOf(repair.steps.at(-1) ?? record, REPAIR_LIFETIME_MS - 500)
-  const isReplying = layout.frame.inFlightMessages.some(
-    ({ cause, lost }) => cause === record.event && lost === null,
-  )
-  const opacity = repair.focus * (1 - approach) * (isReplying ? 1 : isCurrent)
-  if (opacity === 0 || check.index < layout.columns.first || check.index > layout.columns.last) return null
-  const shapes = [
-    ...buildFadingRequest(layout, repair, record),
-    ...buildCheck(layout, repair, check, record, opacity),
-  ]
-  return { ...check, shapes }
-}
-
-const ARRIVALS: ReadonlySet<FactRecord['fact']['kind']> = new Set([
-  'AppendRefused',
-  'EntriesAppended',
-  'ChunkReceived',
-  'SnapshotInstalled',
-] as const)
-
-type Check = Omit<ConsistencyCheck, 'shapes'>
-
-function readCheck({ frame }: LogsLayout, { fact }: FactRecord): Check | null {
-  const termAt = (id: number, index: number) => {
-    const server = frame.servers[id - 1]
-    if (server?.snapshot?.lastIncludedIndex === index) return server.snapshot.lastIncludedTerm
-    return server?.entries.find((entry) => entry.index === index)?.term || null
-  }
-  if (fact.kind === 'EntriesAppended') {
-    const index = fact.first - 1 - (fact.known ?? 0)
-    const [leaderTerm, followerTerm] = [termAt(fact.leader, index), termAt(fact.server, index)]
-    // A broken rule can accept a request whose check fails.
-    if (leaderTerm === null || leaderTerm !== followerTerm) return null
-    return { server: fact.server, index, leaderTerm, followerTerm, matches: true }
-  }
-  if (fact.kind !== 'AppendRefused' || fact.why.kind === 'StaleTerm') return null
-  const { server, why, leader } = fact
-  if (why.kind === 'TermDiffers')
-    return { server, index: why.index, leaderTerm: why.theirs, followerTerm: why.mine, matches: false }
-  const index = why.prevLogIndex
-  return { server, index, leaderTerm: termAt(leader, index), followerTerm: null, matches: false }
-}
-
-/** The request that has just arrived fades, except for the entries that slide into the log. */
-function buildFadingRequest(layout: LogsLayout, repair: Repair, record: FactRecord): Shape[] {
-  const trigger = layout.frame.lastEvent?.what
-  const opacity = 1 - layout.timing.transitionOf(record, PUSH_PHASE[0], 0.8)
-  if (opacity === 0 || trigger?.kind !== 'Arrival' || trigger.flight.message.kind !== 'AppendEntries')
-    return []
-  const firstStored = record.fact.kind === 'EntriesAppended' ? record.fact.first : Infinity
-  return buildRequest(layout, trigger.flight.message, laneOf(layout, repair), opacity).filter((shape) =>
-    shape.kind === 'entry' ? shape.look !== 'probe' && shape.index < firstStored : firstStored === Infinity,
-  )
-}
-
-function buildCheck(
-  layout: LogsLayout,
-  repair: Repair,
-  check: Check,
-  record: FactRecord,
-  fade: number,
-): Shape[] {
-  const { index, leaderTerm, followerTerm, matches } = check
-  const lane = laneOf(layout, repair)
-  const opacity = fade * layout.timing.transitionOf(record, 0, 0.2)
-  const cell = cellBox(layout, rowOf(layout, repair.server), index)
-  const outline = inflate(cell, outlineMargin(layout))
-  const shapes: Shape[] = [
-    ...buildGuide(layout, repair, index, matches ? fade - opacity : fade),
-    { kind: 'rect', style: matches ? 'match' : 'mismatch', box: outline, opacity },
-    buildVerdict(layout, check, { record, probe: cellBox(layout, lane, index), opacity }),
-  ]
-  if (leaderTerm !== null) shapes.push(buildProbe(layout, lane, { index, term: leaderTerm, opacity: fade }))
-  if (followerTerm === null) shapes.push(expectedShape(cell, index, 0, opacity))
-  if (!matches) return shapes
-  // By the Log Matching Property, the two logs are identical up to here (§5.3).
-  const prefixes = [repair.leader, repair.server].flatMap((id): Shape[] => {
-    const box = snapshotBox(layout, rowOf(layout, id), index)
-    return box === null
-      ? []
-      : [{ kind: 'rect', style: 'prefix', box: inflate(box, outlineMargin(layout) + 1), opacity }]
-  })
-  return [...prefixes, ...shapes]
-}
-
-/** The comparison in words, to the left of the probe if there is room. */
-function buildVerdict(
-  layout: LogsLayout,
-  check: Check,
-  { record, probe, opacity }: { record: FactRecord; probe: Box; opacity: number },
-): Shape {
-  const { fontSize, options } = layout
-  const { index, leaderTerm, followerTerm, matches } = check
-  const style = { fontSize, tone: matches ? 'granted' : 'refused', opacity } as const
-  const { y } = centerOf(probe)
-  const gap = 0.7 * fontSize
-  const terms = { leaderTerm: leaderTerm ?? '', followerTerm: followerTerm ?? '' }
-  const texts = matches
-    ? [t('same up to here'), `${leaderTerm} = ${followerTerm}`]
-    : followerTerm === null
-      ? [t('no entry {index}', { index })]
-      : [t('term {leaderTerm} ≠ {followerTerm}', terms), `${leaderTerm} ≠ ${followerTerm}`]
-  const labels = texts.map((text) => labelShape(text, { x: probe.x - gap, y, align: 'right' }, style))
-  // The request's entries are on the right until the transition is nearly over.
-  const onRight = labelShape(
-    texts[0] ?? '',
-    { x: rightOf(probe) + gap, y, align: 'left' },
-    { ...style, opacity: opacity * layout.timing.transitionOf(record, 0.75, 1) },
-  )
-  return keepInside(labels.find(({ box }) => box.x >= 1) ?? onRight, options)
-}
-
-/** Returns where a follower's nextIndex marker is, as a log index. It glides when a reply moves it. */
-export function findNextIndexPosition(
-  { timing, frame }: LogsLayout,
-  server: number,
-  nextIndex: number,
-): number {
-  const change = frame.changes.find((one) => one.name === 'nextIndex' && one.peer === server)
-  const before = typeof change?.before === 'number' ? change.before : nextIndex
-  return lerp(before, nextIndex, timing.transitionOf({ event: frame.events - 1 }))
 }

@@ -4,11 +4,11 @@ import { listLeaders } from '#analysis/queries/cluster.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PeerViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
-import { type Box, estimateLabelWidth, truncateLabel } from '../../scene/geometry.ts'
+import { type Box, estimateLabelWidth, lerp, truncateLabel } from '../../scene/geometry.ts'
 import { columnOpacity } from './columns.ts'
 import { type Erasure, PUSH_PHASE } from './erasures.ts'
 import { cellBox, type LogsLayout, laneOf, rowOf } from './layout.ts'
-import { findNextIndexPosition } from './repair-shapes.ts'
+
 import { snapshotBox } from './rows.ts'
 import {
   centerOf,
@@ -219,4 +219,11 @@ function buildIncomingSnapshot(
     { kind: 'rect', style: 'progress', box: filled, opacity: 1 },
     ...(rightOf(label.box) < rightOf(box) && box.height >= fontSize ? [label] : []),
   ]
+}
+
+/** Returns where a follower's nextIndex marker is, as a log index. It glides when a reply moves it. */
+function findNextIndexPosition({ timing, frame }: LogsLayout, server: number, nextIndex: number): number {
+  const change = frame.changes.find((one) => one.name === 'nextIndex' && one.peer === server)
+  const before = typeof change?.before === 'number' ? change.before : nextIndex
+  return lerp(before, nextIndex, timing.transitionOf({ event: frame.events - 1 }))
 }

@@ -50,7 +50,9 @@ export function buildApplyArrow(layout: LogsLayout, server: ServerViewModel): Sh
   const opacity = Math.min(1, 4 * growth) * timing.opacityOf(record, CHANGE_LIFETIME_MS) * (1 - row.recession)
   const start = Math.max(columns.left, rightOf(cellBox(layout, row, server.lastIndex))) + 4
   const end = columns.machines.x - 4
-  if (opacity === 0 || server.lastIndex < columns.first || end - start < fontSize) return []
+  // The arrow starts at the end of the log, so it would be misleading behind entries that are still waiting.
+  const isAtEnd = server.lastApplied === server.lastIndex && server.lastIndex >= columns.first
+  if (opacity === 0 || !isAtEnd || end - start < fontSize) return []
   const { y } = centerOf(cellBox(layout, row, 1))
   const head = 0.4 * fontSize
   const d = `M${start} ${y}H${lerp(start + head, end, growth)}m${-head} ${-head}l${head} ${head}l${-head} ${head}`

@@ -4,11 +4,11 @@ import { countVotersTowardQuorum, listLeaders } from '#analysis/queries/cluster.
 import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
-import { estimateLabelWidth } from '../../scene/geometry.ts'
+import { estimateLabelWidth, truncateLabel } from '../../scene/geometry.ts'
 import { measureTally, type Tally } from '../../scene/TallyGlyph.tsx'
 import { columnOpacity } from './columns.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
-import { type Anchor, boxAt, centerOf, clamp, type Shape, textShape } from './shapes.ts'
+import { type Anchor, boxAt, centerOf, clamp, formatEntryLabel, type Shape, textShape } from './shapes.ts'
 
 /** How long a tally stays after its entry is committed, in milliseconds of viewing time. */
 const COMMITTED_LIFETIME_MS = 3000
@@ -34,22 +34,26 @@ export interface PlacedCopyCount extends CopyCount {
 /** Builds the tallies of all leaders, side by side. Their labels shorten, and the oldest leaders' go, to fit. */
 export function buildTallies(layout: LogsLayout): PlacedCopyCount[] {
   const { frame, columns, options } = layout
-  const counts = listLeaders(frame.servers).flatMap((leader) => listCopyCounts(layout, leader))
+  const counts = listLeaders(frame.servers)
+    .flatMap((leader) => chooseCopyCount(layout, leader) ?? [])
+    .map((count) => recedeDuringRepair(layout, count))
+    .filter(({ opacity }) => opacity > 0)
   const room = options.width - 2 * columns.margin
   for (let shown = counts; shown.length > 0; shown = shown.slice(0, -1))
     for (const detail of [0, 1, 2]) {
       const groups = shown.map((count) =>
-        measureGroup(layout, count, listLabels(count, counts)[detail] ?? ''),
+        measureGroup(layout, count, listLabels(layout, count)[detail] ?? ''),
       )
       if (groups.reduce((total, { width }) => total + width, 0) <= room) return placeGroups(layout, groups)
     }
   return []
 }
 
-function listCopyCounts(layout: LogsLayout, leader: ServerViewModel): CopyCount[] {
+/** Chooses the one entry to count for a leader: the one that it has just committed, or else the one it waits for. */
+function chooseCopyCount(layout: LogsLayout, leader: ServerViewModel): CopyCount | undefined {
   const { timing } = layout
   // A trace does not record what a leader knows about its followers.
-  if (leader.leaderState === null) return []
+  if (leader.leaderState === null) return undefined
   const { id, commitIndex, lastIndex } = leader
   const commit = timing.facts.findLast(({ fact }) => fact.kind === 'Committed' && fact.server === id)
   const isWaiting = lastIndex > commitIndex
@@ -57,26 +61,41 @@ function listCopyCounts(layout: LogsLayout, leader: ServerViewModel): CopyCount[
     const opacity = timing.opacityOf(commit, isWaiting ? SUPERSEDED_LIFETIME_MS : COMMITTED_LIFETIME_MS)
     const count = countCopies(layout, leader, commitIndex)
     // After a change of configuration, the count may no longer be the one that decided.
-    if (opacity > 0 && hasMajority(count))
-      return [{ ...count, status: 'committed', opacity: isWaiting ? 1 : opacity }]
+    if (opacity > 0 && hasMajority(count) && leader.members.index <= commitIndex)
+      return { ...count, status: 'committed', opacity: isWaiting ? 1 : opacity }
   }
-  return isWaiting ? listWaitingCounts(layout, leader) : []
+  return isWaiting ? chooseWaitingCount(layout, leader) : undefined
 }
 
-/** Counts the first waiting entry of the leader's term, and an earlier one if it is further along. */
-function listWaitingCounts(layout: LogsLayout, leader: ServerViewModel): CopyCount[] {
+/** Counts the first waiting entry of the leader's term, unless an earlier one is all that is making progress. */
+function chooseWaitingCount(layout: LogsLayout, leader: ServerViewModel): CopyCount | undefined {
   const waiting = leader.entries.filter(({ index }) => index > leader.commitIndex)
   const own = waiting.find(({ term }) => term === leader.currentTerm)
+  const current = own && countCopies(layout, leader, own.index)
+  if (current !== undefined && countGranted(current) > current.tallies.length) return current
   const earlier = waiting
     // An earlier leader may have committed an entry without this one knowing.
     .filter(({ index, term }) => term < leader.currentTerm && index > layout.frame.committed)
     .map(({ index }) => countCopies(layout, leader, index))
   const held = earlier.findLast(hasMajority)
-  const current = own === undefined ? undefined : countCopies(layout, leader, own.index)
-  if (held !== undefined) return [{ ...held, status: 'held' }, ...(current === undefined ? [] : [current])]
+  if (held !== undefined) return { ...held, status: 'held' }
   const last = earlier.at(-1)
-  if (last === undefined || current === undefined) return [last ?? current ?? []].flat()
-  return countGranted(last) > countGranted(current) ? [last, current] : [current]
+  return current === undefined || (last !== undefined && countGranted(last) > countGranted(current))
+    ? last
+    : current
+}
+
+/** A tally gives way to a repair, until the repair has added the followed server to its count. */
+function recedeDuringRepair(layout: LogsLayout, count: CopyCount): CopyCount {
+  const { frame, repairs, timing } = layout
+  const [followed] = repairs
+  const step = followed?.steps.findLast(
+    ({ fact }) => fact.kind === 'MatchAdvanced' && fact.from < count.index,
+  )
+  const peer = frame.servers[count.leader - 1]?.peers.find(({ id }) => id === followed?.server)
+  const isCounted = step !== undefined && peer !== undefined && peer.matchIndex >= count.index
+  const returned = isCounted ? timing.easeAfter(step) : 0
+  return { ...count, opacity: count.opacity * (1 - sumFocus(layout) * (1 - returned)) }
 }
 
 const hasMajority = ({ tallies }: CopyCount) => tallies.every(({ granted, needed }) => granted >= needed)
@@ -99,23 +118,32 @@ function countCopies({ frame }: LogsLayout, leader: ServerViewModel, index: numb
   return { leader: id, index, tallies, status: 'waiting', opacity: 1 }
 }
 
-/** Returns the possible labels of a tally, longest first. */
-function listLabels({ leader, status, tallies }: CopyCount, all: readonly CopyCount[]): string[] {
+/** Returns the possible labels of a tally, longest first. They name the entry as its cell does, or by index. */
+function listLabels(
+  { frame, columns, fontSize }: LogsLayout,
+  { leader, index, status, tallies }: CopyCount,
+): string[] {
   const server = formatServerName(leader)
-  const hasRival = all.some((other) => other.leader !== leader)
-  const shortest = hasRival ? server : ''
+  const payload = frame.servers[leader - 1]?.entries.find((one) => one.index === index)?.command
+  const entry =
+    payload && columns.hasLabels
+      ? truncateLabel(formatEntryLabel(payload), fontSize, 5 * fontSize)
+      : `#${index}`
   if (status === 'held')
-    return [t('earlier term: not committed'), t('earlier term: not committed'), t('earlier term')]
-  if (status === 'committed')
-    return [hasRival ? t('committed by {server}', { server }) : t('committed'), t('committed'), shortest]
+    return [
+      t('{entry} is from an earlier term: not committed', { entry }),
+      t('earlier term: not committed'),
+      t('earlier term'),
+    ]
+  if (status === 'committed') return [t('{entry} is committed', { entry }), t('committed'), entry]
   const [tally, second] = tallies
   if (tally === undefined || second !== undefined)
-    return [t('{server} needs both majorities', { server }), shortest, shortest]
-  const values = { server, count: tally.granted, needed: tally.needed }
+    return [t('{entry} needs both majorities', { entry }), entry, entry]
+  const values = { entry, server, count: tally.granted, needed: tally.needed }
   return [
-    t('{server} knows of {count, plural, one {# copy} other {# copies}} and needs {needed}', values),
-    t('{server} needs {needed}', values),
-    shortest,
+    t('{entry}: {server} knows of {count, plural, one {# copy} other {# copies}} and needs {needed}', values),
+    t('{entry} needs {needed}', values),
+    entry,
   ]
 }
 
@@ -131,7 +159,7 @@ interface TallyGroup {
 /** The space after a label and after each tally, in ems. */
 const GAP_EM = 0.6
 /** The room that a long label needs, in ems. */
-const LABEL_ROOM_EM = 18
+const LABEL_ROOM_EM = 20
 
 function measureGroup({ fontSize }: LogsLayout, count: CopyCount, label: string): TallyGroup {
   const pitch = (count.tallies.length > 1 ? 1 : 1.3) * fontSize
@@ -175,8 +203,7 @@ function buildGroup(
   isLabelFirst: boolean,
 ): Shape[] {
   const { fontSize, tallyY: y } = layout
-  const { status } = count
-  const opacity = count.opacity * (status === 'waiting' ? 1 - 0.55 * sumFocus(layout) : 1)
+  const { status, opacity } = count
   let x = isLabelFirst ? left + labelWidth : left
   const tallies = count.tallies.map((tally): Shape => {
     const { width, height } = measureTally(tally, pitch)

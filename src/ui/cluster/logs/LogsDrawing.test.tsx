@@ -1,0 +1,61 @@
+// @vitest-environment jsdom
+import { cleanup, render, screen, within } from '@testing-library/react'
+import { afterEach, expect, test } from 'vitest'
+import { millis } from '#core/base/ids.ts'
+import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
+import { LogsDrawing } from './LogsDrawing.tsx'
+import type { LogsSceneOptions } from './scene/options.ts'
+import { buildRunScene, libraryRun } from './testing/logs-runs.ts'
+
+const run = libraryRun('minority-leader')
+/** The first moment at which S1 has applied a write and holds one more that is not committed. */
+const moment = findMoment()
+
+function findMoment(): PlaybackMoment {
+  for (const found of playMoments(run.scenario, { stepMs: 500, until: millis(2000) }))
+    if (found.frame.servers[0]?.lastIndex === 2) return found
+  throw new Error('S1 never has two entries')
+}
+
+const draw = (options: Partial<LogsSceneOptions> = {}, shown = moment) =>
+  render(<LogsDrawing scene={buildRunScene(run, shown, options)} />).container
+const cellsOf = (name: string) => within(screen.getByRole('row', { name })).queryAllByRole('gridcell')
+const namesOf = (elements: readonly Element[]) =>
+  elements.map((element) => element.getAttribute('aria-label'))
+
+afterEach(cleanup)
+
+test('a row names its server, its entries and its state machine', () => {
+  draw()
+  expect(screen.getByRole('button', { name: /^S1, leader/ })).toBeDefined()
+  expect(namesOf(cellsOf('S1'))).toEqual([
+    expect.stringMatching(/^S1, entry 1: x←1, term 1, committed$/),
+    expect.stringMatching(/^S1, entry 2: x←2, term 1, not /),
+    expect.stringMatching(/S1: x = 1$/),
+  ])
+})
+
+test('only the entries that differ from the other run are marked', () => {
+  const container = draw({ comparison: { differences: [{ server: 1, index: 2 }], longest: 2 } })
+  expect([...container.querySelectorAll('.different')]).toEqual([cellsOf('S1')[1]])
+})
+
+test('what a trace does not record is not drawn', () => {
+  const servers = moment.frame.servers.map((server) => ({
+    ...server,
+    peers: [],
+    leaderState: null,
+    unknown: ['commit' as const],
+  }))
+  const container = draw({ hasStateMachines: false }, { ...moment, frame: { ...moment.frame, servers } })
+  expect(container.querySelector('.tally, .logs-machine')).toBeNull()
+  expect(namesOf(cellsOf('S1'))[1]).toMatch(/commitIndex unknown$/)
+})
+
+test('it uses only the elements that an export can copy', () => {
+  const used = new Set([...draw().querySelectorAll('svg *')].map(({ localName }) => localName))
+  expect(
+    [...used].filter((name) => !['g', 'rect', 'circle', 'path', 'text', 'title'].includes(name)),
+  ).toEqual([])
+})
