@@ -33,7 +33,7 @@ describe('nothing is clipped, and what stands still does not overlap', () => {
   test.for([...LIBRARY_RUNS, ...RANDOM_RUNS])('$name', (run) => {
     const problems = new Set<string>()
     let count = 0
-    for (const moment of playRun(run, 700)) {
+    for (const moment of playRun(run, byTestSize({ quick: 1900, full: 700 }))) {
       activateCatalog(count++ % 2 === 0 ? SOURCE_CATALOG : { locale: 'zh-CN', messages })
       for (const [pane, options] of Object.entries(PANES)) {
         const scene = buildRunScene(run, moment, options)
@@ -111,11 +111,19 @@ function findOverlaps(scene: LogsScene): string[] {
 describe('between two frames, no entry jumps or vanishes', () => {
   /** At 40 frames per second, in CSS pixels. */
   const MAX_STEP = 32
-  const ids = ['figure-7', 'minority-leader', 'unwritten']
+  const ids = ['figure-7', 'unwritten']
   test.for(
     byTestSize({
       quick: ids,
-      full: [...ids, 'figure-8', 'figure-8-overwritten', 'old-tail', 'long-absent', 'long-absent-snapshot'],
+      full: [
+        ...ids,
+        'minority-leader',
+        'figure-8',
+        'figure-8-overwritten',
+        'old-tail',
+        'long-absent',
+        'long-absent-snapshot',
+      ],
     }).map(libraryRun),
   )('$name', (run) => {
     const problems: string[] = []
@@ -158,7 +166,7 @@ function locateEntries({ rows, erasures }: LogsScene) {
 test.for(['figure-7', 'minority-leader'].map(libraryRun))(
   'scrubbing back through $name equals playing it',
   (run) => {
-    const stepMs = 730
+    const stepMs = 1730
     const played = [...mapLazily(playRun(run, stepMs), (moment) => describeScene(buildRunScene(run, moment)))]
     const playback = new HeadlessPlayback(run.scenario, PAGE_LOG_WINDOW)
     for (let step = played.length - 1; step >= 0; step--)

@@ -27,7 +27,7 @@ describe('the picture agrees with the simulation', () => {
   test.for([...LIBRARY_IDS.map(libraryRun), ...SEEDS.map((seed) => randomRun(seed))])('$name', (run) => {
     const oracle = new LogOracle(run.scenario)
     let checked = -1
-    for (const moment of playRun(run, 150)) {
+    for (const moment of playRun(run, byTestSize({ quick: 450, full: 150 }))) {
       // The states between two events differ only in where things are, so look at each state once.
       if (moment.frame.events === checked || moment.transition < 1) continue
       checked = moment.frame.events

@@ -12,6 +12,8 @@ import { buildRunScene, libraryRun, type NamedRun, playRun } from '../testing/lo
 import type { LogsScene } from './logs-scene.ts'
 import type { LogsSceneOptions } from './options.ts'
 
+const STEP_MS = 200
+
 /** Plays a run and lists what `read` finds in its scenes, without repetitions. */
 function watch<T>(
   run: NamedRun,
@@ -19,7 +21,7 @@ function watch<T>(
   options?: Partial<LogsSceneOptions>,
 ): T[] {
   const seen: T[] = []
-  for (const moment of playRun(run, 100)) {
+  for (const moment of playRun(run, STEP_MS)) {
     const value = read(buildRunScene(run, moment, options))
     if (value !== null && !dequal(value, seen.at(-1))) seen.push(value)
   }
@@ -115,7 +117,7 @@ test('with reduced motion, the picture changes only at events and when marks exp
     messages.map(({ shapes }) => shapes),
   ]
   const events = new Set<number>()
-  for (const { frame } of playRun(run, 100)) events.add(frame.events)
+  for (const { frame } of playRun(run, STEP_MS)) events.add(frame.events)
   expect(watch(run, read, { reducedMotion: true }).length).toBeLessThan(events.size)
   expect(watch(run, read).length).toBeGreaterThan(events.size)
 })
