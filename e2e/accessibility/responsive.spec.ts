@@ -16,7 +16,6 @@ import {
   openPanelTab,
   playbackControls,
   playheadSlider,
-  quickActions,
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
@@ -35,7 +34,7 @@ async function assertFitsWidth(page: Page, width: number): Promise<void> {
   for (const part of [
     serverButton(page, 1),
     serverButton(page, 5),
-    quickActions(page),
+    actionBar(page),
     playbackControls(page),
     logGrid(page),
     playheadSlider(page),
