@@ -208,7 +208,7 @@ export const debuggerToggle = (page: Page): Locator =>
   page.getByRole('button', { name: 'Debugger', exact: true })
 
 /** Opens the debugger unless it is open, and waits for it. */
-export async function openDebugger(page: Page): Promise<void> {
+async function openDebugger(page: Page): Promise<void> {
   if ((await debuggerToggle(page).getAttribute('aria-pressed')) === 'false')
     await debuggerToggle(page).click()
   await expect(page.getByRole('tablist', { name: 'Panels' })).toBeVisible()

@@ -66,7 +66,7 @@ export const test = base.extend<Fixtures & Options>({
 export { expect }
 
 /** Makes the profile one whose user has opened the debugger before, unless it already has a preference. */
-export async function rememberOpenDebugger(context: BrowserContext): Promise<void> {
+async function rememberOpenDebugger(context: BrowserContext): Promise<void> {
   await context.addInitScript(() => {
     try {
       localStorage['whitewater.debugger'] ??= 'open'

@@ -23,6 +23,7 @@ export function StateTabs() {
   const Body = BODIES[open]
   return (
     <section className="panels state-tabs" aria-label={t('State')}>
+      <h2 className="visually-hidden">{t('State')}</h2>
       <Tabs name={t('State')} tabs={tabs} open={open} onOpen={selectStateTab}>
         <PanelErrorBoundary name={t('The table')}>
           <Body />
