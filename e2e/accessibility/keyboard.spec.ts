@@ -174,7 +174,7 @@ test('Tab reaches every area of the page, and focus is always visible', async ({
     /Share/,
     /^S1,/,
     /^S5,/,
-    /^Select/,
+    /^Send a command/,
     /^Variables/,
     /^Pause|^Play/,
     /Simulated time/,
