@@ -52,9 +52,9 @@ test('a power cut loses unsynced entries, and the page blames the setting', asyn
 test('a disk can be stalled, recovered and made to lose its last entry', async ({ page }) => {
   await openApp(page, await scenarioLinkAt(afterOneWrite({}), 300))
   await runCommand(page, 'S1: Stall the disk for 2 s')
-  await expect(serverButton(page, 1)).toContainText('disk stalled')
+  await expect(serverButton(page, 1, 'disk stalled')).toBeVisible()
   await runCommand(page, 'S1: End the disk stall')
-  await expect(serverButton(page, 1)).not.toContainText('disk stalled')
+  await expect(serverButton(page, 1, 'disk stalled')).toBeHidden()
   await runCommand(page, 'S3: Restart without its last entry')
   await expect(logGrid(page).getByLabel(/^S3, entry/)).toHaveCount(1)
 })

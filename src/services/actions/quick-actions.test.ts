@@ -94,7 +94,9 @@ async function tellStory(session: Session, pausesMs: readonly number[], isMinori
   // The button must not turn back into Split the network under a pointer that is waiting to replay.
   const offered = () => findRepairToReplay(frame(), run.state.getState().scenario, listEpisodes(run))
   await waitUntil(() => offered() !== 'under way')
-  expect(offered()).toMatchObject({ kind: 'repair', isComplete: true })
+  // The replay goes on until the last copy of the minority's write is erased.
+  const lostIn = frame().clients[0]?.open[0]?.lostIn ?? Infinity
+  expect(offered()).toMatchObject({ end: { event: expect.toSatisfy((event) => event >= lostIn) } })
   expect(findCommandToRetry(frame())).not.toBeNull()
 }
 

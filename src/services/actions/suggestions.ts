@@ -11,7 +11,7 @@ import {
   currentLeader,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
-import type { ServerId } from '#core/base/ids.ts'
+import { millis, type ServerId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { hasQuorum, isVoter } from '#core/raft/model/configuration.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -98,24 +98,33 @@ export function chooseMinority({ servers }: ClusterSummary): readonly ServerId[]
   return minority.sort((a, b) => a - b)
 }
 
+/** How soon after the first follower's repair another one must begin to be replayed with it. */
+const MAX_REPAIR_GAP = millis(1000)
+
 /**
- * Returns the repair that followed the latest healing of the network, `'under way'` until the playhead has passed
+ * Returns the repair of all followers that followed the latest healing of the network, `'under way'` until the playhead has passed
  * its end, or `null` if there is none. It is no longer offered once the user has intervened after it.
  */
 export function findRepairToReplay(
   frame: Frame,
   { script }: Scenario,
   episodes: readonly Episode[],
-): Episode | 'under way' | null {
+): Pick<Episode, 'start' | 'end'> | 'under way' | null {
   const done = script.slice(0, frame.scriptDone)
   const heal = done.findLast(({ act }) => act.kind === 'Heal')
   if (heal === undefined || frame.cuts.length > 0) return null
   // An episode looks complete between one follower's repair and the next one's.
   if (isOverwriteDue(frame)) return 'under way'
   const lastActAt = done.at(-1)?.at ?? heal.at
-  const repair = episodes.find(({ kind, end }) => kind === 'repair' && end.at >= lastActAt)
-  if (repair?.isComplete && repair.end.event < frame.events) return repair
-  return repair !== undefined && repair.start.event < frame.events ? 'under way' : null
+  const begun = episodes.filter(
+    ({ kind, start, end }) => kind === 'repair' && end.at >= lastActAt && start.event < frame.events,
+  )
+  const [first] = begun
+  if (first === undefined) return null
+  const repairs = begun.filter(({ start }) => start.at <= first.end.at + MAX_REPAIR_GAP)
+  if (repairs.some(({ isComplete, end }) => !isComplete || end.event >= frame.events)) return 'under way'
+  const last = repairs.reduce((a, b) => (b.end.event > a.end.event ? b : a))
+  return { start: first.start, end: last.end }
 }
 
 /** Whether an unanswered command still has its entry, although the leader has one from a later term. */
