@@ -122,7 +122,7 @@ async function expectClockAdvances(page: Page): Promise<void> {
   const clock = () =>
     evaluateWithRetry(page, () => {
       const isPlaying = document.querySelector('.transport-play')?.getAttribute('aria-label') === 'Pause'
-      return isPlaying ? document.querySelector('.transport-digits')?.textContent : null
+      return isPlaying ? document.querySelector('.seek-bar-slider')?.getAttribute('aria-valuenow') : null
     })
   const before = await clock()
   if (before === null) return
