@@ -128,6 +128,8 @@ test('the main workflow needs only a keyboard @journey', async ({ page }) => {
     await expect(serverButton(page, follower)).toHaveAttribute('aria-pressed', 'false')
   })
   await test.step('presentation mode', async () => {
+    // The focus went back to the logs, which handle Home themselves.
+    await serverButton(page, 1).focus()
     await press(page, 'p')
     await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
     await press(page, 'Home')
