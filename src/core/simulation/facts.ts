@@ -93,7 +93,11 @@ export type CombinedFact =
 /** Reports a change to the cluster's environment: its settings, links, clocks, disks or number of servers. */
 export type EnvironmentChangeFact =
   /** The server lost persisted state, which Raft assumes never happens. */
-  | { readonly kind: 'StorageLost'; readonly server: ServerId; readonly what: 'vote' | 'disk' }
+  | (RemovedEntries & {
+      readonly kind: 'StorageLost'
+      readonly server: ServerId
+      readonly what: 'vote' | 'disk'
+    })
   /** The server lost the entries `first` through `last`, although they were on its disk. */
   | (RemovedEntries & {
       readonly kind: 'LogTailLost'

@@ -1,6 +1,12 @@
 import { unreachable } from '../base/assert.ts'
 import { isServer, logIndex, MAX_MESSAGE_COPIES, type NodeId, type ServerId } from '../base/ids.ts'
-import { copyLog, lastIndex, reportRemovedEntries, sampleEntriesFrom } from '../raft/model/log.ts'
+import {
+  copyLog,
+  lastIndex,
+  reportRemovedEntries,
+  sampleEntriesFrom,
+  sampleEntriesUpTo,
+} from '../raft/model/log.ts'
 import { lastSnapshotIndex } from '../raft/model/state-machine.ts'
 import {
   issueClientCommand,
@@ -207,8 +213,9 @@ function findNoEffectReason(intervention: ServerIntervention, host: Host): Inter
 function restartWithout(world: SimulationEventContext, host: Host, loses: 'vote' | 'disk'): void {
   const { id: server } = host
   if (host.up) crashServer(world, host, true)
+  const removed = loses === 'disk' ? sampleEntriesUpTo(host.disk.log, lastIndex(host.disk.log)) : []
   eraseHostStorage(host, loses)
-  world.fact({ kind: 'StorageLost', server, what: loses })
+  world.fact({ kind: 'StorageLost', server, what: loses, ...reportRemovedEntries(removed) })
   restartServer(world, host)
 }
 

@@ -25,9 +25,9 @@ export function listErasures(timing: SceneTiming): Erasure[] {
   const latest = new Map<number, Erasure>()
   for (const record of timing.facts) {
     const { fact } = record
-    if (fact.kind !== 'EntriesErased' && fact.kind !== 'ServerCrashed' && fact.kind !== 'LogTailLost')
-      continue
-    if (fact.removed === undefined) continue
+    if (!('removed' in fact) || fact.removed === undefined) continue
+    // A snapshot replaces entries without losing them.
+    if (fact.kind === 'SnapshotTaken' || fact.kind === 'SnapshotInstalled') continue
     const leader = fact.kind === 'EntriesErased' ? fact.leader : null
     const opacity = measureOpacity(timing, record)
     latest.set(fact.server, { server: fact.server, leader, entries: fact.removed, record, opacity })

@@ -50,7 +50,7 @@ export interface LabelShape extends Placed {
 }
 
 /** A rounded rectangle. */
-export interface RectShape extends Placed {
+interface RectShape extends Placed {
   readonly kind: 'rect'
   readonly style:
     | 'column'
@@ -77,14 +77,14 @@ export interface PathShape {
 }
 
 /** A snapshot outside a log. */
-export interface SnapshotShape extends Placed {
+interface SnapshotShape extends Placed {
   readonly kind: 'snapshot'
   readonly lastIncludedIndex: number
   readonly term: number
 }
 
 /** The dots and the majority line of one quorum. */
-export interface TallyShape extends Placed {
+interface TallyShape extends Placed {
   readonly kind: 'tally'
   readonly tally: Tally
   readonly pitch: number

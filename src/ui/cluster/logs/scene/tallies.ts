@@ -16,7 +16,7 @@ const COMMITTED_LIFETIME_MS = 3000
 const SUPERSEDED_LIFETIME_MS = 1000
 
 /** How many copies of an entry a leader knows of. */
-export interface CopyCount {
+interface CopyCount {
   readonly leader: number
   readonly index: number
   /** One for each majority that the entry needs, which is two in joint consensus (§6). */
