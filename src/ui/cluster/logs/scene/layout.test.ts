@@ -109,8 +109,8 @@ function findOverlaps(scene: LogsScene): string[] {
 }
 
 describe('between two frames, no entry jumps or vanishes', () => {
-  /** At 40 frames per second, in CSS pixels. */
-  const MAX_STEP = 32
+  /** In CSS pixels at 40 frames per second. It is less than a column, but allows for a quick scroll. */
+  const MAX_STEP = 40
   const ids = ['figure-7', 'unwritten']
   test.for(
     byTestSize({
