@@ -376,7 +376,7 @@ export class Player {
 
   private advanceBySchedule(frame: Frame, elapsedMs: number): void {
     // The schedule cannot know what to hold at until the records have arrived.
-    if (this.records.lacksFactsUpTo(frame.events)) return
+    if (this.lacksRecords() || this.companion?.lacksRecords()) return
     const { schedule, companion } = this
     const from = this.getViewingTime()
     const viewingMs = stepViewingTime(
@@ -394,6 +394,12 @@ export class Player {
     if (edgeMs > from && edgeMs < viewingMs) this.showPoint(frame, schedule.pointAt(edgeMs), edgeMs)
     this.playbackTarget = toSeekPosition(point)
     void this.requestPosition(this.playbackTarget, viewingMs)
+  }
+
+  /** Whether the records up to the displayed position are still to come from a working worker. */
+  private lacksRecords(): boolean {
+    const { frame, status } = this.state.getState()
+    return status.kind !== 'failed' && (frame === null || this.records.lacksFactsUpTo(frame.events))
   }
 
   private showPoint({ end }: Frame, { now }: SchedulePoint, viewingMs: number): void {
