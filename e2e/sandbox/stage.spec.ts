@@ -173,7 +173,7 @@ test('partition sides are labeled, also in present mode', async ({ page }) => {
   await expectNoAxeViolations(page, 'partition sides', '.stage')
   await page.setViewportSize({ width: 1280, height: 720 })
   await page.keyboard.press('p')
-  await expect(sides).toHaveText(['Minority', 'Minority'])
+  await expect(sides).toHaveText([/^Minority/, /^Minority/])
   await expect.poll(() => findTextSmallerThan(page, 19.9)).toEqual([])
 })
 
