@@ -13,6 +13,8 @@ export const LONG_TEST_PARTS = {
   linearizability: 'src/core/check/linearizability/',
   search: 'src/analysis/search/',
   'log-board': 'src/analysis/log-board/',
+  episodes: 'src/analysis/episodes/',
+  schedule: 'src/engine/client/schedule/',
   traces: 'src/analysis/trace/correct-runs.',
   mutants: 'src/analysis/trace/mutants.',
   snippets: 'src/analysis/trace/snippets.',

@@ -27,8 +27,8 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
     ['a log may be shorter by one', 'theirs.index < mine.index)', 'theirs.index < mine.index - 1)'],
     [
       'a vote compares what is committed',
-      '= { index: lastIndex(server.log), term',
-      '= { index: server.commitIndex, term',
+      'mine: { index: lastIndex(server.log), term',
+      'mine: { index: server.commitIndex, term',
     ],
     ['a second vote in a term', 'isTaken = votedFor !== null', 'isTaken = false'],
   ],

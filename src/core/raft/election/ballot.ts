@@ -74,8 +74,8 @@ function compareLogs(
   return refuseVote({ kind: 'LogBehind', mine, theirs })
 }
 
-const getComparedLogs = ({ log }: Server, request: RequestVote | PreVote): ComparedLogs => ({
-  mine: { index: lastIndex(log), term: lastTerm(log) },
+const getComparedLogs = (server: Server, request: RequestVote | PreVote): ComparedLogs => ({
+  mine: { index: lastIndex(server.log), term: lastTerm(server.log) },
   theirs: { index: request.lastLogIndex, term: request.lastLogTerm },
 })
 
