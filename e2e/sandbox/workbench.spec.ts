@@ -55,6 +55,26 @@ test('every entry of Figure 7 is visible on a laptop', async ({ page }) => {
   for (const entry of await entries.all()) await expect(entry).toBeInViewport({ ratio: 0.99 })
 })
 
+test('long logs scroll by wheel and by keyboard, and then follow new entries again', async ({ page }) => {
+  await openApp(page, await scenarioLinkAt(scenarioWithServers(3, { clientRate: 100 }), 1500))
+  const first = logGrid(page).getByRole('gridcell', { name: /^S1, entry 1:/ })
+  const follow = page.getByRole('button', { name: 'Follow new entries' })
+  await expect(
+    logGrid(page)
+      .getByRole('gridcell', { name: /^S1, entry \d\d+:/ })
+      .first(),
+  ).toBeVisible()
+  await logGrid(page).hover()
+  await page.mouse.wheel(-20_000, 0)
+  await expect(first).toBeVisible()
+  await follow.click()
+  await expect(first).toBeHidden()
+  await logGrid(page).press('Home')
+  await expect(logGrid(page)).toHaveAttribute('aria-activedescendant', /log-1-1$/)
+  await logGrid(page).press('End')
+  await expect(follow).toBeHidden()
+})
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
   for (const servers of [3, 5, 9])

@@ -6,7 +6,7 @@ import { type Box, smoothstep } from '../../scene/geometry.ts'
 import { columnOpacity } from './columns.ts'
 import { PUSH_PHASE } from './erasures.ts'
 import { cellBox, type LogsLayout, laneOf, rowOf } from './layout.ts'
-import { buildGuide, buildProbe, buildRequest, outlineMargin } from './repair-shapes.ts'
+import { buildGuide, buildProbe, buildRequest, LANE_PROGRESS, outlineMargin } from './repair-shapes.ts'
 import { findSending, REPAIR_LIFETIME_MS, type Repair } from './repairs.ts'
 import { snapshotBox } from './rows.ts'
 import {
@@ -42,7 +42,7 @@ export function buildConsistencyCheck(layout: LogsLayout): ConsistencyCheck | nu
   const check = readCheck(layout, record)
   if (check === null) return null
   const [next] = repair.requests
-  const approach = next === undefined ? 0 : smoothstep(timing.progressOf(next, 1) / 0.4)
+  const approach = next === undefined ? 0 : smoothstep(timing.progressOf(next, 1) / (LANE_PROGRESS / 2))
   const isCurrent = timing.opacityOf(repair.steps.at(-1) ?? record, REPAIR_LIFETIME_MS - 500)
   const isReplying = layout.frame.inFlightMessages.some(
     ({ cause, lost }) => cause === record.event && lost === null,

@@ -9,6 +9,9 @@ import type { Repair } from './repairs.ts'
 import { snapshotBox } from './rows.ts'
 import { centerOf, clamp, entryShape, inflate, labelShape, lerpBox, rightOf, type Shape } from './shapes.ts'
 
+/** The part of its flight after which a request has reached the lane, where it waits to arrive. */
+export const LANE_PROGRESS = 0.42
+
 /** Builds a request or reply of the followed repair. Returns `null` for any other message. */
 export function buildFollowedMessage(
   layout: LogsLayout,
@@ -28,7 +31,7 @@ export function buildFollowedMessage(
   const bandAt = (progress: number) => lerpBox(cellBox(layout, start, 1), cellBox(layout, lane, 1), progress)
   if (flight === repair.requests[0]) {
     // It hurries over the other rows, whose entries it could be mistaken for.
-    const progress = 1 - (1 - timing.progressOf(flight, 1)) ** 2.5
+    const progress = 1 - Math.max(0, 1 - timing.progressOf(flight, 1) / LANE_PROGRESS) ** 2
     const opacity = smoothstep(progress / 0.12)
     if (message.kind === 'AppendEntries')
       return [

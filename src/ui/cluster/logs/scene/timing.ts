@@ -64,7 +64,7 @@ export class SceneTiming {
   /** Rises from 0 when a message is sent to 1 well before it arrives. */
   easeDuring(flight: InFlightMessage): number {
     const sending = { event: flight.cause, at: flight.sentAt }
-    return Math.max(this.easeAfter(sending), smoothstep(this.progressOf(flight, 1) / 0.7))
+    return Math.max(this.easeAfter(sending), smoothstep(this.progressOf(flight, 1) / 0.5))
   }
 
   private progressAt({ legAt, legFrom, arrivesAt }: InFlightMessage, now: number): number {
