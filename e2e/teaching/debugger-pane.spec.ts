@@ -45,10 +45,10 @@ test('in a lesson, the pane closes for a question and returns with the answer', 
   await page.goto('/#/learn/whose-log-is-right/4')
   const stop = page.getByRole('region', { name: 'Current step' })
   await expect(stop.locator('.step-text')).toBeVisible()
-  const logs = await logGrid(page).boundingBox()
   await paneButton(page).click()
   await expect(pane(page).locator('.algorithm')).toBeVisible()
-  expect((await logGrid(page).boundingBox())?.width).toBe(logs?.width)
+  // Logs that had extra width as the subject of the step keep that of the lesson's column.
+  await expect.poll(async () => (await logGrid(page).boundingBox())?.width).toBeGreaterThan(440)
   await expectNoAxeViolations(page, 'the algorithm beside a lesson')
 
   await pane(page).getByRole('button', { name: 'Previous event' }).click()

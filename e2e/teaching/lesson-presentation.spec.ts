@@ -119,7 +119,7 @@ test('two clicks compare runs with and without a message, and one key returns to
   await pointAtMessage(page, 3, 4)
   await page.mouse.down()
   await page.mouse.up()
-  await clusterStage(page).getByRole('button', { name: 'What if it is lost?' }).click()
+  await actionBar(page).getByRole('button', { name: 'What if it is lost?' }).click()
   const whatIf = page.getByRole('region', { name: 'What if', exact: true })
   await expect(whatIf).toContainText(sourcePattern('dropIntervention'))
   // Playback starts automatically.
