@@ -128,6 +128,8 @@ test('opens and closes the debugger', async () => {
   await click('Debugger')
   await expectShown('.state-table')
   await click('Inspect')
+  // The scenario that an earlier test saved may have a server selected.
+  await click('Cluster')
   await expectShown('.side-page .ask-panel')
   await click('Debugger')
   await expectGone('.side-panel')
