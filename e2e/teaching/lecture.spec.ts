@@ -82,9 +82,11 @@ test('a lecture of three lessons and two saved scenarios can be created and pres
 
   /** Presses a clicker key and waits for the screen to change. */
   const press = async (key = 'PageDown') => {
-    const before = await readStepText(page)
+    // A press that skips ahead ends the animation but leaves the text as it is.
+    const readScreen = () => Promise.all([readStepText(page), page.locator('[data-animating]').count()])
+    const before = await readScreen()
     await page.keyboard.press(key)
-    await expect.poll(() => readStepText(page)).not.toBe(before)
+    await expect.poll(readScreen).not.toEqual(before)
   }
   const stepCount = Number((await heading(page).textContent())?.split('/')[1])
   const expectStep = (step: number) => expect(heading(page)).toContainText(`${step} / ${stepCount}`)
