@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 import {
+  chooseAction,
   dialogByTitle,
   expectPaused,
   findTextSmallerThan,
@@ -45,8 +46,11 @@ for (const servers of [3, 5, 9])
       { width: 1920, height: 1080 },
     ]) {
       await page.setViewportSize(viewport)
-      for (const name of ['Network', 'Ask about this moment']) {
-        await page.getByRole('button', { name }).click()
+      for (const openDialog of [
+        () => chooseAction(page, 'Settings…'),
+        () => page.getByRole('button', { name: 'Ask about this moment' }).click(),
+      ]) {
+        await openDialog()
         await expectServersBeside(page, page.getByRole('dialog'), servers)
         await page.keyboard.press('Escape')
         await expect(page.getByRole('dialog')).toBeHidden()

@@ -12,6 +12,8 @@ for (const { dataset, content: href } of document.querySelectorAll<HTMLMetaEleme
   'meta[name=route-preload]',
 )) {
   if (!location.hash.startsWith(dataset['route'] ?? '')) continue
+  // The practice page has the URL of a lesson, but needs none of its files.
+  if (location.hash.startsWith('#/learn/practice')) continue
   const kind = href.endsWith('.css') ? { rel: 'preload', as: 'style' } : { rel: 'modulepreload' }
   document.head.append(Object.assign(document.createElement('link'), { crossOrigin: '', href }, kind))
 }
