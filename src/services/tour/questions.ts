@@ -122,6 +122,9 @@ export function getCorrectAnswerServers({
  */
 export function getNarratedStep({ entries, index, isAnimating }: Tour): TourStep | undefined {
   const [previous, current] = [entries[index - 1]?.step, entries[index]?.step]
-  if (!isAnimating || previous === undefined) return current
-  return previous.question !== null || current?.text === '' ? previous : current
+  if (!isAnimating || previous === undefined || current === undefined) return current
+  // A comparison has shown its outcome already, and a step back in time starts another story.
+  const awaitsOutcome =
+    previous.question !== null && previous.question.kind !== 'what if' && previous.at <= current.at
+  return awaitsOutcome || current.text === '' ? previous : current
 }

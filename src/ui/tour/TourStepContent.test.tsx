@@ -59,3 +59,8 @@ test('a task that has been done is not asked for again', () => {
   const task: TourQuestion = { kind: 'do', text: 'Crash it.', button: 'Crash', server: null }
   expect(renderTransition(step('Before', task), step('Outcome')).container.textContent).toBe('Before')
 })
+
+test('a question does not stay up over a step that goes back in time', () => {
+  const before = { ...step('Before', PREDICTION), at: millis(9) }
+  expect(renderTransition(before, step('Again')).container.textContent).toBe('Again')
+})
