@@ -70,6 +70,15 @@ function drawAtOrigin(shape: Exclude<Shape, PathShape>, minFontSize: number) {
           color={colorOf(shape.term)?.color}
         />
       )
+    case 'capsule':
+      return (
+        <g className="logs-capsule" style={colorOf(shape.term)}>
+          <rect width={width} height={height} rx={height / 2} />
+          <text x={width / 2} y={height / 2 + 0.35 * shape.fontSize} fontSize={shape.fontSize}>
+            {shape.text}
+          </text>
+        </g>
+      )
     case 'rect': {
       const rx = Math.min(9, height / (shape.style === 'solid' ? 2 : 4))
       return (

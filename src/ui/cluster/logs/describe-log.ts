@@ -2,10 +2,11 @@
 
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import { formatEntryPayload } from '#core/raft/model/format-command.ts'
 import type { ServerViewModel, SnapshotViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../components/format.ts'
+import { formatCompactConfiguration } from '../selectors/members.ts'
 import type { LogCell, LogRow } from './scene/rows.ts'
-import { formatEntryLabel } from './scene/shapes.ts'
 
 /** Summarizes a server's log. */
 export function describeLog({
@@ -49,7 +50,10 @@ export function describeCell(
   { entry, status, isWritten, isRetained, outline }: LogCell,
 ): string {
   const { index, term } = entry
-  const text = formatEntryLabel(entry.command)
+  const text =
+    entry.command.kind === 'Configuration'
+      ? formatCompactConfiguration(entry.command.configuration)
+      : formatEntryPayload(entry.command)
   const command =
     entry.command.kind === 'OpenSession'
       ? t('opens a session')

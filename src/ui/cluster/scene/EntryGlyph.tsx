@@ -9,7 +9,7 @@ import './scene.css'
  * - `stored`: in a log or a message, and not known to be committed (tinted)
  * - `committed`: known to be committed (solid)
  * - `unwritten`: only in memory, waiting for the disk (hollow)
- * - `probe`: the prevLogTerm that an AppendEntries asks about (dashed, with a question mark)
+ * - `probe`: the prevLogTerm that an AppendEntries asks about (dashed, with a question mark, or its label if that fits)
  * - `expected`: the empty place that an entry is heading for (dotted)
  * - `erased`: removed from a log (struck through)
  */
@@ -49,6 +49,10 @@ function EntryText(props: Props) {
   const termText = look === 'probe' ? `${term || ''}?` : String(term || '?')
   if (look === 'command')
     return <CenteredText {...props} text={truncateLabel(label, minFontSize, width - 5)} />
+  if (look === 'probe') {
+    const fits = label !== '' && estimateLabelWidth(label, minFontSize) <= width - 8
+    return <CenteredText {...props} text={fits ? label : termText} margin={fits ? 4 : 2} />
+  }
   const termSize = Math.max(minFontSize, 0.25 * height)
   const isStacked = height - termSize - 5 >= minFontSize
   const left = isStacked ? 2.5 : estimateLabelWidth(termText, termSize) + 0.1 * height + 4
@@ -58,10 +62,10 @@ function EntryText(props: Props) {
     isStacked ? MIN_LABEL_WIDTH_EM.below : MIN_LABEL_WIDTH_EM.beside,
   )
   const hasRoom = room >= needed * minFontSize && height >= minFontSize + 3
-  if (look === 'probe' || label === '' || !hasRoom) return <CenteredText {...props} text={termText} />
+  if (label === '' || !hasRoom) return <CenteredText {...props} text={termText} />
   const fitted = truncateLabel(label, minFontSize, room)
   const largest = isStacked ? Math.min(0.35 * height, height - termSize - 5) : 0.5 * height
-  const size = Math.max(minFontSize, Math.min(largest, room / estimateLabelWidth(fitted, 1)))
+  const size = Math.max(minFontSize, Math.min(largest, (0.92 * room) / estimateLabelWidth(fitted, 1)))
   const middle = (fontSize: number) => height / 2 + 0.36 * fontSize
   return (
     <>
@@ -85,8 +89,17 @@ function EntryText(props: Props) {
   )
 }
 
-function CenteredText({ text, width, height, minFontSize }: Props & { readonly text: string }) {
-  const size = Math.min(Math.max(minFontSize, 0.42 * height), (width - 4) / estimateLabelWidth(text, 1))
+function CenteredText({
+  text,
+  width,
+  height,
+  minFontSize,
+  margin = 2,
+}: Props & { readonly text: string; readonly margin?: number }) {
+  const size = Math.min(
+    Math.max(minFontSize, 0.42 * height),
+    (width - 2 * margin) / estimateLabelWidth(text, 1),
+  )
   if (size < minFontSize || 0.9 * size > height) return null
   return (
     <text className="entry-only" x={width / 2} y={height / 2 + 0.36 * size} fontSize={size}>

@@ -102,12 +102,16 @@ const formatMajority = (set: readonly ServerId[]): string =>
 export const formatServerIdRanges = (set: readonly number[]): string =>
   collapseRanges(set, formatServerName).join(', ')
 
-/** Formats a configuration to fit a log cell: `S1–5`, or `1–5+3–7` in joint consensus. Learners follow in parentheses. */
+/** Formats a configuration briefly: `S1–5`, or `1–5+3–7` in joint consensus. Learners follow in parentheses. */
 export function formatCompactConfiguration({ voters, next, learners }: Configuration): string {
   const short = (set: readonly number[]) => collapseRanges(set, String).join()
   const voting = next === null ? `S${short(voters)}` : `${short(voters)}+${short(next)}`
   return learners === undefined ? voting : `${voting}(${short(learners)})`
 }
+
+/** Returns the text in a configuration entry's cell. Two sets of members would look like a sum, so they are left out. */
+export const formatConfigurationLabel = (configuration: Configuration): string =>
+  configuration.next === null ? formatCompactConfiguration(configuration) : t('old+new')
 
 /** Collapses three or more consecutive IDs into a range. */
 function collapseRanges(set: readonly number[], name: (id: number) => string): string[] {

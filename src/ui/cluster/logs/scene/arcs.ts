@@ -24,7 +24,7 @@ export function planArc(layout: LogsLayout, { message }: InFlightMessage, index:
 
 /** Returns the point that lies `progress` of the way along a curve, from 0 to 1. */
 export const pointOnArc = ({ from, to, swing }: Arc, progress: number): Point => ({
-  x: from.x + 4 * swing * progress * (1 - progress),
+  x: lerp(from.x, to.x, progress) + 4 * swing * progress * (1 - progress),
   y: lerp(from.y, to.y, progress),
 })
 
@@ -40,6 +40,6 @@ export function fromEdges({ from, to, swing }: Arc, { columns }: LogsLayout): Ar
 
 /** Builds the thin line that shows a curve. */
 export function buildRoute({ from, to, swing }: Arc, term: number, opacity: number): Shape {
-  const d = `M${from.x} ${from.y}Q${from.x + 2 * swing} ${(from.y + to.y) / 2} ${to.x} ${to.y}`
+  const d = `M${from.x} ${from.y}Q${(from.x + to.x) / 2 + 2 * swing} ${(from.y + to.y) / 2} ${to.x} ${to.y}`
   return { kind: 'path', style: 'route', d, term, opacity }
 }

@@ -9,6 +9,7 @@ import { type Box, estimateLabelWidth, lerp, smoothstep, truncateLabel } from '.
 import { columnOpacity } from './columns.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import { dotPath, trianglePath } from './row-marks.ts'
+import type { LogRow } from './rows.ts'
 import {
   type Anchor,
   boxAt,
@@ -17,6 +18,7 @@ import {
   keepInside,
   labelShape,
   lerpBox,
+  type Point,
   rightOf,
   type Shape,
   textShape,
@@ -29,7 +31,7 @@ const MAX_COMMANDS = 2
 const MAX_REPLY_WIDTH_EM = 4.2
 
 /** Builds the titles and, as far as there is room, the key to the colors or the markers. */
-export function buildTitles(layout: LogsLayout): Shape[] {
+export function buildTitles(layout: LogsLayout, rows: readonly LogRow[]): Shape[] {
   const { columns, titleY: y, indexY, fontSize, minFontSize } = layout
   const { machines } = columns
   const shapes: Shape[] = []
@@ -47,14 +49,15 @@ export function buildTitles(layout: LogsLayout): Shape[] {
     const anchor = { x: machines.x + machines.width / 2, y: indexY, align: 'center' } as const
     if (text !== undefined) shapes.push(textShape(text, anchor, { fontSize: size, style: 'note' }))
   }
-  return [title, ...buildKey(layout, Math.max(columns.left, rightOf(title.box) + fontSize), y), ...shapes]
+  const x = Math.max(columns.left, rightOf(title.box) + fontSize)
+  return [title, ...buildKey(layout, rows, { x, y }), ...shapes]
 }
 
-function buildKey(layout: LogsLayout, left: number, y: number): Shape[] {
+function buildKey(layout: LogsLayout, rows: readonly LogRow[], { x: left, y }: Point): Shape[] {
   const { frame, options, minFontSize: size } = layout
   if (frame.servers.every(({ lastIndex }) => lastIndex === 0)) return []
   const swatch =
-    (style: 'stored' | 'committed') =>
+    (style: 'stored' | 'committed' | 'unwritten') =>
     (x: number): Shape => ({
       kind: 'rect',
       style,
@@ -71,6 +74,8 @@ function buildKey(layout: LogsLayout, left: number, y: number): Shape[] {
     [t('stored'), swatch('stored')],
     [t('committed'), swatch('committed')],
   ]
+  if (rows.some(({ cells }) => cells.some(({ isWritten }) => !isWritten)))
+    items.push([t('not on disk yet'), swatch('unwritten')])
   if (options.hasIndexMarkers) items.unshift(['nextIndex', marker('next')], ['matchIndex', marker('matched')])
   const end = clientBox(layout).x - (MAX_REPLY_WIDTH_EM + 2.3) * layout.fontSize
   let x = left
@@ -80,8 +85,9 @@ function buildKey(layout: LogsLayout, left: number, y: number): Shape[] {
     x = rightOf(label.box) + 0.6 * size
     return { shapes: [mark, label], fits: x <= end }
   })
-  // The items come in pairs, and half a pair would mislead.
-  const count = 2 * Math.floor(placed.filter(({ fits }) => fits).length / 2)
+  // All but an odd last item come in pairs, and half a pair would mislead.
+  const fitting = placed.filter(({ fits }) => fits).length
+  const count = fitting === items.length ? fitting : 2 * Math.floor(fitting / 2)
   return placed.slice(0, count).flatMap(({ shapes }) => shapes)
 }
 

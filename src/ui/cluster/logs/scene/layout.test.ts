@@ -37,7 +37,11 @@ describe('nothing is clipped, and what stands still does not overlap', () => {
       activateCatalog(count++ % 2 === 0 ? SOURCE_CATALOG : { locale: 'zh-CN', messages })
       for (const [pane, options] of Object.entries(PANES)) {
         const scene = buildRunScene(run, moment, options)
-        const found = [...findClipped(scene), ...(moment.transition === 1 ? findOverlaps(scene) : [])]
+        const found = [
+          ...findClipped(scene),
+          ...findCovered(scene),
+          ...(moment.transition === 1 ? findOverlaps(scene) : []),
+        ]
         for (const problem of found) problems.add(`${pane}, event ${moment.frame.events}: ${problem}`)
       }
     }
@@ -93,6 +97,7 @@ function findOverlaps(scene: LogsScene): string[] {
     ...nameBoxes([
       ...scene.indexes.map(({ label }) => label),
       ...scene.titles,
+      ...(scene.forgottenCommit?.shapes ?? []),
       ...texts([...scene.marks, ...scene.client]),
       ...[...scene.tallies, ...scene.erasures].flatMap(({ shapes }) => shapes),
       ...(scene.check?.shapes.filter((shape) => !('look' in shape) || shape.look === 'probe') ?? []),
@@ -105,6 +110,24 @@ function findOverlaps(scene: LogsScene): string[] {
       .flatMap((b) =>
         boxesOverlap(inflate(a.box, -1), inflate(b.box, -1)) ? [`${a.name} overlaps ${b.name}`] : [],
       ),
+  )
+}
+
+/** Finds what a message covers. A repair's request is exempt, because it crosses rows on its way to its lane. */
+function findCovered({ messages, rows, check, followed }: LogsScene): string[] {
+  const flying = messages
+    .filter(({ flight }) => flight.message.to !== followed)
+    .flatMap(({ shapes }) => nameBoxes(shapes.filter(({ kind }) => kind === 'capsule' || kind === 'label')))
+  const standing = [
+    ...rows.flatMap(({ opacity, cells }) =>
+      opacity < 1 ? [] : cells.map(({ box }) => ({ name: 'an entry', box })),
+    ),
+    ...nameBoxes(check?.shapes.filter((shape) => !('look' in shape) || shape.look === 'probe') ?? []),
+  ]
+  return flying.flatMap((a, i) =>
+    [...flying.slice(i + 1), ...standing]
+      .filter((b) => boxesOverlap(a.box, b.box))
+      .map((b) => `${a.name} covers ${b.name}`),
   )
 }
 

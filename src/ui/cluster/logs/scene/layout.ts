@@ -44,7 +44,7 @@ export interface LogsLayout {
 /** The heights of the parts of a row, in units of an ordinary row. */
 const UNITS = { receded: 0.5, lane: 1.1, erased: 0.8, marker: 0.45 } as const
 /** Heights in ems. A row's height includes the gap to the next. */
-const HEIGHT_EM = { title: 2.7, indexes: 1.8, tally: 2.5, maxRow: 4.9, labeledRow: 2.5, minRow: 1.2 } as const
+const HEIGHT_EM = { title: 2.7, indexes: 1.8, tally: 2.5, maxRow: 6, labeledRow: 2.5, minRow: 1.2 } as const
 
 /** Lays out the logs. The result changes continuously with the moment. */
 export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsSceneOptions): LogsLayout {

@@ -35,6 +35,7 @@ describe('the picture agrees with the simulation', () => {
       const scene = buildRunScene(run, moment)
       checkRows(scene, oracle)
       checkTallies(scene, oracle)
+      checkForgottenCommit(scene, oracle)
       checkMessages(scene, oracle)
       checkConsistencyCheck(scene, oracle)
       checkErasures(scene, oracle, moment)
@@ -94,6 +95,14 @@ function checkTallies({ tallies }: LogsScene, oracle: LogOracle): void {
   }
 }
 
+function checkForgottenCommit({ forgottenCommit }: LogsScene, { world }: LogOracle): void {
+  if (forgottenCommit === null) return
+  const { index, entry } = forgottenCommit
+  expect(index).toBe(world.committed)
+  expect(world.hosts.filter(({ up, server }) => up && server.commitIndex >= index)).toEqual([])
+  if (entry !== undefined) expect(entry.term).toBe(world.committedTerms.at(-1)?.term)
+}
+
 function checkMessages(scene: LogsScene, { world }: LogOracle): void {
   const flights = world.network.inFlight.all()
   for (const { flight, shapes } of scene.messages) {
@@ -103,6 +112,11 @@ function checkMessages(scene: LogsScene, { world }: LogOracle): void {
     for (const { index, term, label } of entryShapes(shapes, 'stored')) {
       const entry = message.entries[index - message.prevLogIndex - 1]
       expect([term, label]).toEqual([entry?.term, label && entry && formatEntryLabel(entry.command)])
+    }
+    const carried = message.entries.flatMap(({ command, term }) => [formatEntryLabel(command), String(term)])
+    for (const shape of shapes) {
+      if (shape.kind !== 'capsule' || shape.text === `to S${message.to}`) continue
+      for (const text of shape.text.split(' · ')) if (!text.endsWith('…')) expect(carried).toContain(text)
     }
     for (const { index, term } of entryShapes(shapes, 'probe'))
       expect([index, term]).toEqual([message.prevLogIndex, message.prevLogTerm])

@@ -1,8 +1,10 @@
 import { t } from '#core/i18n/translate.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { estimateLabelWidth } from '../../scene/geometry.ts'
+import { Obstacles } from './clearance.ts'
 import { columnOpacity, columnX, type LogColumns } from './columns.ts'
 import { buildConsistencyCheck, type ConsistencyCheck } from './consistency-check.ts'
+import { buildForgottenCommit, type ForgottenCommit } from './forgotten-commit.ts'
 import { buildClient, buildTitles } from './header.ts'
 import { type LogsLayout, layOutLogs } from './layout.ts'
 import { buildMessages, type PlacedMessage } from './messages.ts'
@@ -27,6 +29,7 @@ export interface LogsScene {
   /** The follower whose repair is in focus, if any. */
   readonly followed: number | null
   readonly tallies: readonly PlacedCopyCount[]
+  readonly forgottenCommit: ForgottenCommit | null
   readonly check: ConsistencyCheck | null
   readonly erasures: readonly { readonly server: number; readonly shapes: readonly Shape[] }[]
   readonly messages: readonly PlacedMessage[]
@@ -47,7 +50,9 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
   const { frame } = moment
   const layout = layOutLogs(frame, new SceneTiming(moment, options.reducedMotion ?? false), options)
   const { columns, fontSize, minFontSize } = layout
-  const client = buildClient(layout)
+  const rows = buildRows(layout)
+  const tallies = buildTallies(layout)
+  const check = buildConsistencyCheck(layout)
   return {
     width: options.width,
     height: options.height,
@@ -55,16 +60,17 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
     minFontSize,
     columns,
     indexes: buildIndexes(layout),
-    rows: buildRows(layout),
+    rows,
     followed: layout.repairs[0]?.server ?? null,
-    tallies: buildTallies(layout),
-    check: buildConsistencyCheck(layout),
+    tallies,
+    forgottenCommit: tallies.length === 0 ? buildForgottenCommit(layout) : null,
+    check,
     erasures: layout.erasures.map((erasure) => ({
       server: erasure.server,
       shapes: buildErasedEntries(layout, erasure),
     })),
-    messages: buildMessages(layout),
-    titles: buildTitles(layout),
+    messages: buildMessages(layout, findObstacles(rows, check)),
+    titles: buildTitles(layout, rows),
     marks: [
       ...buildEmptyNote(layout),
       ...buildFoldingEntries(layout),
@@ -74,8 +80,17 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
       ]),
       ...buildIndexMarkers(layout),
     ],
-    client,
+    client: buildClient(layout),
   }
+}
+
+/** Messages keep off the entries and the words of a consistency check. They may cross rows that have receded. */
+function findObstacles(rows: readonly LogRow[], check: ConsistencyCheck | null): Obstacles {
+  const cells = rows.filter(({ opacity }) => opacity > 0.7).flatMap((row) => row.cells)
+  const words = (check?.shapes ?? []).flatMap((shape) =>
+    shape.kind === 'label' || (shape.kind === 'entry' && shape.look === 'probe') ? [shape] : [],
+  )
+  return new Obstacles([...cells, ...words].map(({ box }) => box))
 }
 
 /** Lists a scene's shapes in groups that keep their identity from one moment to the next, bottom first. */
@@ -84,6 +99,7 @@ export function listShapeGroups(scene: LogsScene): { key: string; shapes: readon
     { key: 'titles', shapes: scene.titles },
     { key: 'marks', shapes: scene.marks },
     ...scene.tallies.map(({ shapes }, i) => ({ key: `tally ${i}`, shapes })),
+    { key: 'forgotten commit', shapes: scene.forgottenCommit?.shapes ?? [] },
     ...scene.erasures.map(({ server, shapes }) => ({ key: `erasure ${server}`, shapes })),
     { key: 'check', shapes: scene.check?.shapes ?? [] },
     ...scene.messages.map(({ flight, shapes }) => ({ key: `message ${flight.serial}`, shapes })),

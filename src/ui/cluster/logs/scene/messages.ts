@@ -4,20 +4,19 @@ import { t } from '#core/i18n/translate.ts'
 import type { AppendEntries, AppendEntriesReply } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/network.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
-import { type Box, boxesOverlap, lerp, smoothstep } from '../../scene/geometry.ts'
+import { smoothstep, truncateLabel } from '../../scene/geometry.ts'
 import { buildRoute, fromEdges, planArc, pointOnArc } from './arcs.ts'
+import type { Obstacles } from './clearance.ts'
 import { columnOpacity, columnX } from './columns.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import { buildFollowedMessage } from './repair-shapes.ts'
 import { findSending } from './repairs.ts'
 import {
   boxAt,
-  centerOf,
-  clamp,
-  entryShape,
+  capsuleShape,
   expectedShape,
+  formatEntryLabel,
   keepInside,
-  type LabelShape,
   labelShape,
   rightOf,
   type Shape,
@@ -26,18 +25,12 @@ import {
 /** Beyond this many messages per server, they are all drawn as thin marks. */
 const MAX_DETAILED_MESSAGES_PER_SERVER = 2
 const MAX_MESSAGES = 40
-/** The most entries of one message that fly as separate copies. */
+/** The most entries that a message lists. */
 const MAX_COPIES = 3
-/** The size of a copy that has no room for its label, relative to a cell. */
-const CHIP_SCALE = 0.22
+/** The longest text for one of them, in ems. */
+const MAX_COPY_WIDTH_EM = 4.5
 /** Where a message stands with reduced motion. */
 const RESTING_PROGRESS = 0.62
-
-/** What the messages placed so far occupy. Later ones shrink to plain shapes instead of covering them. */
-interface Taken {
-  readonly labels: LabelShape[]
-  readonly cards: Box[]
-}
 
 /** A message in flight, and the shapes that show it. */
 export interface PlacedMessage {
@@ -46,22 +39,29 @@ export interface PlacedMessage {
 }
 
 /** Builds the messages that change a log or what a leader knows. Routine heartbeats are left to the ring. */
-export function buildMessages(layout: LogsLayout): PlacedMessage[] {
+export function buildMessages(layout: LogsLayout, obstacles: Obstacles): PlacedMessage[] {
   const { frame, repairs } = layout
   const flights = frame.inFlightMessages.filter((flight) => isNews(layout, flight)).slice(0, MAX_MESSAGES)
   const isBusy = flights.length > MAX_DETAILED_MESSAGES_PER_SERVER * frame.servers.length
   const [followed] = repairs
-  const taken: Taken = { labels: [], cards: [] }
-  // The message that arrives last gets the first claim to a label, so that it keeps it for the whole flight.
+  const taken: Taken = { obstacles, commits: new Set() }
+  // The message that arrives last gets the first claim to its place, so that it keeps it for the whole flight.
   return flights
     .toReversed()
+    .toSorted((a, b) => Number(a.lost !== null) - Number(b.lost !== null))
     .map((flight) => {
-      const shapes = followed && buildFollowedMessage(layout, followed, flight)
+      const shapes = followed && buildFollowedMessage(layout, followed, flight, obstacles)
       if (shapes) return { flight, shapes }
       const isThin = isBusy || (followed !== undefined && isBesideRepair(layout, flight))
       return { flight, shapes: isThin ? buildThinMark(layout, flight) : buildDetailed(layout, flight, taken) }
     })
     .toReversed()
+}
+
+/** What the messages placed so far occupy, and the commit indexes that they announce. */
+interface Taken {
+  readonly obstacles: Obstacles
+  readonly commits: Set<number>
 }
 
 const isBesideRepair = ({ repairs }: LogsLayout, flight: InFlightMessage): boolean =>
@@ -116,13 +116,12 @@ function buildThinMark(layout: LogsLayout, flight: InFlightMessage): Shape[] {
   return width > 0 ? [{ kind: 'rect', style: 'solid', box, term: message.term, opacity }] : []
 }
 
-function buildDetailed(layout: LogsLayout, flight: InFlightMessage, taken: Taken): Shape[] {
-  const { labels } = taken
+function buildDetailed(layout: LogsLayout, flight: InFlightMessage, { obstacles, commits }: Taken): Shape[] {
   const { frame, columns, timing, fontSize, options } = layout
   const { message } = flight
   if (message.kind !== 'AppendEntries' && message.kind !== 'AppendEntriesReply') return []
   if (message.kind === 'AppendEntries' && message.entries.length > 0)
-    return buildCopies(layout, flight, message, taken.cards)
+    return buildCopies(layout, flight, message, obstacles)
   const isReply = message.kind === 'AppendEntriesReply'
   const vouched = isReply && message.success ? message.lastVouchedIndex : message.prevLogIndex
   if (vouched < columns.first || vouched > columns.last) return []
@@ -133,7 +132,8 @@ function buildDetailed(layout: LogsLayout, flight: InFlightMessage, taken: Taken
   const route = buildRoute(arc, message.term, opacity)
   if (isReply) {
     const tone = message.success ? 'granted' : 'refused'
-    return [route, labelShape('', anchor, { fontSize: 0.9 * fontSize, tone, opacity })]
+    const mark = labelShape('', anchor, { fontSize: 0.9 * fontSize, tone, opacity })
+    return [route, ...obstacles.place(mark, message.term)]
   }
   const index = findNewCommit(message, frame.servers[message.to - 1] as ServerViewModel)
   const { term } = message
@@ -145,23 +145,23 @@ function buildDetailed(layout: LogsLayout, flight: InFlightMessage, taken: Taken
     ),
     options,
   )
-  if (index === 0 || labels.some(({ text, box }) => text === label.text || boxesOverlap(box, label.box)))
+  if (index === 0 || commits.has(index))
     return [
       route,
       { kind: 'rect', style: 'solid', box: boxAt(anchor, 0.8 * fontSize, 0.8 * fontSize), term, opacity },
     ]
-  labels.push(label)
-  return [route, label]
+  commits.add(index)
+  return [route, ...obstacles.place(label, term)]
 }
 
-/** Copies of the entries fly from the leader's cells to the same columns of the follower. */
+/** A capsule that names the entries flies from the leader's cells to their places in the follower's row. */
 function buildCopies(
   layout: LogsLayout,
   flight: InFlightMessage,
   request: AppendEntries,
-  cards: Box[],
+  obstacles: Obstacles,
 ): Shape[] {
-  const { frame, columns, timing } = layout
+  const { frame, columns, timing, minFontSize, options } = layout
   const follower = frame.servers[request.to - 1] as ServerViewModel
   // Of a backlog that will not arrive, only the newest entry is news.
   const sent = willBeHandled(flight, follower) ? request.entries : request.entries.slice(-1)
@@ -170,69 +170,35 @@ function buildCopies(
   if (last === undefined || entries.length > MAX_COPIES) return buildThinMark(layout, flight)
   const arc = planArc(layout, flight, last.index)
   const progress = timing.progressOf(flight, RESTING_PROGRESS)
-  const [from, to] = [rowOf(layout, request.from), rowOf(layout, request.to)]
-  // It comes out of the right edge of the leader's cell, and lands on the follower's.
-  const route = fromEdges(arc, layout)
-  const center = pointOnArc({ ...arc, from: route.from, swing: (arc.swing + route.swing) / 2 }, progress)
-  const fullHeight = lerp(from.height, to.height, progress)
-  const smallest = clamp((2 * layout.minFontSize + 8) / fullHeight, 0.8, 1)
-  const flying = lerp(1, smallest, smoothstep((1 - progress) / 0.25))
-  const spanAt = (size: number) => {
-    const width = size * (columns.cellWidth + (entries.length - 1) * columns.pitch)
-    return boxAt(
-      { ...center, x: center.x + (size * columns.cellWidth) / 2, align: 'right' },
-      width,
-      size * fullHeight,
-    )
-  }
-  const clearance = measureClearance(spanAt(flying), [cellBox(layout, from, last.index), ...cards])
-  const scale = lerp(CHIP_SCALE, flying, Math.max(clearance, smoothstep((progress - 0.85) / 0.15)))
-  cards.push(spanAt(scale))
+  const row = rowOf(layout, request.to)
+  // It comes out of the right edge of the leader's cell, and lands in the middle of the follower's.
+  const route = { ...fromEdges(arc, layout), to: arc.to }
+  const point = pointOnArc(route, progress)
   const survival =
     timing.survivalOf(flight) * (follower.state === 'up' ? 1 : smoothstep((1 - progress) / 0.2))
-  const appearance = timing.easeDuring(flight)
-  const shapes = entries.flatMap((entry): Shape[] => {
-    const x = center.x - (last.index - entry.index) * columns.pitch * scale
-    const box = boxAt({ x, y: center.y, align: 'center' }, scale * columns.cellWidth, scale * fullHeight)
-    const visibility = columnOpacity(columns, entry.index)
-
-    const opacity = visibility * survival * smoothstep(progress / 0.05)
-    const copy = entryShape(entry, {
-      look: 'stored',
-      box,
-      opacity,
-      hasLabel: columns.hasLabels && scale > 0.65,
-    })
-    if (!willBeHandled(flight, follower) || entry.index <= follower.lastIndex) return [copy]
-    return [
-      expectedShape(cellBox(layout, to, entry.index), entry.index, entry.term, visibility * appearance),
-      copy,
-    ]
-  })
-  const trail = buildRoute(route, request.term, survival * appearance * smoothstep((1 - progress) / 0.1))
-  if (flight.lost === null) return [trail, ...shapes]
-  const corner = {
-    x: rightOf(boxAt({ ...center, align: 'center' }, scale * columns.cellWidth, 0)),
-    y: center.y,
+  const fontSize = Math.max(minFontSize, 0.95 * layout.fontSize)
+  const text = entries
+    .map(({ command, term }) => (columns.hasLabels && formatEntryLabel(command)) || String(term || '?'))
+    .map((label) => truncateLabel(label, fontSize, MAX_COPY_WIDTH_EM * fontSize))
+    .join(' · ')
+  const opacity = survival * smoothstep(progress / 0.05) * columnOpacity(columns, last.index)
+  const capsule = capsuleShape(text, { ...point, align: 'left' }, { fontSize, term: last.term, opacity })
+  const x = Math.max(columnX(columns, last.index), point.x - (progress * capsule.box.width) / 2)
+  const room = { width: columns.right, height: options.height }
+  const placed = keepInside({ ...capsule, box: { ...capsule.box, x } }, room)
+  const shapes = obstacles.place(placed, last.term)
+  if (flight.lost !== null) {
+    const corner = { x: rightOf(placed.box) + 0.7 * fontSize + 3, y: point.y, align: 'center' } as const
+    const style = { fontSize: 0.8 * fontSize, opacity: survival * smoothstep((progress - 0.15) / 0.1) }
+    const cross = keepInside(labelShape('', corner, { ...style, tone: 'refused' }), options)
+    return [...shapes, ...obstacles.place(cross, last.term).filter(({ kind }) => kind === 'label')]
   }
-  const opacity = survival * smoothstep((progress - 0.15) / 0.1)
-  const cross = labelShape(
-    '',
-    { ...corner, align: 'center' },
-    { fontSize: 0.8 * layout.fontSize, tone: 'refused', opacity },
-  )
-  return [...shapes, keepInside(cross, layout.options)]
-}
-
-/** Returns 1 if a box is clear of all the others, and falls to 0 as it comes to overlap one. */
-function measureClearance(box: Box, others: readonly Box[]): number {
-  const center = centerOf(box)
-  const separations = others.map((other) => {
-    const { x, y } = centerOf(other)
-    return Math.max(
-      (2 * Math.abs(x - center.x)) / (box.width + other.width),
-      (2 * Math.abs(y - center.y)) / (box.height + other.height),
+  const appearance = timing.easeDuring(flight)
+  const places = entries
+    .filter(({ index }) => willBeHandled(flight, follower) && index > follower.lastIndex)
+    .map(({ index, term }) =>
+      expectedShape(cellBox(layout, row, index), index, term, columnOpacity(columns, index) * appearance),
     )
-  })
-  return smoothstep((Math.min(...separations) - 0.6) / 0.4)
+  const trail = buildRoute(route, request.term, survival * appearance * smoothstep((1 - progress) / 0.1))
+  return [trail, ...places, ...shapes]
 }

@@ -1,13 +1,27 @@
 // The followed repair: its requests and replies, drawn in the columns that they concern (§5.3).
 
+import { t } from '#core/i18n/translate.ts'
 import type { AppendEntries } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/network.ts'
+import { formatServerName } from '../../../components/format.ts'
 import { smoothstep } from '../../scene/geometry.ts'
+import type { Obstacles } from './clearance.ts'
 import { columnOpacity } from './columns.ts'
 import { type Band, cellBox, type LogsLayout, laneOf, rowOf } from './layout.ts'
 import type { Repair } from './repairs.ts'
 import { snapshotBox } from './rows.ts'
-import { centerOf, clamp, entryShape, inflate, labelShape, lerpBox, rightOf, type Shape } from './shapes.ts'
+import {
+  capsuleShape,
+  centerOf,
+  clamp,
+  entryShape,
+  inflate,
+  keepInside,
+  labelShape,
+  lerpBox,
+  rightOf,
+  type Shape,
+} from './shapes.ts'
 
 /** The part of its flight after which a request has reached the lane, where it waits to arrive. */
 export const LANE_PROGRESS = 0.42
@@ -17,6 +31,7 @@ export function buildFollowedMessage(
   layout: LogsLayout,
   repair: Repair,
   flight: InFlightMessage,
+  obstacles: Obstacles,
 ): Shape[] | null {
   const { timing, columns, fontSize } = layout
   const { message } = flight
@@ -30,18 +45,30 @@ export function buildFollowedMessage(
   }
   const bandAt = (progress: number) => lerpBox(cellBox(layout, start, 1), cellBox(layout, lane, 1), progress)
   if (flight === repair.requests[0]) {
-    // It hurries over the other rows, whose entries it could be mistaken for.
-    const progress = 1 - Math.max(0, 1 - timing.progressOf(flight, 1) / LANE_PROGRESS) ** 2
-    const opacity = smoothstep(progress / 0.12)
+    if (message.kind !== 'AppendEntries' && message.kind !== 'InstallSnapshot') return null
+    // It crosses the other rows closed, because its entries could be taken for theirs, and opens in the lane.
+    const travel = timing.progressOf(flight, 1) / LANE_PROGRESS
+    const opacity = smoothstep((travel - 0.75) / 0.2)
+    const index = message.kind === 'AppendEntries' ? message.prevLogIndex : message.lastIncludedIndex
+    const cell = cellBox(layout, bandAt(smoothstep(travel / 0.8)), clamp(index, columns.first, columns.last))
+    const appearance = smoothstep(travel / 0.08)
+    const closed = keepInside(
+      capsuleShape(
+        t('to {server}', { server: formatServerName(repair.server) }),
+        { ...centerOf(cell), align: 'center' },
+        { fontSize, term: message.term, opacity: appearance * (1 - opacity) },
+      ),
+      layout.options,
+    )
     if (message.kind === 'AppendEntries')
       return [
-        ...buildGuide(layout, repair, message.prevLogIndex, opacity),
-        ...buildRequest(layout, message, bandAt(progress), opacity),
+        ...buildGuide(layout, repair, index, appearance),
+        closed,
+        ...buildRequest(layout, message, lane, opacity),
       ]
-    if (message.kind !== 'InstallSnapshot') return null
     const { lastIncludedIndex, lastIncludedTerm: term } = message
-    const box = snapshotBox(layout, bandAt(progress), lastIncludedIndex)
-    return box === null ? [] : [{ kind: 'snapshot', box, lastIncludedIndex, term, opacity }]
+    const box = snapshotBox(layout, lane, lastIncludedIndex)
+    return box === null ? [] : [closed, { kind: 'snapshot', box, lastIncludedIndex, term, opacity }]
   }
   if (message.kind !== 'AppendEntriesReply' || message.from !== repair.server) return null
   if (!repair.steps.some(({ event }) => event === flight.cause)) return null
@@ -53,7 +80,8 @@ export function buildFollowedMessage(
   )
   const anchor = { ...centerOf(cellBox(layout, bandAt(1 - progress), index)), align: 'center' } as const
   const opacity = timing.survivalOf(flight) * smoothstep(Math.min(progress, 1 - progress) / 0.12)
-  return [labelShape('', anchor, { fontSize, tone: message.success ? 'granted' : 'refused', opacity })]
+  const tone = message.success ? 'granted' : 'refused'
+  return obstacles.place(labelShape('', anchor, { fontSize, tone, opacity }), message.term)
 }
 
 /** A dashed probe in column prevLogIndex, with the entries behind it. */
@@ -97,7 +125,7 @@ export const buildProbe = (
     look: 'probe',
     index,
     term,
-    label: '',
+    label: term === 0 ? '' : t('term {term}?', { term }),
     box: cellBox(layout, band, index),
     opacity: opacity * columnOpacity(layout.columns, index),
   }) as const

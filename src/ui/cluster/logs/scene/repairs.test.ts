@@ -75,6 +75,36 @@ test('Figure 8 shows an entry from an earlier term past the majority line, but n
   expect(held).toContainEqual([2, 3, 'stored'])
 })
 
+test('Figure 8 says when a commit takes an earlier entry with it', () => {
+  const commits = watch(
+    libraryRun('figure-8'),
+    ({ tallies }) => tallies.find(({ commitsEarlier }) => commitsEarlier)?.index ?? null,
+  )
+  expect(commits).toEqual([3])
+})
+
+test('a commit that only the crashed leader knew of is explained, unless a trace lacks the commitIndex', () => {
+  const run = libraryRun('old-tail')
+  const indexes = new Set<number>()
+  for (const moment of playRun(run, 5 * STEP_MS)) {
+    const { forgottenCommit } = buildRunScene(run, moment)
+    if (forgottenCommit === null) continue
+    indexes.add(forgottenCommit.index)
+    const servers = moment.frame.servers.map((server) => ({ ...server, unknown: ['commit' as const] }))
+    expect(buildRunScene(run, { ...moment, frame: { ...moment.frame, servers } }).forgottenCommit).toBeNull()
+  }
+  expect([...indexes]).toEqual([1])
+})
+
+test('the key explains an entry that is not on disk only while there is one', () => {
+  const states = watch(libraryRun('unwritten'), ({ rows, titles }) => [
+    rows.some(({ cells }) => cells.some(({ look }) => look === 'unwritten')),
+    titles.some((shape) => shape.kind === 'rect' && shape.style === 'unwritten'),
+  ])
+  expect(states).toContainEqual([true, true])
+  expect(states.filter(([isDrawn, isExplained]) => isDrawn !== isExplained)).toEqual([])
+})
+
 test('a write to the minority never crosses the line, and stays visible in both logs that lose it', () => {
   const run = libraryRun('minority-leader')
   const counts = watch(

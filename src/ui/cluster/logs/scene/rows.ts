@@ -120,7 +120,7 @@ function getStatus({ commitIndex, pendingTruncationIndex, unknown }: ServerViewM
   return unknown?.includes('commit') ? 'unknown' : 'open'
 }
 
-/** How an entry enters the log during the last event's transition, unless a copy has flown to its place. */
+/** How an entry enters the log during the last event's transition. */
 function findArrival(
   layout: LogsLayout,
   server: ServerViewModel,
@@ -130,7 +130,7 @@ function findArrival(
   for (const record of changes) {
     const { fact } = record
     if (fact.kind === 'EntriesAppended' && index >= fact.first)
-      return slideFromLane(layout, server.id, record)
+      return slideFromLane(layout, server.id, record) ?? growInPlace(layout, server.id, record)
     if (isLeaderAppend(fact) && fact.kind !== 'CommandAppended' && fact.index === index)
       return {
         from: rowOf(layout, server.id),
@@ -139,6 +139,13 @@ function findArrival(
       }
   }
   return null
+}
+
+/** An entry that a capsule has brought to its place grows out of it. */
+function growInPlace(layout: LogsLayout, server: number, record: FactRecord) {
+  const { y, height } = rowOf(layout, server)
+  const from = { y: y + height / 4, height: height / 2 }
+  return { from, progress: layout.timing.transitionOf(record, 0, 0.3), opacity: 1 }
 }
 
 /** What a repair brings waits in the lane and then slides into the row. It fades in if the lane is closed. */

@@ -7,7 +7,7 @@ import type { EntryLook } from '../../scene/EntryGlyph.tsx'
 import { type Box, estimateLabelWidth, lerp } from '../../scene/geometry.ts'
 import { type LabelTone, measureLabel } from '../../scene/LabelGlyph.tsx'
 import type { Tally } from '../../scene/TallyGlyph.tsx'
-import { formatCompactConfiguration } from '../../selectors/members.ts'
+import { formatConfigurationLabel } from '../../selectors/members.ts'
 
 /** A point in CSS pixels. */
 export interface Point {
@@ -49,6 +49,14 @@ export interface LabelShape extends Placed {
   readonly term?: number
 }
 
+/** A message in flight. It is a pill, so that it cannot be taken for a cell of a log. */
+export interface CapsuleShape extends Placed {
+  readonly kind: 'capsule'
+  readonly text: string
+  readonly fontSize: number
+  readonly term: number
+}
+
 /** A rounded rectangle. */
 interface RectShape extends Placed {
   readonly kind: 'rect'
@@ -64,6 +72,7 @@ interface RectShape extends Placed {
     | 'progress'
     | 'stored'
     | 'committed'
+    | 'unwritten'
   readonly term?: number
 }
 
@@ -91,12 +100,13 @@ interface TallyShape extends Placed {
 }
 
 /** Any shape of the logs. */
-export type Shape = EntryShape | TextShape | LabelShape | RectShape | PathShape | SnapshotShape | TallyShape
+export type Shape =
+  EntryShape | CapsuleShape | TextShape | LabelShape | RectShape | PathShape | SnapshotShape | TallyShape
 
 /** Returns the text of a log entry, such as `x←3` or `S1–5`. */
 export const formatEntryLabel = (payload: EntryPayload): string =>
   payload.kind === 'Configuration'
-    ? formatCompactConfiguration(payload.configuration)
+    ? formatConfigurationLabel(payload.configuration)
     : formatEntryPayload(payload)
 
 /** Builds the shape of a log entry. */
@@ -153,6 +163,16 @@ export function labelShape(
 ): LabelShape {
   const { width, height } = measureLabel({ text, tone: options.tone, fontSize: options.fontSize })
   return { kind: 'label', text, box: boxAt(anchor, width, height), opacity: 1, ...options }
+}
+
+/** Builds a message in flight. */
+export function capsuleShape(
+  text: string,
+  anchor: Anchor,
+  options: Pick<CapsuleShape, 'fontSize' | 'term' | 'opacity'>,
+): CapsuleShape {
+  const { width, height } = measureLabel({ text, tone: 'plain', fontSize: options.fontSize })
+  return { kind: 'capsule', text, box: boxAt(anchor, width, height), ...options }
 }
 
 /** Moves a shape as little as possible so that it lies within a scene of the given size. */

@@ -2,10 +2,12 @@
 
 import { countVotersTowardQuorum, listLeaders } from '#analysis/queries/cluster.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { EntryPayload } from '#core/raft/model/commands.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { estimateLabelWidth, truncateLabel } from '../../scene/geometry.ts'
 import { measureTally, type Tally } from '../../scene/TallyGlyph.tsx'
+import { getLastIndexOnDisk } from '../../selectors/storage.ts'
 import { columnOpacity } from './columns.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import { type Anchor, boxAt, centerOf, clamp, formatEntryLabel, type Shape, textShape } from './shapes.ts'
@@ -23,6 +25,8 @@ interface CopyCount {
   readonly tallies: readonly Tally[]
   /** `held` means that a majority has the entry, but it is from an earlier term (§5.4.2). */
   readonly status: 'waiting' | 'held' | 'committed'
+  /** Set if committing the entry also committed earlier ones (§5.3). */
+  readonly commitsEarlier?: boolean
   readonly opacity: number
 }
 
@@ -62,7 +66,12 @@ function chooseCopyCount(layout: LogsLayout, leader: ServerViewModel): CopyCount
     const count = countCopies(layout, leader, commitIndex)
     // After a change of configuration, the count may no longer be the one that decided.
     if (opacity > 0 && hasMajority(count) && leader.members.index <= commitIndex)
-      return { ...count, status: 'committed', opacity: isWaiting ? 1 : opacity }
+      return {
+        ...count,
+        status: 'committed',
+        commitsEarlier: commit.fact.first < commitIndex,
+        opacity: isWaiting ? 1 : opacity,
+      }
   }
   return isWaiting ? chooseWaitingCount(layout, leader) : undefined
 }
@@ -118,32 +127,61 @@ function countCopies({ frame }: LogsLayout, leader: ServerViewModel, index: numb
   return { leader: id, index, tallies, status: 'waiting', opacity: 1 }
 }
 
-/** Returns the possible labels of a tally, longest first. They name the entry as its cell does, or by index. */
+/** Names an entry at the start of a sentence: as its cell does, or else by its index. */
+export function nameEntry(
+  { columns, fontSize }: LogsLayout,
+  index: number,
+  payload: EntryPayload | undefined,
+): string {
+  if (payload === undefined || !columns.hasLabels) return `#${index}`
+  return payload.kind === 'Configuration'
+    ? t('The configuration')
+    : truncateLabel(formatEntryLabel(payload), fontSize, 5 * fontSize)
+}
+
+/** Returns the possible labels of a tally, longest first. */
 function listLabels(
-  { frame, columns, fontSize }: LogsLayout,
-  { leader, index, status, tallies }: CopyCount,
+  layout: LogsLayout,
+  { leader, index, status, tallies, commitsEarlier }: CopyCount,
 ): string[] {
+  const { servers } = layout.frame
   const server = formatServerName(leader)
-  const payload = frame.servers[leader - 1]?.entries.find((one) => one.index === index)?.command
-  const entry =
-    payload && columns.hasLabels
-      ? truncateLabel(formatEntryLabel(payload), fontSize, 5 * fontSize)
-      : `#${index}`
+  const payload = servers[leader - 1]?.entries.find((one) => one.index === index)?.command
+  const entry = nameEntry(layout, index, payload)
+  const short = payload?.kind === 'Configuration' ? `#${index}` : entry
   if (status === 'held')
     return [
       t('{entry} is from an earlier term: not committed', { entry }),
       t('earlier term: not committed'),
       t('earlier term'),
     ]
-  if (status === 'committed') return [t('{entry} is committed', { entry }), t('committed'), entry]
+  if (status === 'committed') {
+    const alone = t('{entry} is committed', { entry })
+    return commitsEarlier
+      ? [t('{entry} and all before it are committed', { entry }), alone, short]
+      : [alone, t('committed'), short]
+  }
   const [tally, second] = tallies
   if (tally === undefined || second !== undefined)
-    return [t('{entry} needs both majorities', { entry }), entry, entry]
+    return [
+      t('{entry} needs both majorities', { entry }),
+      t('{entry} needs both majorities', { entry: short }),
+      short,
+    ]
   const values = { entry, server, count: tally.granted, needed: tally.needed }
+  const isWriting = servers.some((one) => index <= one.lastIndex && index > getLastIndexOnDisk(one))
   return [
-    t('{entry}: {server} knows of {count, plural, one {# copy} other {# copies}} and needs {needed}', values),
+    isWriting
+      ? t(
+          '{entry}: {server} knows of {count, plural, one {# copy} other {# copies}} on disk and needs {needed}',
+          values,
+        )
+      : t(
+          '{entry}: {server} knows of {count, plural, one {# copy} other {# copies}} and needs {needed}',
+          values,
+        ),
     t('{entry} needs {needed}', values),
-    entry,
+    short,
   ]
 }
 
@@ -220,10 +258,13 @@ function buildGroup(
 }
 
 /** How much of the attention the repairs have, from 0 to 1. */
-const sumFocus = ({ repairs }: LogsLayout) => repairs.reduce((total, { focus }) => total + focus, 0)
+export const sumFocus = ({ repairs }: LogsLayout) => repairs.reduce((total, { focus }) => total + focus, 0)
 
 /** Shades the column that a tally counts, except during a repair. */
-function buildColumnBand(layout: LogsLayout, { index, opacity }: CopyCount): Shape[] {
+export function buildColumnBand(
+  layout: LogsLayout,
+  { index, opacity }: Pick<CopyCount, 'index' | 'opacity'>,
+): Shape[] {
   const { columns, indexY, tallyY, fontSize } = layout
   const calm = 1 - sumFocus(layout)
   const y = indexY - 0.75 * fontSize

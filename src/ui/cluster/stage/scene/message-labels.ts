@@ -17,7 +17,7 @@ import type { InFlightMessage } from '#core/simulation/network.ts'
 import type { FactRecord } from '#core/simulation/records.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
-import { formatCompactConfiguration } from '../../selectors/members.ts'
+import { formatConfigurationLabel } from '../../selectors/members.ts'
 import { describeLastEntry, formatRefusalReason, formatStaleTerm } from './decision-cards.ts'
 import { type Label, type LabelPart, pill, strong, termChip, words } from './label.ts'
 import { findVoteRefusal } from './recent-facts.ts'
@@ -144,7 +144,7 @@ function describeEntries(entries: readonly LogEntry[]): Label[] {
     look: 'stored',
     label: shorten(
       command.kind === 'Configuration'
-        ? formatCompactConfiguration(command.configuration)
+        ? formatConfigurationLabel(command.configuration)
         : formatEntryPayload(command),
     ),
   })
