@@ -233,16 +233,25 @@ test.describe('after a redeploy without a service worker', () => {
   const reloadButton = (page: Page) => page.getByRole('button', { name: 'Reload', exact: true })
 
   for (const [what, open] of [
-    ['dialog', (page: Page) => waitForCluster(page).then(() => page.keyboard.press('s'))],
+    ['dialog', (page: Page) => page.keyboard.press('s')],
     ['route', (page: Page) => page.evaluate(() => location.assign('#/learn'))],
   ] as const)
     test(`a missing ${what} offers a reload`, async ({ page, site }) => {
-      await page.goto(site.url, { waitUntil: 'networkidle' })
+      await page.goto(site.url)
+      await waitForCluster(page)
+      await page.waitForLoadState('networkidle')
       await deploy(site.folder, 'v2')
       await open(page)
       await reloadButton(page).click()
       await expectVersion(page, 'v2')
     })
+
+  test('the picture is shown if the debugger’s style sheet is missing', async ({ page, site }) => {
+    await page.route('**/assets/DebuggerLayout-*.css', (route) => route.fulfill({ status: 404 }))
+    await page.goto(site.url)
+    await expect(reloadButton(page)).toBeVisible()
+    await waitForCluster(page)
+  })
 
   for (const [script, path] of [
     ['main', ''],

@@ -34,10 +34,9 @@ function useNextLibraryEntry(): LibraryEntry | null {
   const [findNext, setFindNext] = useState<((name: string) => LibraryEntry | null) | null>(null)
   useEffect(() => {
     if (name === null) return
-    import('#services/persistence/library.ts').then(
-      ({ findNextLibraryEntry }) => setFindNext(() => findNextLibraryEntry),
-      notifyChunkLoadError,
-    )
+    import('#services/persistence/library.ts')
+      .then(({ findNextLibraryEntry }) => setFindNext(() => findNextLibraryEntry))
+      .catch(notifyChunkLoadError)
   }, [name])
   return name === null || findNext === null ? null : findNext(name)
 }

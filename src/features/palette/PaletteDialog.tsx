@@ -103,10 +103,9 @@ const FIND_NOTHING: CourseSearch = () => []
 function useCourseSearch(): CourseSearch {
   const [search, setSearch] = useState(() => FIND_NOTHING)
   useEffect(() => {
-    import('#content/lessons/course/search.ts').then(
-      ({ searchCourse }) => setSearch(() => searchCourse),
-      notifyChunkLoadError,
-    )
+    import('#content/lessons/course/search.ts')
+      .then(({ searchCourse }) => setSearch(() => searchCourse))
+      .catch(notifyChunkLoadError)
   }, [])
   return search
 }

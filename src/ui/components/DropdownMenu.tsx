@@ -69,16 +69,15 @@ function useMenuLibrary() {
   useLayoutEffect(() => {
     if (opening === null || Loaded !== null) return
     let isCanceled = false
-    import('@base-ui/react/menu').then(
-      ({ Menu }) => {
+    import('@base-ui/react/menu')
+      .then(({ Menu }) => {
         library = Menu
         if (!isCanceled) setLoaded(Menu)
-      },
-      () => {
+      })
+      .catch(() => {
         open(null)
         notifyChunkLoadError()
-      },
-    )
+      })
     const replayKeys = queueKeyPresses(() => open(null))
     return () => {
       isCanceled = true

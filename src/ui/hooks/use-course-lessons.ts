@@ -6,10 +6,9 @@ import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 export function useCourseLessons(): readonly Lesson[] {
   const [lessons, setLessons] = useState<readonly Lesson[]>([])
   useEffect(() => {
-    import('#content/lessons/course/course.ts').then(
-      ({ COURSE_LESSONS }) => setLessons(COURSE_LESSONS),
-      notifyChunkLoadError,
-    )
+    import('#content/lessons/course/course.ts')
+      .then(({ COURSE_LESSONS }) => setLessons(COURSE_LESSONS))
+      .catch(notifyChunkLoadError)
   }, [])
   return lessons
 }

@@ -213,16 +213,15 @@ function useDebuggerModule(isOpen: boolean) {
   const [startsOpen] = useState(isOpen)
   useEffect(() => {
     if (!isOpen || module !== null) return
-    import('./DebuggerLayout.tsx').then(
-      (loaded) => {
+    import('./DebuggerLayout.tsx')
+      .then((loaded) => {
         loadedDebugger = loaded
         setModule(loaded)
-      },
-      () => {
+      })
+      .catch(() => {
         setDebuggerOpen(run, false)
         notifyChunkLoadError()
-      },
-    )
+      })
   }, [run, isOpen, module])
   return { debuggerModule: isOpen ? module : null, isRestoring: isOpen && startsOpen }
 }
