@@ -88,15 +88,18 @@ export function getTrack(layout: StageLayout, { from, to, crowned }: Route, size
   const cached = cache.get(key)
   if (cached !== undefined) return cached
   const path = getMessagePath(layout, from, to)
-  const covers = (node: number, fraction: number) => {
-    const box = boxAround(pointOnPath(path, fraction), size)
-    const crown = getCrownBox(getNodePosition(layout, node), layout.radius)
-    return distanceToNode(layout, node, box) < 1 || (crowned.includes(node) && boxesOverlap(box, crown))
+  const findExit = (node: number, start: number, step: number) => {
+    const crown = crowned.includes(node) ? getCrownBox(getNodePosition(layout, node), layout.radius) : null
+    const covers = (fraction: number) => {
+      const box = boxAround(pointOnPath(path, fraction), size)
+      return distanceToNode(layout, node, box) < 1 || (crown !== null && boxesOverlap(box, crown))
+    }
+    let fraction = start
+    for (const stride of [8 * step, step])
+      while (Math.abs(fraction - start) < 1 && covers(fraction + stride)) fraction += stride
+    return Math.max(0, Math.min(1, fraction + step))
   }
-  let [first, last] = [0, 1]
-  while (first < 1 && covers(from, first)) first += TRACK_STEP
-  while (last > 0 && covers(to, last)) last -= TRACK_STEP
-  const track = { path, first, last }
+  const track = { path, first: findExit(from, 0, TRACK_STEP), last: findExit(to, 1, -TRACK_STEP) }
   cache.set(key, track)
   return track
 }

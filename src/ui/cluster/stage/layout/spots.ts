@@ -4,6 +4,7 @@ import { type Box, boxesOverlap } from '../../scene/geometry.ts'
 import { overlapArea } from './free-space.ts'
 import {
   boxAround,
+  type CenteredBox,
   centerOfBox,
   distanceToBox,
   getCrownBox,
@@ -52,7 +53,7 @@ function rankSpots(layout: StageLayout, node: number, size: Size, purpose: SpotP
       box,
       gap,
       cost:
-        others.reduce((sum, other) => sum + 6 * getCoveredShare(box, other), 0) +
+        6 * sumCoveredShares(box, others) +
         (home === undefined
           ? cost
           : (3 * distanceBetween(centerOfBox(box), centerOfBox(home)) + 5 * gap) / layout.radius),
@@ -71,12 +72,16 @@ export function getStatusHomes(layout: StageLayout): readonly Box[] {
   const homes: Box[] = []
   for (const [i, at] of servers.entries()) {
     const below = { x: at.x + 1, y: at.y + 1.5 * radius }
-    const costOf = ({ box, cost }: Spot) =>
-      cost +
-      (0.5 * distanceBetween(centerOfBox(box), below)) / radius +
-      homes.reduce((sum, other) => sum + 9 * getCoveredShare(box, other), 0)
-    const [best] = listFreeSpots(layout, i + 1, size).sort((a, b) => costOf(a) - costOf(b))
-    homes.push(best?.box ?? boxAround(below, size))
+    let best: Box | undefined
+    let lowestCost = Infinity
+    for (const { box, cost } of listFreeSpots(layout, i + 1, size)) {
+      const total =
+        cost + (0.5 * distanceBetween(centerOfBox(box), below)) / radius + 9 * sumCoveredShares(box, homes)
+      if (total >= lowestCost) continue
+      best = box
+      lowestCost = total
+    }
+    homes.push(best ?? boxAround(below, size))
   }
   homeCache.set(layout, homes)
   return homes
@@ -90,41 +95,54 @@ export const getChipCorner = ({ width, fontSize }: StageLayout): Box => ({
   height: 3 * fontSize,
 })
 
-const DIRECTIONS = 32
+const DIRECTIONS = Array.from({ length: 32 }, (_, i) => (Math.PI * i) / 16).map((angle) => ({
+  x: Math.sin(angle),
+  y: Math.cos(angle),
+}))
+const GAPS_EM = [0.3, 1.7]
 const EDGE_MARGIN_PX = 3
 
 /** Tries boxes all around a node. They cost more the farther away they are, and the more links they are near. */
 function listFreeSpots(layout: StageLayout, node: number, size: Size): Spot[] {
-  const { servers, fontSize, radius, width, height } = layout
-  const center = getNodePosition(layout, node)
-  const clamp = (value: number, max: number) =>
-    Math.max(EDGE_MARGIN_PX, Math.min(max - EDGE_MARGIN_PX, value))
+  const { servers, fontSize, radius } = layout
   const crowns = servers.map((at) => getCrownBox(at, radius))
-  return [0.3, 1.7].flatMap((gapEm) =>
-    Array.from({ length: DIRECTIONS }, (_, i) => (2 * Math.PI * i) / DIRECTIONS).flatMap((angle) => {
-      const direction = { x: Math.sin(angle), y: Math.cos(angle) }
-      const boxAt = (distance: number) => boxAround(moveBy(center, direction, distance), size)
-      // Moving by the missing gap never overshoots.
-      let distance = Math.min(size.width, size.height) / 2
-      for (let missing = Infinity; missing > 0.5; distance += missing)
-        missing = gapEm * fontSize - distanceToNode(layout, node, boxAt(distance))
-      const { x, y } = boxAt(distance)
-      const box = { ...size, x: clamp(x, width - size.width), y: clamp(y, height - size.height) }
+  const links = servers.flatMap((a, i) => servers.slice(i + 1).map((b) => ({ a, b })))
+  const others = servers.filter((_, i) => i + 1 !== node)
+  const spots: Spot[] = []
+  for (const gapEm of GAPS_EM)
+    for (const direction of DIRECTIONS) {
+      const box = moveOut(layout, node, size, direction, gapEm * fontSize)
       const gap = distanceToNode(layout, node, box)
       if (gap <= 0 || !isClearOfLayout(layout, box) || crowns.some((crown) => boxesOverlap(box, crown)))
-        return []
+        continue
       // A label that is nearer to another server would be misread as that server's.
-      const isAmbiguous = servers.some(
-        (_, k) => k + 1 !== node && distanceToNode(layout, k + 1, box) < gap + 4,
-      )
-      return {
-        box,
-        gap,
-        cost: (0.5 * gap) / fontSize + (isAmbiguous ? 3 : 0) + countNearbyLinks(layout, box),
-      }
-    }),
-  )
+      const isAmbiguous = others.some((at) => distanceToBox(at, box) - getOuterRadius(radius) < gap + 4)
+      // A link that only passes close enough for its messages to touch the box counts half.
+      const crossings = countCrossings(links, box) + countCrossings(links, growBox(box, 1.2 * fontSize))
+      spots.push({ box, gap, cost: (0.5 * gap) / fontSize + (isAmbiguous ? 3 : 0) + 0.8 * crossings })
+    }
+  return spots
 }
+
+/** Moves a box away from a node's center until it is `gap` CSS pixels from the node, then back onto the stage. */
+function moveOut(layout: StageLayout, node: number, size: Size, direction: StagePoint, gap: number): Box {
+  const center = getNodePosition(layout, node)
+  const { width, height } = size
+  let distance = Math.min(width, height) / 2
+  // Moving by the missing gap never overshoots.
+  for (let missing = Infinity; missing > 0.5; distance += missing)
+    missing = gap - distanceToNode(layout, node, boxAround(moveBy(center, direction, distance), size))
+  const { x, y } = boxAround(moveBy(center, direction, distance), size)
+  return {
+    x: clampToStage(x, layout.width - width),
+    y: clampToStage(y, layout.height - height),
+    width,
+    height,
+  }
+}
+
+const clampToStage = (value: number, max: number): number =>
+  Math.max(EDGE_MARGIN_PX, Math.min(max - EDGE_MARGIN_PX, value))
 
 /** Returns the distance from a box to the edge of a server or client. It is at most 0 if they overlap. */
 export function distanceToNode(layout: StageLayout, node: number, box: Box): number {
@@ -150,28 +168,39 @@ export function isClearOfLayout(layout: StageLayout, box: Box): boolean {
   )
 }
 
-/** Counts the links that cross a box. One that only passes close enough for its messages to touch counts less. */
-function countNearbyLinks({ servers, fontSize }: StageLayout, box: Box): number {
-  const margins = [0, 1.2 * fontSize].map((margin) => growBox(box, margin))
+/** Counts the line segments that cross a box. */
+function countCrossings(segments: readonly { a: StagePoint; b: StagePoint }[], box: Box): number {
+  const { width, height } = box
+  const { x, y } = centerOfBox(box)
   let count = 0
-  for (const [i, a] of servers.entries())
-    for (const b of servers.slice(i + 1))
-      for (const margin of margins) if (segmentCrossesBox(a, b, margin)) count += 0.8
+  for (const { a, b } of segments) {
+    const dx = b.x - a.x
+    const dy = b.y - a.y
+    // They cross unless they are apart along the x axis, the y axis or the segment's normal.
+    if (
+      Math.abs(a.x + b.x - 2 * x) < width + Math.abs(dx) &&
+      Math.abs(a.y + b.y - 2 * y) < height + Math.abs(dy) &&
+      2 * Math.abs((x - a.x) * dy - (y - a.y) * dx) < width * Math.abs(dy) + height * Math.abs(dx)
+    )
+      count++
+  }
   return count
 }
 
-function segmentCrossesBox(a: StagePoint, b: StagePoint, box: Box): boolean {
-  const bounds = boxAround(
-    { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 },
-    { width: Math.abs(b.x - a.x), height: Math.abs(b.y - a.y) },
-  )
-  const { x, y } = centerOfBox(box)
-  const offset = Math.abs((x - a.x) * (b.y - a.y) - (y - a.y) * (b.x - a.x))
-  return boxesOverlap(bounds, box) && 2 * offset < box.width * bounds.height + box.height * bounds.width
+/** Adds up how much a box and each of the others cover of the smaller one, from 0 to 1. Any overlap counts for some. */
+function sumCoveredShares(box: Box, others: readonly Box[]): number {
+  let sum = 0
+  for (const other of others) {
+    if (!boxesOverlap(box, other)) continue
+    const area = overlapArea(toCenteredBox(box), toCenteredBox(other))
+    sum += 0.3 + (0.7 * area) / Math.min(box.width * box.height, other.width * other.height)
+  }
+  return sum
 }
 
-/** Returns how much of the smaller of two boxes the other covers, from 0 to 1. Any overlap counts for some. */
-function getCoveredShare(a: Box, b: Box): number {
-  const area = overlapArea({ ...a, ...centerOfBox(a) }, { ...b, ...centerOfBox(b) })
-  return area === 0 ? 0 : 0.3 + (0.7 * area) / Math.min(a.width * a.height, b.width * b.height)
-}
+const toCenteredBox = ({ x, y, width, height }: Box): CenteredBox => ({
+  x: x + width / 2,
+  y: y + height / 2,
+  width,
+  height,
+})

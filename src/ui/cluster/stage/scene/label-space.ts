@@ -44,27 +44,40 @@ export class LabelSpace {
    * @returns One placement for each variant that fits, best first.
    */
   find(nodes: readonly number[], variants: readonly Label[], purpose: SpotPurpose): PlacedLabel[] {
-    const { layout } = this
     return variants
-      .flatMap((label, rank) => {
-        const { width, height } = layOutLabel(label, layout.fontSize)
-        return nodes.flatMap((node) => {
-          const spots = listSpots(layout, node, { width, height }, purpose)
-          // A plain word such as "Follower" matters too little to move around.
-          const spot = (isPlainWord(label) ? spots.slice(0, 1) : spots).find(({ box }) => this.isFree(box))
-          return spot === undefined ? [] : { label, box: spot.box, cost: spot.cost + SHORTENING_COST * rank }
-        })
-      })
+      .flatMap((label, rank) => this.listOffers(nodes, label, rank, purpose))
       .sort((a, b) => a.cost - b.cost)
       .map(({ label, box }) => ({ label, box }))
   }
 
-  /** Takes the best room that `find` offers. Returns `null` if there is none. */
+  /** Takes the best room that `find` would offer. Returns `null` if there is none. */
   place(nodes: readonly number[], variants: readonly Label[], purpose: SpotPurpose): PlacedLabel | null {
-    const [best = null] = this.find(nodes, variants, purpose)
-    if (best !== null) this.take(best.box)
-    return best
+    let best: Offer | undefined
+    for (const [rank, label] of variants.entries()) {
+      // No spot is cheap enough to make up for this much shortening.
+      if (best !== undefined && best.cost <= SHORTENING_COST * rank) break
+      for (const offer of this.listOffers(nodes, label, rank, purpose))
+        if (best === undefined || offer.cost < best.cost) best = offer
+    }
+    if (best === undefined) return null
+    this.take(best.box)
+    return { label: best.label, box: best.box }
   }
+
+  /** Lists the best free spot beside each node for the variant at index `rank`. */
+  private listOffers(nodes: readonly number[], label: Label, rank: number, purpose: SpotPurpose): Offer[] {
+    const { width, height } = layOutLabel(label, this.layout.fontSize)
+    return nodes.flatMap((node) => {
+      const spots = listSpots(this.layout, node, { width, height }, purpose)
+      // A plain word such as "Follower" matters too little to move around.
+      const spot = (isPlainWord(label) ? spots.slice(0, 1) : spots).find(({ box }) => this.isFree(box))
+      return spot === undefined ? [] : { label, box: spot.box, cost: spot.cost + SHORTENING_COST * rank }
+    })
+  }
+}
+
+interface Offer extends PlacedLabel {
+  readonly cost: number
 }
 
 /** What dropping to the next shorter variant costs, on the scale of `Spot.cost`. */
