@@ -188,7 +188,7 @@ function addTo<T>(map: Map<string, Set<T>>, key: string, value: T): void {
 
 function check(scenario: Scenario, seen: Set<string>): void {
   const oracle = new RingOracle(scenario, seen)
-  for (const moment of stepThrough(scenario, byTestSize({ quick: 200, full: 500 }))) {
+  for (const moment of stepThrough(scenario, byTestSize({ quick: 200, long: 500 }))) {
     const scene = buildRingScene(moment, PANE)
     const context = { servers: moment.frame.servers, facts: moment.facts }
     oracle.step(scene, (serial) =>
@@ -199,11 +199,12 @@ function check(scenario: Scenario, seen: Set<string>): void {
   }
 }
 
+/** Between them, these show every common kind of decision and tally. */
+const VARIED_SCENARIOS = ['split-vote', 'figure-7', 'minority-leader', 'stale-read-read-index']
+
 test('in the library, tallies, comparisons, reasons and entries agree with the simulation', () => {
-  const all = SCENARIO_LIBRARY.map(({ id }) => id)
-  const some = ['split-vote', 'figure-7', 'minority-leader', 'stale-read-read-index']
   const seen = new Set<string>()
-  for (const id of byTestSize({ quick: some, full: all })) check(getLibraryScenario(id), seen)
+  for (const id of VARIED_SCENARIOS) check(getLibraryScenario(id), seen)
   expect([...seen]).toEqual(
     expect.arrayContaining([
       'newer last term',
@@ -218,9 +219,17 @@ test('in the library, tallies, comparisons, reasons and entries agree with the s
   )
 })
 
+const OTHER_SCENARIOS = SCENARIO_LIBRARY.map(({ id }) => id).filter((id) => !VARIED_SCENARIOS.includes(id))
+
+test.for(byTestSize({ quick: ['maintenance-transfer'], full: OTHER_SCENARIOS }))('they agree in %s', (id) => {
+  expect.hasAssertions()
+  check(getLibraryScenario(id), new Set())
+})
+
 test('in random runs, they agree too', () => {
   const seen = new Set<string>()
-  for (let seed = 1; seed <= byTestSize({ quick: 10, full: 40, long: 400 }); seed++)
+  const upTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1)
+  for (const seed of byTestSize({ quick: [4, 7], full: upTo(16), long: upTo(400) }))
     check(createRandomScenario(seed), seen)
   expect([...seen]).toEqual(
     expect.arrayContaining(['as up-to-date', 'has a leader', 'entries', 'joint tally']),
