@@ -28,12 +28,12 @@ export function MessageGlyphs({ messages, layout: { fontSize, minFontSize } }: P
         return d !== '' && <path key={className} className={className} d={d} strokeWidth={0.6 * fontSize} />
       })}
       {messages.toReversed().map(
-        ({ flight, label, box, opacity }) =>
+        ({ flight, label, box, opacity, prominence }) =>
           label !== null && (
             <g
               key={flight.serial}
               className="ring-message"
-              opacity={opacity}
+              opacity={opacity * prominence}
               transform={formatSvgTransform(box)}
             >
               <RingLabelGlyph label={label} fontSize={fontSize} minFontSize={minFontSize} />

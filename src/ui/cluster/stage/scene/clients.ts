@@ -36,11 +36,11 @@ export function listClients(frame: Frame, facts: readonly FactRecord[], layout: 
     const name = formatNodeName(id)
     const isStale = last !== undefined && isStaleRead(facts, id, last)
     const title = t('Client {client}', { client: name })
-    const lines = listShownOperations(open, done).map((operation) =>
-      describeOperation(operation, open.length, isStale && operation === last),
-    )
-    const inside = listBoxLabels(name, title, lines).find((label) => fitsIn(label, at, layout))
-    const { texts = [], color } = lines.at(-1) ?? {}
+    const { shown, others } = pickShownOperation(open, done)
+    const status = shown && describeOperation(shown, open.length, isStale && shown === last)
+    const inside = listBoxLabels({ name, title, status, others }).find((label) => fitsIn(label, at, layout))
+    const { texts = [], color } = status ?? {}
+    const more = others.length === 0 ? [] : [[words(formatMore(others))]]
     const style = color === undefined ? {} : { color }
     // A status beside the box would be in the way of the client's messages, which say the same.
     const isTalking = frame.inFlightMessages.some(({ message }) => message.from === id || message.to === id)
@@ -60,30 +60,23 @@ export function listClients(frame: Frame, facts: readonly FactRecord[], layout: 
       ),
       label: inside ?? { rows: [[words(name)]] },
       overflow:
-        inside === undefined && !isTalking ? texts.map((text) => ({ ...style, rows: [[pill(text)]] })) : [],
+        inside === undefined && !isTalking
+          ? texts.map((text) => ({ ...style, rows: [[pill(text)], ...more] }))
+          : [],
       isStale,
       tether: track === null ? null : slicePath(track.path, track.first, track.last),
     }
   })
 }
 
-/**
- * Picks the one or two commands to show: the latest, and before it an earlier one that has had no reply, such as a
- * write to a minority.
- */
-function listShownOperations(
-  open: ClientViewModel['open'],
-  done: ClientViewModel['done'],
-): ClientOperation[] {
-  const latest = [...open, ...done].reduce<ClientOperation | undefined>(
+/** Picks the command to show, normally the latest, and lists the others that have had no reply. */
+function pickShownOperation(open: ClientViewModel['open'], done: ClientViewModel['done']) {
+  if (open.length > MAX_LISTED_COMMANDS) return { shown: open.at(-1), others: [] }
+  const shown = [...open, ...done].reduce<ClientOperation | undefined>(
     (best, operation) => (operation.serial > (best?.serial ?? 0) ? operation : best),
     undefined,
   )
-  const unanswered =
-    open.length > MAX_LISTED_COMMANDS ? undefined : open.findLast((other) => other !== latest)
-  return [unanswered, open.length > MAX_LISTED_COMMANDS ? open.at(-1) : latest].filter(
-    (shown) => shown !== undefined,
-  )
+  return { shown, others: open.filter((other) => other !== shown) }
 }
 
 /** With more commands pending than this, a client only counts them. */
@@ -94,18 +87,36 @@ interface StatusLine {
   readonly color?: Label['color']
 }
 
-/** Returns what a client's box could say, from the longest form to the shortest. */
-function listBoxLabels(name: string, title: string, lines: readonly StatusLine[]): Label[] {
-  const toParts = (line: StatusLine | undefined) =>
-    (line?.texts ?? []).map((text): LabelPart => ({ kind: 'text', text, isStrong: true, color: line?.color }))
-  const [latest, earlier] = [toParts(lines.at(-1)), toParts(lines.at(-2))]
-  if (lines.length === 0) return [{ rows: [[words(title)]] }]
-  return [
-    ...earlier.flatMap((first) =>
-      latest.slice(0, 2).map((second) => ({ rows: [[words(name), first], [second]] })),
-    ),
-    ...latest.map((part) => ({ rows: [[words(title)], [part]] })),
-  ]
+interface BoxContents {
+  readonly name: string
+  readonly title: string
+  readonly status: StatusLine | undefined
+  /** The earlier commands that have had no reply, such as a write to a minority. */
+  readonly others: readonly ClientOperation[]
+}
+
+/** Returns what a client's box could say, from the longest form to the shortest. Each form accounts for `others`. */
+function listBoxLabels({ name, title, status, others }: BoxContents): Label[] {
+  if (status === undefined) return [{ rows: [[words(title)]] }]
+  const latest = toParts(status)
+  const [other] = others
+  if (other === undefined) return latest.map((part) => ({ rows: [[words(title)], [part]] }))
+  const pair = (firsts: readonly LabelPart[], seconds: readonly LabelPart[]) =>
+    firsts.flatMap((first) => seconds.map((second) => ({ rows: [[words(name), first], [second]] })))
+  const earlier = others.length === 1 ? toParts(describeOperation(other, 1, false)).slice(0, 2) : []
+  return [...pair(earlier, latest.slice(0, 2)), ...pair(latest.slice(0, 2), toParts(countOthers(others)))]
+}
+
+const toParts = ({ texts, color }: StatusLine): LabelPart[] =>
+  texts.map((text) => ({ kind: 'text', text, isStrong: true, color }))
+
+const formatMore = ({ length: count }: readonly ClientOperation[]): string => t('+{count} more', { count })
+
+function countOthers(others: readonly ClientOperation[]): StatusLine {
+  const count = others.length
+  return others.every(isLost)
+    ? { texts: [t('{count} earlier: lost', { count }), formatMore(others)], color: 'refused' }
+    : { texts: [t('+{count} more pending', { count }), formatMore(others)] }
 }
 
 const POINT = { width: 0, height: 0 }

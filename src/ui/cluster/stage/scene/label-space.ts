@@ -33,6 +33,11 @@ export class LabelSpace {
     this.taken.push(growBox(box, LABEL_GAP_PX))
   }
 
+  /** Returns the boxes taken so far, each with its margin. */
+  listTaken(): readonly Box[] {
+    return this.taken
+  }
+
   /** Returns a copy, which knows only of the boxes taken so far. */
   copy(): LabelSpace {
     return new LabelSpace(this.layout, this.taken)

@@ -6,7 +6,7 @@ import type { MessageId } from '#core/simulation/script.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { listRepairs } from '../../logs/scene/repairs.ts'
 import { SceneTiming } from '../../logs/scene/timing.ts'
-import { type Box, boxesOverlap, lerp } from '../../scene/geometry.ts'
+import { type Box, boxesOverlap, lerp, smoothstep } from '../../scene/geometry.ts'
 import { isSameMessageId, messageProgressFraction } from '../../selectors/messages.ts'
 import {
   boxAround,
@@ -43,7 +43,9 @@ export interface SceneMessage {
   readonly isRoutine: boolean
   /** Below 1 while it emerges from the event that sent it. */
   readonly opacity: number
-  /** The parts of its path that lie behind and ahead of it. `null` for a dot. */
+  /** Below 1 while its plain shape passes under a label or another shape. Its trail does not fade with it. */
+  readonly prominence: number
+  /** The parts of its path that lie behind and ahead of it, up to a cut that will stop it. `null` for a dot. */
   readonly trail: { readonly behind: MessagePath; readonly ahead: MessagePath } | null
 }
 
@@ -68,38 +70,62 @@ const STILL_PROGRESS = 0.35
  */
 const HEAD_START = 0.22
 const BROADCAST_KINDS: ReadonlySet<MessageKind> = new Set(['RequestVote', 'PreVote', 'AppendEntries'])
+/** Where the way ahead ends on a cut link: just short of the bar across its middle. */
+const CUT_FRACTION = 0.48
 /** A label must fit for a whole stretch of its way, so that it changes size only a few times. */
 const STRETCHES = 5
+const MIN_PROMINENCE = 0.15
 
 /** Places the messages in flight and those queued at paused servers, the most important first. */
 export function placeMessages(moment: PlaybackMoment, options: Options): SceneMessage[] {
   const { frame, facts, factCount, transition } = moment
   const flights = [...frame.inFlightMessages, ...frame.servers.flatMap(({ waiting }) => waiting)]
-  const traffic = new Traffic(moment, options)
-  // While the logs follow one repair, the leader's exchanges with the other followers recede.
-  const [repair] =
-    flights.length === 0
-      ? []
-      : listRepairs(frame, new SceneTiming(moment, options.reducedMotion), options.selected)
-  const recedes = ({ message: { from, to } }: InFlightMessage, rank: number) =>
-    repair !== undefined && rank > CLIENT_RANK && from !== repair.server && to !== repair.server
+  const context = { events: frame.events, factCount, servers: frame.servers, facts }
   const rankOf = (flight: InFlightMessage) =>
     options.focus.some((name) => isSameMessageId(name, flight.name)) ? 0 : rankMessage(flight, moment)
-  return flights
-    .map((flight) => ({ flight, rank: rankOf(flight) }))
-    .sort((a, b) => a.rank - b.rank || a.flight.serial - b.flight.serial)
-    .map(({ flight, rank }) => {
+  const ranked = flights
+    .map((flight) => {
+      const rank = rankOf(flight)
       const mayHaveLabel = flights.length <= HEAVY_LOAD_MESSAGES || rank <= ELECTION_RANK
-      const labels = mayHaveLabel
-        ? getLabels(flight, { events: frame.events, factCount, servers: frame.servers, facts })
-        : []
-      return {
-        flight,
-        isRoutine: mayHaveLabel ? labels.length === 0 : rank === ROUTINE_RANK,
-        opacity: flight.cause === frame.events - 1 ? Math.min(1, 0.2 + 1.5 * transition) : 1,
-        ...traffic.add(flight, recedes(flight, rank) ? labels.slice(-1) : labels),
-      }
+      const labels = mayHaveLabel ? getLabels(flight, context) : []
+      return { flight, rank, labels, isRoutine: mayHaveLabel ? labels.length === 0 : rank === ROUTINE_RANK }
     })
+    .sort((a, b) => a.rank - b.rank || a.flight.serial - b.flight.serial)
+  // While the logs follow one repair, the leader's exchanges with the other followers recede.
+  const [repair] = ranked.some(({ rank, labels }) => rank > CLIENT_RANK && labels.length > 1)
+    ? listRepairs(frame, new SceneTiming(moment, options.reducedMotion), options.selected)
+    : []
+  const recedes = ({ message: { from, to } }: InFlightMessage, rank: number) =>
+    repair !== undefined && rank > CLIENT_RANK && from !== repair.server && to !== repair.server
+  const traffic = new Traffic(moment, options)
+  const placed = ranked.map(({ flight, rank, labels }) =>
+    traffic.add(flight, recedes(flight, rank) ? labels.slice(-1) : labels),
+  )
+  // A shape gives way to every label, and to the more important shapes.
+  const listCovering = (index: number) =>
+    placed
+      .filter(({ label, isShape }, i) => label !== null && (!isShape || i < index))
+      .map(({ box }) => box)
+      .concat(options.space.listTaken())
+  return ranked.map(({ flight, isRoutine }, i) => {
+    const { box, label, isShape, trail } = placed[i] as Placement
+    const opacity = flight.cause === frame.events - 1 ? Math.min(1, 0.2 + 1.5 * transition) : 1
+    const prominence = isShape && label !== null ? getProminence(box, listCovering(i)) : 1
+    return { flight, box, label, isShape, isRoutine, opacity, prominence, trail }
+  })
+}
+
+type Placement = Pick<SceneMessage, 'box' | 'label' | 'isShape' | 'trail'>
+
+/** Fades a plain shape by how deep it is inside any of the `covering` boxes. */
+function getProminence(box: Box, covering: readonly Box[]): number {
+  let depth = 0
+  for (const other of covering) {
+    const across = Math.min(box.x + box.width - other.x, other.x + other.width - box.x)
+    const down = Math.min(box.y + box.height - other.y, other.y + other.height - box.y)
+    depth = Math.max(depth, Math.min(across, down))
+  }
+  return lerp(1, MIN_PROMINENCE, smoothstep((depth - LABEL_GAP_PX) / (0.4 * box.height)))
 }
 
 const getLabels = memoizeByObject<
@@ -128,10 +154,7 @@ class Traffic {
   }
 
   /** @param labels From the longest to the plain shape, which may pass under anything rather than come and go. */
-  add(
-    flight: InFlightMessage,
-    labels: readonly Label[],
-  ): Pick<SceneMessage, 'box' | 'label' | 'isShape' | 'trail'> {
+  add(flight: InFlightMessage, labels: readonly Label[]): Placement {
     const { now } = this.moment
     const fitting = this.findFitting(flight, labels.slice(0, -1))
     if (fitting !== null) this.labeled.push(fitting)
@@ -185,7 +208,8 @@ class Traffic {
   private getTrail(mover: Mover): SceneMessage['trail'] {
     const { path, first, last } = this.createMover(mover.flight, null).track
     const fraction = this.fractionAt(mover, this.moment.now)
-    return { behind: slicePath(path, first, fraction), ahead: slicePath(path, fraction, last) }
+    const end = mover.flight.lost === 'Cut' ? Math.max(fraction, CUT_FRACTION) : last
+    return { behind: slicePath(path, first, fraction), ahead: slicePath(path, fraction, end) }
   }
 }
 

@@ -9,6 +9,23 @@ test('an arc can wrap around the ring', () => {
   expect(splitIntoArcs([1, 3, 6, 7], [1, 2, 3, 4, 5, 6, 7])).toEqual([[3], [6, 7, 1]])
 })
 
+test.for<[number[], string[]]>([
+  [[], ['Minority: 1 of 5', 'Majority: 4 of 5']],
+  [
+    [1, 2],
+    ['Minority', 'Majority: 3 running of 5'],
+  ],
+])('with servers %j crashed, the sides count those that run', ([crashed, texts]) => {
+  const acts = [
+    { kind: 'Partition', groups: [[serverId(1)]] } as const,
+    ...crashed.map((id) => ({ kind: 'Crash', server: serverId(id) }) as const),
+  ]
+  const script = acts.map((act, i) => ({ at: millis(i + 1), skip: 0, act }))
+  const moments = [...stepThrough({ ...DEFAULT_SCENARIO, servers: 5, script }, acts.length)].slice(-1)
+  const sides = moments.flatMap((moment) => buildRingScene(moment, { width: 900, height: 700 }).sides)
+  expect(sides.map(({ placed }) => placed?.label.rows[0]?.[0])).toMatchObject(texts.map((text) => ({ text })))
+})
+
 test.for([
   ['a phone', { width: 390, height: 300 }],
   ['a laptop', { width: 480, height: 400 }],

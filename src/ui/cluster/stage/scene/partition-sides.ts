@@ -23,6 +23,11 @@ export function placePartitionSides(frame: Frame, layout: StageLayout, space: La
   return listPartitionSides(frame).map(({ servers, share, voters }) => {
     const name = SHARE_LABELS[share]
     const counted = voters === null ? name : t('{share}: {running} of {total}', { share: name, ...voters })
+    const areAllRunning = servers.every((id) => frame.servers[id - 1]?.state === 'up')
+    const longForms =
+      voters === null || voters.running === 0 || !isRoomy(layout)
+        ? []
+        : [areAllRunning ? counted : t('{share}: {running} running of {total}', { share: name, ...voters })]
     const toLabel = (text: string): Label => ({
       rows: [[pill(text)]],
       color: share === 'majority' ? 'granted' : 'warning',
@@ -34,7 +39,7 @@ export function placePartitionSides(frame: Frame, layout: StageLayout, space: La
         share: counted,
       }),
       arcs: splitIntoArcs(servers, layout.ring),
-      placed: space.place(servers, (isRoomy(layout) ? [counted, name] : [name]).map(toLabel), 'note'),
+      placed: space.place(servers, [...longForms, name].map(toLabel), 'note'),
     }
   })
 }

@@ -6,6 +6,8 @@ import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { HeadlessPlayback, playMoments } from '#engine/client/schedule/testing/play-moments.ts'
 import { type Box, boxesOverlap } from '../../scene/geometry.ts'
 import { boxAround, centerOfBox, distanceToBox, getCrownBox } from '../layout/glyph-metrics.ts'
+import { distanceBetween } from '../layout/polygon.ts'
+import { getNodePosition } from '../layout/stage-layout.ts'
 import { createRandomScenario, getLibraryScenario } from '../testing/ring-runs.ts'
 import { findMessageAtPoint } from './messages.ts'
 import { buildRingScene, type RingScene } from './ring-scene.ts'
@@ -54,10 +56,10 @@ function findDefects({ layout, servers, clients, sides, decisions, messages }: R
 describe.for(['en', 'zh-CN'])('in %s', (locale) => {
   test.for([3, 5, 9])('no label of %i servers overlaps or is cut off', (servers) => {
     const build = locale === 'en' ? buildRingScene : inChinese.buildRingScene
-    const runs = byTestSize({ quick: 1, full: 5, long: 40 })
+    const runs = byTestSize({ quick: 1, full: 2, long: 40 })
     for (let seed = servers; seed < servers + runs; seed++)
       for (const moment of playMoments(createRandomScenario(seed, servers), {
-        stepMs: byTestSize({ quick: 1130, full: 430 }),
+        stepMs: byTestSize({ quick: 2330, full: 930, long: 430 }),
         until: millis(byTestSize({ quick: 600, full: 900 })),
       }))
         for (const [name, pane] of Object.entries(PANES))
@@ -67,7 +69,7 @@ describe.for(['en', 'zh-CN'])('in %s', (locale) => {
 
 test('scrubbing to a position gives the same scene as playing to it', () => {
   const scenario = createRandomScenario(2, 5)
-  const stepMs = 770
+  const stepMs = byTestSize({ quick: 1970, full: 770 })
   const played = Array.from(playMoments(scenario, { stepMs, until: millis(800) }), (moment) =>
     buildRingScene(moment, LAPTOP),
   )
@@ -116,6 +118,36 @@ test('under heavy load, messages are dots', () => {
   )
   expect(messages.length).toBeGreaterThan(32)
   expect(messages.filter(({ label }) => label !== null)).toEqual([])
+})
+
+test('the way ahead of a message ends at the cut that will stop it', () => {
+  const moments = playMoments(getLibraryScenario('minority-leader'), { stepMs: 400, until: millis(700) })
+  const shares = Array.from(moments, (moment) => buildRingScene(moment, LAPTOP)).flatMap(
+    ({ layout, messages }) =>
+      messages.flatMap(({ flight: { lost, name }, trail }) => {
+        const [from, to] = [getNodePosition(layout, name.from), getNodePosition(layout, name.to)]
+        return lost === 'Cut' && trail
+          ? distanceBetween(from, trail.ahead.end) / distanceBetween(from, to)
+          : []
+      }),
+  )
+  expect(shares.length).toBeGreaterThan(0)
+  expect(Math.max(...shares)).toBeLessThan(0.55)
+})
+
+test('of two messages that cover each other, one is a shape and fades', () => {
+  const moments = playMoments(getLibraryScenario('split-vote'), { stepMs: 200, until: millis(200) })
+  const prominences = Array.from(moments, (moment) =>
+    buildRingScene(moment, LAPTOP).messages.filter(({ label }) => label !== null),
+  ).flatMap((messages) =>
+    messages.flatMap((a) =>
+      messages
+        .filter((b) => b !== a && distanceToBox(centerOfBox(a.box), b.box) === 0)
+        .map((b) => Math.min(a.prominence, b.prominence)),
+    ),
+  )
+  expect(prominences.length).toBeGreaterThan(0)
+  expect(Math.max(...prominences)).toBeLessThan(0.25)
 })
 
 test('a message stopped by a partition leaves a mark, but a routine heartbeat does not', () => {

@@ -19,12 +19,12 @@ test.for<[string, Partial<LeaderViewModel>, typeof writing | null, string[]]>([
   ['a pending batch', { batchDue: micros(9), batchFrom: logIndex(4) }, null, ['batch of 2']],
   ['one read', { reads: [read] }, null, ['1 read pending']],
   ['several reads', { reads: [read, { ...read, serial: 2, index: logIndex(5) }] }, null, ['2 reads pending']],
-  ['messages waiting for a disk write', {}, writing, ['2 held']],
+  ['messages waiting for a disk write', {}, writing, ['writing to disk', '2 messages wait']],
   [
     'several kinds, leadership transfer first',
     { transfer, reads: [read] },
     writing,
-    ['commands held', '1 read pending', '2 held'],
+    ['commands held', '1 read pending', 'writing to disk', '2 messages wait'],
   ],
 ])('%s', ([, overrides, pendingWrite, texts]) => {
   expect(

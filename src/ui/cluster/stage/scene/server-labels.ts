@@ -109,6 +109,9 @@ export function listServerBacklogLabels({
     if (reads.length > 0) pending.push(formatWaitingReads(reads.length))
     if (batchDue < Infinity) pending.push(t('batch of {count}', { count: lastIndex - batchFrom + 1 }))
   } else if (followerReads.length > 0) pending.push(formatWaitingReads(followerReads.length))
-  if (writing !== null && writing.held > 0) pending.push(t('{count} held', { count: writing.held }))
+  if (writing !== null && writing.held > 0) {
+    if (stalledUntil === null) pending.push(t('writing to disk'))
+    pending.push(t('{count, plural, one {# message waits} other {# messages wait}}', { count: writing.held }))
+  }
   return pending
 }
