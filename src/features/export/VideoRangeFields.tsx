@@ -142,6 +142,10 @@ export function useSimulateRange(range: VideoRange | null): void {
   useEffect(() => {
     if (to <= run.player.now) return
     const end = { kind: 'time', at: micros(Math.floor(to)), skip: null } as const
-    void run.frameAt(end, EXPORT_LOG_WINDOW).then(() => setSimulatedTo(to))
+    let isCancelled = false
+    void run.frameAt(end, EXPORT_LOG_WINDOW, () => isCancelled).then((frame) => frame && setSimulatedTo(to))
+    return () => {
+      isCancelled = true
+    }
   }, [run, to])
 }

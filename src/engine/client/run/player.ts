@@ -25,7 +25,7 @@ export type PlaybackTickListener = (now: number, frame: Frame, elapsedMs: number
 /** The parts of a `Run` that its player uses. */
 interface PlayerHost {
   afterQueuedActions(action: () => void): void
-  frameAt(position: Position, window: LogWindow): Promise<Frame | null>
+  frameAt(position: Position, window: LogWindow, isCancelled: () => boolean): Promise<Frame | null>
 }
 
 /** Playback by the schedule toward a fixed position, where it pauses. */
@@ -232,7 +232,7 @@ export class Player {
   private async planAnimatedSeek(seek: AnimatedSeek, maxMs: number): Promise<void> {
     const { position } = seek
     await this.settled()
-    const end = await this.run.frameAt(position, this.window)
+    const end = await this.run.frameAt(position, this.window, () => this.animatedSeek !== seek)
     if (this.animatedSeek !== seek) return
     if (end === null) return this.finishAnimatedSeek(seek)
     const target = { at: position.kind === 'time' ? position.at : end.at, events: end.events }
@@ -421,11 +421,26 @@ export class Player {
   }
 
   private pump(): void {
-    const { client, seekTarget, stale, busy, window } = this
-    const { frame, breakpoints: rules } = this.state.getState()
-    const position = seekTarget ?? (stale && frame !== null ? this.currentPosition(frame) : null)
-    if (client === null || position === null || busy) return
+    const { client } = this
+    if (client === null || this.busy || this.findPositionToFetch() === null) return
     this.busy = true
+    void client.withFrameLock(async () => {
+      if (this.client === client) await this.fetchFrame(client)
+    })
+  }
+
+  private findPositionToFetch(): Position | null {
+    const { frame } = this.state.getState()
+    return this.seekTarget ?? (this.stale && frame !== null ? this.currentPosition(frame) : null)
+  }
+
+  /** Requests and displays the frame that is wanted now, which may have changed during the wait for the lock. */
+  private async fetchFrame(client: SimulationWorkerClient): Promise<void> {
+    const { seekTarget, window } = this
+    const { frame, breakpoints: rules } = this.state.getState()
+    const position = this.findPositionToFetch()
+    this.busy = position !== null
+    if (position === null) return
     this.isCancelled = false
     this.stale = false
     // Only ordinary playback stops at breakpoints. Seeks, including animated ones, pass them.
@@ -447,7 +462,7 @@ export class Player {
       // `Run` reports the failure to the user.
       if (this.client === client) this.notifySettled()
     }
-    client
+    await client
       .request({ kind: 'frame', position, window, lastDelta: this.records.lastDeltaNumber(), breakpoints })
       .then(onResponse, onFailure)
       .catch((error) => {

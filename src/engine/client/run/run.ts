@@ -172,19 +172,24 @@ export class Run {
   /**
    * Fetches the frame at a position without displaying it, and updates the record cache.
    * Resolves to `null` if the request fails or the scenario is edited in the meantime.
+   * @param isCancelled Makes it give up and resolve to `null`. Playback and other calls wait until it has finished.
    */
-  async frameAt(position: Position, window: LogWindow): Promise<Frame | null> {
-    for (;;) {
-      const frame = await this.request({
-        kind: 'frame',
-        position,
-        window,
-        lastDelta: this.records.lastDeltaNumber(),
-      })
-      if (frame === null || !this.isCurrentFrame(frame)) return null
-      this.records.applyDelta(frame.recordDelta)
-      if (frame.reached && !frame.recordDelta.unfinished) return frame
-    }
+  async frameAt(position: Position, window: LogWindow, isCancelled = () => false): Promise<Frame | null> {
+    const { client, epoch, records } = this
+    if (client === null) return null
+    return client.withFrameLock(async () => {
+      while (this.epoch === epoch && !isCancelled()) {
+        const frame = await client
+          .request({ kind: 'frame', position, window, lastDelta: records.lastDeltaNumber() })
+          .catch(() => null)
+        if (frame === null || this.client !== client) return null
+        // Records are sent only once, so apply them even if the frame is obsolete.
+        records.applyDelta(frame.recordDelta)
+        if (!this.isCurrentFrame(frame)) return null
+        if (frame.reached && !frame.recordDelta.unfinished) return frame
+      }
+      return null
+    })
   }
 
   /**

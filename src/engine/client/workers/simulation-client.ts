@@ -26,6 +26,8 @@ export class SimulationWorkerClient {
   private failure: string | null = null
   /** How long the worker has been silent with a request pending. */
   private silentMs = 0
+  /** The functions that start the tasks of `withFrameLock`, oldest first. The oldest is running. */
+  private readonly frameTasks: (() => void)[] = []
 
   /**
    * @param onFailure Called with the reason when the worker fails or times out, and with `null` if it
@@ -55,6 +57,22 @@ export class SimulationWorkerClient {
       this.pending.set(id, { resolve: resolve as PendingRequest['resolve'], reject })
       this.port.postMessage({ id, request })
     })
+  }
+
+  /**
+   * Runs `task` once the earlier ones have finished, or immediately if there are none. Every frame request must be
+   * sent from such a task, which must also apply the response's records. The worker has one position and one stream
+   * of records, so requests that overlapped would make each other start over.
+   */
+  async withFrameLock<T>(task: () => Promise<T>): Promise<T> {
+    const turn = new Promise<void>((resolve) => this.frameTasks.push(resolve))
+    if (this.frameTasks.length > 1) await turn
+    try {
+      return await task()
+    } finally {
+      this.frameTasks.shift()
+      this.frameTasks[0]?.()
+    }
   }
 
   /** Adds to the time spent waiting for a response, and reports a failure once the wait is too long. */
