@@ -78,10 +78,10 @@ function useMenuLibrary() {
         open(null)
         notifyChunkLoadError()
       })
-    const replayKeys = queueKeyPresses(() => open(null))
+    const stopQueueing = queueKeyPresses(() => open(null))
     return () => {
       isCanceled = true
-      replayKeys()
+      stopQueueing(library !== null)
     }
   }, [opening, Loaded])
   useEffect(() => {

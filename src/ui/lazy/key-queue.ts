@@ -16,14 +16,16 @@ let frameRequest = 0
 
 /**
  * Queues key presses until the returned function is called, and then replays them on the focused element. Shortcuts
- * with Ctrl, Alt or ⌘ are not queued.
+ * with Ctrl, Alt or ⌘ are not queued. If the component has not loaded, the keys are discarded, because they would
+ * run the page's shortcuts.
  * @param cancel Called on Escape, so that a stalled download cannot trap the keyboard. After other keys, it takes two.
  */
-export function queueKeyPresses(cancel: () => void): () => void {
+export function queueKeyPresses(cancel: () => void): (hasLoaded: boolean) => void {
   waiting.add(cancel)
   addEventListener('keydown', onKeyDown, true)
-  return () => {
+  return (hasLoaded) => {
     waiting.delete(cancel)
+    if (!hasLoaded) queue.length = 0
     replayWhenFocusSettles()
   }
 }

@@ -48,7 +48,8 @@ function LazyComponent<Props extends object>({ source, props }: { source: Source
           throw error
         }),
     )
-    return source.onCancel && queueKeyPresses(source.onCancel)
+    const stopQueueing = source.onCancel && queueKeyPresses(source.onCancel)
+    return () => stopQueueing?.(source.loaded !== null)
   }, [Component, source])
   return Component && createElement(Component, props)
 }
