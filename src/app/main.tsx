@@ -4,7 +4,7 @@ import { activeCatalog, t } from '#core/i18n/translate.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { reportErrorOnce } from '#engine/client/run/report-error.ts'
 import { Run } from '#engine/client/run/run.ts'
-import { pausePlayback } from '#services/actions/playback.ts'
+import { autoplay } from '#services/actions/playback.ts'
 import { currentRoute, onNavigation } from '#services/routing/navigation.ts'
 import { installGlobalErrorHandlers } from '#services/ui-state/errors.ts'
 import { getPreferredLanguage } from '#services/ui-state/language.ts'
@@ -12,7 +12,6 @@ import { notifyChunkLoadError, showToast } from '#services/ui-state/ui-store.ts'
 import { enableWorkerRendering } from '#ui/canvas/render-worker-client.ts'
 import { startRenderWorker } from '#ui/cluster/render-worker/start-render-worker.ts'
 import { registerFeatureModules } from '#ui/extensions/registry.ts'
-import { reducedMotionQuery } from '#ui/hooks/browser.ts'
 import { ignoreKeysDuringComposition } from '#ui/keyboard/composition.ts'
 import { App } from './App.tsx'
 import { enableOfflineSupport } from './offline.ts'
@@ -31,7 +30,7 @@ export function mountApp(): void {
   ignoreKeysDuringComposition()
   enableWorkerRendering(startRenderWorker)
   const run = new Run(FRESH_SCENARIO)
-  if (reducedMotionQuery().matches) pausePlayback(run)
+  autoplay(run)
   installGlobalErrorHandlers(run)
   addEventListener('vite:preloadError', notifyChunkLoadError)
   const sessionStarted = openInitialScenarioWithAutosave(run).catch(reportErrorOnce)

@@ -6,7 +6,7 @@ import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from '#core/scenario/scenario
 import { translateStoredName } from '#core/scenario/stored-text.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { renameScenario } from '#services/actions/edit.ts'
-import { setPlaying } from '#services/actions/playback.ts'
+import { autoplay } from '#services/actions/playback.ts'
 import { formatClusterSize } from '#services/persistence/cluster-size.ts'
 import { downloadCurrentScenario } from '#services/persistence/files.ts'
 import { findLibraryEntry, SCENARIO_LIBRARY_GROUPS } from '#services/persistence/library.ts'
@@ -29,7 +29,7 @@ import './scenarios-dialog.css'
 function openAndClose(run: Run, scenario: Scenario): void {
   closeDialog()
   void openScenario(run, scenario)
-  setPlaying(run, scenario.stops.length === 0)
+  autoplay(run, scenario.stops.length === 0)
 }
 
 /** Dialog for opening a library scenario, a new cluster, a file or a saved scenario. */
@@ -99,7 +99,7 @@ function LibraryCard({ entry }: { entry: LibraryEntry }) {
   const compare = () => {
     closeDialog()
     void openScenario(run, baseline.scenario)
-    setPlaying(run, true)
+    autoplay(run)
     startComparison({ scenario: entry.scenario })
   }
   return (

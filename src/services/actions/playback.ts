@@ -23,6 +23,14 @@ export function setPlaying(run: Run, playing: boolean): void {
   run.state.setState({ playing })
 }
 
+/**
+ * Plays a run that the user has opened but has not asked to play. It pauses instead if `isWanted` is false or the
+ * user prefers reduced motion.
+ */
+export function autoplay(run: Run, isWanted = true): void {
+  setPlaying(run, isWanted && !globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches)
+}
+
 /** Pauses a playing run, or starts a paused one. */
 export function togglePlayback(run: Run): void {
   if (run.state.getState().playing) pausePlayback(run)

@@ -3,7 +3,7 @@ import { t } from '#core/i18n/translate.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { FLAT_TOPOLOGY } from '#core/simulation/topology.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { setPlaying } from '../actions/playback.ts'
+import { autoplay } from '../actions/playback.ts'
 import { listInterventionsToCopySites } from '../actions/sites.ts'
 import { openScenario } from './open-scenario.ts'
 
@@ -24,7 +24,7 @@ export function startClusterOfSize(run: Run, servers: number): void {
     act,
   }))
   void openScenario(run, { ...createBlankScenario(servers, scenario.seed), settings, script })
-  setPlaying(run, true)
+  autoplay(run)
 }
 
 /** Creates a scenario with the given cluster size and seed, default settings and no interventions. */

@@ -5,7 +5,7 @@ import type { Micros } from '#core/base/ids.ts'
 import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
 import type { LinkOptions } from '#core/scenario/scenario-codec.ts'
 import { memoizePerRun, type Run, viewStateToSeekPosition } from '#engine/client/run/run.ts'
-import { pausePlayback } from '../actions/playback.ts'
+import { autoplay } from '../actions/playback.ts'
 import { listEpisodes } from '../actions/replay.ts'
 
 /** What the link that opened a scenario has to say about it. */
@@ -68,7 +68,7 @@ export function showLinkIntroduction(run: Run, introduction: LinkIntroduction | 
 /** Plays up to a link's moment and pauses there. With reduced motion, it waits for the user to press Play. */
 export function playUpToSharedMoment(run: Run, moment: ScenarioViewState): void {
   void run.player.playTo(viewStateToSeekPosition(moment))
-  if (matchMedia('(prefers-reduced-motion: reduce)').matches) pausePlayback(run)
+  autoplay(run)
 }
 
 /** Plays a link's lead-in once more. */

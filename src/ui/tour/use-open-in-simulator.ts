@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { setPlaying } from '#services/actions/playback.ts'
+import { autoplay } from '#services/actions/playback.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
 import { clearHistoryEntryScenarioId, currentUrlFragment, navigate } from '#services/routing/navigation.ts'
 import { useRun } from '../hooks/run-context.ts'
@@ -29,6 +29,6 @@ export function useOpenScenarioWithAutoplay(): (scenario: Scenario) => void {
   const openInSimulator = useOpenInSimulator()
   return (scenario) => {
     openInSimulator(scenario)
-    setPlaying(run, scenario.stops.length === 0)
+    autoplay(run, scenario.stops.length === 0)
   }
 }

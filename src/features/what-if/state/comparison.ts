@@ -11,7 +11,7 @@ import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import type { FrameSourcePort } from '#engine/client/workers/simulation-client.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { addIntervention } from '#services/actions/edit.ts'
-import { pausePlayback, setPlaying } from '#services/actions/playback.ts'
+import { autoplay, pausePlayback } from '#services/actions/playback.ts'
 import { cancelWaitingActions } from '#services/actions/quick-actions.ts'
 import { serializeScenarioCompact } from '#services/persistence/scenario-repository.ts'
 import { setSelection } from '#services/selection/selection.ts'
@@ -79,7 +79,7 @@ export function startRunComparison(
   // After a reload, a lesson opens at its step, so seek to the saved position.
   if (edits !== null && edits.scenario.view.at !== view.at)
     void original.player.seek(viewStateToSeekPosition(edits.scenario.view))
-  if (whatIf.autoplay === true) setPlaying(original, true)
+  if (whatIf.autoplay === true) autoplay(original)
   if (whatIf.until !== undefined)
     void original.player.playTo(positionAt(whatIf.until), { maxMs: MAX_PLAYBACK_MS })
   return {
