@@ -72,7 +72,7 @@ async function open(changes: Partial<Scenario> = {}) {
 type Session = Awaited<ReturnType<typeof open>>
 
 /** Splits the network, writes on both sides and heals it, in four clicks with the given pauses between them. */
-async function tellStory(session: Session, pausesMs: readonly number[], isMinorityFirst: boolean) {
+async function playStory(session: Session, pausesMs: readonly number[], isMinorityFirst: boolean) {
   const { run, frame, act, click, wait, waitUntil } = session
   const send = async (side: number) => {
     const recipient = listRivalRecipients(frame())[side]
@@ -115,7 +115,7 @@ describe('split, write on both sides and heal', () => {
       const fastest = { seed: FRESH_SCENARIO.seed, pausesMs: [0, 0, 0, 0], isMinorityFirst: true }
       for (const story of [fastest, ...fc.sample(stories, { seed: FUZZ_SEED + servers, numRuns })]) {
         const session = await open({ servers, seed: story.seed })
-        await tellStory(session, story.pausesMs, story.isMinorityFirst)
+        await playStory(session, story.pausesMs, story.isMinorityFirst)
         const writes = session.script().filter((act) => act.kind === 'Command')
         const [lost, kept] = [writes.find(({ once }) => once), writes.find(({ once }) => !once)]
         expect(findCommandToRetry(session.frame())).toEqual(lost?.command)
@@ -140,7 +140,7 @@ describe('split, write on both sides and heal', () => {
 
   test('a retry of the lost write succeeds, and is offered only once', async () => {
     const session = await open()
-    await tellStory(session, [], true)
+    await playStory(session, [], true)
     const { run, frame, act, wait } = session
     const lost = findCommandToRetry(frame()) ?? undefined
     await act(() => sendCommandAndPlay(run, null, lost))
