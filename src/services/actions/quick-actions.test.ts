@@ -24,6 +24,7 @@ import {
 } from './quick-actions.ts'
 import { listEpisodes } from './replay.ts'
 import {
+  findCommandToOverwrite,
   findCommandToRetry,
   findRepairToReplay,
   findServerToRestart,
@@ -149,6 +150,37 @@ describe('split, write on both sides and heal', () => {
     expect(frame().clients[0]?.done.at(-1)).toMatchObject({ command: lost, state: 'answered' })
   })
 })
+
+test.each([
+  [3, 100],
+  [5, 100],
+  [5, 11_000],
+])(
+  'of %i servers, a write to the minority alone is overwritten by a command %i ms after healing',
+  async (servers, ms) => {
+    const { run, frame, act, click, wait, waitUntil, script } = await open({ servers })
+    await click('split')
+    await waitUntil(() => frame().cuts.length > 0)
+    await act(() => sendCommandAndPlay(run, null))
+    await waitUntil(() => typeof listRivalRecipients(frame())[1] === 'number')
+    expect(findCommandToOverwrite(frame())).toBeNull()
+    await click('heal')
+    await act(() => seekToTime(run, run.player.now + millis(ms)))
+    const stranded = findCommandToOverwrite(frame())
+    expect(script()[1]).toMatchObject({ command: stranded, once: true })
+    expect(findCommandToOverwrite({ ...frame(), cuts: [[serverId(1), serverId(2)]] })).toBeNull()
+
+    await click('send')
+    await wait(300)
+    expect(findCommandToOverwrite(frame())).toBeNull()
+    const operations = frame().clients.flatMap(({ open, done }) => [...open, ...done])
+    expect(operations.find(({ once }) => once)?.lostIn).toBeDefined()
+    expect(findCommandToRetry(frame())).toEqual(stranded)
+    expect(findRepairToReplay(frame(), run.state.getState().scenario, listEpisodes(run))).toHaveProperty(
+      'end',
+    )
+  },
+)
 
 describe('a split', () => {
   test.each([

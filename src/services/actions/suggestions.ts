@@ -142,6 +142,29 @@ function isOverwriteDue({ servers, clients: [client] }: Frame): boolean {
   )
 }
 
+/**
+ * Returns the oldest write that a deposed leader accepted and that the next command will overwrite, or `null`. A
+ * follower erases an entry only when it conflicts with a new one (§5.3), and without a no-op the new leader has none.
+ */
+export function findCommandToOverwrite(frame: Frame): PutCommand | null {
+  const {
+    servers,
+    clients: [client],
+    cuts,
+  } = frame
+  const leader = currentLeader(servers)
+  if (leader === null || leader.lastTerm === leader.currentTerm || cuts.length > 0) return null
+  for (const { once, command, entry } of [...(client?.done ?? []), ...(client?.open ?? [])]) {
+    if (!once || command.kind !== 'Put' || entry === undefined || entry.index <= leader.lastIndex) continue
+    const isHeld = servers.some(
+      ({ state, lastTerm, lastIndex }) =>
+        state === 'up' && lastTerm === entry.term && lastIndex >= entry.index,
+    )
+    if (isHeld && entry.term < leader.currentTerm && findWorkingLeader(frame) === leader.id) return command
+  }
+  return null
+}
+
 /** Returns the crashed server that went down last, or `null` if none is down. */
 export function findServerToRestart({ servers, scriptDone }: Frame, { script }: Scenario): ServerId | null {
   const down = servers.filter(({ state }) => state === 'down').map(({ id }) => id)

@@ -15,6 +15,7 @@ import {
 } from '#services/actions/quick-actions.ts'
 import { listEpisodes, replayEpisode } from '#services/actions/replay.ts'
 import {
+  findCommandToOverwrite,
   findCommandToRetry,
   findRepairToReplay,
   findServerToRestart,
@@ -46,6 +47,7 @@ function SendButtons() {
     useShallow(({ frame }) => (frame ? listRivalRecipients(frame) : [])),
   )
   const lost = useThrottledRunState(useShallow(({ frame }) => frame && findCommandToRetry(frame)))
+  const stranded = useThrottledRunState(useShallow(({ frame }) => frame && findCommandToOverwrite(frame)))
   if (older !== undefined && newer !== undefined)
     return [older, newer].map((recipient, i) => (
       <ActionButton
@@ -63,7 +65,9 @@ function SendButtons() {
     ))
   return [
     <ActionButton key="0" variant="primary" action="send">
-      {t('Send a command')}
+      {stranded === null || lost !== null
+        ? t('Send a command')
+        : t('Send a command to overwrite {command}', { command: formatCommandAsInLog(stranded) })}
     </ActionButton>,
     lost !== null && (
       <ActionButton key="1" singleClick onClick={() => sendCommandAndPlay(run, null, lost)}>
