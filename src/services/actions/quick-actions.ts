@@ -99,6 +99,13 @@ export function cancelWaitingActions(run: Run): boolean {
   return wasWaiting
 }
 
+/** Drops one waiting action. Those behind it go on. */
+export function cancelWaitingAction(run: Run, action: QuickAction): void {
+  getWaitingActionsStore(run).setState(({ actions }) => ({
+    actions: actions.filter((other) => other !== action),
+  }))
+}
+
 interface WaitingActions {
   /** Oldest first. */
   readonly actions: readonly QuickAction[]

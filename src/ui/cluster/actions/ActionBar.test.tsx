@@ -2,12 +2,13 @@
 import { act, cleanup, render, screen, waitFor } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
 import { afterEach, expect, test } from 'vitest'
-import { millis } from '#core/base/ids.ts'
+import { millis, serverId } from '#core/base/ids.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { crashServer, isolateServer, scriptItemAtMs } from '#core/scenario/script-builders.ts'
 import { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
+import { getWaitingActionsStore } from '#services/actions/quick-actions.ts'
 import { selectServer } from '#services/selection/selection.ts'
 import { RunContext } from '../../hooks/run-context.ts'
 import { ActionBar } from './ActionBar.tsx'
@@ -74,6 +75,24 @@ test('a button says at once that its action is waiting', async () => {
   await click('Split the network')
   expect(labels()[2]).toBe('Waiting for a leader…')
   expect(lastAct()).toBeUndefined()
+})
+
+test('another click cancels only that button’s action, but a double click does not', async () => {
+  const { run, click } = await renderAt(300, { script: isolateS3 })
+  await userEvent.dblClick(screen.getByRole('button', { name: 'Send to majority' }))
+  await click('Heal the network')
+  expect(getWaitingActionsStore(run).getState().actions).toEqual(['sendToMajority', 'heal'])
+  await click('Healing after the write…')
+  expect(getWaitingActionsStore(run).getState().actions).toEqual(['sendToMajority'])
+  await click('Waiting for a leader…')
+  expect(labels()).toContain('Send to majority')
+})
+
+test('the primary button names the write that a command would overwrite', async () => {
+  const command = { kind: 'Put', key: 'x', value: '1' } as const
+  const write = scriptItemAtMs(310, { kind: 'Command', server: serverId(3), command, once: true })
+  await renderAt(1200, { script: [...isolateS3, write, scriptItemAtMs(1000, { kind: 'Heal' })] })
+  expect(labels()[0]).toContain('x←1')
 })
 
 test('nothing can be done to a run that has ended', async () => {

@@ -6,6 +6,7 @@ import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import {
+  cancelWaitingAction,
   canElectLeader,
   getWaitingActionsStore,
   type QuickAction,
@@ -144,7 +145,7 @@ function useIsWaiting(action: QuickAction | undefined): boolean {
 }
 
 interface ActionButtonProps extends ButtonProps {
-  /** The action to request, in place of `onClick`. While it waits, the label says what for. */
+  /** The action to request, in place of `onClick`. While it waits, the label says what for, and a click cancels it. */
   readonly action?: QuickAction
 }
 
@@ -157,7 +158,13 @@ function ActionButton({ action, disabledReason = null, children, ...props }: Act
     <Button
       {...props}
       {...(action !== undefined && { onClick: () => requestQuickAction(run, action) })}
-      {...(isWaiting && { className: 'waiting', title: t('Press Esc to cancel') })}
+      {...(action !== undefined &&
+        isWaiting && {
+          className: 'waiting',
+          title: t('Click or press Esc to cancel'),
+          singleClick: true,
+          onClick: () => cancelWaitingAction(run, action),
+        })}
       disabledReason={hasEnded ? t('The run has ended.') : disabledReason}
     >
       {isWaiting ? waitingLabel : children}
