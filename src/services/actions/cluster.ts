@@ -228,8 +228,12 @@ export function addMembershipRequest(run: Run, request: MembershipRequest): void
   })
 }
 
-function wouldHoldMembershipChanges({ servers, clients, settings, end }: Frame): boolean {
-  if (end !== null || settings.noOp || !settings.changeAfterOwnEntry || settings.clientRate > 0) return false
+const wouldHoldMembershipChanges = (frame: Frame): boolean =>
+  frame.settings.changeAfterOwnEntry && lacksEntryOfOwnTerm(frame)
+
+/** Whether the leader, or else the next one, has no entry from its own term, and nothing is about to give it one. */
+export function lacksEntryOfOwnTerm({ servers, clients, settings, end }: Frame): boolean {
+  if (end !== null || settings.noOp || settings.clientRate > 0) return false
   const leader = currentLeader(servers)
   if (leader !== null && leader.lastTerm === leader.currentTerm) return false
   return !clients.some(({ open }) => open.some(({ command, once }) => command.kind === 'Put' && !once))

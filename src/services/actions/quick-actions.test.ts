@@ -12,7 +12,7 @@ import { Run } from '#engine/client/run/run.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
-import { addServerToCluster } from './cluster.ts'
+import { addServerToCluster, toggleServerIsolation } from './cluster.ts'
 import { undoEdit } from './edit.ts'
 import { pausePlayback, seekToTime } from './playback.ts'
 import {
@@ -23,6 +23,7 @@ import {
   sendCommandAndPlay,
 } from './quick-actions.ts'
 import { listEpisodes } from './replay.ts'
+import { changeRunSettings } from './settings.ts'
 import {
   findCommandToOverwrite,
   findCommandToRetry,
@@ -36,6 +37,7 @@ stubAnimationFrames()
 
 /** How far time moves between two frames, as it does in fast playback. */
 const STEP_MS = 15
+const GET = { kind: 'Get', key: 'x' } as const
 
 /** Opens a fresh cluster, and returns functions that act on it as a user would. */
 async function open(changes: Partial<Scenario> = {}) {
@@ -283,6 +285,36 @@ describe('in a fresh cluster', () => {
     await wait(100)
     expect(frame().committed).toBe(1)
     expect(frame().clients[0]?.done).toMatchObject([{ command: { kind: 'Put' }, state: 'answered' }])
+  })
+
+  test.for([
+    ['readIndex', 10],
+    ['readIndex', 400],
+    ['lease', 400],
+  ] as const)('a read is answered after choosing %s at %i ms', async ([reads, ms]) => {
+    const { run, frame, act, wait } = await open()
+    await wait(ms)
+    await act(() => changeRunSettings(run, { reads }))
+    expect(frame().settings).toMatchObject({ reads, noOp: true })
+    await act(() => sendCommandAndPlay(run, null, GET))
+    await wait(600)
+    expect(frame().clients[0]?.done).toContainEqual(
+      expect.objectContaining({ command: GET, state: 'answered' }),
+    )
+    expect(currentLeader(frame().servers)).toMatchObject({ currentTerm: 1, lastIndex: 1 })
+  })
+
+  test('the no-op can be turned off again, and a read that waits does not delay healing', async () => {
+    const { run, frame, act, click, wait } = await open()
+    await act(() => changeRunSettings(run, { reads: 'readIndex' }))
+    await act(() => changeRunSettings(run, { noOp: false }))
+    await wait(400)
+    await act(() => toggleServerIsolation(run, 1))
+    await act(() => sendCommandAndPlay(run, null, GET))
+    await wait(50)
+    await click('heal')
+    expect(frame().cuts).toEqual([])
+    expect(frame().clients[0]?.open).toMatchObject([{ command: GET, server: 3 }])
   })
 
   test('a server can be added, after a command that lets the leader commit in its term', async () => {

@@ -50,7 +50,7 @@ const QUICK_ACTIONS: Readonly<Record<QuickAction, QuickActionTraits>> = {
   },
   // Healing any sooner would leave the two sides with nothing to disagree about.
   heal: {
-    mustWait: (frame, earlier) => earlier.includes('sendToMajority') || isCommandUnderWay(frame),
+    mustWait: (frame, earlier) => earlier.includes('sendToMajority') || isWriteUnderWay(frame),
     build: ({ cuts }) => (cuts.length === 0 ? null : { kind: 'Heal' }),
   },
 }
@@ -162,13 +162,15 @@ function isAwaitingLeader(frame: Frame): boolean {
   return currentLeader(frame.servers) === null && canElectLeader(frame)
 }
 
-/** Whether a command of the user's is on its way to a server, or is with a leader that can commit it. */
-function isCommandUnderWay(frame: Frame): boolean {
+/** Whether a write of the user's is on its way to a server, or is with a leader that can commit it. */
+function isWriteUnderWay(frame: Frame): boolean {
   const [client] = frame.clients
   if (client === undefined) return false
   const leader = findWorkingLeader(frame)
   return (
-    client.open.some(({ server }) => server === leader) ||
-    frame.inFlightMessages.some(({ message }) => message.from === client.id)
+    client.open.some(({ server, command }) => server === leader && command.kind !== 'Get') ||
+    frame.inFlightMessages.some(
+      ({ message }) => message.from === client.id && 'command' in message && message.command.kind !== 'Get',
+    )
   )
 }

@@ -1,4 +1,5 @@
 import { t } from '#core/i18n/translate.ts'
+import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { SettingDefinition, SettingGroup, SettingKey } from '#core/scenario/settings/definition.ts'
 import { SETTING_DEFINITIONS } from '#core/scenario/settings/table.ts'
@@ -6,7 +7,11 @@ import { findUnsafeSettingKeys, listActiveUnsafeVariants } from '#core/scenario/
 import type { Settings } from '#core/simulation/settings.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
-import { addIntervention } from './edit.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { showToast } from '../ui-state/ui-store.ts'
+import { lacksEntryOfOwnTerm } from './cluster.ts'
+import { addIntervention, addInterventions } from './edit.ts'
+import { findWorkingLeader, suggestCommand } from './suggestions.ts'
 
 /** A titled group of settings in a settings dialog. */
 interface SettingsSection {
@@ -50,13 +55,35 @@ function pickChangedSettings(current: Settings, wanted: Partial<Settings>): Part
 
 /**
  * Adds an intervention that changes settings from the displayed position onward. Does nothing if no value
- * differs.
+ * differs. Choosing reads that wait for an entry from the leader's term also turns on the no-op (Thesis §6.4).
  */
 export function changeRunSettings(run: Run, wanted: Partial<Settings>): void {
   run.withSettledFrame((frame) => {
     const settings = pickChangedSettings(frame.settings, wanted)
-    if (Object.keys(settings).length > 0) addIntervention(run, { kind: 'Change', settings })
+    if (needsNoOp(settings) && !frame.settings.noOp && wanted.noOp === undefined)
+      changeWithNoOp(run, frame, settings)
+    else if (Object.keys(settings).length > 0) addIntervention(run, { kind: 'Change', settings })
   })
+}
+
+const needsNoOp = ({ reads, followerReads }: Partial<Settings>): boolean =>
+  reads === 'readIndex' || reads === 'lease' || followerReads === 'readIndex'
+
+/** Turns on the no-op along with `settings`, and says why. A leader that is already in office gets a command instead. */
+function changeWithNoOp(run: Run, frame: Frame, settings: Partial<Settings>): void {
+  const change = { kind: 'Change', settings: { ...settings, noOp: true } } as const
+  const server = findWorkingLeader(frame)
+  if (server === null || !lacksEntryOfOwnTerm(frame)) {
+    showToast(t('These reads wait until the leader commits an entry, so the no-op is now on.'))
+    return addIntervention(run, change)
+  }
+  const command = suggestCommand(run.state.getState().scenario)
+  showToast(
+    t('These reads wait until the leader commits an entry, so the no-op is now on and {command} is sent.', {
+      command: formatCommandAsInLog(command),
+    }),
+  )
+  addInterventions(run, [change, { kind: 'Command', server, command }])
 }
 
 /** Counts the settings that void Raft's safety guarantees at the displayed position. */
