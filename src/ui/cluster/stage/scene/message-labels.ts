@@ -49,7 +49,9 @@ export function listMessageLabels(flight: InFlightMessage, context: MessageConte
     }
     case 'AppendEntries':
       if (message.entries.length > 0) return describeEntries(message.entries)
-      return flight.lost === 'Cut' ? [] : describeHeartbeat(message, context)
+      return flight.lost === 'Cut' && !opensReadRound(message, context)
+        ? []
+        : describeHeartbeat(message, context)
     case 'AppendEntriesReply':
       return describeAppendReply(message, context)
     case 'InstallSnapshot':
@@ -186,6 +188,14 @@ function describeHeartbeat(message: AppendEntries, { servers }: MessageContext):
 
 const isConfirmingRead = (leader: number, rpcId: number, servers: Frame['servers']): boolean =>
   servers[leader - 1]?.leaderState?.reads.some(({ index, after }) => index !== null && rpcId > after) === true
+
+/** Whether a heartbeat is among the first that a read sent. Its loss shows why the read goes unconfirmed. */
+function opensReadRound({ from, rpcId }: AppendEntries, { servers }: MessageContext): boolean {
+  const { leaderState, peers = [] } = servers[from - 1] ?? {}
+  return (leaderState?.reads ?? []).some(
+    ({ index, after }) => index !== null && rpcId > after && rpcId <= after + peers.length,
+  )
+}
 
 function describeAppendReply(message: AppendEntriesReply, { servers }: MessageContext): Label[] {
   const { lastVouchedIndex, prevLogIndex: index, conflict } = message

@@ -226,6 +226,17 @@ test.for(byTestSize({ quick: ['maintenance-transfer'], full: OTHER_SCENARIOS }))
   check(getLibraryScenario(id), new Set())
 })
 
+test('a leader that is cut off is seen asking each follower once to confirm a read', () => {
+  const receivers = new Map<number, number>()
+  for (const { frame, facts } of stepThrough(getLibraryScenario('stale-read-read-index'), 200))
+    for (const flight of frame.inFlightMessages) {
+      const [label] = listMessageLabels(flight, { servers: frame.servers, facts })
+      if (flight.lost === 'Cut' && flight.message.from === 1 && read(label) === 'Still leader?')
+        receivers.set(flight.serial, flight.message.to)
+    }
+  expect([...receivers.values()].sort()).toEqual([2, 3, 4, 5])
+})
+
 test('in random runs, they agree too', () => {
   const seen = new Set<string>()
   const upTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1)
