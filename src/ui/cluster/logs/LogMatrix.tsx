@@ -2,10 +2,12 @@ import { type CSSProperties, type PointerEvent, useEffect, useId, useRef, useSta
 import { logIndex } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { LogWindow } from '#engine/protocol/protocol.ts'
+import { hasUnrevealedAnswer } from '#services/tour/questions.ts'
 import { Button } from '../../components/Button.tsx'
 import { useElementSize, useMediaQuery } from '../../hooks/browser.ts'
 import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { useTour } from '../../hooks/use-tour.ts'
 import { useHighlightTargets } from '../caption/highlights.ts'
 import { usePlaybackMoment } from '../scene/use-moment.ts'
 import { useLogInteractions } from './cell-navigation.ts'
@@ -49,6 +51,7 @@ export function LogMatrix({ minFontSize, comparison }: Props) {
     comparison,
     selected: useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : null)),
     highlights: useHighlightTargets(),
+    hasOpenQuestion: useTour(hasUnrevealedAnswer),
     hasIndexMarkers: useIsDebuggerOpen(),
     reducedMotion: useMediaQuery('(prefers-reduced-motion: reduce)'),
     scrollOffset: position[0],

@@ -19,6 +19,7 @@ export interface ForgottenCommit {
 export function buildForgottenCommit(layout: LogsLayout): ForgottenCommit | null {
   const { frame, columns, options, fontSize, tallyY: y } = layout
   const { committed: index, servers, violation } = frame
+  if (options.hasOpenQuestion) return null
   if (violation !== null || index < Math.max(1, columns.first) || index > columns.last) return null
   if (servers.some(({ unknown }) => unknown?.includes('commit') || unknown?.includes('log'))) return null
   if (servers.some(({ state, commitIndex }) => state !== 'down' && commitIndex >= index)) return null

@@ -17,6 +17,8 @@ export interface LogsSceneOptions {
   /** False for a recorded trace, which does not show the state machines. */
   readonly hasStateMachines?: boolean
   readonly reducedMotion?: boolean
+  /** Leaves out the note on what no server knows, because a lesson may be asking about it. */
+  readonly hasOpenQuestion?: boolean
   /** The length of the longest log at the start of the scenario. The columns narrow if that makes it fit. */
   readonly initialLength?: number
   /** How many columns the user has scrolled out on the left, or `null` to follow the action. */

@@ -90,6 +90,7 @@ test('a commit that only the crashed leader knew of is explained, unless a trace
     const { forgottenCommit } = buildRunScene(run, moment)
     if (forgottenCommit === null) continue
     indexes.add(forgottenCommit.index)
+    expect(buildRunScene(run, moment, { hasOpenQuestion: true }).forgottenCommit).toBeNull()
     const servers = moment.frame.servers.map((server) => ({ ...server, unknown: ['commit' as const] }))
     expect(buildRunScene(run, { ...moment, frame: { ...moment.frame, servers } }).forgottenCommit).toBeNull()
   }
