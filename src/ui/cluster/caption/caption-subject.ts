@@ -21,18 +21,29 @@ export interface CaptionSubject {
 /** How many groups back a key event can join an earlier one. */
 const MAX_INTERLEAVED_GROUPS = 6
 
-/**
- * Returns the subject of the caption at a position: the latest group of key events, or `null` before the first.
- * @param options.isPaused A step can stop exactly at a notable event that playback would pass without a caption of
- * its own. That event is then the subject.
- */
+/** The viewing time after which a key event gives way to later notable events, at a fixed speed. */
+const FIXED_SPEED_LIFETIME_MS = 6000
+
+interface SubjectOptions {
+  readonly schedule: PlaybackSchedule
+  /**
+   * A step can stop exactly at a notable event that playback would pass without a caption of its own. That event is
+   * then the subject.
+   */
+  readonly isPaused: boolean
+  /** A steady workload has no key events at Auto speed, which hurries through it. A fixed speed narrates it. */
+  readonly isFixedSpeed?: boolean
+}
+
+/** Returns the subject of the caption at a position: the latest group of key events, or `null` before the first. */
 export function findCaptionSubject(
   moment: PlaybackMoment,
-  { schedule, isPaused }: { readonly schedule: PlaybackSchedule; readonly isPaused: boolean },
+  { schedule, isPaused, isFixedSpeed = false }: SubjectOptions,
 ): CaptionSubject | null {
   const { frame, facts, factCount } = moment
   const group = schedule.findKeyEventGroup(frame.events)
-  const latest = group && findSubjectOfGroup(group, moment)
+  const isExpired = isFixedSpeed && group != null && moment.ageOf(group) > FIXED_SPEED_LIFETIME_MS
+  const latest = group && !isExpired ? findSubjectOfGroup(group, moment) : null
   const isAtEvent = isPaused && moment.transition === 1 && moment.now === frame.at
   if (latest !== null && (!isAtEvent || latest.record.event === frame.events - 1)) return latest
   const record = findCaptionFact({ facts, factsUpTo: () => factCount }, frame.events)

@@ -36,7 +36,11 @@ export const getCaptionStore = memoizePerRun((run) => {
     if (moment === null) return
     const { playing, slowdown } = run.state.getState()
     const { epoch, events } = moment.frame
-    const next = findCaptionSubject(moment, { schedule: run.player.schedule, isPaused: !playing })
+    const next = findCaptionSubject(moment, {
+      schedule: run.player.schedule,
+      isPaused: !playing,
+      isFixedSpeed: slowdown !== 'auto',
+    })
     const isNew = next?.firstEvent !== shown.subject?.firstEvent
     const isBehind = shown.epoch === epoch && (shown.subject?.record.event ?? Infinity) < events
     const mustStay =
