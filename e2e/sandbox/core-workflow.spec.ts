@@ -117,7 +117,7 @@ test('a crashed leader is replaced, and undo and redo restore identical states @
   const before = await readDisplayedState(page)
   const linkBefore = await readShareLink(page)
   await serverButton(page, first).click()
-  await clusterStage(page)
+  await actionBar(page)
     .getByRole('button', { name: `Crash S${first}` })
     .click()
   await expect(serverButton(page, first, 'crashed')).toBeVisible()
