@@ -132,7 +132,7 @@ function buildDetailed(layout: LogsLayout, flight: InFlightMessage, { obstacles,
   const route = buildRoute(arc, message.term, opacity)
   if (isReply) {
     const tone = message.success ? 'granted' : 'refused'
-    const mark = labelShape('', anchor, { fontSize: 0.9 * fontSize, tone, opacity })
+    const mark = keepInside(labelShape('', anchor, { fontSize: 0.9 * fontSize, tone, opacity }), options)
     return [route, ...obstacles.place(mark, message.term)]
   }
   const index = findNewCommit(message, frame.servers[message.to - 1] as ServerViewModel)
