@@ -13,7 +13,7 @@ import {
   scenarioWithServers,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { getWhatIfQuestion } from '../support/lessons.ts'
+import { chooseLessonOption, getWhatIfQuestion } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 // The what-if view, which plays two runs side by side on one clock.
@@ -235,14 +235,14 @@ test('a lesson resumes at the same step after a comparison or a question', async
   await page.goto('/#/learn/two-leaders/2')
   const stepPanel = page.getByRole('region', { name: 'Current step' })
   const text = await stepPanel.locator('.step-text').textContent()
-  await page.getByRole('button', { name: 'What if…' }).click()
+  await chooseLessonOption(page, 'What if…')
   await servers(page, 'What if').first().click()
   await page.keyboard.press('x')
   await expect(side(page, 'What if')).toContainText(crashAt(/[\d.]+ ms/, 1))
   await page.getByRole('button', { name: 'Leave comparison' }).click()
   await expect(stepPanel.locator('.step-text')).toHaveText(text ?? '')
 
-  await page.getByRole('button', { name: 'Ask about this moment' }).click()
+  await chooseLessonOption(page, 'Ask about this moment')
   const questions = page.getByRole('dialog', { name: 'Ask about this moment' })
   await questions.getByRole('button', { name: 'Can the cluster still make progress?' }).click()
   await questions.getByRole('button', { name: 'Show example' }).click()

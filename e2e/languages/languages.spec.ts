@@ -106,7 +106,7 @@ test('a link that is shared in Chinese opens in the recipient’s language', asy
   const recipient = await newIsolatedPage()
   await recipient.goto(await field.inputValue())
   await waitForCluster(recipient)
-  await expect(recipient.getByRole('region', { name: 'Tour', exact: true })).toBeVisible()
+  await expect(recipient.getByRole('region', { name: 'Current step', exact: true })).toBeVisible()
   await expect(recipient.locator('body')).not.toContainText(/\p{Script=Han}/u)
 })
 

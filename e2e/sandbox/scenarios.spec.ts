@@ -83,7 +83,7 @@ test('a tour fits on a phone and has no axe violations', async ({ newIsolatedPag
   await expect(tourBar(page)).not.toBeFocused()
   await expect(tourBar(page).getByRole('button', { name: 'Next', exact: true })).toBeInViewport({ ratio: 1 })
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
-  await expectNoAxeViolations(page, 'the story', '.caption-bar')
+  await expectNoAxeViolations(page, 'the story', '.step-panel')
 })
 
 test('an intervention truncates the tour, and undo restores it', async ({ page }) => {

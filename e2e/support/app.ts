@@ -21,8 +21,8 @@ export const playheadSlider = (page: Page): Locator =>
 export const eventList = (page: Page): Locator => page.getByRole('list', { name: 'What happened' })
 /** Locates the grid of all servers' log entries. */
 export const logGrid = (page: Page): Locator => page.getByRole('grid', { name: 'Logs' })
-/** Locates the bar below the stage that shows the steps of a scenario's tour. */
-export const tourBar = (page: Page): Locator => page.getByRole('region', { name: 'Tour', exact: true })
+/** Locates the panel with the steps of a tour, or in present mode the caption that shows them. */
+export const tourBar = (page: Page): Locator => page.getByRole('region', { name: /^(Tour|Current step)$/ })
 /** Locates the panel that replaces the page when the simulation has failed. */
 export const failurePanel = (page: Page): Locator =>
   page.getByRole('alert').filter({ hasText: sourceText('simulationFailed') })

@@ -49,6 +49,13 @@ export const findQuestionStep = (id: string, kind: NonNullable<TourStep['questio
 /** Locates the panel with a lesson's text, question and navigation. */
 export const stepPanel = (page: Page): Locator => page.getByRole('region', { name: 'Current step' })
 
+/** Chooses an item of a lesson's "More" menu. */
+export async function chooseLessonOption(page: Page, name: string): Promise<void> {
+  await page.getByRole('banner').getByRole('button', { name: 'More' }).click()
+  await page.getByRole('menu').getByText(name, { exact: true }).click()
+  await expect(page.getByRole('menu')).toBeHidden()
+}
+
 /** Waits until a tour has played to its next step. The step's text can appear earlier. */
 export const waitForTourStep = (page: Page): Promise<void> =>
   expect(page.locator('.step-text[data-animating]')).toHaveCount(0, { timeout: 45_000 })

@@ -11,7 +11,7 @@ import {
   serverButton,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { getStepText } from '../support/lessons.ts'
+import { chooseLessonOption, getStepText } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 // The pane that brings the algorithm, variables and causes to present mode, lessons and embeds.
@@ -45,9 +45,9 @@ test('in a lesson, the pane closes for a question and returns with the answer', 
   await page.goto('/#/learn/whose-log-is-right/4')
   const stop = page.getByRole('region', { name: 'Current step' })
   await expect(stop.locator('.step-text')).toBeVisible()
-  await paneButton(page).click()
+  await chooseLessonOption(page, name)
   await expect(pane(page).locator('.algorithm')).toBeVisible()
-  // Logs that had extra width as the subject of the step keep that of the lesson's column.
+  // The ring moves above the logs, which leaves them enough width.
   await expect.poll(async () => (await logGrid(page).boundingBox())?.width).toBeGreaterThan(440)
   await expectNoAxeViolations(page, 'the algorithm beside a lesson')
 

@@ -2,13 +2,14 @@ import { twoLeadersLesson } from '#content/lessons/course/elections/two-leaders.
 import { encodeLectureLink } from '#core/scenario/lecture.ts'
 import { dialogByTitle, waitForCluster } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
+import { chooseLessonOption } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 const withoutMarkup = (text = '') => text.replaceAll('**', '')
 
 test('lessons and scenarios can be printed as handouts', async ({ page }) => {
   await page.goto('/#/learn/two-leaders/2')
-  await page.getByRole('button', { name: 'Print as a handout' }).click()
+  await chooseLessonOption(page, 'Print as a handout')
   const paper = page.getByRole('article')
   const lesson = twoLeadersLesson
   const steps = lesson.scenes.flatMap(({ scenario }) => scenario.stops)
@@ -52,6 +53,6 @@ test('a lecture’s link and handout open with its title', async ({ page }) => {
   await expectNoAxeViolations(page, 'the title page')
   await page.keyboard.press('PageDown')
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(twoLeadersLesson.title)
-  await page.getByRole('button', { name: 'Print as a handout' }).click()
+  await chooseLessonOption(page, 'Print as a handout')
   await expect(page.getByRole('article').getByRole('heading').first()).toHaveText('Week 5: Consensus')
 })

@@ -103,7 +103,10 @@ test('an assigned lesson cannot be presented or printed, which would show its so
   await page.getByLabel('Your full name').fill(ADA)
   await page.keyboard.press('Enter')
   await expect(stepPanel(page)).toBeVisible()
-  await expect(button(page, /^(Present|Print as a handout)$/)).toHaveCount(0)
+  await expect(button(page, /^Present$/)).toHaveCount(0)
+  await button(page, /^More$/).click()
+  await expect(page.getByRole('menu')).toBeVisible()
+  await expect(page.getByRole('menuitem', { name: 'Print as a handout' })).toHaveCount(0)
 })
 
 test('switching the language asks before it discards graded files', async ({ page }) => {

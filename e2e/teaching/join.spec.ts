@@ -12,7 +12,7 @@ import {
   tourBar,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { getLesson, getStepText, getTourText } from '../support/lessons.ts'
+import { chooseLessonOption, getLesson, getStepText, getTourText } from '../support/lessons.ts'
 import { scanQrCode } from '../support/qr-code.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -34,7 +34,7 @@ test('a phone joins a lesson at the presented step', async ({ page, newIsolatedP
   const { title } = getLesson('is-a-majority-enough')
   await page.goto('/#/learn/is-a-majority-enough/5')
   await expect(page.getByText('5 / 8')).toBeVisible()
-  await page.getByRole('button', { name: 'Show a QR code' }).click()
+  await chooseLessonOption(page, 'Show a QR code')
   await expect(dialogByTitle(page, title)).toContainText('Step 5 of 8')
   const url = await readQrUrl(page)
   await expect(dialogByTitle(page, title)).toContainText(url.replace('http://', ''))

@@ -2,8 +2,11 @@ import { Presentation } from 'lucide-react'
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
+import type { Run } from '#engine/client/run/run.ts'
 import { getChallengeStore } from '#services/challenges/challenge-attempt.ts'
+import { hasActiveStageToolOrSelection } from '#services/commands/core-commands.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
+import { getTourStore, isAtOrSeekingTourStep } from '#services/tour/tour.ts'
 import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
 import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
@@ -13,9 +16,10 @@ import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useTour } from '#ui/hooks/use-tour.ts'
 import { useFocusRecovery } from '#ui/keyboard/focus.ts'
 import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
+import { TOUR_STEP_BINDINGS } from '#ui/tour/step-keys.ts'
 import { LinkNote } from '#ui/workspace/LinkNote.tsx'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
-import { Workbench } from '#ui/workspace/Workbench.tsx'
+import { Workbench, type WorkbenchLayout } from '#ui/workspace/Workbench.tsx'
 import { DialogAndFileDropOverlays, DisplayModeRouter } from '#ui/workspace/Workspace.tsx'
 import { CaptionBar } from './caption-bar/CaptionBar.tsx'
 import { useTourEndAction } from './caption-bar/end-actions.ts'
@@ -23,7 +27,10 @@ import { ScenarioPicker } from './ScenarioPicker.tsx'
 import { WelcomePrompt } from './WelcomePrompt.tsx'
 import './forced-colors.css'
 
-const TourBar = lazyComponent(() => import('./caption-bar/TourBar.tsx').then((module) => module.TourBar))
+const ScenarioTour = lazyComponent(() => import('./ScenarioTour.tsx').then((module) => module.ScenarioTour))
+const ScenarioStepPanel = lazyComponent(() =>
+  import('./ScenarioTour.tsx').then((module) => module.ScenarioStepPanel),
+)
 
 /**
  * The main page. Shows the open simulation in the workbench, a what-if comparison or presentation mode.
@@ -42,6 +49,7 @@ export function SimulatorPage() {
         stage={<Stage />}
         actions={<ActionBar />}
         caption={<Caption hasTour={hasTour} />}
+        layout={hasTour ? TOUR_LAYOUT : undefined}
         timeline={<TimelineWithCurve />}
         prompt={hasTour || hasChallenge ? null : <WelcomePrompt />}
       />
@@ -74,26 +82,45 @@ const ViolationBanner = lazyComponent(() =>
   import('#ui/cluster/safety/ViolationBanner.tsx').then((module) => module.ViolationBanner),
 )
 
-function Stage() {
+const Stage = () => (
+  <>
+    <ClusterStage />
+    <RunEndBanner />
+  </>
+)
+
+function RunEndBanner() {
   const hasEnded = useRunState(
     ({ frame, replayMismatchWarning }) => (frame?.end ?? frame?.violation ?? replayMismatchWarning) !== null,
   )
   return (
-    <>
-      <ClusterStage />
-      {hasEnded && (
-        <ToastErrorBoundary>
-          <ViolationBanner />
-        </ToastErrorBoundary>
-      )}
-    </>
+    hasEnded && (
+      <ToastErrorBoundary>
+        <ViolationBanner />
+      </ToastErrorBoundary>
+    )
   )
+}
+
+/** Whether keys move through the tour. Away from its steps, and with something selected, they control the simulator. */
+function isFollowingTour(run: Run): boolean {
+  const tour = getTourStore(run).getState()
+  return (tour.isAnimating || isAtOrSeekingTourStep(run, tour)) && !hasActiveStageToolOrSelection(run)
+}
+
+const TOUR_LAYOUT: WorkbenchLayout = {
+  render: (parts) => (
+    <PanelErrorBoundary name={t('Tour')}>
+      <ScenarioTour parts={parts} banner={<RunEndBanner />} />
+    </PanelErrorBoundary>
+  ),
+  bindings: TOUR_STEP_BINDINGS.map((binding) => ({ ...binding, enabled: isFollowingTour })),
 }
 
 function Caption({ hasTour }: { hasTour: boolean }) {
   return hasTour ? (
     <ToastErrorBoundary>
-      <TourBar />
+      <ScenarioStepPanel />
     </ToastErrorBoundary>
   ) : (
     <PanelErrorBoundary name={t('The caption')}>

@@ -2,15 +2,10 @@ import { NotebookText } from 'lucide-react'
 import { type ReactNode, useRef } from 'react'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { TourStep } from '#core/scenario/tour-step.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { revealAnswerOrAdvanceTour } from '#services/tour/questions.ts'
-import {
-  getCurrentTourPart,
-  getTitleIfTourPartBegins,
-  returnToTourStep,
-  type Tour,
-} from '#services/tour/tour.ts'
+import { getTourStepPanels } from '#services/tour/step-panels.ts'
+import { getCurrentTourPart, getTitleIfTourPartBegins, returnToTourStep } from '#services/tour/tour.ts'
 import { isScreenBlank, showToast, useUiState } from '#services/ui-state/ui-store.ts'
 import { ScreenReaderAnnouncer } from '#ui/cluster/caption/ScreenReaderAnnouncer.tsx'
 import { SeekBar } from '#ui/cluster/playback/SeekBar.tsx'
@@ -48,7 +43,7 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
   const isIdle = useIsPointerIdle()
   const isBlank = useUiState(isScreenBlank)
   const showsCurve = useRunState((state) => state.showsProbabilityCurve)
-  const shows = useTour(visiblePanels)
+  const shows = useTour(getTourStepPanels)
   // Show the logs while the tour is suspended, since the presenter may send a client command.
   const isSuspended = useIsTourSuspended()
   const hasTour = useTour(({ entries }) => entries.length > 0)
@@ -89,16 +84,6 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
       {isBlank && <PresentationBlackout />}
     </div>
   )
-}
-
-/** Returns the panels that the current tour step shows, or `null` if the tour leaves this to the default. */
-function visiblePanels({ entries, scenes, index }: Tour): TourStep['shows'] | null {
-  const current = entries[index]
-  // Only lessons have unnamed scenes, and they always specify their panels.
-  const isLesson = current !== undefined && scenes[current.scene]?.name === ''
-  const isSpecified =
-    isLesson || entries.some(({ part, step }) => part === current?.part && step.shows.length > 0)
-  return isSpecified && current !== undefined ? current.step.shows : null
 }
 
 /** Shows the current tour step's text and question in large type or, away from the steps, the latest event. */

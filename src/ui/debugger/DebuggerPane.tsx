@@ -6,6 +6,7 @@ import type { ViewCommandHandler } from '#services/commands/command.ts'
 import { hasActiveStageToolOrSelection } from '#services/commands/core-commands.ts'
 import { EventCaption } from '../cluster/caption/EventCaption.tsx'
 import { Button } from '../components/Button.tsx'
+import { Menu } from '../components/DropdownMenu.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useTour } from '../hooks/use-tour.ts'
@@ -57,6 +58,26 @@ export function DebuggerButton() {
     >
       <ListChecks aria-hidden="true" />
     </Button>
+  )
+}
+
+/** The menu item that opens and closes the debugger pane. */
+export function DebuggerMenuItem() {
+  const run = useRun()
+  const isOpen = useDebuggerTab() !== null
+  const disabledReason = useRunState(() => whyCannotShowDebugger(run))
+  return (
+    <Menu.CheckboxItem
+      className="menu-item"
+      checked={isOpen}
+      disabled={disabledReason !== null}
+      title={disabledReason ?? undefined}
+      closeOnClick
+      onCheckedChange={() => setDebuggerTab(run, isOpen ? null : 'algorithm')}
+    >
+      {DEBUGGER_LABEL}
+      <Menu.CheckboxItemIndicator className="menu-indicator">✓</Menu.CheckboxItemIndicator>
+    </Menu.CheckboxItem>
   )
 }
 

@@ -16,25 +16,27 @@ export interface TourEndAction {
   readonly onSelect: () => void
 }
 
-/**
- * A tour's Back and Next buttons, with one dot per step. At the last step, `endAction` replaces Next.
- * @param hasSummary Whether a summary comes between the last step and `endAction`.
- * @param requiresAnswer Whether a solution is shown only after the user has entered an answer.
- * @param lastOpenStep The index of the last step that the dots lead to. By default, they lead to all.
- */
+/** What a tour's page decides about its navigation. */
+export interface TourNavigationProps {
+  /** Replaces Next at the last step. */
+  readonly endAction: TourEndAction | null
+  /** Whether a summary comes between the last step and `endAction`. */
+  readonly hasSummary?: boolean
+  /** Whether a solution is shown only after the user has entered an answer. */
+  readonly requiresAnswer?: boolean
+  /** The index of the last step that the progress bar leads to. By default, it leads to all. */
+  readonly lastOpenStep?: number | undefined
+  readonly hotkey?: string | undefined
+}
+
+/** A tour's Back and Next buttons, and its progress. */
 export function TourNavigation({
   endAction,
   hasSummary = false,
   requiresAnswer = false,
   lastOpenStep = Number.POSITIVE_INFINITY,
   hotkey,
-}: {
-  endAction: TourEndAction | null
-  hasSummary?: boolean
-  requiresAnswer?: boolean
-  lastOpenStep?: number | undefined
-  hotkey?: string | undefined
-}) {
+}: TourNavigationProps) {
   const run = useRun()
   const stepIndex = useTourStepIndex()
   const isAtStep = useIsAtTourStep()

@@ -1,15 +1,14 @@
-import { ChevronLeft, Image, Printer } from 'lucide-react'
-import { type ReactNode, useEffect, useState } from 'react'
+import { ChevronLeft } from 'lucide-react'
+import { useEffect, useState } from 'react'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { getScenarioForExport } from '#engine/client/run/view-state.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
-import type { ViewCommandHandler } from '#services/commands/command.ts'
 import { type LessonAnswers, listGradedQuestions } from '#services/lessons/grading.ts'
-import { currentUrlFragment, navigate } from '#services/routing/navigation.ts'
-import { experimentUrlFragment, handoutUrlFragment } from '#services/routing/routes.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { experimentUrlFragment } from '#services/routing/routes.ts'
 import { describeTourLinkChanges } from '#services/sharing/link-notices.ts'
 import { isAwaitingAnswer, revealAnswerOrAdvanceTour } from '#services/tour/questions.ts'
 import {
@@ -17,8 +16,6 @@ import {
   finishTour,
   getCurrentTourPart,
   getTourStore,
-  goToAdjacentTourStep,
-  jumpToTourStep,
   returnToTourStep,
   startTour,
   type TourPartWithScenarios,
@@ -32,18 +29,16 @@ import {
   useUiState,
 } from '#services/ui-state/ui-store.ts'
 import { LazyScreenReaderAnnouncer } from '../cluster/caption/LazyScreenReaderAnnouncer.tsx'
-import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
-import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
 import { WithServerNames } from '../cluster/WithServerNames.tsx'
 import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
-import { DEBUGGER_BINDINGS, DebuggerButton, DebuggerPane } from '../debugger/DebuggerPane.tsx'
+import { DEBUGGER_BINDINGS, DebuggerPane } from '../debugger/DebuggerPane.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { getShortcutHint } from '../extensions/command-table.ts'
-import { FeatureSlot, restoreFeatureViewAfterReload } from '../extensions/registry.ts'
+import { restoreFeatureViewAfterReload } from '../extensions/registry.ts'
 import { RunContext, useRun } from '../hooks/run-context.ts'
 import { useNotice } from '../hooks/use-notice.ts'
-import { useIsAtTourStep, useIsTourSuspended, useTour, useTourExperiment } from '../hooks/use-tour.ts'
+import { useIsTourSuspended, useTour, useTourExperiment } from '../hooks/use-tour.ts'
 import { useFocusRecovery } from '../keyboard/focus.ts'
 import {
   isButtonActivationKey,
@@ -53,9 +48,11 @@ import {
 import { lazyComponent } from '../lazy/lazy-component.tsx'
 import { SiteHeader } from '../workspace/SiteHeader.tsx'
 import { ActiveDialog, DisplayModeRouter } from '../workspace/Workspace.tsx'
+import { LessonMenu } from './LessonMenu.tsx'
 import { LessonSummary } from './LessonSummary.tsx'
 import { ShuffleSeedContext, useLessonAnswers } from './lesson-answers.ts'
-import { StepRules } from './StepRules.tsx'
+import { StepPanel } from './StepPanel.tsx'
+import { TOUR_STEP_BINDINGS } from './step-keys.ts'
 import {
   BACK_TO_EXPERIMENT_LABEL,
   BackToExperimentButton,
@@ -63,8 +60,7 @@ import {
   TourExperiment,
 } from './TourExperiment.tsx'
 import { ANSWER_REQUIRED_MESSAGE, type TourEndAction, TourNavigation } from './TourNavigation.tsx'
-import { TourSources } from './TourSources.tsx'
-import { TourStepContent } from './TourStepContent.tsx'
+import { TourPlayer } from './TourPlayer.tsx'
 import { useOpenInSimulator } from './use-open-in-simulator.ts'
 import './lesson.css'
 
@@ -154,21 +150,15 @@ function ActiveTour(props: ActiveTourProps) {
   )
 }
 
-const STEP_BINDINGS: readonly ViewCommandHandler[] = [
-  { id: 'tour.next', run: revealAnswerOrAdvanceTour },
-  { id: 'tour.back', run: (run) => goToAdjacentTourStep(run, -1) },
-  { id: 'tour.goToStep', run: (run, digit) => void jumpToTourStep(run, Number(digit) - 1) },
-]
-
 const EXPERIMENT_COMMANDS = {
   only: ['presentation.toggle', 'dialog.qrCode'],
-  bindings: STEP_BINDINGS,
+  bindings: TOUR_STEP_BINDINGS,
   focusOwnsKey: experimentControlOwnsKey,
 } satisfies Parameters<typeof useKeyboardCommands>[0]
 
 const LESSON_COMMANDS = {
   only: ['presentation.toggle', 'dialog.qrCode', 'dialog.export'],
-  bindings: [...DEBUGGER_BINDINGS, ...STEP_BINDINGS],
+  bindings: [...DEBUGGER_BINDINGS, ...TOUR_STEP_BINDINGS],
   focusOwnsKey: (event) =>
     isButtonActivationKey(event) ||
     isKeyEventInsideElement(event, 'input, [role=slider]') ||
@@ -191,8 +181,7 @@ function TourLayout(props: ActiveTourProps) {
   const title = useTour((tour) => getCurrentTourPart(tour).title)
   const index = useTour((tour) => tour.index)
   const count = useTour((tour) => tour.entries.length)
-  const shows = useTour((tour) => tour.entries[tour.index]?.step.shows ?? NO_VIEWS)
-  const hasQuestion = useTour((tour) => tour.entries[tour.index]?.step.question != null)
+  const hasTimeline = useTour((tour) => tour.entries[tour.index]?.step.shows.includes('timeline') === true)
   const run = useRun()
   const experiment = useTourExperiment()
   const hasCluster = experiment === undefined
@@ -214,9 +203,14 @@ function TourLayout(props: ActiveTourProps) {
   useEffect(() => {
     if (isSuspended) void returnToTourStep(run)
   }, [run, isSuspended])
-  const openInSimulator = () => onExplore({ ...getScenarioForExport(run), stops: [] })
+  const open = hasCluster
+    ? {
+        label: t('Open in simulator'),
+        onSelect: () => onExplore({ ...getScenarioForExport(run), stops: [] }),
+      }
+    : { label: t('Open experiment'), onSelect: () => navigate(experimentUrlFragment(experiment)) }
   return (
-    <div className="lesson" data-timeline={shows.includes('timeline') ? '' : undefined}>
+    <div className="lesson">
       <SiteHeader
         toolbar={
           <>
@@ -228,57 +222,26 @@ function TourLayout(props: ActiveTourProps) {
               {index + 1} / {count}
             </span>
             <BackToExperimentButton />
-            {hasCluster && <DebuggerButton />}
-            {hasCluster && <FeatureSlot name="tourToolbar" />}
-            {hasCluster && (
-              <CommandButton command="dialog.export" variant="quiet" className="lesson-export" iconOnly>
-                <Image aria-hidden="true" />
-              </CommandButton>
-            )}
-            {!requiresAnswer && (
-              <Button
-                variant="quiet"
-                className="lesson-print"
-                label={t('Print as a handout')}
-                onClick={() => navigate(handoutUrlFragment(currentUrlFragment()))}
-              >
-                <Printer aria-hidden="true" />
-              </Button>
-            )}
-            <Button
-              variant="quiet"
-              onClick={hasCluster ? openInSimulator : () => navigate(experimentUrlFragment(experiment))}
-            >
-              {hasCluster ? t('Open in simulator') : t('Open experiment')}
+            <LessonMenu hasCluster={hasCluster} allowsSolutions={!requiresAnswer} open={open} />
+            <Button variant="quiet" onClick={open.onSelect}>
+              {open.label}
             </Button>
             {!requiresAnswer && <CommandButton command="presentation.toggle">{t('Present')}</CommandButton>}
           </>
         }
       />
       {hasCluster ? (
-        <main className="lesson-main" data-subject={shows.includes('logs') ? 'logs' : 'ring'}>
-          <div className="lesson-stage">
-            <ClusterStage isLesson showsLogs={!shows.includes('logs')} />
-          </div>
-          <DebuggerPane />
-          {/* After a question, the rules follow the answer's text, so that the ring keeps its size. */}
-          {!hasQuestion && <StepRules withContext />}
-          <div className="lesson-side">
-            {shows.includes('logs') && (
-              <div className="lesson-logs" data-question={hasQuestion || undefined}>
-                <PanelErrorBoundary name={t('The log view')}>
-                  <LogMatrix />
-                </PanelErrorBoundary>
-              </div>
-            )}
+        <main className="lesson-main">
+          <TourPlayer isLesson footer={hasTimeline && <LessonTimeline />}>
+            <DebuggerPane />
             <StepPanel
               endAction={endAction}
               summary={summary}
               requiresAnswer={requiresAnswer}
               lastOpenStep={lastOpenStep}
-              onOpenInSimulator={openInSimulator}
+              hotkey={getShortcutHint('tour.next')}
             />
-          </div>
+          </TourPlayer>
           <LazyScreenReaderAnnouncer />
         </main>
       ) : (
@@ -289,73 +252,18 @@ function TourLayout(props: ActiveTourProps) {
           </footer>
         </>
       )}
-      {shows.includes('timeline') && (
-        <footer className="lesson-time">
-          <PanelErrorBoundary name={t('The timeline')}>
-            <Timeline />
-          </PanelErrorBoundary>
-        </footer>
-      )}
       <ActiveDialog />
     </div>
   )
 }
 
-const NO_VIEWS: readonly string[] = []
-
-interface StepPanelProps {
-  readonly endAction: TourEndAction | null
-  /** What to show after the last step, if anything. */
-  readonly summary: ReactNode
-  readonly requiresAnswer: boolean
-  readonly lastOpenStep: number | undefined
-  readonly onOpenInSimulator: () => void
-}
-
-/** Shows the current step's content above the navigation buttons. */
-function StepPanel({ endAction, summary, requiresAnswer, lastOpenStep, onOpenInSimulator }: StepPanelProps) {
-  const hasSummary = summary !== undefined
-  const showsSummary = useTour((tour) => tour.isFinished) && hasSummary
-  const isAnimating = useTour((tour) => tour.isAnimating)
-  const isSeeking = useTour((tour) => tour.isSeeking)
-  const isAtStep = useIsAtTourStep()
-  const sources = useTour((tour) => getCurrentTourPart(tour).sources)
-  const run = useRun()
-  return (
-    <section className="step-panel" aria-label={t('Current step')}>
-      <div className="step-content" aria-live="polite">
-        {/* The text refers to the stage, so after a jump it waits for the stage. */}
-        {isSeeking && <p className="step-loading">{t('Simulating…')}</p>}
-        {showsSummary && summary}
-        {!isSeeking && !showsSummary && (
-          <>
-            {!isAtStep && !isAnimating && (
-              <p className="step-away">
-                {t(/* id: movedFromStep */ 'The simulation has moved away from this step.')}
-                <Button small onClick={() => void returnToTourStep(run)}>
-                  {t('Return to this step')}
-                </Button>
-              </p>
-            )}
-            <TourStepContent />
-            {!isAnimating && <StepRules />}
-            <TourSources sources={sources} />
-            <Button variant="quiet" className="step-try" aria-live="off" onClick={onOpenInSimulator}>
-              {t('Open in simulator')}
-            </Button>
-          </>
-        )}
-      </div>
-      <TourNavigation
-        endAction={endAction}
-        hasSummary={hasSummary}
-        requiresAnswer={requiresAnswer}
-        lastOpenStep={lastOpenStep}
-        hotkey={getShortcutHint('tour.next')}
-      />
-    </section>
-  )
-}
+const LessonTimeline = () => (
+  <div className="lesson-time">
+    <PanelErrorBoundary name={t('The timeline')}>
+      <Timeline />
+    </PanelErrorBoundary>
+  </div>
+)
 
 /** Creates a separate run for a tour and closes it on unmount. Returns `null` until it exists. */
 function useTourRun(parts: readonly TourPartWithScenarios[], step: number): Run | null {

@@ -3,6 +3,7 @@ import { type CSSProperties, type ReactNode, useEffect, useLayoutEffect, useStat
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import { getCauseListStore } from '#services/actions/causes.ts'
+import type { ViewCommandHandler } from '#services/commands/command.ts'
 import {
   debuggerVisibilityStore,
   isDebuggerOpen,
@@ -47,6 +48,14 @@ interface Props {
   readonly sideTabs?: SidePanelTabs
   /** A dismissible prompt, shown beside the caption or, on a small screen, below the playback bar. */
   readonly prompt?: ReactNode
+  /** Replaces the default layout, except while something on a large screen needs the side of the window. */
+  readonly layout?: WorkbenchLayout | undefined
+}
+
+/** Another arrangement of the workbench's views, with the keys that work while it is shown. */
+export interface WorkbenchLayout {
+  readonly render: (parts: WorkbenchParts) => ReactNode
+  readonly bindings: readonly ViewCommandHandler[]
 }
 
 /**
@@ -56,9 +65,13 @@ interface Props {
 export function Workbench(props: Props) {
   const { className = '', header, isStageWide = false, sideTabs, prompt } = props
   const isSmallScreen = useIsSmallScreen()
-  const { hasDebugger, hasLogs, hasTimeline } = useOpenPanes()
-  const { debuggerModule, isRestoring } = useDebuggerModule(hasDebugger)
+  const run = useRun()
+  const hasDebugger = useStore(debuggerVisibilityStore, (visibility) => isDebuggerOpen(run, visibility))
   const hasSideDialog = useUiState(({ dialog }) => isSideDialog(dialog))
+  const hasCauses = useStore(getCauseListStore(run), ({ list }) => list !== null)
+  const layout = isSmallScreen || !(hasDebugger || hasSideDialog || hasCauses) ? props.layout : undefined
+  const { hasLogs, hasTimeline } = useOpenPanes(hasDebugger, layout?.bindings)
+  const { debuggerModule, isRestoring } = useDebuggerModule(hasDebugger)
   const sidePercent = useStore(paneStore, ({ side }) => side.percent ?? SIDE_PANE_SIZE.defaultPercent)
   const servers = useRunState(({ frame, scenario }) => frame?.servers.length ?? scenario.servers)
   const { minPx, neighborMinPx } = SIDE_PANE_SIZE
@@ -97,7 +110,7 @@ export function Workbench(props: Props) {
           <main className="workbench-column">
             <div className="workbench-above-fold">
               {props.note}
-              <FirstScreen parts={parts} prompt={prompt} />
+              {layout ? layout.render(parts) : <FirstScreen parts={parts} prompt={prompt} />}
             </div>
             {parts.timeline}
             {debuggerModule && <debuggerModule.DebuggerSections sideTabs={sideTabs} />}
@@ -106,6 +119,11 @@ export function Workbench(props: Props) {
           <main className="workbench-panes" data-drawer={hasSideDialog || undefined}>
             {debuggerModule ? (
               <debuggerModule.DebuggerPanes parts={parts} sideTabs={sideTabs} isStageWide={isStageWide} />
+            ) : layout ? (
+              <div className="workbench-center">
+                {layout.render(parts)}
+                {parts.timeline}
+              </div>
             ) : (
               !isRestoring && <PictureLayout parts={parts} isStageWide={isStageWide} />
             )}
@@ -180,18 +198,18 @@ const TimelineToggle = ({ isOpen }: { isOpen: boolean }) => (
 )
 
 /**
- * Returns which panes are open, and binds the commands that toggle them. A pane opens by itself when something is
- * about to be shown in it.
+ * Returns which panes are open, and binds the commands that toggle them, after `bindings`. A pane opens by itself when
+ * something is about to be shown in it.
  */
-function useOpenPanes() {
+function useOpenPanes(hasDebugger: boolean, bindings: readonly ViewCommandHandler[] = []) {
   const run = useRun()
   const isSmallScreen = useIsSmallScreen()
-  const hasDebugger = useStore(debuggerVisibilityStore, (visibility) => isDebuggerOpen(run, visibility))
   const hasLogs = useStore(paneStore, ({ state }) => state.isOpen ?? true)
   const hasTimeline = useStore(paneStore, ({ timeline }) => timeline.isOpen ?? false)
   const toggleLogs = { id: 'pane.state', run: () => updatePane('state', { isOpen: !hasLogs }) } as const
   useKeyboardCommands({
     bindings: [
+      ...bindings,
       ...(isSmallScreen ? [] : [toggleLogs]),
       { id: 'pane.side', run: () => (hasDebugger ? setDebuggerOpen(run, false) : openAndScrollToDebugger()) },
       { id: 'pane.timeline', run: () => updatePane('timeline', { isOpen: !hasTimeline }) },
@@ -215,7 +233,7 @@ function useOpenPanes() {
     selectSidePanelTab('algorithm')
     setDebuggerOpen(run, true)
   }, [run, breakpointHit])
-  return { hasDebugger, hasLogs, hasTimeline }
+  return { hasLogs, hasTimeline }
 }
 
 let loadedDebugger: typeof import('./DebuggerLayout.tsx') | null = null

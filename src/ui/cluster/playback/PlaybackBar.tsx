@@ -8,6 +8,7 @@ import { CommandMenuItem, DropdownMenu, Menu } from '../../components/DropdownMe
 import { useElementSize } from '../../hooks/browser.ts'
 import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { useTour } from '../../hooks/use-tour.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { SeekBar } from './SeekBar.tsx'
 import { formatRunSpeed, SpeedMenuItems } from './SpeedMenuItems.tsx'
@@ -63,20 +64,25 @@ function StepButtons() {
   const beforeFirst = useRunState(({ frame }) => frame === null || frame.events === 0)
   const hasEnded = useRunState(({ frame }) => frame === null || frame.end !== null)
   const nothingNext = useRunState(({ frame }) => frame?.until === Infinity)
+  // These keys move through a tour, unless the debugger is open.
+  const hasDebugger = useIsDebuggerOpen()
+  const hideShortcut = useTour(({ entries }) => entries.length > 0) && !hasDebugger
+  const arrow = { variant: 'quiet', iconOnly: true, hideShortcut } as const
   return (
     <>
-      <CommandButton command="time.previousEvent" variant="quiet" iconOnly disabled={beforeFirst}>
+      <CommandButton command="time.previousEvent" {...arrow} disabled={beforeFirst}>
         <ChevronLeft />
       </CommandButton>
       <CommandButton
         command="time.play"
         className="transport-play"
+        hideShortcut={hideShortcut}
         label={playing ? t('Pause') : t('Play')}
         disabled={hasEnded && !playing}
       >
         {playing ? <Pause fill="currentColor" strokeWidth={0} /> : <Play fill="currentColor" />}
       </CommandButton>
-      <CommandButton command="time.nextEvent" variant="quiet" iconOnly disabled={hasEnded || nothingNext}>
+      <CommandButton command="time.nextEvent" {...arrow} disabled={hasEnded || nothingNext}>
         <ChevronRight />
       </CommandButton>
     </>

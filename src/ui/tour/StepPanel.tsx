@@ -1,0 +1,70 @@
+import type { ReactNode, Ref } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { getCurrentTourPart, returnToTourStep } from '#services/tour/tour.ts'
+import { Button } from '../components/Button.tsx'
+import { useRun } from '../hooks/run-context.ts'
+import { useShowsTourStep, useTour } from '../hooks/use-tour.ts'
+import { StepRules } from './StepRules.tsx'
+import { TourNavigation, type TourNavigationProps } from './TourNavigation.tsx'
+import { TourSources } from './TourSources.tsx'
+import { TourStepContent } from './TourStepContent.tsx'
+import './step-panel.css'
+
+interface Props extends Omit<TourNavigationProps, 'hasSummary'> {
+  /** A row above the step, for a page whose header does not have the tour's title and buttons. */
+  readonly header?: ReactNode
+  /** What to show after the last step, if anything. */
+  readonly summary?: ReactNode
+  /** Replaces the step while the playhead is elsewhere. By default, the step stays, with a way back to it. */
+  readonly whileAway?: ReactNode
+  readonly ref?: Ref<HTMLElement>
+}
+
+/** The text, question and navigation of the current step of a lesson or tour. */
+export function StepPanel({ header, summary, whileAway, ref, ...navigation }: Props) {
+  const hasSummary = summary !== undefined
+  const showsSummary = useTour((tour) => tour.isFinished) && hasSummary
+  const isSeeking = useTour((tour) => tour.isSeeking)
+  const isAway = !useShowsTourStep()
+  const isReplaced = isAway && !isSeeking && whileAway !== undefined
+  return (
+    <section className="step-panel" aria-label={t('Current step')} tabIndex={-1} ref={ref}>
+      {header}
+      {/* Away from the steps, `ScreenReaderAnnouncer` reads out the events. */}
+      <div className="step-content" aria-live={isReplaced ? 'off' : 'polite'}>
+        {showsSummary ? (
+          summary
+        ) : isSeeking ? (
+          // The text refers to the stage, so after a jump it waits for the stage.
+          <p className="step-loading">{t('Simulating…')}</p>
+        ) : isReplaced ? (
+          whileAway
+        ) : (
+          <Step isAway={isAway} />
+        )}
+      </div>
+      <TourNavigation {...navigation} hasSummary={hasSummary} />
+    </section>
+  )
+}
+
+function Step({ isAway }: { isAway: boolean }) {
+  const run = useRun()
+  const isAnimating = useTour((tour) => tour.isAnimating)
+  const sources = useTour((tour) => getCurrentTourPart(tour).sources)
+  return (
+    <>
+      {isAway && (
+        <p className="step-away">
+          {t(/* id: movedFromStep */ 'The simulation has moved away from this step.')}
+          <Button small onClick={() => void returnToTourStep(run)}>
+            {t('Return to this step')}
+          </Button>
+        </p>
+      )}
+      <TourStepContent />
+      {!isAnimating && <StepRules />}
+      <TourSources sources={sources} />
+    </>
+  )
+}

@@ -1,0 +1,50 @@
+import type { ReactNode } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { getTourStepPanels } from '#services/tour/step-panels.ts'
+import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
+import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
+import { PanelErrorBoundary } from '../errors/boundaries.tsx'
+import { useTour } from '../hooks/use-tour.ts'
+import './tour-player.css'
+
+interface Props {
+  /** Whether the run belongs to a lesson. Otherwise, the stage can be edited as in the simulator. */
+  readonly isLesson: boolean
+  /** A banner below the ring. */
+  readonly banner?: ReactNode
+  /** A bar below the ring and the logs, such as the timeline. */
+  readonly footer?: ReactNode
+  /** The `StepPanel`, after any `DebuggerPane`. */
+  readonly children: ReactNode
+}
+
+/**
+ * The layout of every lesson and tour: the picture, and beside it the current step. The step's panel stays in place.
+ * The picture's space goes to the logs if the step shows them, and otherwise to the ring.
+ */
+export function TourPlayer({ isLesson, banner, footer, children }: Props) {
+  const subject = useTour((tour) => {
+    const panels = getTourStepPanels(tour)
+    return panels === null ? 'both' : panels.includes('logs') ? 'logs' : 'ring'
+  })
+  const hasQuestion = useTour(({ entries, index }) => entries[index]?.step.question != null)
+  return (
+    <div className="tour-player" data-subject={subject} data-question={hasQuestion || undefined}>
+      <div className="tour-picture">
+        <div className="lesson-stage">
+          <ClusterStage isLesson={isLesson} showsLogs={subject === 'ring'} />
+          {banner}
+        </div>
+        {subject !== 'ring' && (
+          <div className="lesson-logs">
+            <PanelErrorBoundary name={t('The log view')}>
+              <LogMatrix />
+            </PanelErrorBoundary>
+          </div>
+        )}
+      </div>
+      {footer && <div className="tour-footer">{footer}</div>}
+      {children}
+    </div>
+  )
+}
