@@ -47,7 +47,7 @@ function missingTargets(
     return log !== undefined && index > log.base && index <= log.length
   }
   return targets.filter((target) => {
-    if (target.kind === 'server') return false
+    if (target.kind === 'server' || 'name' in target) return false
     if (target.kind === 'entry') {
       const on = target.server === null ? hosts.map(({ server }) => server.id) : [target.server]
       return !on.some((id) => hasEntry(id, target.index))

@@ -52,6 +52,7 @@ import {
   MAX_TOUR_STEP_NOTES_LENGTH,
   MAX_TOUR_STEP_TEXT_LENGTH,
   MAX_TOUR_STEPS,
+  TOUR_PANEL_IDS,
   type TourQuestion,
   type TourStep,
 } from './tour-step.ts'
@@ -203,6 +204,8 @@ const notes: Codec<string> = {
   read: () => '',
 }
 
+const targetName = visibleTextCodec(24)
+
 const target = taggedUnionCodec<HighlightTarget>('target', {
   server: [1, { server: serverIdCodec }],
   entry: [
@@ -211,6 +214,9 @@ const target = taggedUnionCodec<HighlightTarget>('target', {
   ],
   link: [3, { from: serverIdCodec, to: serverIdCodec }],
   message: [4, { message: messageIdCodec }],
+  field: [5, { name: targetName }],
+  blank: [6, { name: targetName }],
+  stage: [7, { name: targetName }],
 })
 
 const options = arrayCodec(objectCodec({ text: stepText, reply: stepText }), MAX_QUESTION_OPTIONS)
@@ -234,7 +240,7 @@ const tourStepsCodec: Codec<readonly TourStep[]> = arrayCodec(
     skip: nullableIntegerCodec(nonNegativeIntegerCodec),
     text: stepText,
     targets: arrayCodec(target, MAX_HIGHLIGHT_TARGETS),
-    shows: arrayCodec(enumCodec(['logs', 'timeline', 'clients']), 3),
+    shows: arrayCodec(enumCodec(TOUR_PANEL_IDS), TOUR_PANEL_IDS.length),
     question: nullableCodec(question),
     notes,
   }),

@@ -22,9 +22,21 @@ export type HighlightTarget =
   | { readonly kind: 'entry'; readonly server: ServerId | null; readonly index: LogIndex }
   | { readonly kind: 'link'; readonly from: ServerId; readonly to: ServerId }
   | { readonly kind: 'message'; readonly message: MessageId }
+  /** One of `CLOSE_UP_FIELDS`. The value of a `blank` is hidden until the step's question is answered. */
+  | { readonly kind: 'field'; readonly name: string }
+  | { readonly kind: 'blank'; readonly name: string }
+  /** The letter under which the `stages` close-up shows this step's logs. */
+  | { readonly kind: 'stage'; readonly name: string }
 
-/** A panel that a tour step can show next to the cluster diagram. */
-export type TourPanelId = 'logs' | 'timeline' | 'clients'
+/** The pictures that a tour step can show in place of the ring, or beside it if the step also shows `ring`. */
+export const CLOSE_UP_IDS = ['message', 'variables', 'storage', 'snapshot', 'history', 'stages'] as const
+/** One of `CLOSE_UP_IDS`. */
+export type CloseUpId = (typeof CLOSE_UP_IDS)[number]
+
+/** Everything that a tour step can ask to show. Links store positions in this list, so only append to it. */
+export const TOUR_PANEL_IDS = ['logs', 'timeline', 'clients', 'ring', ...CLOSE_UP_IDS] as const
+/** One of `TOUR_PANEL_IDS`. */
+export type TourPanelId = (typeof TOUR_PANEL_IDS)[number]
 
 /** A question or task that a tour step gives the user. `reply` is the feedback shown after the answer. */
 export type TourQuestion =

@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react'
 import type { Run } from '#engine/client/run/run.ts'
+import { CloseUp } from '#ui/close-up/CloseUp.tsx'
+import { findCloseUp } from '#ui/close-up/use-close-up.ts'
 import { LogMatrix } from '#ui/cluster/logs/LogMatrix.tsx'
 import { LiveRing } from '#ui/cluster/stage/LiveRing.tsx'
 import { RunContext } from '#ui/hooks/run-context.ts'
@@ -11,8 +13,19 @@ interface Props {
   readonly children?: ReactNode
 }
 
-/** A static, printable figure of a run's current frame: the stage, optionally with the logs next to it. */
+/** A static, printable figure of a run's current frame: the step's close-up, or the stage and perhaps the logs. */
 export function HandoutFigure({ frozenRun, hasLogs, children }: Props) {
+  const [step] = frozenRun.state.getState().scenario.stops
+  const closeUp = step && findCloseUp(step)
+  if (closeUp !== undefined)
+    return (
+      <RunContext value={frozenRun}>
+        <div className="handout-figure handout-close-up">
+          <CloseUp id={closeUp} minFontSize={PRINT_FONT_SIZE_PX} />
+          {children}
+        </div>
+      </RunContext>
+    )
   return (
     <RunContext value={frozenRun}>
       <div className="handout-figure">

@@ -217,6 +217,8 @@ function formatTarget(target: HighlightTarget): string {
         from: endpointName(target.message.from),
         to: endpointName(target.message.to),
       })
+    default:
+      return target.name
   }
 }
 

@@ -1,5 +1,6 @@
 import { type ReactNode, useRef } from 'react'
 import { t } from '#core/i18n/translate.ts'
+import { LazyCloseUp, useCloseUp } from '../close-up/use-close-up.ts'
 import { ActionBar } from '../cluster/actions/ActionBar.tsx'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
@@ -32,26 +33,34 @@ export function PresentationMain({ hasLogs, algorithm, children }: Props) {
   usePresentationZoom()
   const hasDebugger = useDebuggerTab() !== null
   const isAboutLogs = useTour((tour) => tour.entries[tour.index]?.step.shows.includes('logs') === true)
-  const hasRules = useAllTourStepRules().length > 0
+  const closeUp = useCloseUp()
+  // A close-up needs the width more than the rules do.
+  const hasRules = useAllTourStepRules().length > 0 && closeUp.ring === undefined
+  const hasLogsPane = hasLogs || closeUp.needsLogsPane
   const logsBox = useRef<HTMLDivElement>(null)
   // The font size depends on the size of the window.
   useElementSize(logsBox, {})
+  const minFontSize = presentationMinFontSize()
   return (
     <main
       className="presentation-main"
-      data-subject={isAboutLogs ? 'logs' : 'ring'}
-      data-pane={hasDebugger ? 'debugger' : hasLogs ? 'logs' : hasRules ? 'rules' : 'none'}
+      data-subject={isAboutLogs || closeUp.needsLogsPane ? 'logs' : 'ring'}
+      data-pane={hasDebugger ? 'debugger' : hasLogsPane ? 'logs' : hasRules ? 'rules' : 'none'}
     >
       <div className="presentation-stage">
-        <ClusterStage />
+        {closeUp.ring ? <LazyCloseUp id={closeUp.ring} minFontSize={minFontSize} /> : <ClusterStage />}
       </div>
       <div className="presentation-pane" data-side-dialog-container>
         <div className="presentation-logs" ref={logsBox}>
           <PanelErrorBoundary name={t('The log view')}>
-            <LogMatrix minFontSize={presentationMinFontSize()} />
+            {closeUp.logs ? (
+              <LazyCloseUp id={closeUp.logs} minFontSize={minFontSize} />
+            ) : (
+              <LogMatrix minFontSize={minFontSize} />
+            )}
           </PanelErrorBoundary>
         </div>
-        <StepRules reservesRoom />
+        {closeUp.ring === undefined && <StepRules reservesRoom />}
         <DebuggerPane algorithm={algorithm} />
       </div>
       {children}

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { getTourStepPanels } from '#services/tour/step-panels.ts'
+import { LazyCloseUp, useCloseUp } from '../close-up/use-close-up.ts'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
@@ -23,7 +24,9 @@ interface Props {
  * The picture's space goes to the logs if the step shows them, and otherwise to the ring.
  */
 export function TourPlayer({ isLesson, banner, footer, children }: Props) {
+  const closeUp = useCloseUp()
   const subject = useTour((tour) => {
+    if (closeUp.needsLogsPane) return 'logs'
     const panels = getTourStepPanels(tour)
     return panels === null ? 'both' : panels.includes('logs') ? 'logs' : 'ring'
   })
@@ -32,13 +35,17 @@ export function TourPlayer({ isLesson, banner, footer, children }: Props) {
     <div className="tour-player" data-subject={subject} data-question={hasQuestion || undefined}>
       <div className="tour-picture">
         <div className="lesson-stage">
-          <ClusterStage isLesson={isLesson} showsLogs={subject === 'ring'} />
+          {closeUp.ring ? (
+            <LazyCloseUp id={closeUp.ring} />
+          ) : (
+            <ClusterStage isLesson={isLesson} showsLogs={subject === 'ring'} />
+          )}
           {banner}
         </div>
         {subject !== 'ring' && (
           <div className="lesson-logs">
             <PanelErrorBoundary name={t('The log view')}>
-              <LogMatrix />
+              {closeUp.logs ? <LazyCloseUp id={closeUp.logs} /> : <LogMatrix />}
             </PanelErrorBoundary>
           </div>
         )}

@@ -3,6 +3,7 @@ import { forecastElections } from '#analysis/ask/elections.ts'
 import { logIndex, type ServerId } from '#core/base/ids.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import { entryAt, firstIndex, lastIndex, termAt } from '#core/raft/model/log.ts'
+import { CLOSE_UP_FIELDS } from '#core/scenario/close-up-fields.ts'
 import type { HighlightTarget, TourStep } from '#core/scenario/tour-step.ts'
 import { advanceWorldTo } from '#core/simulation/position.ts'
 import { World } from '#core/simulation/world.ts'
@@ -97,6 +98,11 @@ function targetExists(target: HighlightTarget, world: World): boolean {
       return world.network.inFlight
         .all()
         .some(({ name }) => JSON.stringify(name) === JSON.stringify(target.message))
+    case 'field':
+    case 'blank':
+      return CLOSE_UP_FIELDS.some((name) => name === target.name)
+    case 'stage':
+      return /^[a-z]$/.test(target.name)
   }
 }
 

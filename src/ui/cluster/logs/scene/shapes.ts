@@ -38,7 +38,7 @@ export interface TextShape extends Placed {
   readonly text: string
   readonly fontSize: number
   readonly align: Anchor['align']
-  readonly style: 'title' | 'note' | 'strong' | 'warning' | 'loss' | 'inverse'
+  readonly style: 'title' | 'note' | 'strong' | 'warning' | 'loss' | 'inverse' | 'focus'
 }
 
 /** A few words in a pill, or just a check mark or a cross. */
@@ -75,13 +75,26 @@ interface RectShape extends Placed {
     | 'stored'
     | 'committed'
     | 'unwritten'
+    | 'value'
+    | 'focus'
   readonly term?: number
 }
 
 /** A line or a small marker, given as SVG path data. */
 interface PathShape {
   readonly kind: 'path'
-  readonly style: 'route' | 'guide' | 'arrow' | 'next' | 'probing' | 'matched' | 'tick' | 'figure'
+  readonly style:
+    | 'route'
+    | 'guide'
+    | 'arrow'
+    | 'next'
+    | 'probing'
+    | 'matched'
+    | 'tick'
+    | 'figure'
+    | 'tie'
+    | 'pointer'
+    | 'disk'
   readonly d: string
   readonly opacity: number
   readonly term?: number

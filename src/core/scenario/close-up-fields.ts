@@ -1,0 +1,45 @@
+/** The variables of a server that a close-up can draw (Figure 2, §6, Thesis §6.3). */
+export const CLOSE_UP_VARIABLES = [
+  'currentTerm',
+  'votedFor',
+  'commitIndex',
+  'lastApplied',
+  'nextIndex',
+  'matchIndex',
+  'stateMachine',
+  'configuration',
+  'sessions',
+] as const
+
+/** The fields of the messages in Figures 2 and 13, in the order in which a close-up draws them. */
+export const PAPER_MESSAGE_FIELDS = [
+  'term',
+  'leaderId',
+  'candidateId',
+  'prevLogIndex',
+  'prevLogTerm',
+  'entries',
+  'leaderCommit',
+  'success',
+  'lastLogIndex',
+  'lastLogTerm',
+  'voteGranted',
+  'lastIncludedIndex',
+  'lastIncludedTerm',
+  'offset',
+  'data',
+  'done',
+] as const
+
+/** The names that a tour step can highlight in a close-up. */
+export const CLOSE_UP_FIELDS = [
+  ...PAPER_MESSAGE_FIELDS,
+  'conflictTerm',
+  'conflictIndex',
+  'requestTerm',
+  'readIndex',
+  ...CLOSE_UP_VARIABLES,
+] as const
+
+/** One of `CLOSE_UP_FIELDS`. */
+export type CloseUpField = (typeof CLOSE_UP_FIELDS)[number]

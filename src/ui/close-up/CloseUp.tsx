@@ -1,0 +1,136 @@
+import { useEffect, useMemo, useRef } from 'react'
+import { isServer } from '#core/base/ids.ts'
+import type { PeerMessage } from '#core/raft/model/messages.ts'
+import type { CloseUpId, TourStep } from '#core/scenario/tour-step.ts'
+import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import { hasUnrevealedAnswer } from '#services/tour/questions.ts'
+import type { Tour } from '#services/tour/tour.ts'
+import { ShapeList } from '../cluster/logs/ShapeDrawing.tsx'
+import { CROWN_SVG_PATH } from '../cluster/scene/geometry.ts'
+import { usePlaybackMoment } from '../cluster/scene/use-moment.ts'
+import { termColor } from '../components/format.ts'
+import { useElementSize } from '../hooks/browser.ts'
+import { useRun } from '../hooks/run-context.ts'
+import { useTour } from '../hooks/use-tour.ts'
+import { CLOSE_UP_LOG_LENGTH, replayToStep, type StepReplay } from './replay.ts'
+import { buildHistoryScene } from './scene/history-scene.ts'
+import { buildMessageScene } from './scene/message-scene.ts'
+import type { CloseUpOptions, CloseUpScene } from './scene/scene.ts'
+import { buildStorageScene, buildVariablesScene } from './scene/servers-scene.ts'
+import { buildSnapshotScene } from './scene/snapshot-scene.ts'
+import { buildStagesScene, type Stage } from './scene/stages-scene.ts'
+import '../cluster/logs/logs-drawing.css'
+import './close-up.css'
+
+/** The props of `CloseUp`. */
+export interface CloseUpProps {
+  readonly id: CloseUpId
+  /** The smallest font size in CSS pixels, for present mode. */
+  readonly minFontSize?: number | undefined
+}
+
+/** Draws what the current tour step names, following playback. It fills its container, which must give it a size. */
+export function CloseUp({ id, minFontSize = 10 }: CloseUpProps) {
+  const box = useRef<HTMLDivElement>(null)
+  const size = useElementSize(box, { width: 640, height: 360 })
+  const { player } = useRun()
+  useEffect(() => player.setLogWindow({ first: 'head', columns: CLOSE_UP_LOG_LENGTH }), [player])
+  const moment = usePlaybackMoment()
+  const [entries, scenes, index] = [
+    useTour((tour) => tour.entries),
+    useTour((tour) => tour.scenes),
+    useTour((tour) => tour.index),
+  ]
+  const subject = useMemo(() => loadSubject({ entries, scenes, index }), [entries, scenes, index])
+  const hasOpenQuestion = useTour(hasUnrevealedAnswer)
+  const scene =
+    moment &&
+    subject &&
+    size.width > 0 &&
+    buildScene(id, moment, subject, {
+      ...size,
+      minFontSize,
+      hasOpenQuestion,
+      targets: subject.step.targets,
+      servers: moment.frame.servers,
+      serversAtStep: subject.replay?.servers ?? [],
+    })
+  return (
+    <div className="close-up" data-close-up={id} ref={box}>
+      {scene && (
+        <svg className="logs-drawing" {...size} role="img" aria-label={scene.description.join('. ')}>
+          <ShapeList shapes={scene.shapes} minFontSize={minFontSize} />
+          {scene.crowns.map(({ box: { x, y, width }, term }) => (
+            <path
+              key={`${x} ${y}`}
+              d={CROWN_SVG_PATH}
+              fill={termColor(term)}
+              transform={`translate(${x} ${y}) scale(${width / CROWN_WIDTH})`}
+            />
+          ))}
+        </svg>
+      )}
+    </div>
+  )
+}
+
+const CROWN_WIDTH = 26
+
+/** What a close-up needs to know about its step. */
+interface Subject {
+  readonly step: TourStep
+  readonly replay: StepReplay | null
+  readonly earlierStages: readonly Stage[]
+}
+
+const findStageName = ({ targets }: TourStep) => targets.find((target) => target.kind === 'stage')?.name
+
+function loadSubject({ entries, scenes, index }: Pick<Tour, 'entries' | 'scenes' | 'index'>): Subject | null {
+  const current = entries[index]
+  if (current === undefined) return null
+  const replay = ({ scene, step }: typeof current) => {
+    const scenario = scenes[scene]
+    return scenario === undefined ? null : replayToStep(scenario, step)
+  }
+  const ownName = findStageName(current.step) ?? ''
+  // A stage stays as it was at the last step that showed it.
+  const lastSteps = new Map<string, typeof current>()
+  for (const entry of entries.slice(0, index)) {
+    const name = findStageName(entry.step)
+    if (entry.part === current.part && name !== undefined && name < ownName) lastSteps.set(name, entry)
+  }
+  const earlierStages = [...lastSteps].map(([name, entry]) => ({
+    name,
+    servers: replay(entry)?.servers ?? [],
+  }))
+  return { step: current.step, replay: replay(current), earlierStages }
+}
+
+function buildScene(
+  id: CloseUpId,
+  moment: PlaybackMoment,
+  subject: Subject,
+  options: CloseUpOptions,
+): CloseUpScene {
+  switch (id) {
+    case 'variables':
+      return buildVariablesScene(options)
+    case 'storage':
+      return buildStorageScene(options, moment.frame.settings)
+    case 'snapshot':
+      return buildSnapshotScene(options)
+    case 'history':
+      return buildHistoryScene(options, moment, subject.step.at)
+    case 'stages':
+      return buildStagesScene(options, findStageName(subject.step) ?? 'a', subject.earlierStages)
+    case 'message': {
+      const flight = subject.replay?.flight
+      if (!flight || !isServer(flight.message.from) || !isServer(flight.message.to))
+        return buildVariablesScene(options)
+      const record = moment.messages.find(({ serial }) => serial === flight.serial)
+      const isLost = record?.lost === true && record.endsAt <= moment.now
+      const status = flight.cause >= moment.frame.events ? 'unsent' : isLost ? 'lost' : 'sent'
+      return buildMessageScene(options, flight.message as PeerMessage, status)
+    }
+  }
+}

@@ -1,0 +1,52 @@
+// A close-up also draws what the current frame lacks: a message that has already arrived, or the logs of an
+// earlier step. Tours are short, so they are simply run again.
+
+import { logIndex } from '#core/base/ids.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { TourStep } from '#core/scenario/tour-step.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
+import { hasRunAllEventsBefore } from '#core/simulation/position.ts'
+import { World } from '#core/simulation/world.ts'
+import type { ServerViewModel } from '#engine/protocol/protocol.ts'
+import { buildSimulatedServerViewModel } from '#engine/worker/frame.ts'
+
+/** The state of a run at a tour step. */
+export interface StepReplay {
+  readonly servers: readonly ServerViewModel[]
+  /** The message that the step highlights, or else the latest one on the link that it highlights. */
+  readonly flight: InFlightMessage | null
+}
+
+/** A step that lies further into its run is not replayed, because that would block the page. */
+const MAX_EVENTS = 20_000
+/** How many entries at the end of each log a close-up can draw. */
+export const CLOSE_UP_LOG_LENGTH = 64
+
+/** Runs a scenario up to one of its steps. Returns `null` if that takes too many events. */
+export function replayToStep(scenario: Scenario, step: TourStep): StepReplay | null {
+  const world = new World(scenario)
+  const isSubject = matchSubject(step)
+  let flight: InFlightMessage | null = null
+  while (!hasRunAllEventsBefore(world, { kind: 'time', at: step.at, skip: step.skip }) && world.advance()) {
+    if (world.events > MAX_EVENTS) return null
+    if (isSubject === null) continue
+    for (const candidate of world.network.inFlight.first(world.network.inFlight.size))
+      if (isSubject(candidate) && candidate.serial >= (flight?.serial ?? 0)) flight = candidate
+  }
+  const longest = Math.max(...world.hosts.map(({ server }) => server.log.length))
+  const first = logIndex(Math.max(1, longest + 1 - CLOSE_UP_LOG_LENGTH))
+  const window = { first, columns: CLOSE_UP_LOG_LENGTH }
+  return {
+    servers: world.hosts.map((host) => buildSimulatedServerViewModel(host, world, [], window)),
+    flight,
+  }
+}
+
+function matchSubject({ targets }: TourStep): ((flight: InFlightMessage) => boolean) | null {
+  const id = targets.find((target) => target.kind === 'message')?.message
+  if (id !== undefined)
+    return ({ name }) =>
+      name.from === id.from && name.to === id.to && name.n === id.n && name.copy === id.copy
+  const link = targets.find((target) => target.kind === 'link')
+  return link === undefined ? null : ({ name }) => name.from === link.from && name.to === link.to
+}

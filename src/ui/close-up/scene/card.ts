@@ -1,0 +1,187 @@
+// A message or a snapshot, opened up: one box for each field, and ties to what the fields refer to.
+
+import { t } from '#core/i18n/translate.ts'
+import type { LogEntry } from '#core/raft/model/log.ts'
+import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
+import {
+  centerOf,
+  clamp,
+  entryShape,
+  formatEntryLabel,
+  inflate,
+  rightOf,
+  type Shape,
+  textShape,
+} from '../../cluster/logs/scene/shapes.ts'
+import { type Box, estimateLabelWidth, truncateLabel } from '../../cluster/scene/geometry.ts'
+import {
+  BLANK_TEXT,
+  type CloseUpOptions,
+  type CloseUpScene,
+  combineScenes,
+  isBlank,
+  isNamed,
+  MARGIN_EM,
+  pathShape,
+  rectShape,
+} from './scene.ts'
+import { formatFieldName } from './variables.ts'
+
+/** One field of a card. */
+export interface CardField {
+  readonly name: CloseUpField
+  readonly value: string | readonly LogEntry[]
+  /** The lines of its heading, if that is broken. */
+  readonly heading?: readonly string[]
+}
+
+/** A card with its fields in place. */
+export interface CardLayout {
+  readonly box: Box
+  readonly fields: readonly (CardField & { readonly box: Box })[]
+  readonly fontSize: number
+}
+
+const PADDING_EM = 0.4
+const VALUE_SCALE = 1.3
+const VALUE_HEIGHT_EM = 2.6
+const ENTRY_WIDTH_EM = 3.3
+const MAX_ENTRIES = 3
+const MAX_FIELD_WIDTH_EM = 16
+/** The height of one line of fields. */
+export const FIELD_HEIGHT_EM = 4.4
+
+/** A card that needs a smaller font than this to fit on one line has its headings broken, in CSS pixels. */
+const COMFORTABLE_FONT_SIZE_PX = 13
+const HEADING_LINE_EM = 1.1
+
+/** On a narrow screen, breaks each heading before its last word, so that the fields still fit on one line. */
+export function fitHeadings({ width, minFontSize }: CloseUpOptions, fields: CardField[]): CardField[] {
+  const fontSize = Math.max(minFontSize, COMFORTABLE_FONT_SIZE_PX)
+  if ((measureCard(fields) + 2 * MARGIN_EM) * fontSize <= width) return fields
+  return fields.map((field) => ({
+    ...field,
+    heading: formatFieldName(field.name).split(/ |(?=[A-Z][a-z]+$)/),
+  }))
+}
+
+const listHeadingLines = ({ name, heading }: CardField) => heading ?? [formatFieldName(name)]
+
+function measureField(field: CardField): number {
+  const { value } = field
+  const headings = listHeadingLines(field).map((line) => estimateLabelWidth(line, 1))
+  const contents =
+    typeof value === 'string'
+      ? estimateLabelWidth(value, VALUE_SCALE)
+      : Math.min(value.length, MAX_ENTRIES) * ENTRY_WIDTH_EM + (value.length > MAX_ENTRIES ? 2 : 0)
+  return Math.min(MAX_FIELD_WIDTH_EM, Math.max(...headings, contents)) + 0.7
+}
+
+/** Returns the width of a card with all its fields on one line, in ems. */
+export const measureCard = (fields: readonly CardField[]): number =>
+  fields.reduce((total, field) => total + measureField(field) + PADDING_EM, PADDING_EM)
+
+/** Centers a card on the height `middle`. Fields that do not fit on one line wrap. */
+export function layOutCard(
+  fields: readonly CardField[],
+  { width, middle, fontSize }: { width: number; middle: number; fontSize: number },
+): CardLayout {
+  const room = width / fontSize - 2 * MARGIN_EM + 0.01
+  const lines: CardField[][] = [[]]
+  for (const field of fields) {
+    const line = lines.at(-1) ?? []
+    if (line.length > 0 && measureCard([...line, field]) > room) lines.push([field])
+    else line.push(field)
+  }
+  const cardWidth = Math.max(...lines.map(measureCard)) * fontSize
+  const fieldHeight =
+    (FIELD_HEIGHT_EM + (fields.some(({ heading }) => heading) ? HEADING_LINE_EM : 0)) * fontSize
+  const pitch = fieldHeight + PADDING_EM * fontSize
+  const height = lines.length * pitch + PADDING_EM * fontSize
+  const box = { x: (width - cardWidth) / 2, y: middle - height / 2, width: cardWidth, height }
+  const placed = lines.flatMap((line, i) => {
+    let x = (width - measureCard(line) * fontSize) / 2 + PADDING_EM * fontSize
+    return line.map((field) => {
+      const y = box.y + PADDING_EM * fontSize + i * pitch
+      const place = { x, y, width: measureField(field) * fontSize, height: fieldHeight }
+      x = rightOf(place) + PADDING_EM * fontSize
+      return { ...field, box: place }
+    })
+  })
+  return { box, fields: placed, fontSize }
+}
+
+/**
+ * Builds a card whose outline has the color of `term`.
+ * @param findReferents Returns the boxes that a highlighted field is tied to.
+ */
+export function buildCard(
+  options: CloseUpOptions,
+  { box, fields, fontSize }: CardLayout,
+  { term, findReferents }: { term: number; findReferents: (name: CloseUpField) => readonly Box[] },
+): CloseUpScene {
+  const ties = fields
+    .filter(({ name }) => isNamed(options, name) && !isBlank(options, name))
+    .flatMap((field) => findReferents(field.name).flatMap((referent) => buildTie(field.box, referent)))
+  return combineScenes(
+    { shapes: [rectShape('envelope', box, term), ...ties] },
+    ...fields.map((field) => buildField(options, field, fontSize)),
+  )
+}
+
+function buildTie(field: Box, referent: Box): Shape[] {
+  const outline = inflate(referent, 2.5)
+  const isAbove = outline.y < field.y
+  const from = { x: centerOf(field).x, y: isAbove ? field.y : field.y + field.height }
+  const inset = 0.3 * outline.width
+  const x = clamp(from.x, outline.x + inset, rightOf(outline) - inset)
+  const y = isAbove ? outline.y + outline.height : outline.y
+  const middle = (from.y + y) / 2
+  return [
+    pathShape('tie', `M${from.x} ${from.y}C${from.x} ${middle} ${x} ${middle} ${x} ${y}`),
+    rectShape('focus', outline),
+  ]
+}
+
+function buildField(options: CloseUpOptions, field: CardLayout['fields'][number], fontSize: number) {
+  const { name, box } = field
+  const value = isBlank(options, name) ? BLANK_TEXT : field.value.length === 0 ? t('none') : field.value
+  const isFocus = isNamed(options, name)
+  const { x } = centerOf(box)
+  const heading = listHeadingLines(field).map((line, i) => {
+    const anchor = { x, y: box.y + (0.85 + i * HEADING_LINE_EM) * fontSize, align: 'center' } as const
+    return textShape(line, anchor, { fontSize, style: isFocus ? 'focus' : 'note' })
+  })
+  const height = VALUE_HEIGHT_EM * fontSize
+  const area = { ...box, y: box.y + box.height - height - 0.25 * fontSize, height }
+  const size = VALUE_SCALE * fontSize
+  const contents =
+    typeof value === 'string'
+      ? [
+          textShape(
+            truncateLabel(value, size, box.width),
+            { ...centerOf(area), align: 'center' },
+            { fontSize: size, style: 'strong' },
+          ),
+        ]
+      : buildEntries(value, area, fontSize)
+  const text =
+    typeof value === 'string' ? value : value.map(({ command }) => formatEntryLabel(command)).join(', ')
+  return {
+    shapes: [rectShape('state', box), ...(isFocus ? [rectShape('focus', box)] : []), ...heading, ...contents],
+    description: [`${formatFieldName(name)} = ${text}`],
+  }
+}
+
+function buildEntries(entries: readonly LogEntry[], area: Box, fontSize: number): Shape[] {
+  const shown = entries.slice(0, MAX_ENTRIES)
+  const more = entries.length - shown.length
+  const pitch = ENTRY_WIDTH_EM * fontSize
+  const left = centerOf(area).x - (shown.length * pitch + (more > 0 ? 2 * fontSize : 0)) / 2
+  const shapes: Shape[] = shown.map((entry, i) => {
+    const box = { ...area, x: left + i * pitch + 2, width: pitch - 4 }
+    return entryShape(entry, { box, look: 'stored', opacity: 1, hasLabel: true })
+  })
+  const anchor = { x: left + shown.length * pitch + fontSize, y: centerOf(area).y, align: 'center' } as const
+  return more > 0 ? [...shapes, textShape(`+${more}`, anchor, { fontSize, style: 'note' })] : shapes
+}

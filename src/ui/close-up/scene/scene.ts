@@ -1,0 +1,86 @@
+// What all close-ups share. All sizes are in CSS pixels unless their name says that they are in ems.
+
+import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
+import type { HighlightTarget } from '#core/scenario/tour-step.ts'
+import type { ServerViewModel } from '#engine/protocol/protocol.ts'
+import { clamp, type Shape } from '../../cluster/logs/scene/shapes.ts'
+import type { Box } from '../../cluster/scene/geometry.ts'
+
+/** A picture of what a tour step names. */
+export interface CloseUpScene {
+  /** Bottom first. */
+  readonly shapes: readonly Shape[]
+  readonly crowns: readonly Crown[]
+  /** What the picture shows, for screen readers. */
+  readonly description: readonly string[]
+}
+
+/** A leader's crown. */
+export interface Crown {
+  readonly box: Box
+  readonly term: number
+}
+
+/** What every close-up depends on. */
+export interface CloseUpOptions {
+  readonly width: number
+  readonly height: number
+  readonly minFontSize: number
+  readonly targets: readonly HighlightTarget[]
+  /** Whether the step's question is still open, which hides its blanks. */
+  readonly hasOpenQuestion: boolean
+  /** The servers as they are now. */
+  readonly servers: readonly ServerViewModel[]
+  /** The servers as they will be at the step. The layout makes room for them while playback is on its way. */
+  readonly serversAtStep: readonly ServerViewModel[]
+}
+
+/** The text of a blank. */
+export const BLANK_TEXT = '?'
+/** The space around a close-up. */
+export const MARGIN_EM = 0.8
+
+/** Whether a step highlights a field or a variable. */
+export const isNamed = ({ targets }: Pick<CloseUpOptions, 'targets'>, name: CloseUpField): boolean =>
+  targets.some((target) => (target.kind === 'field' || target.kind === 'blank') && target.name === name)
+
+/** Whether a value is the answer to a question that is still open. */
+export const isBlank = ({ targets, hasOpenQuestion }: CloseUpOptions, name: CloseUpField): boolean =>
+  hasOpenQuestion && targets.some((target) => target.kind === 'blank' && target.name === name)
+
+/** Returns the servers that a step highlights, or all of them if it highlights none. */
+export function listNamedServers({ servers, targets }: CloseUpOptions): readonly ServerViewModel[] {
+  const named = servers.filter(({ id }) =>
+    targets.some((target) => target.kind === 'server' && target.server === id),
+  )
+  return named.length > 0 ? named : servers
+}
+
+/** Returns the largest font size at which a picture of the given size fits, but at least the minimum. */
+export function fitFontSize(options: CloseUpOptions, widthEm: number, heightEm: number): number {
+  const { width, height, minFontSize } = options
+  const fitting = Math.min(width / (widthEm + 2 * MARGIN_EM), height / (heightEm + 2 * MARGIN_EM))
+  return clamp(fitting, minFontSize, Math.max(22, 1.3 * minFontSize))
+}
+
+/** Builds a rounded rectangle. */
+export const rectShape = (
+  style: Extract<Shape, { kind: 'rect' }>['style'],
+  box: Box,
+  term?: number,
+): Shape => ({ kind: 'rect', style, box, opacity: 1, ...(term !== undefined && { term }) })
+
+/** Builds a line or a marker from SVG path data. */
+export const pathShape = (style: Extract<Shape, { kind: 'path' }>['style'], d: string): Shape => ({
+  kind: 'path',
+  style,
+  d,
+  opacity: 1,
+})
+
+/** Joins the parts of a picture, bottom first. */
+export const combineScenes = (...parts: readonly Partial<CloseUpScene>[]): CloseUpScene => ({
+  shapes: parts.flatMap(({ shapes = [] }) => shapes),
+  crowns: parts.flatMap(({ crowns = [] }) => crowns),
+  description: parts.flatMap(({ description = [] }) => description),
+})

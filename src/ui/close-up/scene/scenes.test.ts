@@ -1,0 +1,131 @@
+import { expect, test } from 'vitest'
+import { serverId } from '#core/base/ids.ts'
+import type { PeerMessage } from '#core/raft/model/messages.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { HighlightTarget } from '#core/scenario/tour-step.ts'
+import { centerOf } from '../../cluster/logs/scene/shapes.ts'
+import { type Box, boxesOverlap } from '../../cluster/scene/geometry.ts'
+import { replayToStep } from '../replay.ts'
+import { fields, link, stepAt, TWO_WRITES } from '../testing/close-up-tour.ts'
+import { buildMessageScene } from './message-scene.ts'
+import type { CloseUpOptions, CloseUpScene } from './scene.ts'
+import { buildStorageScene, buildVariablesScene } from './servers-scene.ts'
+import { buildSnapshotScene } from './snapshot-scene.ts'
+import { buildStagesScene } from './stages-scene.ts'
+
+const SIZES = {
+  laptop: { width: 930, height: 540, minFontSize: 10 },
+  phone: { width: 390, height: 360, minFontSize: 10 },
+  projector: { width: 1280, height: 440, minFontSize: 20 },
+}
+type Size = (typeof SIZES)['laptop']
+
+function load(ms: number, targets: HighlightTarget[], size = SIZES.laptop, scenario: Scenario = TWO_WRITES) {
+  const { servers, flight } = replayToStep(scenario, stepAt(ms, [], ...targets)) ?? expect.unreachable()
+  const options: CloseUpOptions = { ...size, targets, hasOpenQuestion: true, servers, serversAtStep: servers }
+  return { options, message: flight?.message as PeerMessage }
+}
+
+function drawMessage(ms: number, targets: HighlightTarget[], size?: Size) {
+  const { options, message } = load(ms, targets, size)
+  return buildMessageScene(options, message, 'sent')
+}
+
+const listTexts = ({ shapes }: CloseUpScene) => shapes.filter((shape) => shape.kind === 'text')
+const listStyled = ({ shapes }: CloseUpScene, style: string) =>
+  shapes.filter((shape) => 'style' in shape && shape.style === style)
+const listEntries = ({ shapes }: CloseUpScene) => shapes.filter((shape) => shape.kind === 'entry')
+
+/** Lists the indexes of the entries that have an outline of their own. */
+function listOutlinedIndexes(scene: CloseUpScene): number[] {
+  const surrounds = (outer: Box, inner: Box) =>
+    boxesOverlap(outer, { ...centerOf(inner), width: 1, height: 1 })
+  const outlines = scene.shapes.flatMap((shape) =>
+    shape.kind === 'rect' && shape.style === 'focus' ? [shape.box] : [],
+  )
+  return listEntries(scene).flatMap(({ box, index }) =>
+    outlines.some((one) => surrounds(one, box)) ? [index] : [],
+  )
+}
+
+test('a message shows the fields of Figure 2, also after it has arrived', () => {
+  for (const ms of [263, 275])
+    expect(drawMessage(ms, [link(1, 2)]).description.slice(-6)).toEqual([
+      'term = 1',
+      'leaderId = S1',
+      'prevLogIndex = 1',
+      'prevLogTerm = 1',
+      'entries = y←2',
+      'leaderCommit = 1',
+    ])
+  expect(drawMessage(275, [link(2, 1)]).description.slice(-2)).toEqual(['term = 1', 'success = true'])
+})
+
+test('a highlighted field is tied to its entry in both logs', () => {
+  const scene = drawMessage(263, [link(1, 2), ...fields('prevLogIndex')])
+  expect(listStyled(scene, 'tie')).toHaveLength(2)
+  expect(listOutlinedIndexes(scene)).toEqual([1, 1])
+})
+
+test('a blank gives nothing away while the question is open', () => {
+  const blanks = ['prevLogIndex', 'nextIndex'].map((name) => ({ kind: 'blank', name }) as const)
+  const scene = drawMessage(263, [link(1, 2), ...blanks])
+  expect(scene.description).toEqual(expect.arrayContaining(['prevLogIndex = ?', 'nextIndex[S2] = ?']))
+  expect([...listStyled(scene, 'tie'), ...listStyled(scene, 'pointer')]).toEqual([])
+})
+
+test('the pointers are the leader’s nextIndex and matchIndex, and each server’s own commitIndex', () => {
+  const { options } = load(290, fields('commitIndex', 'nextIndex', 'matchIndex'))
+  expect(buildVariablesScene(options).description.filter((text) => text.includes('='))).toEqual([
+    'commitIndex = 2',
+    ...[2, 3].flatMap((id) => ['commitIndex = 1', `matchIndex[S${id}] = 2`, `nextIndex[S${id}] = 3`]),
+  ])
+})
+
+test('a crash wipes out only what is in memory', () => {
+  const { options } = load(410, [
+    { kind: 'server', server: serverId(3) },
+    ...fields('votedFor', 'commitIndex'),
+  ])
+  const scene = buildStorageScene(options, TWO_WRITES.settings)
+  expect(scene.description.slice(1)).toEqual(['votedFor = S1', 'commitIndex = lost'])
+  expect(listEntries(scene)).toHaveLength(2)
+})
+
+const WITH_SNAPSHOTS = { ...TWO_WRITES, settings: { ...TWO_WRITES.settings, snapshotAt: 2 } }
+
+test('a snapshot holds the state and the configuration (§7)', () => {
+  const { options } = load(390, [], SIZES.laptop, WITH_SNAPSHOTS)
+  expect(buildSnapshotScene(options).description.slice(-4)).toEqual([
+    'lastIncludedIndex = 2',
+    'lastIncludedTerm = 1',
+    'state machine = x = 1, y = 2',
+    'configuration = S1–3',
+  ])
+})
+
+test.for(Object.entries(SIZES))('on a %s, all text is inside, large enough and apart', ([, size]) => {
+  const { options } = load(410, [], size)
+  const earlier = ['a', 'b', 'c', 'd'].map((name) => ({ name, servers: options.servers }))
+  const scenes = [
+    drawMessage(263, [link(1, 2), ...fields('term', 'entries', 'nextIndex')], size),
+    drawMessage(12, [link(1, 2), ...fields('lastLogIndex', 'votedFor')], size),
+    buildVariablesScene(load(290, fields('currentTerm', 'nextIndex', 'matchIndex'), size).options),
+    buildVariablesScene(load(290, fields('commitIndex', 'lastApplied', 'stateMachine'), size).options),
+    buildStorageScene(options, TWO_WRITES.settings),
+    buildSnapshotScene(load(390, [], size, WITH_SNAPSHOTS).options),
+    buildStagesScene(options, 'e', earlier),
+  ]
+  for (const texts of scenes.map(listTexts))
+    for (const [i, { text, box, fontSize }] of texts.entries()) {
+      expect(fontSize, text).toBeGreaterThanOrEqual(size.minFontSize)
+      expect(
+        Math.min(box.x, box.y, size.width - box.x - box.width, size.height - box.y - box.height),
+        text,
+      ).toBeGreaterThanOrEqual(0)
+      expect(
+        texts.slice(i + 1).filter((other) => boxesOverlap(box, other.box)),
+        text,
+      ).toEqual([])
+    }
+})

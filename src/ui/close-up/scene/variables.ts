@@ -1,0 +1,273 @@
+// A server's variables beside its log: values in boxes, and indexes as pointers to the entries.
+
+import { listLeaders } from '#analysis/queries/cluster.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
+import type { ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { Band } from '../../cluster/logs/scene/layout.ts'
+import { trianglePath } from '../../cluster/logs/scene/row-marks.ts'
+import { centerOf, clamp, keepInside, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'
+import { type Box, estimateLabelWidth, truncateLabel } from '../../cluster/scene/geometry.ts'
+import { formatCompactConfiguration } from '../../cluster/selectors/members.ts'
+import { NO_VALUE } from '../../cluster/variables/table-model.ts'
+import { formatServerName } from '../../components/format.ts'
+import { INDEX_ZERO_WIDTH_EM, indexBox, type LogGrid, NAME_WIDTH_EM } from './log-row.ts'
+import {
+  BLANK_TEXT,
+  type CloseUpOptions,
+  type CloseUpScene,
+  combineScenes,
+  isBlank,
+  isNamed,
+  MARGIN_EM,
+  pathShape,
+  rectShape,
+} from './scene.ts'
+
+/** Formats a key-value store on one line. */
+export const formatStore = (store: Iterable<readonly [string, string]>): string =>
+  [...store].map(([key, value]) => `${key} = ${value}`).join(', ') || t('empty')
+
+const VALUES = {
+  currentTerm: ({ currentTerm }) => String(currentTerm),
+  votedFor: ({ votedFor }) => (votedFor === null ? NO_VALUE : formatServerName(votedFor)),
+  configuration: ({ members }) => formatCompactConfiguration(members),
+  commitIndex: ({ commitIndex }) => String(commitIndex),
+  lastApplied: ({ lastApplied }) => String(lastApplied),
+  stateMachine: ({ store }) => formatStore(store),
+  sessions: ({ sessions }) =>
+    sessions
+      .map(({ client, answers }) => [`C${client - 10}`, ...answers.map((serial) => `#${serial}`)].join(' '))
+      .join(', ') || t('none'),
+} satisfies Partial<Record<CloseUpField, (server: ServerViewModel) => string>>
+
+/** A variable that can be drawn as a box. */
+export type BoxedVariable = keyof typeof VALUES
+
+/** A column of boxes. */
+export interface VariableColumn {
+  readonly name: BoxedVariable
+  /** `disk` shows the value that is written, and `memory` one that a crash wipes out. */
+  readonly source?: 'disk' | 'memory'
+}
+
+/** Returns the heading of a variable or a field. Those that the paper names are not translated. */
+export function formatFieldName(name: CloseUpField): string {
+  if (name === 'stateMachine') return t('state machine')
+  if (name === 'configuration') return t('configuration')
+  return name === 'sessions' ? t('sessions') : name
+}
+
+function formatValue(server: ServerViewModel, { name, source }: VariableColumn): string {
+  if (source === 'memory' && server.state === 'down') return t('lost')
+  const { writing } = server
+  const isPending = source === 'disk' && writing !== null
+  return VALUES[name](
+    isPending ? { ...server, currentTerm: writing.durableTerm, votedFor: writing.durableVote } : server,
+  )
+}
+
+/** What a row holds besides its name and log. */
+export interface RowContents {
+  readonly before: readonly VariableColumn[]
+  readonly after: readonly VariableColumn[]
+  /** Each line of pointers has one or two indexes, the lower one first. */
+  readonly pointerLines: readonly (readonly PointerName[])[]
+  /** The log indexes that must be visible. */
+  readonly indexes: readonly number[]
+}
+
+type PointerName = 'lastApplied' | 'commitIndex' | 'matchIndex' | 'nextIndex'
+
+/** Lists the variables that a step highlights. */
+export function listNamedVariables(options: CloseUpOptions): RowContents {
+  const named = <Name extends CloseUpField>(...names: Name[]) =>
+    names.filter((name) => isNamed(options, name))
+  return {
+    before: named('currentTerm', 'votedFor', 'configuration').map((name) => ({ name })),
+    after: named('stateMachine', 'sessions').map((name) => ({ name, source: 'memory' })),
+    pointerLines: [named('lastApplied', 'commitIndex'), named('matchIndex', 'nextIndex')].filter(
+      (line) => line.length > 0,
+    ),
+    indexes: options.targets.flatMap((target) => (target.kind === 'entry' ? [target.index] : [])),
+  }
+}
+
+/** The horizontal layout that the rows of a close-up share. */
+export interface RowColumns {
+  readonly nameX: number
+  readonly grid: LogGrid
+  readonly boxes: readonly (VariableColumn & { readonly x: number; readonly width: number })[]
+  /** Whether every other heading is raised, because the boxes are narrower than their headings. */
+  readonly isStaggered: boolean
+  readonly right: number
+}
+
+const PITCH_EM = { min: 1.6, wanted: 3.2, max: 4.4 } as const
+const BOX_GAP_EM = 0.6
+const MAX_BOX_WIDTH_EM = 12
+/** The room for a label that ends at index 0. */
+const POINTER_LABEL_EM = 9.5
+/** How far a label can reach beyond the last column. */
+const POINTER_OVERHANG_EM = 8
+/** The height of a line of pointers. */
+export const POINTER_LINE_EM = 1.5
+
+function measureColumns(options: CloseUpOptions, contents: RowContents, headingShare: number) {
+  const servers = [...options.servers, ...options.serversAtStep]
+  const measure = (column: VariableColumn) => {
+    const values = servers.map((server) => estimateLabelWidth(formatValue(server, column), 1) + 0.8)
+    const heading = headingShare * estimateLabelWidth(formatFieldName(column.name), 1)
+    return Math.min(MAX_BOX_WIDTH_EM, Math.max(heading, ...values))
+  }
+  const [before, after] = [contents.before.map(measure), contents.after.map(measure)]
+  const sum = (widths: number[]) => widths.reduce((total, width) => total + width + BOX_GAP_EM, 0)
+  const hasPair = contents.pointerLines.some((line) => line.length > 1)
+  const left = Math.max(NAME_WIDTH_EM + sum(before) + INDEX_ZERO_WIDTH_EM, hasPair ? POINTER_LABEL_EM : 0)
+  const right = Math.max(
+    after.length > 0 ? sum(after) + BOX_GAP_EM : 0,
+    contents.pointerLines.length > 0 ? POINTER_OVERHANG_EM : 0,
+  )
+  const hasNext = contents.pointerLines.some((line) => line.includes('nextIndex'))
+  const longest = Math.max(...servers.map(({ lastIndex }) => lastIndex))
+  const count = Math.max(2, longest + (hasNext ? 1 : 0), ...contents.indexes)
+  return { before, after, left, right, count }
+}
+
+/** Returns the width that rows would like to have, in ems. */
+export function measureRows(options: CloseUpOptions, contents: RowContents): number {
+  const { left, right, count } = measureColumns(options, contents, 1)
+  return left + right + Math.min(count, 12) * (count > 6 ? 2.2 : PITCH_EM.wanted)
+}
+
+/** Centers the rows. If the logs do not fit, their ends are shown, or else the indexes that must be visible. */
+export function layOutRowColumns(
+  options: CloseUpOptions,
+  contents: RowContents,
+  fontSize: number,
+): RowColumns {
+  const room = options.width / fontSize - 2 * MARGIN_EM
+  const isStaggered =
+    measureRows(options, contents) > room + 0.01 && contents.before.length + contents.after.length > 2
+  const { before, after, left, right, count } = measureColumns(options, contents, isStaggered ? 0.5 : 1)
+  const pitch = clamp((room - left - right) / count, PITCH_EM.min, PITCH_EM.max)
+  const visible = clamp(Math.floor((room - left - right) / pitch + 0.01), 1, count)
+  const first = Math.max(1, Math.min(count - visible + 1, ...contents.indexes))
+  const start = MARGIN_EM + Math.max(0, room - left - right - visible * pitch) / 2
+  const logEnd = start + left + visible * pitch
+  const place = (columns: readonly VariableColumn[], widths: number[], from: number) => {
+    let x = from
+    return columns.map((column, i) => {
+      const box = { ...column, x: x * fontSize, width: (widths[i] ?? 0) * fontSize }
+      x += (widths[i] ?? 0) + BOX_GAP_EM
+      return box
+    })
+  }
+  return {
+    nameX: start * fontSize,
+    grid: {
+      x: (start + left) * fontSize,
+      pitch: pitch * fontSize,
+      first,
+      last: first + visible - 1,
+      fontSize,
+    },
+    boxes: [
+      ...place(contents.before, before, start + NAME_WIDTH_EM),
+      ...place(contents.after, after, logEnd + 1.5 * BOX_GAP_EM),
+    ],
+    isStaggered,
+    right: (logEnd + right) * fontSize,
+  }
+}
+
+/** Builds the headings of the boxes, centered on `y`. Staggered ones move by a line in the given direction. */
+export function buildHeadings(
+  options: CloseUpOptions,
+  columns: RowColumns,
+  y: number,
+  away: 1 | -1,
+): Shape[] {
+  const { fontSize } = columns.grid
+  return columns.boxes.map(({ name, x, width }, i) => {
+    const offset = columns.isStaggered && i % 2 === 1 ? away * 1.15 * fontSize : 0
+    const style = isNamed(options, name) ? 'focus' : 'note'
+    const anchor = { x: x + width / 2, y: y + offset, align: 'center' } as const
+    return keepInside(textShape(formatFieldName(name), anchor, { fontSize, style }), options)
+  })
+}
+
+/** Returns the box of a variable in a row. */
+export function variableBox({ x, width }: RowColumns['boxes'][number], band: Band, fontSize: number): Box {
+  const height = Math.min(band.height, 2.2 * fontSize)
+  return { x, width, y: band.y + (band.height - height) / 2, height }
+}
+
+/** Builds a server's boxes. */
+export function buildBoxes(
+  options: CloseUpOptions,
+  server: ServerViewModel,
+  { boxes, grid: { fontSize } }: RowColumns,
+  band: Band,
+): CloseUpScene {
+  return combineScenes(
+    ...boxes.map((column) => {
+      const box = variableBox(column, band, fontSize)
+      const value = isBlank(options, column.name) ? BLANK_TEXT : formatValue(server, column)
+      const isLost = column.source === 'memory' && server.state === 'down'
+      const text = textShape(
+        truncateLabel(value, fontSize, box.width - 4),
+        { ...centerOf(box), align: 'center' },
+        { fontSize, style: isLost ? 'note' : 'strong' },
+      )
+      return {
+        shapes: [rectShape(isLost ? 'unwritten' : 'value', box), text],
+        description: [`${formatFieldName(column.name)} = ${value}`],
+      }
+    }),
+  )
+}
+
+/** Returns the value of a pointer in a server's row, or `undefined` if it has none. */
+function readPointer({ servers }: CloseUpOptions, server: ServerViewModel, name: PointerName) {
+  if (name === 'commitIndex' || name === 'lastApplied')
+    return server.state === 'down' ? undefined : server[name]
+  return listLeaders(servers)[0]?.peers.find(({ id }) => id === server.id)?.[name]
+}
+
+/**
+ * Builds the pointers of a server's row. nextIndex and matchIndex are those that the leader keeps for it.
+ * @param edge.y Where the tips of the first line are.
+ * @param edge.away 1 if the lines go down from there, and −1 if they go up.
+ */
+export function buildPointers(
+  options: CloseUpOptions,
+  server: ServerViewModel,
+  { grid, lines }: { grid: LogGrid; lines: RowContents['pointerLines'] },
+  edge: { y: number; away: 1 | -1 },
+): CloseUpScene {
+  const { fontSize } = grid
+  const filled = lines.filter((line) => line.some((name) => readPointer(options, server, name) !== undefined))
+  const parts = filled.flatMap((line, lineIndex) =>
+    line.map((name, i) => {
+      const value = readPointer(options, server, name) ?? 0
+      const isHidden = isBlank(options, name)
+      const owner = name === 'nextIndex' || name === 'matchIndex' ? `[${formatServerName(server.id)}]` : ''
+      const text = `${name}${owner} = ${isHidden ? BLANK_TEXT : value}`
+      const side = i < line.length - 1 ? -1 : 1
+      // A blank's label must not give its position away.
+      const index = !isHidden ? Math.min(value, grid.last) : side < 0 ? 0 : grid.last
+      const { x } = centerOf(indexBox(grid, { y: 0, height: 0 }, index))
+      const y = edge.y + edge.away * (lineIndex * POINTER_LINE_EM + 0.3) * fontSize
+      const anchor = { x: x + side * 0.7 * fontSize, y: y + edge.away * 0.45 * fontSize }
+      const label = textShape(
+        text,
+        { ...anchor, align: side < 0 ? 'right' : 'left' },
+        { fontSize, style: 'focus' },
+      )
+      const tip = pathShape('pointer', trianglePath(x, y, edge.away * 0.62 * fontSize))
+      return { shapes: [...(isHidden ? [] : [tip]), keepInside(label, options)], description: [text] }
+    }),
+  )
+  return combineScenes(...parts)
+}
