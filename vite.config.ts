@@ -1,5 +1,6 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
+import { compiledContentPlugin } from './src/cli/bundle.mjs'
 import { catalogPlugin } from './src/tooling/vite/catalog-plugin.ts'
 import { STARTUP_CHUNK_GROUPS } from './src/tooling/vite/chunks.ts'
 import { contentSecurityPolicyPlugin, linkPreviewPlugin } from './src/tooling/vite/html-plugins.ts'
@@ -22,6 +23,7 @@ export default defineConfig({
   plugins: [
     react({ jsxImportSource: '#jsx' }),
     markdownPlugin(),
+    compiledContentPlugin(process.cwd()),
     catalogPlugin(),
     embedScriptPlugin(),
     browserSupportPlugin(),

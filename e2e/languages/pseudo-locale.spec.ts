@@ -3,6 +3,7 @@
 import { isLiteralElement, type MessageFormatElement, parse } from '@formatjs/icu-messageformat-parser'
 import type { Page } from '@playwright/test'
 import { GLOSSARY } from '#content/narration/glossary.ts'
+import { listContentMessages } from '#tooling/i18n/content-messages.ts'
 import { extractAllMessages } from '#tooling/i18n/extract.ts'
 import { expect, test } from '../support/test.ts'
 import { ScreenWalker, WALKS } from './screens.ts'
@@ -44,7 +45,10 @@ function toPseudoMessage(message: string): string {
 }
 
 const messages = Object.fromEntries(
-  extractAllMessages().map(({ key, message }) => [key, toPseudoMessage(message)]),
+  [...extractAllMessages(), ...listContentMessages('zh-CN')].map(({ key, message }) => [
+    key,
+    toPseudoMessage(message),
+  ]),
 )
 
 /** Returns the page's title, text and textual attributes, except code and text that is marked as not translatable. */

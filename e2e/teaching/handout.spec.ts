@@ -1,17 +1,18 @@
-import { twoLeadersLesson } from '#content/lessons/course/elections/two-leaders.ts'
+import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
 import { encodeLectureLink } from '#core/scenario/lecture.ts'
 import { dialogByTitle, waitForCluster } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { chooseLessonOption } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
+const lesson = COURSE_LESSONS.find(({ id }) => id === 'two-leaders') as Lesson
 const withoutMarkup = (text = '') => text.replaceAll('**', '')
 
 test('lessons and scenarios can be printed as handouts', async ({ page }) => {
   await page.goto('/#/learn/two-leaders/2')
   await chooseLessonOption(page, 'Print as a handout')
   const paper = page.getByRole('article')
-  const lesson = twoLeadersLesson
   const steps = lesson.scenes.flatMap(({ scenario }) => scenario.stops)
   const questions = steps.flatMap(({ question }) => (question?.kind === 'choice' ? [question] : []))
   await expect(paper.getByRole('heading').first()).toContainText(lesson.title)
@@ -45,14 +46,14 @@ test('lessons and scenarios can be printed as handouts', async ({ page }) => {
 })
 
 test('a lecture’s link and handout open with its title', async ({ page }) => {
-  const parts = [{ kind: 'lesson', id: twoLeadersLesson.id, notes: '' }] as const
+  const parts = [{ kind: 'lesson', id: lesson.id, notes: '' }] as const
   const link = await encodeLectureLink({ name: 'Week 5: Consensus', about: 'Read §5 first.', parts })
   await page.goto(`/#/talk/${link}`)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Week 5: Consensus')
   await expect(page.getByRole('main')).toContainText('Read §5 first.')
   await expectNoAxeViolations(page, 'the title page')
   await page.keyboard.press('PageDown')
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(twoLeadersLesson.title)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(lesson.title)
   await chooseLessonOption(page, 'Print as a handout')
   await expect(page.getByRole('article').getByRole('heading').first()).toHaveText('Week 5: Consensus')
 })

@@ -68,7 +68,7 @@ test('showing the answers does not complete a lesson, and “Try again” reopen
 })
 
 test('a step’s rules are marked on a laptop, on a phone and in present mode', async ({ page }) => {
-  const rules = lesson.scenes.flatMap((scene) => scene.rules)
+  const rules = lesson.scenes.flatMap(({ steps }) => steps.map((step) => step.rules))
   const index = listLessonSteps(lesson.id).findIndex(({ question }, i) => !question && rules[i]?.length)
   const texts = (rules[index] ?? []).map((id) => RULE_TEXT[id].text)
   const marks = page.getByRole('region', { name: 'Algorithm', exact: true }).locator('mark')

@@ -215,7 +215,7 @@ function findOverlappingCells(cells: Element[]): string[] {
 
 test('the rules that an answer reveals do not resize the ring', async ({ page }) => {
   const [found] = COURSE_LESSONS.flatMap((lesson) => {
-    const rules = lesson.scenes.flatMap((scene) => scene.scenario.stops.map((_, i) => scene.rules[i] ?? []))
+    const rules = lesson.scenes.flatMap(({ steps }) => steps.map((step) => step.rules))
     const graded = listGradedQuestions(lesson).find(({ stepIndex }) => rules[stepIndex]?.length)
     return graded === undefined ? [] : { id: lesson.id, graded }
   })

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { INJECTABLE_RAFT_BUGS } from '#analysis/search/bugs.ts'
 import { TraceWriter } from '#analysis/trace/writing/trace-writer.ts'
-import { OUTAGES } from '#content/lessons/course/outages/outages.ts'
+import { getOutageRuns, OUTAGES } from '#content/lessons/course/course.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { formatSentenceParts, splitLeadingName } from '#content/narration/sentence.ts'
@@ -33,9 +33,9 @@ import { buildRunVerdict, type RunVerdict } from './run-verdict.ts'
 /** The scenarios that can be run by name. Each outage has a run without and a run with its remedy. */
 const BUILT_IN = [
   ...SCENARIO_LIBRARY,
-  ...OUTAGES.flatMap(({ id, scenes: [outage, , remedied] }) => [
-    { id, scenario: outage.scenario },
-    { id: `${id}-remedy`, scenario: remedied.scenario },
+  ...OUTAGES.flatMap((lesson) => [
+    { id: lesson.id, scenario: getOutageRuns(lesson).outage },
+    { id: `${lesson.id}-remedy`, scenario: getOutageRuns(lesson).remedied },
   ]),
 ]
 

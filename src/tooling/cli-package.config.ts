@@ -1,6 +1,7 @@
 // Bundles the CLI into `dist-cli` with a manifest of its own, so that it does not install the web app's dependencies.
 import { readFileSync } from 'node:fs'
 import { defineConfig } from 'rolldown'
+import { compiledContentPlugin } from '#cli/bundle.mjs'
 
 const { name, version, description, license, type, engines } = JSON.parse(
   readFileSync('package.json', 'utf8'),
@@ -11,12 +12,15 @@ export default defineConfig({
   input: { whitewater: 'src/cli/whitewater.ts' },
   platform: 'node',
   output: { dir: 'dist-cli', cleanDir: true },
-  plugins: {
-    name: 'package-files',
-    generateBundle() {
-      this.emitFile({ type: 'asset', fileName: 'package.json', source: JSON.stringify(manifest, null, 2) })
-      for (const fileName of ['LICENSE', 'README.md'])
-        this.emitFile({ type: 'asset', fileName, source: readFileSync(fileName) })
+  plugins: [
+    compiledContentPlugin(process.cwd()),
+    {
+      name: 'package-files',
+      generateBundle() {
+        this.emitFile({ type: 'asset', fileName: 'package.json', source: JSON.stringify(manifest, null, 2) })
+        for (const fileName of ['LICENSE', 'README.md'])
+          this.emitFile({ type: 'asset', fileName, source: readFileSync(fileName) })
+      },
     },
-  },
+  ],
 })

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import * as cases from '#analysis/causes/testing/cases.ts'
 import { measureRun } from '#analysis/experiments/metrics.ts'
 import { buildRunVerdict } from '#cli/run-verdict.ts'
-import { OUTAGES } from '#content/lessons/course/outages/outages.ts'
+import { getOutageRuns, OUTAGES } from '#content/lessons/course/course.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import type { Micros } from '#core/base/ids.ts'
 import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'
@@ -13,7 +13,7 @@ import { SimulationWorkerSession } from '#engine/worker/session.ts'
 
 test.for<{ id: string; scenario: Scenario }>([
   ...SCENARIO_LIBRARY,
-  ...OUTAGES.map(({ id, scenes: [{ scenario }] }) => ({ id, scenario })),
+  ...OUTAGES.map((lesson) => ({ id: lesson.id, scenario: getOutageRuns(lesson).outage })),
   ...Object.entries(cases).map(([id, scenario]) => ({ id, scenario })),
 ])('the page, `sim` and experiments agree about $id', ({ scenario }) => {
   const at = (Math.max(scenario.view.at, scenario.stops.at(-1)?.at ?? 0) + 1_000_000) as Micros

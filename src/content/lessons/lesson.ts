@@ -1,10 +1,6 @@
-import { micros, serverId } from '#core/base/ids.ts'
 import { msg } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { buildScenario, type ScenarioOptions } from '#core/scenario/script-builders.ts'
-import type { HighlightTarget, TourPanelId, TourQuestion, TourStep } from '#core/scenario/tour-step.ts'
-import type { Intervention } from '#core/simulation/script.ts'
 
 /** The course's chapter titles, in order. They are also identifiers, so show them with `t`. */
 export const LESSON_CHAPTERS = [
@@ -16,7 +12,7 @@ export const LESSON_CHAPTERS = [
   msg('Snapshots and membership'),
 ] as const
 
-/** A guided lesson: one or more scenarios with narrated steps and quiz questions. */
+/** A guided lesson: one or more scenarios with narrated steps and questions. It is written in Markdown (docs/lessons.md). */
 export interface Lesson {
   /** The lesson's unique ID. Must never change: URLs and saved progress refer to it. */
   readonly id: string
@@ -26,6 +22,8 @@ export interface Lesson {
   readonly description: string
   /** The course chapter that lists the lesson; `null` for the introductory lesson. Outages have their own page. */
   readonly chapter: (typeof LESSON_CHAPTERS)[number] | 'Outages' | null
+  /** Sorts the lessons of a chapter, lowest first. */
+  readonly order: number
   readonly minutes: number
   /**
    * A compact description of the cluster drawn on the lesson's card. For example, `L1 f1 x` is a leader and a
@@ -38,7 +36,7 @@ export interface Lesson {
   readonly scenes: readonly LessonScene[]
   /** Two to four sentences that sum up the lesson. They are shown with the score and may use step markup. */
   readonly recap: readonly string[]
-  /** Search terms that the lesson's text does not contain, such as synonyms. Build them with `listSearchTerms`. */
+  /** Search terms that the lesson's text does not contain, such as synonyms. */
   readonly keywords?: readonly string[]
   /** The ID of a built-in experiment that measures what the lesson shows. It is linked from the recap. */
   readonly experiment?: string
@@ -46,9 +44,19 @@ export interface Lesson {
   readonly sources?: readonly LessonSource[]
 }
 
+/** The kinds of report that a lesson can cite. */
+export const LESSON_SOURCE_KINDS = [
+  'Postmortem',
+  'Analysis',
+  'Bug report',
+  'Pull request',
+  'Test report',
+  'Design document',
+] as const
+
 /** A public report that a lesson cites. Its title and publisher are not translated. */
 export interface LessonSource {
-  readonly kind: 'Postmortem' | 'Analysis' | 'Bug report' | 'Pull request' | 'Test report' | 'Design document'
+  readonly kind: (typeof LESSON_SOURCE_KINDS)[number]
   readonly title: string
   readonly publisher: string
   /** The date of publication, as in `2020-11-27`, or `2020-11` if the day is unknown. */
@@ -59,12 +67,25 @@ export interface LessonSource {
 /** One scenario within a lesson. Its tour holds the lesson's steps. */
 export interface LessonScene {
   readonly scenario: Scenario
-  /** The cluster state that tests expect at each step of this scene, in step order. */
-  readonly claims: readonly LessonStepAssertions[]
-  /** The rules that each step teaches, in step order. */
-  readonly rules: readonly (readonly RuleId[])[]
-  /** The named properties and concepts that each step teaches, in step order. */
-  readonly teaches: readonly (readonly string[])[]
+  /** What the lesson adds to each of the tour's steps, in step order. */
+  readonly steps: readonly LessonStepDetails[]
+}
+
+/** The parts of a lesson's step that a scenario's tour does not store. */
+export interface LessonStepDetails {
+  /** Unique within the lesson. Translations, links and the FAQ refer to it. */
+  readonly id: string
+  /** A few words that name the step in an outline. */
+  readonly title: string
+  /** The title of the part of a long lesson that the step is in, or an empty string. */
+  readonly section: string
+  readonly claims: LessonStepAssertions
+  /** The rules that the step teaches. The Algorithm panel is shown beside the step with these marked. */
+  readonly rules: readonly RuleId[]
+  /** The properties of Figure 3 and other named concepts that the step teaches, such as `Log Matching`, in English. */
+  readonly teaches: readonly string[]
+  /** Whether the step's question comes before its answer has been taught, so that it is not graded. */
+  readonly isPrediction: boolean
 }
 
 /**
@@ -101,108 +122,3 @@ export interface LessonStepAssertions {
   /** The expected state at the end of the alternative run, if the step asks a what-if question. */
   readonly afterWhatIf?: LessonStepAssertions
 }
-
-interface StepOptions {
-  readonly targets?: readonly HighlightTarget[]
-  readonly shows?: readonly TourPanelId[]
-  readonly question?: TourQuestion
-  readonly claims?: LessonStepAssertions
-  /** The rules that the step teaches. The Algorithm panel is shown beside the step with these marked. */
-  readonly rules?: readonly RuleId[]
-  /** The properties of Figure 3 and other named concepts that the step teaches, such as `Log Matching`, in English. */
-  readonly teaches?: readonly string[]
-}
-
-/** One step of a lesson, with the cluster state that tests expect at that step. */
-export interface LessonStep {
-  readonly step: TourStep
-  readonly claims: LessonStepAssertions
-  readonly rules: readonly RuleId[]
-  readonly teaches: readonly string[]
-}
-
-/** Creates a lesson step that pauses at `ms` milliseconds of simulated time and shows `text`. */
-export const createLessonStep = (ms: number, text: string, options: StepOptions = {}): LessonStep => ({
-  step: {
-    at: micros(Math.round(ms * 1000)),
-    skip: null,
-    text,
-    targets: options.targets ?? [],
-    shows: options.shows ?? [],
-    question: options.question ?? null,
-    notes: '',
-  },
-  claims: options.claims ?? {},
-  rules: options.rules ?? [],
-  teaches: options.teaches ?? [],
-})
-
-/** Creates one part of a lesson: a scenario that opens at time 0, with the given steps as its tour. */
-export const createLessonScene = (
-  definition: Omit<ScenarioOptions, 'name' | 'view'>,
-  ...steps: readonly LessonStep[]
-): LessonScene => ({
-  scenario: {
-    ...buildScenario({
-      ...definition,
-      name: '',
-      view: { at: micros(0), skip: null, selection: null, slowdown: 'auto' },
-    }),
-    stops: steps.map(({ step }) => step),
-  },
-  claims: steps.map(({ claims }) => claims),
-  rules: steps.map(({ rules }) => rules),
-  teaches: steps.map(({ teaches }) => teaches),
-})
-
-/** An answer and the feedback shown when it is chosen. `'right'` marks the correct answer. */
-type Option = readonly [text: string, reply: string, right?: 'right']
-
-/** Creates a multiple-choice question. If no option is marked `'right'`, the question is ungraded. */
-export const multipleChoiceQuestion = (text: string, ...options: readonly Option[]): TourQuestion => {
-  const right = options.findIndex(([, , mark]) => mark === 'right')
-  return {
-    kind: 'choice',
-    text,
-    options: options.map(([text, reply]) => ({ text, reply })),
-    right: right === -1 ? null : right,
-  }
-}
-
-/** Creates a question that the user answers by selecting servers. `right` lists the correct server IDs. */
-export const pickServersQuestion = (text: string, right: readonly number[], reply = ''): TourQuestion => ({
-  kind: 'servers',
-  text,
-  right: right.map(serverId),
-  reply,
-})
-
-/** Creates a question about which servers can win an election. The simulator computes the correct answer. */
-export const electionWinnersQuestion = (text: string, reply = ''): TourQuestion => ({
-  kind: 'winners',
-  text,
-  reply,
-})
-
-/**
- * Creates a "What if…?" question, answered by simulating with and without an intervention.
- * @param until When both simulations stop, in milliseconds.
- */
-export const whatIfQuestion = (text: string, act: Intervention, until: number, reply = ''): TourQuestion => ({
-  kind: 'what if',
-  text,
-  act,
-  until: micros(until * 1000),
-  reply,
-})
-
-/**
- * Creates a prompt to press a button or click a server. The click only advances the lesson, so the scenario's
- * script must perform the action itself.
- */
-export const lessonActionPrompt = (text: string, button: string, server?: number): TourQuestion => ({
-  kind: 'do',
-  text,
-  button,
-  server: server === undefined ? null : serverId(server),
-})

@@ -1,43 +1,12 @@
+import { entries } from '#compiled/library'
 import { t } from '#core/i18n/translate.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
-import { clientSessionExamples, staleReadExamples } from './clients.ts'
-import {
-  firstElectionExample,
-  leaderCrashExample,
-  leadershipTransferExamples,
-  splitVoteExample,
-} from './elections.ts'
+import { translateStepDetails } from '../lessons/translate-lesson.ts'
 import type { ScenarioLibraryEntry } from './entry.ts'
-import { lostDiskExamples, lostVoteExamples } from './faulty-disks.ts'
-import { asymmetricPartitionExamples, checkQuorumExamples, preVoteExamples } from './leader-stability.ts'
-import {
-  addServerExamples,
-  disjointMajoritiesExamples,
-  jointConsensusExamples,
-  removedServerExamples,
-  removeLeaderExample,
-  singleServerChangeBugExamples,
-} from './membership.ts'
-import {
-  batchingExamples,
-  crashBeforeWriteExample,
-  parallelWriteExamples,
-  pipeliningExamples,
-} from './performance.ts'
-import {
-  figure8CommittedExample,
-  figure8OverwrittenExample,
-  logRepairExample,
-  lossyNetworkExample,
-  minorityLeaderExample,
-  noOpEntryExamples,
-} from './replication.ts'
-import { siteFailureExamples } from './sites.ts'
-import { snapshotExamples } from './snapshots.ts'
 
 export type { ScenarioLibraryEntry as LibraryEntry }
 
-/** All built-in example scenarios, grouped by chapter and ordered from easiest to hardest. */
+/** All built-in example scenarios, by chapter and from easiest to hardest. Each tour is a Markdown file in this folder. */
 export const SCENARIO_LIBRARY: readonly ScenarioLibraryEntry[] = [
   {
     id: 'fresh',
@@ -47,34 +16,12 @@ export const SCENARIO_LIBRARY: readonly ScenarioLibraryEntry[] = [
     variantGroup: null,
     violatesSafety: false,
     scenario: FRESH_SCENARIO,
+    steps: [],
   },
-  firstElectionExample,
-  splitVoteExample,
-  leaderCrashExample,
-  minorityLeaderExample,
-  logRepairExample,
-  figure8CommittedExample,
-  figure8OverwrittenExample,
-  ...noOpEntryExamples,
-  lossyNetworkExample,
-  ...siteFailureExamples,
-  ...preVoteExamples,
-  ...checkQuorumExamples,
-  ...asymmetricPartitionExamples,
-  ...snapshotExamples,
-  ...addServerExamples,
-  removeLeaderExample,
-  ...jointConsensusExamples,
-  ...disjointMajoritiesExamples,
-  ...singleServerChangeBugExamples,
-  ...removedServerExamples,
-  ...leadershipTransferExamples,
-  ...clientSessionExamples,
-  ...staleReadExamples,
-  ...batchingExamples,
-  ...pipeliningExamples,
-  ...parallelWriteExamples,
-  crashBeforeWriteExample,
-  ...lostVoteExamples,
-  ...lostDiskExamples,
+  ...entries.map((entry) => ({
+    ...entry,
+    title: t(entry.title),
+    description: t(entry.description),
+    steps: entry.steps.map((step) => translateStepDetails(entry.id, step)),
+  })),
 ]

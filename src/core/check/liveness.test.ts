@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { asymmetricPartitionExamples } from '#content/library/leader-stability.ts'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { type Micros, millis, type ServerId, serverId } from '../base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '../base/testing/test-size.ts'
 import { majoritySize } from '../raft/model/configuration.ts'
@@ -100,7 +100,7 @@ describe('a stable leader is elected within the deadline', () => {
   it.each([18, 30, 36, 45, 77, 142, 151, 175])(
     'with CheckQuorum alone, although S1 keeps requesting votes it cannot receive (seed %i)',
     (seed) => {
-      const entry = asymmetricPartitionExamples.find(({ id }) => id === 'one-way-cut-check-quorum')
+      const entry = SCENARIO_LIBRARY.find(({ id }) => id === 'one-way-cut-check-quorum')
       if (entry === undefined) throw new Error('it is in the library')
       const { scenario } = entry
       const script = scenario.script.filter(({ act }) => act.kind !== 'Heal')

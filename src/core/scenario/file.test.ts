@@ -1,11 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
-import { figure8dScenario } from '#content/library/replication.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../simulation/settings.ts'
 import { parseScenarioFile, serializeScenario } from './file.ts'
-import { ENGINE_VERSION, type Scenario } from './scenario.ts'
+import { DEFAULT_SCENARIO, ENGINE_VERSION, type Scenario } from './scenario.ts'
 
 describe('a scenario file', () => {
   it.each(SCENARIO_LIBRARY.map(({ id, scenario }) => [id, scenario] as const))(
@@ -67,7 +66,9 @@ describe('a scenario file', () => {
       { kind: {} },
     )
     const anything = fc.oneof(odd, fc.jsonValue())
-    const given: unknown = JSON.parse(serializeScenario(figure8dScenario))
+    const { scenario = DEFAULT_SCENARIO } =
+      SCENARIO_LIBRARY.find(({ id }) => id === 'figure-8-overwritten') ?? {}
+    const given: unknown = JSON.parse(serializeScenario({ ...scenario, stops: [] }))
     fc.assert(
       fc.property(
         fc.constantFrom(...pathsIn(given)),

@@ -157,11 +157,14 @@ export const initialDiskState = (
   votedFor: votedFor === null ? null : serverId(votedFor),
   log: Array.from(terms, (digit, i) => ({
     term: term(Number(digit)),
-    command: buildPutCommand(keyAt(i), digit),
+    command: buildInitialCommand(i + 1, Number(digit)),
   })),
 })
 
-const keyAt = (i: number): string => 'xyz'[i % 3] as string
+/** Builds the command of an initial log entry of which only the index and term are given, as in the paper's figures. */
+export const buildInitialCommand = (index: number, entryTerm: number): KeyValueCommand =>
+  buildPutCommand('xyz'[(index - 1) % 3] as string, String(entryTerm))
+
 const ids = (servers: readonly number[]): ServerId[] => servers.map(serverId)
 
 /** Builds a scenario's initial view, at Auto speed, from a time in milliseconds and an optional selected server. */

@@ -1,6 +1,6 @@
 import { Search } from 'lucide-react'
 import { useState } from 'react'
-import { searchCourse, searchScenarioLibrary } from '#content/lessons/course/search.ts'
+import { searchCourse, searchScenarioLibrary } from '#content/search/search.ts'
 import { t } from '#core/i18n/translate.ts'
 import { lessonUrlFragment, scenarioUrlFragment } from '#services/routing/routes.ts'
 

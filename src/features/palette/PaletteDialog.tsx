@@ -2,7 +2,7 @@ import { Autocomplete } from '@base-ui/react/autocomplete'
 import { Dialog } from '@base-ui/react/dialog'
 import { Search, X } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
-import type { CourseSearchResult } from '#content/lessons/course/search.ts'
+import type { CourseSearchResult } from '#content/search/search.ts'
 import { t } from '#core/i18n/translate.ts'
 import { fieldRequestStore } from '#services/ui-state/field-request.ts'
 import { closeDialog, notifyChunkLoadError, uiStore } from '#services/ui-state/ui-store.ts'
@@ -104,7 +104,7 @@ const FIND_NOTHING: CourseSearch = () => []
 function useCourseSearch(): CourseSearch {
   const [search, setSearch] = useState(() => FIND_NOTHING)
   useEffect(() => {
-    import('#content/lessons/course/search.ts')
+    import('#content/search/search.ts')
       .then(({ searchCourse }) => setSearch(() => searchCourse))
       .catch(notifyChunkLoadError)
   }, [])

@@ -1,38 +1,21 @@
 import { expect, test } from 'vitest'
-import {
-  createLessonScene,
-  createLessonStep,
-  electionWinnersQuestion,
-  type Lesson,
-  multipleChoiceQuestion,
-  pickServersQuestion,
-} from '#content/lessons/lesson.ts'
-import { NO_SERVER_ANSWER, type TourQuestion } from '#core/scenario/tour-step.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { parseMarkdownDocument } from '#content/lessons/markdown/document.ts'
+import { readLesson } from '#content/lessons/markdown/parse-lesson.ts'
+import { NO_SERVER_ANSWER } from '#core/scenario/tour-step.ts'
 import { gradeLesson, listGradedQuestions } from './grading.ts'
 import { getOptionOrder } from './option-order.ts'
 
-const createLesson = (...questions: readonly TourQuestion[]): Lesson => ({
-  id: 'example',
-  title: '',
-  description: '',
-  chapter: null,
-  minutes: 1,
-  thumbnail: '',
-  misconception: '',
-  recap: [],
-  scenes: [
-    createLessonScene(
-      { seed: 1, servers: 3 },
-      ...questions.map((question, i) => createLessonStep(i, '', { question, claims: { winners: [] } })),
+/** Creates a lesson with one step for each question, which is given as what follows the step's title. */
+const createLesson = (...questions: readonly string[]): Lesson =>
+  readLesson(
+    parseMarkdownDocument(
+      `---\ntitle: Example\n---\n${questions.map((question, i) => `## Step ${i}\n> at: ${i} ms\n${question}\n`).join('\n')}`,
     ),
-  ],
-})
+  )
 
 const choice = (text: string, right: number) =>
-  multipleChoiceQuestion(
-    text,
-    ...[0, 1, 2].map((i) => (i === right ? ([text + i, '', 'right'] as const) : ([text + i, ''] as const))),
-  )
+  `\n### ${text}\n${[0, 1, 2].map((i) => `- [${i === right ? 'x' : ' '}] ${text}${i}`).join('\n')}`
 const listIds = (lesson: Lesson) => listGradedQuestions(lesson).map(({ id }) => id)
 
 test('a question keeps its ID when it is reworded, but not when its answer changes', () => {
@@ -46,8 +29,8 @@ test('only exact answers score, and showing the solution leaves a question unans
   const lesson = createLesson(
     ungraded,
     choice('A', 1),
-    pickServersQuestion('B', [1, 3]),
-    electionWinnersQuestion('C'),
+    '> answer: [S1, S3]',
+    '> ask: winners\n> expect: {winners: []}',
   )
   const grade = (...answers: readonly number[][]) =>
     gradeLesson(lesson, Object.fromEntries(answers.map((answer, i) => [listIds(lesson)[i], answer])))
@@ -61,9 +44,9 @@ test('only exact answers score, and showing the solution leaves a question unans
 })
 
 test('seeds give every order of the options about equally often, and only lessons are shuffled', () => {
-  const question = choice('A', 0)
-  if (question.kind !== 'choice') throw new Error('expected a multiple-choice question')
-  const lesson = createLesson(question)
+  const lesson = createLesson(choice('A', 0))
+  const question = lesson.scenes[0]?.scenario.stops[0]?.question
+  if (question?.kind !== 'choice') throw new Error('expected a multiple-choice question')
   const orders = Array.from({ length: 1200 }, (_, seed) => getOptionOrder(question, lesson, seed).join(''))
   for (const order of ['012', '021', '102', '120', '201', '210'])
     expect(orders.filter((other) => other === order).length).toBeGreaterThan(150)

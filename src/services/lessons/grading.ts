@@ -37,8 +37,8 @@ export interface LessonGrade {
 
 /** Lists a lesson's graded questions in step order. Open questions, what-ifs and prompts are not graded. */
 export function listGradedQuestions(lesson: Lesson): readonly GradedQuestion[] {
-  const steps = lesson.scenes.flatMap(({ scenario, claims }, scene) =>
-    scenario.stops.map(({ at, question }, i) => ({ scene, at, question, claims: claims[i] })),
+  const steps = lesson.scenes.flatMap(({ scenario, steps }, scene) =>
+    scenario.stops.map(({ at, question }, i) => ({ scene, at, question, claims: steps[i]?.claims })),
   )
   return steps.flatMap(({ scene, at, question, claims }, stepIndex) => {
     const correct = question === null ? null : findCorrectAnswer(question, claims?.winners)

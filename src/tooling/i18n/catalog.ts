@@ -64,7 +64,7 @@ export const listEntries = (byContext: GetTextTranslations['translations']): Get
 const needsReview = ({ comments }: GetTextTranslation): boolean => comments?.flag?.includes('fuzzy') ?? false
 
 /** Returns how a translation fails to keep the placeholders, citations or bold markup of `message`, or `null`. */
-function checkTranslation(message: string, translation: string): string | null {
+export function checkTranslation(message: string, translation: string): string | null {
   if (`${listCitations(message)}` !== `${listCitations(translation)}`) return 'cites other sections'
   if (boldMarkupOf(message) !== boldMarkupOf(translation)) return 'does not keep the **bold** markup'
   const [expected, actual] = [listPlaceholders(message), listPlaceholders(translation)]

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { parseSync, Visitor } from 'rolldown/utils'
 import { describe, expect, test } from 'vitest'
 import { sourceMessage, sourcePattern, sourceText } from '../testing/source-text.ts'
+import { listContentMessages } from './content-messages.ts'
 import { extractAllMessages } from './extract.ts'
 import { createQuoteFinder, findRepeatedQuotes, type Quote } from './quotes.ts'
 
@@ -17,7 +18,7 @@ describe('the tests', () => {
       .filter((file) => pattern.test(file))
       .map((file) => ({ file, source: readFileSync(file, 'utf8') }))
   const [browserTests, unitTests] = [read(BROWSER_TEST), read(UNIT_TEST_OR_SNAPSHOT)]
-  const uses = extractAllMessages()
+  const uses = [...extractAllMessages(), ...listContentMessages('zh-CN')]
   const findQuotes = createQuoteFinder([
     ...new Map(uses.map(({ file, message }) => [`${file} ${message}`, message])).values(),
   ])

@@ -4,6 +4,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { CATALOG_FOLDER, listUnfinished } from './catalog.ts'
+import { listContentMessages } from './content-messages.ts'
 import { extractAllMessages } from './extract.ts'
 import { mergeCatalog } from './merge.ts'
 
@@ -20,6 +21,8 @@ for (const locale of new Set([...existing, ...Intl.getCanonicalLocales(process.a
   const unfinished = listUnfinished(text)
   if (existing.includes(locale))
     for (const { state, file, message } of unfinished) console.log(`${state.padEnd(7)}  ${file}: ${message}`)
+  for (const { file, message, translation } of existing.includes(locale) ? listContentMessages(locale) : [])
+    if (translation === '') console.log(`missing  content/${file}: ${message}`)
   const missing = unfinished.filter(({ state }) => state === 'missing').length
   console.log(`${path}: ${total} messages, ${missing} missing, ${unfinished.length - missing} to review`)
 }

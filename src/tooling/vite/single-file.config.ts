@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import react from '@vitejs/plugin-react'
 import { defineConfig, type Plugin, type Rolldown } from 'vite'
+import { compiledContentPlugin } from '#cli/bundle.mjs'
 import { catalogPlugin } from './catalog-plugin.ts'
 import { buildContentSecurityPolicy } from './html-plugins.ts'
 import { markdownPlugin } from './markdown-plugin.ts'
@@ -84,6 +85,7 @@ export default defineConfig({
   plugins: [
     react({ jsxImportSource: '#jsx' }),
     markdownPlugin(),
+    compiledContentPlugin(process.cwd()),
     catalogPlugin(),
     browserSupportPlugin(),
     inlineWorkersPlugin(),

@@ -55,7 +55,7 @@ export const useAllTourStepRules = (): readonly RuleId[] =>
     const entry = tour.entries[tour.index]
     if (entry === undefined || tour.isFinished) return NO_RULES
     const scene = entry.part.lesson?.scenes.find(({ scenario }) => scenario.stops.includes(entry.step))
-    return scene?.rules[scene.scenario.stops.indexOf(entry.step)] ?? NO_RULES
+    return scene?.steps[scene.scenario.stops.indexOf(entry.step)]?.rules ?? NO_RULES
   })
 
 /** Returns the rules that the current lesson step teaches. They are withheld until its question is answered. */

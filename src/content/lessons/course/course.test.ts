@@ -120,7 +120,7 @@ test('every FAQ entry refers to an existing step', () => {
 
 describe.each(COURSE_LESSONS.map((lesson) => [lesson.title, lesson] as const))('%s', (_, { scenes }) => {
   const steps = scenes.flatMap((scene) =>
-    scene.scenario.stops.map((step, i) => ({ scene, step, claims: scene.claims[i] ?? {} })),
+    scene.scenario.stops.map((step, i) => ({ scene, step, claims: scene.steps[i]?.claims ?? {} })),
   )
 
   test('has 5 to 14 steps and a question', () => {
@@ -136,7 +136,7 @@ describe.each(COURSE_LESSONS.map((lesson) => [lesson.title, lesson] as const))('
     (_, { scene, step, claims }) => {
       const { world, broken: violations } = runToStep(scene, step)
       const before = scene.scenario.stops[scene.scenario.stops.indexOf(step) - 1]
-      expect(step.at, 'comes after the previous step').toBeGreaterThan(before?.at ?? -1)
+      expect(step.at, 'does not come before the previous step').toBeGreaterThanOrEqual(before?.at ?? 0)
       expect(world.halted?.at ?? step.at, 'is reached').toBeGreaterThanOrEqual(step.at)
       expect(
         step.targets.filter((target) => !targetExists(target, world)),

@@ -45,8 +45,13 @@ const FIGURE_3_PROPERTIES = [
 
 const STEPS = COURSE_LESSONS.flatMap(({ id, scenes }) =>
   scenes
-    .flatMap(({ scenario, rules, teaches }) =>
-      scenario.stops.map((step, i) => ({ scenario, step, rules: rules[i] ?? [], teaches: teaches[i] ?? [] })),
+    .flatMap(({ scenario, steps }) =>
+      scenario.stops.map((step, i) => ({
+        scenario,
+        step,
+        rules: steps[i]?.rules ?? [],
+        teaches: steps[i]?.teaches ?? [],
+      })),
     )
     .map((entry, i) => ({ ...entry, name: `${id}, step ${i + 1}` })),
 )

@@ -1,0 +1,94 @@
+import { readdirSync } from 'node:fs'
+import { mkdir, rename, rm, writeFile } from 'node:fs/promises'
+import { basename, dirname, join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { rolldown } from 'rolldown'
+
+/**
+ * Bundles a TypeScript module and its imports into one file in the cache folder, so that Node can import it.
+ * @param {string} root The project's folder.
+ * @param {string} name The module's path in `src` without `.ts`, such as `cli/sim`.
+ * @param {string} [suffix] Makes the bundle's name unique.
+ * @returns {Promise<string>} the bundle's path
+ */
+export async function bundle(root, name, suffix = '') {
+  const path = join(root, 'node_modules/.cache/whitewater', `${name}${suffix}.mjs`)
+  const input = join(root, 'src', `${name}.ts`)
+  const isCompiledContent = name.endsWith('.compiled')
+  const build = await rolldown({
+    cwd: root,
+    input,
+    platform: 'node',
+    checks: { bundlerTimings: false },
+    external: (id) => !/^[./#]/.test(id) && !/^[A-Za-z]:\\/.test(id), // builtins and packages
+    plugins: [
+      ...(isCompiledContent ? [] : [compiledContentPlugin(root)]),
+      {
+        // This module finds the content relative to itself, wherever the bundle is.
+        name: 'whitewater-content-folder',
+        transform: {
+          filter: { id: /tooling[\\/]content[\\/]files\.ts$/ },
+          handler: (code, id) => ({
+            code: code.replace('import.meta.url', JSON.stringify(pathToFileURL(id))),
+            map: null,
+          }),
+        },
+      },
+    ],
+  })
+  const { output } = await build.generate({
+    file: path,
+    format: 'esm',
+    sourcemap: 'inline',
+    codeSplitting: false,
+  })
+  await build.close()
+  // Concurrent runs must never read a partial bundle.
+  const tempPath = `${path}.${process.pid}`
+  await mkdir(dirname(path), { recursive: true })
+  await writeFile(tempPath, output[0].code)
+  await rename(tempPath, path)
+  return path
+}
+
+let evaluations = 0
+
+/**
+ * Imports a fresh copy of a TypeScript module, so that it reads the Markdown files as they are now.
+ * @param {string} root The project's folder.
+ * @param {string} name The module's path in `src` without `.ts`.
+ * @returns {Promise<Record<string, unknown>>} its exports
+ */
+export async function importFreshModule(root, name) {
+  const path = await bundle(root, name, `.${process.pid}-${evaluations++}`)
+  return import(pathToFileURL(path).href).finally(() => rm(path))
+}
+
+/**
+ * Lists the paths of all Markdown content, for a plugin to watch.
+ * @param {string} root The project's folder.
+ */
+export const listMarkdownPaths = (root) =>
+  readdirSync(join(root, 'src/content'), { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('.md'))
+    .map((path) => join(root, 'src/content', path))
+
+/**
+ * Replaces each `#compiled/…` module with the data that it exports, for Vite and Rolldown. A mistake in a Markdown
+ * file fails the build. Tools without this plugin evaluate the modules themselves.
+ * @param {string} root The project's folder.
+ * @returns {import('rolldown').Plugin}
+ */
+export const compiledContentPlugin = (root) => ({
+  name: 'whitewater-compiled-content',
+  load: {
+    filter: { id: /\.compiled\.ts$/ },
+    async handler(id) {
+      if (this.meta.watchMode) for (const path of listMarkdownPaths(root)) this.addWatchFile(path)
+      const exports = Object.entries(await importFreshModule(root, `tooling/content/${basename(id, '.ts')}`))
+      return exports
+        .map(([name, data]) => `export const ${name} = JSON.parse(${JSON.stringify(JSON.stringify(data))})`)
+        .join('\n')
+    },
+  },
+})

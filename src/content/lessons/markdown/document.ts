@@ -1,0 +1,258 @@
+// The structure that lessons, the glossary and the FAQ share: front matter, `scenario` blocks, and sections that have
+// a heading with an ID, fields in a block quote, and text. Text stays Markdown source; nothing is turned into HTML.
+
+import { Marked, type MarkedToken, type Token, type Tokens } from 'marked'
+import { t } from '#core/i18n/translate.ts'
+import { UNSPACED_CHARACTER } from '../../narration/terms.ts'
+import { MarkdownError } from './error.ts'
+import { formatYamlFields, parseYaml, type YamlData, type YamlNode } from './yaml.ts'
+
+/** A parsed Markdown file. */
+export interface MarkdownDocument {
+  readonly frontMatter: YamlNode
+  readonly sections: readonly Section[]
+}
+
+/** The text of a section. */
+export interface SectionText {
+  /** The paragraphs and plain lists before the prompt. */
+  readonly paragraphs: readonly string[]
+  /** The `###` heading, which asks a question or sets a task, or `null`. */
+  readonly prompt: string | null
+  /** The items of a task list. The first line of an item is its text, and the rest is its reply. */
+  readonly options: readonly { readonly text: string; readonly reply: string; readonly isChecked: boolean }[]
+  /** The items of a plain list after the prompt. */
+  readonly hints: readonly string[]
+  /** The paragraphs after the prompt or the options. */
+  readonly reply: string
+  /** The contents of HTML comments. */
+  readonly notes: string
+}
+
+/** What a `##` heading starts. */
+export interface Section extends SectionText {
+  /** The 1-based line of the heading. */
+  readonly line: number
+  /** The heading's `{#id}`, or else one made from its title. Unique in the file. */
+  readonly id: string
+  readonly title: string
+  /** The latest `#` heading before the section, or an empty string. */
+  readonly group: string
+  /** The `scenario` blocks since the previous section. */
+  readonly scenarios: readonly YamlNode[]
+  readonly fields: YamlNode
+}
+
+type Block = MarkedToken & { readonly line: number }
+
+const marked = new Marked({ gfm: true })
+const FRONT_MATTER = /^---[ \t]*\n(.*?)^---[ \t]*$/ms
+const EXPLICIT_ID = /\s*\{#([^{}]*)\}$/
+const COMMENT = /^<!--((?:(?!-->).)*)-->\s*$/s
+
+/**
+ * Parses a Markdown file.
+ * @throws MarkdownError If it has HTML, an image or anything else that would be left out when it is shown.
+ */
+export function parseMarkdownDocument(source: string): MarkdownDocument {
+  const text = source.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n')
+  const [head = '', frontMatter = ''] = (text.startsWith('---') && FRONT_MATTER.exec(text)) || []
+  const sections: Section[] = []
+  const groups: { heading: Block & Tokens.Heading; group: string; scenarios: YamlNode[]; blocks: Block[] }[] =
+    []
+  let group = ''
+  let scenarios: YamlNode[] = []
+  let blocks: Block[] | null = null
+  for (const block of listBlocks(text.slice(head.length), countLines(head) + 1)) {
+    if (block.type === 'heading' && block.depth === 2) {
+      blocks = []
+      groups.push({ heading: block, group, scenarios, blocks })
+      scenarios = []
+    } else if (block.type === 'heading' && block.depth === 1) {
+      group = readInline(block.text)
+      blocks = null
+    } else if (block.type === 'code' && block.lang === 'scenario') {
+      scenarios.push(parseYaml(block.text, block.line + 1))
+      blocks = null
+    } else if (blocks !== null) blocks.push(block)
+    else if (block.type !== 'html')
+      throw new MarkdownError(
+        block.line,
+        t(/* id: textOutsideStep */ 'This text is not part of a step. Start a step with a “## Title” line.'),
+      )
+  }
+  const [unused] = scenarios
+  if (unused !== undefined)
+    throw new MarkdownError(
+      unused.line - 1,
+      t('This scenario has no steps. Put it before the steps that show it.'),
+    )
+  for (const { heading, group, scenarios, blocks } of groups) {
+    const [first] = blocks
+    const hasFields = first?.type === 'blockquote'
+    sections.push({
+      ...readHeading(heading, sections),
+      group,
+      scenarios,
+      fields: hasFields
+        ? parseYaml(first.raw.replace(/^ *> ?/gm, ''), first.line)
+        : parseYaml('', heading.line),
+      ...readSectionText(blocks.slice(hasFields ? 1 : 0)),
+    })
+  }
+  return { frontMatter: parseYaml(frontMatter, head === '' ? 1 : 2), sections }
+}
+
+const countLines = (text: string): number => text.split('\n').length - 1
+
+function listBlocks(text: string, firstLine: number): Block[] {
+  let line = firstLine
+  return marked.lexer(text).flatMap((token) => {
+    const block = { ...token, line } as Block
+    line += countLines(token.raw)
+    if (token.type === 'space' || token.type === 'hr') return []
+    if (token.type !== 'html' || !COMMENT.test(token.raw.trim())) rejectEmbeddedContent(block)
+    return [block]
+  })
+}
+
+function rejectEmbeddedContent(block: Block): void {
+  marked.walkTokens([block as Token], ({ type, raw }) => {
+    if (type !== 'html' && type !== 'image') return
+    throw new MarkdownError(
+      block.line + countLines(block.raw.slice(0, Math.max(0, block.raw.indexOf(raw)))),
+      t(/* id: noHtmlOrImages */ 'A lesson cannot contain HTML or images. Remove this, or write it as text.'),
+    )
+  })
+}
+
+function readHeading({ text, line }: Block & Tokens.Heading, earlier: readonly Section[]) {
+  const [, explicit] = EXPLICIT_ID.exec(text) ?? []
+  const title = readInline(text.replace(EXPLICIT_ID, ''))
+  const isTaken = (id: string) => earlier.some((section) => section.id === id)
+  if (explicit === undefined) {
+    const slug = createSlug(title)
+    return { line, title, id: slug === '' || isTaken(slug) ? `step-at-line-${line}` : slug }
+  }
+  if (!/^[A-Za-z][\w-]{0,59}$/.test(explicit))
+    throw new MarkdownError(
+      line,
+      t('An ID starts with a letter and has only letters, digits and hyphens, as in “two-leaders”.'),
+    )
+  if (isTaken(explicit))
+    throw new MarkdownError(
+      line,
+      t(/* id: duplicateStepId */ 'The ID “{id}” is used twice.', { id: explicit }),
+    )
+  return { line, title, id: explicit }
+}
+
+/** Turns a title into an ID such as `two-leaders`. Returns an empty string if the title has no ASCII letters. */
+export const createSlug = (title: string): string =>
+  (title.toLowerCase().match(/[a-z0-9]+/g) ?? [])
+    .join('-')
+    .replace(/^[\d-]+/, '')
+    .slice(0, 60)
+
+function readSectionText(blocks: readonly Block[]): SectionText {
+  const [paragraphs, hints, replies, notes]: [string[], string[], string[], string[]] = [[], [], [], []]
+  const options: SectionText['options'][number][] = []
+  let prompt: string | null = null
+  for (const block of blocks) {
+    const isAsked: boolean = prompt !== null || options.length > 0
+    const target = isAsked ? replies : paragraphs
+    if (block.type === 'paragraph') target.push(readInline(block.text))
+    else if (block.type === 'html') notes.push(COMMENT.exec(block.raw.trim())?.[1]?.trim() ?? '')
+    else if (block.type === 'heading' && !isAsked) prompt = readInline(block.text)
+    else if (block.type === 'list' && block.items.every(({ task }) => task))
+      options.push(...block.items.map(readOption))
+    else if (block.type === 'list' && !block.items.some(({ task }) => task)) {
+      const items = block.items.map(({ text }) => readInline(text))
+      if (isAsked) hints.push(...items)
+      else paragraphs.push(items.map((item, i) => `${block.ordered ? `${i + 1}.` : '-'} ${item}`).join('\n'))
+    } else
+      throw new MarkdownError(
+        block.line,
+        t(
+          /* id: unsupportedBlock */ 'A step cannot show this. It can have “>” fields right below its title, paragraphs, lists, one “###” question and a list of “- [ ]” options.',
+        ),
+      )
+  }
+  return { paragraphs, prompt, options, hints, reply: replies.join('\n\n'), notes: notes.join('\n\n') }
+}
+
+function readOption({ text, checked }: Tokens.ListItem) {
+  const [first = '', ...rest] = text.replace(/^\[[ xX]\] +/, '').split('\n')
+  return { text: readInline(first), reply: readInline(rest.join('\n')), isChecked: checked === true }
+}
+
+const UNSPACED = `(?:${UNSPACED_CHARACTER}|[\\u3000-\\u303f\\uff00-\\uffef])`
+const UNSPACED_LINE_BREAK = new RegExp(`(?<=${UNSPACED})\\n(?=${UNSPACED})`, 'gu')
+
+/** Joins wrapped lines, and undoes the escapes of `escapeText`. Inline markup is left for `parseTourMarkup`. */
+const readInline = (text: string): string =>
+  text
+    .split('\n')
+    .map((line) => line.trim())
+    .join('\n')
+    .trim()
+    .replace(UNSPACED_LINE_BREAK, '')
+    .replace(/\\([\n\\<>#[`~=|.-])|\n/g, (_, escaped = ' ') => escaped)
+
+const LIST_ITEM = /^(?:-|\d+\.) /
+
+/** Escapes whatever `parseMarkdownDocument` would take for structure, except for a paragraph that is a plain list. */
+function escapeText(text: string): string {
+  const escapeLine = (line: string) =>
+    line.trim().replace(/\\|<(?=\S)|(?<=!)\[|^[>#[~=|-]|^`(?=``)|(?<=^\d+)\.(?= )/g, '\\$&')
+  const escapeItem = (line: string) =>
+    `${LIST_ITEM.exec(line)?.[0]}${escapeLine(line.replace(LIST_ITEM, ''))}`
+  return text
+    .split(/\n\s*\n/)
+    .map((paragraph) => paragraph.trim().split('\n'))
+    .map((lines) =>
+      lines.every((line) => LIST_ITEM.test(line))
+        ? lines.map(escapeItem).join('\n')
+        : lines.map(escapeLine).join('\\\n'),
+    )
+    .join('\n\n')
+}
+
+const escapeOneLine = (text: string): string => escapeText(text.replace(/\s*\n\s*/g, ' '))
+
+/** Formats front matter, with one line for each field of the lists named in `expanded`. */
+export const formatFrontMatter = (
+  fields: Readonly<Record<string, YamlData>>,
+  expanded: readonly string[] = [],
+): string => ['---', ...formatYamlFields(fields, expanded), '---'].join('\n')
+
+/** Formats a section, without a final line break. It is the inverse of `parseMarkdownDocument`. */
+export function formatSection(
+  section: Pick<Section, 'id' | 'title'> & Partial<SectionText>,
+  fields: Readonly<Record<string, YamlData>> = {},
+): string {
+  const {
+    id,
+    title,
+    paragraphs = [],
+    prompt = null,
+    options = [],
+    hints = [],
+    reply = '',
+    notes = '',
+  } = section
+  const formatOption = ({ text, reply, isChecked }: SectionText['options'][number]) =>
+    `- [${isChecked ? 'x' : ' '}] ${escapeOneLine(text)}${reply === '' ? '' : `\n  ${escapeOneLine(reply)}`}`
+  const heading = `## ${escapeOneLine(title)} {#${id}}`
+  return [
+    [heading, ...formatYamlFields(fields).map((line) => `> ${line}`)].join('\n'),
+    ...paragraphs.map(escapeText),
+    prompt === null ? '' : `### ${escapeOneLine(prompt)}`.trimEnd(),
+    options.map(formatOption).join('\n'),
+    hints.map((hint, i) => `${i + 1}. ${escapeOneLine(hint)}`).join('\n'),
+    escapeText(reply),
+    notes === '' ? '' : `<!-- ${notes.replaceAll('-->', '→')} -->`,
+  ]
+    .filter((part) => part !== '')
+    .join('\n\n')
+}

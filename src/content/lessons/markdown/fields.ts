@@ -1,0 +1,92 @@
+// The fields of a lesson's front matter and of its steps. See docs/lessons.md.
+
+import type { Micros } from '#core/base/ids.ts'
+import type { RuleId } from '#core/raft/model/rules.ts'
+import type { HighlightTarget, TourPanelId } from '#core/scenario/tour-step.ts'
+import { RULE_IDS } from '../../algorithm/rule-text.ts'
+import {
+  LESSON_CHAPTERS,
+  LESSON_SOURCE_KINDS,
+  type Lesson,
+  type LessonSource,
+  type LessonStepAssertions,
+} from '../lesson.ts'
+import { claimsSyntax } from './claims.ts'
+import { QUESTION_FIELD_SYNTAXES, type QuestionFields } from './questions.ts'
+import {
+  booleanSyntax,
+  choiceSyntax,
+  integerSyntax,
+  listSyntax,
+  objectSyntax,
+  patternSyntax,
+  textSyntax,
+} from './syntax.ts'
+import { focusSyntax, highlightSyntax } from './targets.ts'
+import { timeSyntax } from './values.ts'
+
+/** The ID of the section that lists a lesson's recap instead of being a step. */
+export const RECAP_ID = 'recap'
+
+const matching = (pattern: RegExp, example: string) =>
+  patternSyntax(pattern, example, (text = '') => text, String)
+
+const sourceSyntax = objectSyntax<LessonSource>(
+  {
+    kind: choiceSyntax(LESSON_SOURCE_KINDS),
+    title: textSyntax,
+    publisher: textSyntax,
+    date: matching(/^(\d{4}-(?:0[1-9]|1[0-2])(?:-(?:0[1-9]|[12]\d|3[01]))?)$/, '2020-11-27'),
+    url: matching(/^(https:\/\/\S+)$/, 'https://raft.github.io/raft.pdf'),
+  },
+  ['kind', 'title', 'publisher', 'date', 'url'],
+)
+
+/** What a lesson's front matter can say. */
+export type FrontMatterFields = Pick<Lesson, 'title'> &
+  Partial<Omit<Lesson, 'scenes' | 'recap' | 'chapter'>> & {
+    readonly chapter?: NonNullable<Lesson['chapter']>
+  }
+
+/** A lesson's front matter. */
+export const frontMatterSyntax = objectSyntax<FrontMatterFields>(
+  {
+    id: matching(/^([\w-]{1,60})$/, 'two-leaders'),
+    title: textSyntax,
+    description: textSyntax,
+    chapter: choiceSyntax([...LESSON_CHAPTERS, 'Outages']),
+    order: integerSyntax,
+    minutes: integerSyntax,
+    thumbnail: textSyntax,
+    misconception: textSyntax,
+    keywords: listSyntax(textSyntax),
+    experiment: matching(/^([\w-]{1,60})$/, 'figure-16'),
+    sources: listSyntax(sourceSyntax),
+  },
+  ['title'],
+)
+
+/** What the block quote below a step's title can say. */
+export interface StepFields extends QuestionFields {
+  readonly at?: Micros
+  readonly skip?: number
+  readonly focus?: readonly TourPanelId[]
+  readonly highlight?: readonly HighlightTarget[]
+  readonly rules?: readonly RuleId[]
+  readonly teaches?: readonly string[]
+  readonly predict?: boolean
+  readonly expect?: LessonStepAssertions
+}
+
+/** A step's fields. */
+export const stepFieldsSyntax = objectSyntax<StepFields>({
+  at: timeSyntax,
+  skip: integerSyntax,
+  focus: focusSyntax,
+  highlight: highlightSyntax,
+  rules: listSyntax(choiceSyntax(RULE_IDS)),
+  teaches: listSyntax(textSyntax),
+  predict: booleanSyntax,
+  ...QUESTION_FIELD_SYNTAXES,
+  expect: claimsSyntax,
+})

@@ -1,0 +1,92 @@
+import { micros } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { MAX_TOUR_STEPS, type TourStep } from '#core/scenario/tour-step.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+import type { Lesson, LessonScene, LessonStepDetails } from '../lesson.ts'
+import { createSlug, type MarkdownDocument, type Section } from './document.ts'
+import { MarkdownError } from './error.ts'
+import { frontMatterSyntax, RECAP_ID, stepFieldsSyntax } from './fields.ts'
+import { asksQuestion, readQuestion, splitStepText } from './questions.ts'
+import { DEFAULT_SCENE, readScene } from './scene.ts'
+
+const MINUTES_PER_STEP = 0.6
+
+/**
+ * Reads a Markdown document as a lesson whose scenarios are valid. It does not check the lesson's claims. The format
+ * is described in docs/lessons.md.
+ * @throws MarkdownError For the first mistake.
+ */
+export function readLesson({ frontMatter, sections }: MarkdownDocument): Lesson {
+  if (frontMatter.line === 1)
+    throw new MarkdownError(
+      1,
+      t(/* id: lessonLacksTitle */ 'A lesson starts with three lines: “---”, “title: My lesson” and “---”.'),
+    )
+  const fields = frontMatterSyntax.read(frontMatter)
+  const steps = sections.filter(({ id }) => id !== RECAP_ID)
+  if (steps.length === 0)
+    throw new MarkdownError(1, t('This lesson has no steps. Start a step with a “## Title” line.'))
+  const excess = steps[MAX_TOUR_STEPS]
+  if (excess !== undefined)
+    throw new MarkdownError(
+      excess.line,
+      t('A lesson can have at most {limit} steps.', { limit: MAX_TOUR_STEPS }),
+    )
+  return {
+    id: createSlug(fields.title) || 'lesson',
+    description: '',
+    chapter: null,
+    order: 0,
+    minutes: Math.ceil(steps.length * MINUTES_PER_STEP),
+    thumbnail: '',
+    misconception: '',
+    ...fields,
+    scenes: readScenes(steps),
+    recap: listRecapItems(sections),
+  }
+}
+
+/** Returns the paragraphs and list items of the recap section, if there is one. */
+export const listRecapItems = (sections: readonly Section[]): string[] =>
+  (sections.find(({ id }) => id === RECAP_ID)?.paragraphs ?? []).flatMap((paragraph) =>
+    paragraph.split('\n').map((item) => item.replace(/^(?:-|\d+\.) /, '')),
+  )
+
+function readScenes(sections: readonly Section[]): LessonScene[] {
+  const named = new Map<string, Scenario>()
+  const scenes: LessonScene[] = []
+  for (const section of sections) {
+    const opened = section.scenarios.map((node) => readScene(node, named)).at(-1)
+    const { scenario, steps } = (opened === undefined ? scenes.pop() : undefined) ?? {
+      scenario: opened ?? DEFAULT_SCENE,
+      steps: [],
+    }
+    const { step, details } = readStep(section, scenario)
+    scenes.push({ scenario: { ...scenario, stops: [...scenario.stops, step] }, steps: [...steps, details] })
+  }
+  return scenes
+}
+
+/** Reads the step that follows those in `scenario`. */
+function readStep(section: Section, scenario: Scenario): { step: TourStep; details: LessonStepDetails } {
+  const { id, title, group, line, notes } = section
+  const fields = stepFieldsSyntax.read(section.fields)
+  const previous = scenario.stops.at(-1)
+  const at = fields.at ?? previous?.at ?? micros(0)
+  const hasQuestion = asksQuestion(section)
+  const { text, questionText } = splitStepText(section, hasQuestion)
+  const step: TourStep = {
+    at,
+    skip: fields.skip ?? (fields.at === undefined ? (previous?.skip ?? null) : null),
+    text,
+    targets: fields.highlight ?? [],
+    shows: fields.focus ?? [],
+    question: hasQuestion ? readQuestion({ ...section, fields, text: questionText, scenario, at }) : null,
+    notes,
+  }
+  const checked = validateScenario({ ...scenario, stops: [...scenario.stops, step] })
+  if (!checked.ok) throw new MarkdownError(line, checked.sentence)
+  const { expect: claims = {}, rules = [], teaches = [], predict: isPrediction = false } = fields
+  return { step, details: { id, title, section: group, claims, rules, teaches, isPrediction } }
+}

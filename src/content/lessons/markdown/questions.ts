@@ -1,0 +1,152 @@
+// How each kind of question or task is written: the fields of its step, and the text after its `###` heading.
+
+import type { Micros, ServerId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { TourQuestion } from '#core/scenario/tour-step.ts'
+import type { Intervention } from '#core/simulation/script.ts'
+import type { Section, SectionText } from './document.ts'
+import { MarkdownError } from './error.ts'
+import { interventionSyntax } from './interventions.ts'
+import {
+  choiceSyntax,
+  type FieldSyntaxes,
+  integerSyntax,
+  readMap,
+  type Syntax,
+  textSyntax,
+} from './syntax.ts'
+import { serverSyntax, serversSyntax, timeSyntax } from './values.ts'
+
+/** The fields of a step that describe its question. */
+export interface QuestionFields {
+  readonly ask?: 'winners'
+  /** The correct servers or number. */
+  readonly answer?: readonly ServerId[] | number
+  readonly whatIf?: Intervention
+  readonly until?: Micros
+  readonly button?: string
+  readonly click?: ServerId
+}
+
+const answerSyntax: Syntax<readonly ServerId[] | number> = {
+  read: (node) =>
+    (typeof node.value === 'string' && /^\d/.test(node.value) ? integerSyntax : serversSyntax).read(node),
+  write: (answer) => (typeof answer === 'number' ? integerSyntax.write(answer) : serversSyntax.write(answer)),
+}
+
+/** The syntax of each of the `QuestionFields`. */
+export const QUESTION_FIELD_SYNTAXES: FieldSyntaxes<QuestionFields> = {
+  ask: choiceSyntax(['winners']),
+  answer: answerSyntax,
+  whatIf: interventionSyntax,
+  until: timeSyntax,
+  button: textSyntax,
+  click: serverSyntax,
+}
+
+/** A step as it is written, and the run that it shows. */
+export interface QuestionSource extends Pick<Section, 'line' | 'options' | 'hints' | 'reply'> {
+  readonly fields: QuestionFields
+  /** The question or task. */
+  readonly text: string
+  readonly scenario: Scenario
+  readonly at: Micros
+}
+
+type WrittenQuestion = { readonly fields?: QuestionFields } & Partial<
+  Pick<SectionText, 'options' | 'hints' | 'reply'>
+>
+
+interface QuestionSyntax<Question> {
+  /** Returns `null` if the step does not ask this kind of question. */
+  read(source: QuestionSource): Question | null
+  write(question: Question): WrittenQuestion
+}
+
+const QUESTION_SYNTAXES: { [Kind in TourQuestion['kind']]: QuestionSyntax<TourQuestion & { kind: Kind }> } = {
+  choice: {
+    read({ text, options, reply, line }) {
+      if (options.length === 0) return null
+      const checked = options.flatMap(({ isChecked }, i) => (isChecked ? [i] : []))
+      if (checked.length > 1)
+        throw new MarkdownError(
+          line,
+          t(/* id: severalCorrectOptions */ 'Mark at most one option with “[x]”.'),
+        )
+      return {
+        kind: 'choice',
+        text,
+        options: options.map((option) => ({ text: option.text, reply: option.reply || reply })),
+        right: checked[0] ?? null,
+      }
+    },
+    write: ({ options, right }) => ({
+      options: options.map((option, i) => ({ ...option, isChecked: i === right })),
+    }),
+  },
+  servers: {
+    read: ({ fields: { answer }, text, reply }) =>
+      typeof answer === 'object' ? { kind: 'servers', text, right: answer, reply } : null,
+    write: ({ right, reply }) => ({ fields: { answer: right }, reply }),
+  },
+  number: {
+    read: ({ fields: { answer }, text, reply }) =>
+      typeof answer === 'number' ? { kind: 'number', text, right: answer, reply } : null,
+    write: ({ right, reply }) => ({ fields: { answer: right }, reply }),
+  },
+  winners: {
+    read: ({ fields, text, reply }) => (fields.ask === 'winners' ? { kind: 'winners', text, reply } : null),
+    write: ({ reply }) => ({ fields: { ask: 'winners' }, reply }),
+  },
+  'what if': {
+    read({ fields: { whatIf, until }, text, reply, line }) {
+      if (whatIf === undefined) return null
+      if (until === undefined)
+        throw new MarkdownError(line, t('The field “{name}” is missing.', { name: 'until' }))
+      return { kind: 'what if', text, act: whatIf, until, reply }
+    },
+    write: ({ act, until, reply }) => ({ fields: { whatIf: act, until }, reply }),
+  },
+  do: {
+    read: ({ fields: { button, click = null }, text }) =>
+      button === undefined ? null : { kind: 'do', text, button, server: click },
+    write: ({ button, server }) => ({ fields: { button, ...(server !== null && { click: server }) } }),
+  },
+}
+
+/** Whether a section has options, a `###` heading or a field that only a question can have. */
+export const asksQuestion = ({ options, prompt, fields }: Section): boolean =>
+  options.length > 0 ||
+  prompt !== null ||
+  [...readMap(fields).keys()].some((name) => name in QUESTION_FIELD_SYNTAXES)
+
+/** Returns a step's text and that of its question. Without a `###` heading, the last paragraph asks the question. */
+export function splitStepText({ paragraphs, prompt }: SectionText, hasQuestion: boolean) {
+  const endsWithQuestion = hasQuestion && prompt === null
+  return {
+    text: (endsWithQuestion ? paragraphs.slice(0, -1) : paragraphs).join('\n\n'),
+    questionText: (endsWithQuestion ? paragraphs.at(-1) : prompt) ?? '',
+  }
+}
+
+/**
+ * Reads the question of a step for which `asksQuestion` holds.
+ * @throws MarkdownError If the step fits no kind of question, or several.
+ */
+export function readQuestion(source: QuestionSource): TourQuestion {
+  const [question, other] = Object.values(QUESTION_SYNTAXES).flatMap((syntax) => syntax.read(source) ?? [])
+  if (question !== undefined && other === undefined) return question
+  throw new MarkdownError(
+    source.line,
+    question === undefined
+      ? t(
+          /* id: questionLacksAnswer */ 'This step’s question has no way to answer it. Add “- [ ]” options, or a field such as “> answer: 3”.',
+        )
+      : t('This step mixes two kinds of question. Split it into two steps.'),
+  )
+}
+
+/** Returns the fields and text with which a question is written. */
+export const writeQuestion = (question: TourQuestion): WrittenQuestion =>
+  (QUESTION_SYNTAXES[question.kind] as QuestionSyntax<TourQuestion>).write(question)

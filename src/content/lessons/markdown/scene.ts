@@ -1,0 +1,228 @@
+// The `scenario` block, which starts a scene. See docs/lessons.md.
+
+import { dequal } from 'dequal'
+import { type Micros, type ServerId, type Term, term } from '#core/base/ids.ts'
+import { BREAKABLE_RULE_TRAITS } from '#core/raft/model/breakable-rules.ts'
+import { DEFAULT_SCENARIO, SCENARIO_FORMAT_DEFAULTS, type Scenario } from '#core/scenario/scenario.ts'
+import { buildInitialCommand, buildScenario } from '#core/scenario/script-builders.ts'
+import { diffSettings, type SettingKey } from '#core/scenario/settings/definition.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+import type { InitialServerState, ScriptItem } from '#core/simulation/script.ts'
+import type { Settings } from '#core/simulation/settings.ts'
+import { MarkdownError } from './error.ts'
+import { interventionSyntax } from './interventions.ts'
+import {
+  booleanSyntax,
+  choiceSyntax,
+  expected,
+  integerSyntax,
+  listSyntax,
+  nullableSyntax,
+  objectSyntax,
+  readItems,
+  readMap,
+  type Syntax,
+  textSyntax,
+  unknownName,
+} from './syntax.ts'
+import { commandSyntax, serverSyntax, settingsSyntax, timeSyntax } from './values.ts'
+import { formatYamlFields, type YamlNode } from './yaml.ts'
+
+/** `380 ms: crash S1`. After `380 ms +2`, two other events of that microsecond run first. */
+const scriptItemSyntax: Syntax<ScriptItem> = {
+  read(node) {
+    const [entry, ...others] = node.value instanceof Map ? readMap(node) : []
+    if (entry === undefined || others.length > 0) return expected(node, '100 ms: crash S1')
+    const [, time = '', skip = 0] = /^(.*?)(?: \+(\d{1,9}))?$/s.exec(entry[0]) ?? []
+    return {
+      at: timeSyntax.read({ line: node.line, value: time }),
+      skip: Number(skip),
+      act: interventionSyntax.read(entry[1]),
+    }
+  },
+  write: ({ at, skip, act }) => ({
+    [`${timeSyntax.write(at)}${skip === 0 ? '' : ` +${skip}`}`]: interventionSyntax.write(act),
+  }),
+}
+
+/** A log as a list of terms, each optionally followed by its command: `[1, 1, 2 put y 5]`. */
+const logSyntax: Syntax<InitialServerState['log']> = {
+  read: (node) =>
+    readItems(node).map((item, i) => {
+      const [, digits, command] =
+        /^(\d{1,9})(?: (\D.*))?$/.exec(textSyntax.read(item)) ?? expected(item, '[1, 1, 2 put y 5]')
+      const entryTerm = term(Number(digits))
+      return {
+        term: entryTerm,
+        command:
+          command === undefined
+            ? buildInitialCommand(i + 1, entryTerm)
+            : commandSyntax.read({ ...item, value: command }),
+      }
+    }),
+  write: (log) =>
+    log.map(({ term, command }, i) =>
+      dequal(command, buildInitialCommand(i + 1, term))
+        ? `${term}`
+        : `${term} ${commandSyntax.write(command)}`,
+    ),
+}
+
+const initialFieldsSyntax = objectSyntax<Partial<InitialServerState>>({
+  name: textSyntax,
+  currentTerm: integerSyntax as Syntax<Term>,
+  votedFor: nullableSyntax(serverSyntax),
+  log: logSyntax,
+  commitIndex: integerSyntax as Syntax<never>,
+  isLeader: booleanSyntax as Syntax<true>,
+  isDown: booleanSyntax as Syntax<true>,
+})
+
+const initialStateSyntax: Syntax<InitialServerState> = {
+  read(node) {
+    const fields = initialFieldsSyntax.read(node)
+    return { currentTerm: fields.log?.at(-1)?.term ?? term(0), votedFor: null, log: [], ...fields }
+  },
+  write: initialFieldsSyntax.write,
+}
+
+const SETTING_BY_MISTAKE = new Map(
+  Object.entries(BREAKABLE_RULE_TRAITS).map(([key, { name }]) => [name, key as SettingKey]),
+)
+
+interface SceneFields {
+  /** The name by which later scenes refer to this one. */
+  readonly id?: string
+  /** The `id` of an earlier scene, which supplies whatever this one leaves out, and the start of its script. */
+  readonly from?: string
+  /** Leaves out the interventions of that scene's script from this time on. */
+  readonly until?: Micros
+  readonly name?: string
+  readonly seed?: number
+  readonly servers?: number
+  readonly settings?: Partial<Settings>
+  readonly break?: readonly string[]
+  readonly select?: ServerId
+  readonly initial?: readonly InitialServerState[]
+  readonly script?: readonly ScriptItem[]
+}
+
+const sceneSyntax = objectSyntax<SceneFields>({
+  id: textSyntax,
+  from: textSyntax,
+  until: timeSyntax,
+  name: textSyntax,
+  seed: integerSyntax,
+  servers: integerSyntax,
+  settings: settingsSyntax,
+  break: listSyntax(choiceSyntax([...SETTING_BY_MISTAKE.keys()])),
+  select: serverSyntax,
+  initial: listSyntax(initialStateSyntax),
+  script: listSyntax(scriptItemSyntax),
+})
+
+/** The scene of steps that no `scenario` block precedes, and the source of the fields that a block leaves out. */
+export const DEFAULT_SCENE: Scenario = buildScenario({
+  name: '',
+  seed: DEFAULT_SCENARIO.seed,
+  view: DEFAULT_SCENARIO.view,
+})
+
+/** Merges scripts in time order. At equal times, items keep their order. */
+export const mergeScripts = (...scripts: readonly (readonly ScriptItem[])[]): ScriptItem[] =>
+  scripts.flat().sort((a, b) => a.at - b.at)
+
+/**
+ * Reads a `scenario` block as a valid scenario without steps.
+ * @param named The earlier scenes that have an `id`. This one is added if it has one.
+ * @throws MarkdownError
+ */
+export function readScene(node: YamlNode, named: Map<string, Scenario>): Scenario {
+  const fields = sceneSyntax.read(node)
+  const { from, until = Infinity, script = [], select } = fields
+  const lineOf = (name: string) => readMap(node).get(name)?.line ?? node.line
+  const base =
+    from === undefined
+      ? DEFAULT_SCENE
+      : (named.get(from) ?? unknownName(lineOf('from'), from, [...named.keys()]))
+  // Listing the broken rules again mends those that are left out.
+  const switches = [...SETTING_BY_MISTAKE].flatMap(([name, key]) =>
+    fields.break === undefined ? [] : [[key, fields.break.includes(name)]],
+  )
+  const setup: Scenario = {
+    ...base,
+    name: fields.name ?? base.name,
+    seed: fields.seed ?? base.seed,
+    servers: fields.servers ?? fields.initial?.length ?? base.servers,
+    settings: { ...base.settings, ...Object.fromEntries(switches), ...fields.settings },
+    initial: fields.initial ?? base.initial,
+    script: [],
+    view: DEFAULT_SCENE.view,
+  }
+  const inherited = base.script.filter(({ at }) => at < until)
+  const withItems = (count: number) => ({ ...setup, script: mergeScripts(inherited, script.slice(0, count)) })
+  const selection = select === undefined ? null : { kind: 'server' as const, server: select }
+  const checked = validateScenario({ ...withItems(script.length), view: { ...setup.view, selection } })
+  if (checked.ok) {
+    if (fields.id !== undefined) named.set(fields.id, checked.scenario)
+    return checked.scenario
+  }
+  // Blame the first part of the block that makes the scenario invalid.
+  const itemLines = readItems(readMap(node).get('script') ?? { line: 0, value: '' }).map(({ line }) => line)
+  const bare = { ...DEFAULT_SCENE, servers: setup.servers }
+  const parts: (readonly [line: number, build: () => Scenario])[] = [
+    [lineOf('servers'), () => bare],
+    [lineOf('settings'), () => ({ ...bare, settings: setup.settings })],
+    [lineOf('initial'), () => ({ ...bare, initial: setup.initial })],
+    [node.line, () => withItems(0)],
+    ...itemLines.map((line, i) => [line, () => withItems(i + 1)] as const),
+  ]
+  const [line = lineOf('select')] = parts.find(([, build]) => !validateScenario(build()).ok) ?? []
+  throw new MarkdownError(line, checked.sentence)
+}
+
+/** Formats the contents of the scenes' `scenario` blocks. A scene that starts like an earlier one refers to it. */
+export function formatScenes(scenes: readonly Scenario[]): string[][] {
+  const bases = scenes.map((scene, i) => findBase(scene, scenes.slice(0, i)))
+  const idOf = (index: number) => `scene-${index + 1}`
+  return scenes.map((scene, i) => {
+    const { name, seed, servers, initial, script, view } = scene
+    const base = bases[i]
+    const inherited = (base && scenes[base.index]) ?? DEFAULT_SCENE
+    const changed = Object.entries(diffSettings(inherited.settings, scene.settings))
+    const mistakes = [...SETTING_BY_MISTAKE]
+    const isMistake = ([changedKey]: readonly [string, unknown]) =>
+      mistakes.some(([, key]) => key === changedKey)
+    const settings = changed.filter((entry) => !isMistake(entry))
+    const until = base && inherited.script[base.sharedItems]?.at
+    const rest = script.slice(base?.sharedItems)
+    const fields: SceneFields = {
+      ...(bases.some((other) => other?.index === i) && { id: idOf(i) }),
+      ...(base ? { from: idOf(base.index) } : { seed, servers, ...(initial && { initial }) }),
+      ...(until !== undefined && { until }),
+      ...(name !== inherited.name && { name }),
+      ...(settings.length > 0 && { settings: Object.fromEntries(settings) }),
+      ...(changed.some(isMistake) && {
+        break: mistakes.flatMap(([name, key]) => (scene.settings[key] ? name : [])),
+      }),
+      ...(view.selection?.kind === 'server' && { select: view.selection.server }),
+      ...(rest.length > 0 && { script: rest }),
+    }
+    return formatYamlFields(sceneSyntax.write(fields), ['initial', 'script'])
+  })
+}
+
+/** Returns the earlier scene with the same cluster that shares the most with `scene`, if that saves any lines. */
+function findBase(scene: Scenario, earlier: readonly Scenario[]) {
+  const candidates = earlier.flatMap((other, index) => {
+    const isSameCluster =
+      other.seed === scene.seed && other.servers === scene.servers && dequal(other.initial, scene.initial)
+    const until = other.script.find((item, i) => !dequal(item, scene.script[i]))?.at ?? Infinity
+    const sharedItems = other.script.filter(({ at }) => at < until).length
+    const sharesSetup =
+      scene.initial !== null ||
+      (dequal(other.settings, scene.settings) && !dequal(scene.settings, SCENARIO_FORMAT_DEFAULTS.settings))
+    return isSameCluster && (sharedItems > 0 || sharesSetup) ? [{ index, sharedItems }] : []
+  })
+  return candidates.toSorted((a, b) => b.sharedItems - a.sharedItems)[0]
+}

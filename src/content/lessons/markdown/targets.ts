@@ -1,0 +1,68 @@
+import { logIndex } from '#core/base/ids.ts'
+import type { HighlightTarget, TourPanelId } from '#core/scenario/tour-step.ts'
+import {
+  choiceSyntax,
+  convertedSyntax,
+  expected,
+  listSyntax,
+  readItems,
+  type Syntax,
+  textSyntax,
+} from './syntax.ts'
+import { messageSyntax, serverSyntax } from './values.ts'
+import type { YamlNode } from './yaml.ts'
+
+const PANELS = { logs: true, timeline: true, clients: true } satisfies Record<TourPanelId, true>
+
+/** A step's `focus` field: the panels to show. `ring` stands for none, which leaves all the space to the ring. */
+export const focusSyntax: Syntax<readonly TourPanelId[]> = convertedSyntax<
+  readonly TourPanelId[],
+  readonly (TourPanelId | 'ring')[]
+>(
+  listSyntax(choiceSyntax<TourPanelId | 'ring'>(['ring', ...(Object.keys(PANELS) as TourPanelId[])])),
+  (names) => names.filter((name) => name !== 'ring'),
+  (panels) => panels,
+)
+
+/** A step's `highlight` field, such as `[S1, entry 2, entry 3 on S1 S2, link S1 S2, message S1>S2#4]`. */
+export const highlightSyntax: Syntax<readonly HighlightTarget[]> = {
+  read: (node) => readItems(node).flatMap(readTargets),
+  write(targets) {
+    const items: string[] = []
+    for (const target of targets) {
+      const continued = target.kind === 'entry' && items.at(-1)?.startsWith(`entry ${target.index} on `)
+      items.push(
+        continued && target.server !== null ? `${items.pop()} S${target.server}` : formatTarget(target),
+      )
+    }
+    return items
+  },
+}
+
+function readTargets(node: YamlNode): HighlightTarget[] {
+  const text = textSyntax.read(node)
+  const [kind, first = '', second = '', ...rest] = text.split(' ')
+  const server = (value: string) => serverSyntax.read({ ...node, value })
+  if (/^S\d$/.test(text)) return [{ kind: 'server', server: server(text) }]
+  if (/^entry \d{1,9}( on .+)?$/.test(text)) {
+    const index = logIndex(Number(first))
+    return (rest.length === 0 ? [null] : rest.map(server)).map((id) => ({ kind: 'entry', server: id, index }))
+  }
+  if (kind === 'link' && rest.length === 0) return [{ kind, from: server(first), to: server(second) }]
+  if (kind === 'message' && second === '')
+    return [{ kind, message: messageSyntax.read({ ...node, value: first }) }]
+  return expected(node, '[S1, entry 2 on S1 S2, link S1 S2, message S1>S2#4]')
+}
+
+function formatTarget(target: HighlightTarget): string {
+  switch (target.kind) {
+    case 'server':
+      return `S${target.server}`
+    case 'entry':
+      return `entry ${target.index}${target.server === null ? '' : ` on S${target.server}`}`
+    case 'link':
+      return `link S${target.from} S${target.to}`
+    case 'message':
+      return `message ${messageSyntax.write(target.message)}`
+  }
+}

@@ -1,0 +1,98 @@
+// How the simulator's basic values are written in a lesson. See docs/lessons.md.
+
+import { type Micros, millis, type ServerId, serverId } from '#core/base/ids.ts'
+import type { KeyValueCommand } from '#core/raft/model/commands.ts'
+import { parseClientCommand } from '#core/scenario/parse-command.ts'
+import { SETTING_DEFINITIONS } from '#core/scenario/settings/all-definitions.ts'
+import type { SettingDefinition } from '#core/scenario/settings/definition.ts'
+import type { MessageId } from '#core/simulation/script.ts'
+import type { Settings } from '#core/simulation/settings.ts'
+import { MarkdownError } from './error.ts'
+import {
+  booleanSyntax,
+  choiceSyntax,
+  type FieldSyntaxes,
+  integerSyntax,
+  listSyntax,
+  objectSyntax,
+  patternSyntax,
+  type Syntax,
+  textSyntax,
+} from './syntax.ts'
+
+/** A time or duration, such as `110 ms` or `1.5 s`. */
+export const timeSyntax: Syntax<Micros> = patternSyntax(
+  /^(\d{1,9}(?:\.\d+)?) ?(ms|s)$/,
+  '100 ms',
+  (amount, unit) => millis(Number(amount) * (unit === 's' ? 1000 : 1)),
+  (time) => `${time / 1000} ms`,
+)
+
+/** A server, such as `S3`. */
+export const serverSyntax: Syntax<ServerId> = patternSyntax(
+  /^S([1-9])$/,
+  'S1',
+  (id) => serverId(Number(id)),
+  (id) => `S${id}`,
+)
+
+/** A list of servers, such as `[S1, S2]`. */
+export const serversSyntax: Syntax<readonly ServerId[]> = listSyntax(serverSyntax)
+
+/** Client Cn is node n + 10. */
+const CLIENT_ID_OFFSET = 10
+const parseNode = (name = '') => Number(name.slice(1)) + (name.startsWith('C') ? CLIENT_ID_OFFSET : 0)
+const formatNode = (id: number) => (id > CLIENT_ID_OFFSET ? `C${id - CLIENT_ID_OFFSET}` : `S${id}`)
+
+/** A client, such as `C1`. */
+export const clientSyntax: Syntax<number> = patternSyntax(/^(C[1-9]\d?)$/, 'C1', parseNode, formatNode)
+
+/** A message. `S1>S2#4` is the fourth one from S1 to S2, and `S1>S2#4.1` is its first duplicate. */
+export const messageSyntax: Syntax<MessageId> = patternSyntax(
+  /^([SC][1-9]\d?)>([SC][1-9]\d?)#(\d{1,9})(?:\.(\d{1,2}))?$/,
+  'S1>S2#4',
+  (from, to, n, copy) => ({ from: parseNode(from), to: parseNode(to), n: Number(n), copy: Number(copy) }),
+  ({ from, to, n, copy }) => `${formatNode(from)}>${formatNode(to)}#${n}${copy === 0 ? '' : `.${copy}`}`,
+)
+
+/** A command as it is typed in the simulator, such as `put x 3`. */
+export const commandSyntax: Syntax<KeyValueCommand> = {
+  read(node) {
+    const parsed = parseClientCommand(textSyntax.read(node))
+    if (!parsed.ok) throw new MarkdownError(node.line, parsed.sentence)
+    return parsed.command
+  },
+  write(command) {
+    switch (command.kind) {
+      case 'Put':
+        return `put ${command.key} ${command.value}`
+      case 'Get':
+        return `get ${command.key}`
+      case 'Delete':
+        return `delete ${command.key}`
+      case 'CompareAndSet':
+        return `cas ${command.key} ${command.expected} ${command.value}`
+    }
+  },
+}
+
+const PARTS_PER_MILLION_IN_PERCENT = 10_000
+
+const chanceSyntax: Syntax<number> = patternSyntax(
+  /^(\d{1,3}(?:\.\d+)?) ?%$/,
+  '10%',
+  (percent) => Math.round(Number(percent) * PARTS_PER_MILLION_IN_PERCENT),
+  (chance) => `${chance / PARTS_PER_MILLION_IN_PERCENT}%`,
+)
+
+const getSettingSyntax = (definition: SettingDefinition): Syntax<unknown> =>
+  definition.kind === 'choice'
+    ? choiceSyntax(definition.choices.map(({ value }) => value))
+    : { time: timeSyntax, count: integerSyntax, chance: chanceSyntax, switch: booleanSyntax }[definition.kind]
+
+/** Some of the simulation's settings, such as `{preVote: true, latencyMax: 20 ms, loss: 5%}`. */
+export const settingsSyntax: Syntax<Partial<Settings>> = objectSyntax(
+  Object.fromEntries(SETTING_DEFINITIONS.map((row) => [row.key, getSettingSyntax(row)])) as FieldSyntaxes<
+    Partial<Settings>
+  >,
+)

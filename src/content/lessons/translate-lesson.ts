@@ -1,0 +1,55 @@
+// A lesson's translation is a Markdown file beside it. The build adds its text to the language's catalog, with the
+// lesson or step as the context, so that only readers of that language download it.
+
+import { tInContext } from '#core/i18n/translate.ts'
+import { splitTermList } from '../narration/terms.ts'
+import type { Lesson, LessonScene, LessonStepDetails } from './lesson.ts'
+
+/** Returns the catalog context of the text of one step. That of the rest of the lesson is the lesson's ID. */
+export const getStepContext = (lessonId: string, stepId = ''): string => `${lessonId}/${stepId}`
+
+/** Returns a built-in lesson in the active language. Its keywords also keep the English ones. */
+export function translateLesson(lesson: Lesson): Lesson {
+  const { id, keywords } = lesson
+  const translate = (text: string) => tInContext(id, text)
+  return {
+    ...lesson,
+    title: translate(lesson.title),
+    description: translate(lesson.description),
+    misconception: translate(lesson.misconception),
+    recap: lesson.recap.map(translate),
+    ...(keywords && {
+      keywords: [...new Set([...splitTermList(translate(keywords.join(', '))), ...keywords])],
+    }),
+    scenes: lesson.scenes.map((scene) => translateScene(id, scene)),
+  }
+}
+
+/** Returns a step's title and section in the active language. */
+export function translateStepDetails(lessonId: string, step: LessonStepDetails): LessonStepDetails {
+  const context = getStepContext(lessonId, step.id)
+  return { ...step, title: tInContext(context, step.title), section: tInContext(context, step.section) }
+}
+
+function translateScene(lessonId: string, { scenario, steps }: LessonScene): LessonScene {
+  const stops = scenario.stops.map((step, i) => translateFields(getStepContext(lessonId, steps[i]?.id), step))
+  return {
+    scenario: { ...scenario, stops },
+    steps: steps.map((step) => translateStepDetails(lessonId, step)),
+  }
+}
+
+/** The fields of a step or its question, at any depth, that hold text for the reader. */
+const TEXT_FIELDS = new Set(['text', 'reply', 'hints', 'button', 'label', 'notes'])
+
+function translateFields<Value>(context: string, value: Value, isText = false): Value {
+  if (typeof value === 'string') return isText ? (tInContext(context, value) as Value) : value
+  if (Array.isArray(value)) return value.map((item) => translateFields(context, item, isText)) as Value
+  if (typeof value !== 'object' || value === null) return value
+  return Object.fromEntries(
+    Object.entries(value).map(([name, field]) => [
+      name,
+      translateFields(context, field, TEXT_FIELDS.has(name)),
+    ]),
+  ) as Value
+}

@@ -1,0 +1,141 @@
+import { describe, expect, test } from 'vitest'
+import { COURSE_LESSONS } from '../lessons/course/course.ts'
+import { RAFT_FAQ } from '../lessons/faq.ts'
+import { importInChinese } from '../locales/testing/chinese.ts'
+import { searchCourse, searchScenarioLibrary } from './search.ts'
+
+const chinese = await importInChinese(async () => ({
+  ...(await import('../lessons/faq.ts')),
+  ...(await import('../lessons/course/course.ts')),
+  ...(await import('./search.ts')),
+}))
+
+const findLessons = (query: string) => searchCourse(query).map(({ lesson }) => lesson.id)
+
+test.for([
+  ['quorum', 'more-than-half-down'],
+  ['split brain', 'two-leaders'],
+  ['Split-Brain', 'two-leaders'],
+  ['what is a netsplit?', 'two-leaders'],
+  ['section 5.4.2', 'is-a-majority-enough'],
+  ['joint consensus', 'completing-a-change'],
+  ['what happens when the leader dies?', 'whose-log-is-right'],
+  ['§5.2', 'who-decides-who-leads'],
+  ['section 6', 'not-all-at-once'],
+  ['fig. 8', 'is-a-majority-enough'],
+  ['Figure 13', 'install-snapshot'],
+  ['snapsh', 'log-too-long'],
+  ['snapshott', 'log-too-long'],
+  ['cloudflare', 'partial-connectivity'],
+  ['Paxos', 'replicated-state-machine'],
+  ['Raft vs Paxos', 'replicated-state-machine'],
+  ['difference between Raft and Paxos', 'replicated-state-machine'],
+  ['Figure 9', 'which-can-win'],
+  ['5.4.3', 'which-can-win'],
+  ['safety proof', 'which-can-win'],
+  ['votedFor', 'what-must-be-on-disk'],
+  ['learner', 'new-empty-server'],
+  ['ReadIndex', 'may-the-leader-answer-alone'],
+  ['dirty read', 'may-the-leader-answer-alone'],
+  ['Byzantine', 'failure-model'],
+  ['log matching', 'could-these-logs-occur'],
+  ['randomized timeout', 'two-ask-at-once'],
+  ['idempotence', 'carried-out-twice'],
+  ['broadcastTime', 'timeout-too-short'],
+  ['rollback', 'whose-log-is-right'],
+  ['even number', 'more-than-half-down'],
+] as const)('"%s" finds the lesson %s', ([query, lesson]) => expect(findLessons(query)).toContain(lesson))
+
+test.for([
+  ['leadership transfer', 'maintenance-transfer'],
+  ['TimeoutNow', 'maintenance-transfer'],
+  ['pipelining', 'pipeline-open'],
+] as const)('"%s" finds the library scenario %s', ([query, scenario]) =>
+  expect(searchScenarioLibrary(query).map(({ id }) => id)).toContain(scenario),
+)
+
+test('a lesson that mentions a subject in passing does not hide the scenarios about it', () => {
+  expect(findLessons('batching')).not.toEqual([])
+  expect(searchScenarioLibrary('batching')[0]?.chapter).toBe('Performance')
+})
+
+test('a figure is found by its whole number only', () => {
+  expect(findLessons('Figure 2').length).toBeGreaterThan(0)
+  for (const { lesson } of searchCourse('Figure 2')) expect(JSON.stringify(lesson)).toMatch(/Figure 2\b/)
+  expect(findLessons('Figure 99')).toEqual([])
+})
+
+test('every title and common question finds its lesson', () => {
+  for (const { id, title } of COURSE_LESSONS) expect(findLessons(title), title).toContain(id)
+  for (const { lesson, text } of RAFT_FAQ) expect(findLessons(text), text).toContain(lesson)
+})
+
+test('the text of a step leads to that step', () => {
+  for (const lesson of COURSE_LESSONS) {
+    const steps = lesson.scenes.flatMap(({ scenario }) => scenario.stops)
+    const found = searchCourse(steps.at(-1)?.text ?? '').find((result) => result.lesson === lesson)
+    expect(found?.step, lesson.id).toBe(steps.length)
+  }
+})
+
+test('an empty or unrelated search finds nothing', () => {
+  expect(['', ' ', '((', 'marmalade'].flatMap(findLessons)).toEqual([])
+})
+
+describe('in Chinese', () => {
+  const find = (query: string) => chinese.searchCourse(query).map(({ lesson }) => lesson.id)
+
+  test.for([
+    ['法定人数', 'more-than-half-down'],
+    ['多数派', 'more-than-half-down'],
+    ['脑裂', 'two-leaders'],
+    ['什么是脑裂？', 'two-leaders'],
+    ['快照', 'log-too-long'],
+    ['节点宕机怎么办', 'more-than-half-down'],
+    ['图８', 'is-a-majority-enough'],
+    ['第 5.4.2 节', 'is-a-majority-enough'],
+    ['领导人选举', 'who-decides-who-leads'],
+    ['图8', 'is-a-majority-enough'],
+    ['Figure 13', 'install-snapshot'],
+    ['quorum', 'more-than-half-down'],
+    ['split brain', 'two-leaders'],
+    ['AppendEntries', 'append-entries'],
+    ['AppendEntries消息', 'append-entries'],
+    ['Raft 和 Paxos 的区别', 'replicated-state-machine'],
+    ['图 9', 'which-can-win'],
+    ['安全性证明', 'which-can-win'],
+    ['选主', 'who-decides-who-leads'],
+    ['日志同步', 'append-entries'],
+    ['一致性算法', 'raft-in-three-minutes'],
+    ['线性一致性', 'may-the-leader-answer-alone'],
+    ['拜占庭', 'failure-model'],
+    ['幂等', 'carried-out-twice'],
+    ['扩容', 'new-empty-server'],
+    ['回滚', 'whose-log-is-right'],
+    ['偶数', 'more-than-half-down'],
+  ] as const)('"%s" finds the lesson %s among the first', ([query, lesson]) =>
+    expect(find(query).slice(0, 5)).toContain(lesson),
+  )
+
+  test.for([
+    ['领导权转移', 'maintenance-transfer'],
+    ['leadership transfer', 'maintenance-transfer'],
+    ['流水线', 'pipeline-open'],
+  ] as const)('"%s" finds the library scenario %s', ([query, scenario]) =>
+    expect(chinese.searchScenarioLibrary(query).map(({ id }) => id)).toContain(scenario),
+  )
+
+  test('a figure is found by its whole number only', () => {
+    expect(find('图 2').sort()).toEqual(findLessons('Figure 2').sort())
+    expect(find('图 1')).toEqual(['replicated-state-machine'])
+  })
+
+  test('every title and common question finds its lesson', () => {
+    for (const { id, title } of chinese.COURSE_LESSONS) expect(find(title), title).toContain(id)
+    for (const { lesson, text } of chinese.RAFT_FAQ) expect(find(text), text).toContain(lesson)
+  })
+
+  test('an empty or unrelated search finds nothing', () => {
+    expect(['。', '什么', '果酱', '图 99'].flatMap(find)).toEqual([])
+  })
+})

@@ -1,0 +1,10 @@
+import { LESSON_CHAPTERS, type Lesson } from '#content/lessons/lesson.ts'
+import { readLesson } from '#content/lessons/markdown/parse-lesson.ts'
+import { CONTENT_PATHS, listContentFiles, readContentFile } from './files.ts'
+
+const CHAPTER_ORDER: readonly Lesson['chapter'][] = [null, ...LESSON_CHAPTERS, 'Outages']
+
+/** The lessons in English, sorted by chapter and `order`. */
+export const lessons = listContentFiles(CONTENT_PATHS.course)
+  .map((path) => readContentFile(path, readLesson))
+  .sort((a, b) => CHAPTER_ORDER.indexOf(a.chapter) - CHAPTER_ORDER.indexOf(b.chapter) || a.order - b.order)

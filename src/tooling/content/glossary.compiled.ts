@@ -1,0 +1,7 @@
+import { CONTENT_PATHS, readContentFile } from './files.ts'
+import { readGlossaryEntry } from './glossary-entry.ts'
+
+/** The glossary in English. */
+export const terms = readContentFile(CONTENT_PATHS.glossary, ({ sections }) =>
+  sections.map(readGlossaryEntry),
+)

@@ -1,0 +1,8 @@
+import { CONTENT_PATHS, listContentFiles, readContentFile } from './files.ts'
+import { readLibraryEntry } from './library-entry.ts'
+
+/** The library's scenarios with a tour, in English, sorted by `order`. */
+export const entries = listContentFiles(CONTENT_PATHS.library)
+  .map((path) => readContentFile(path, readLibraryEntry))
+  .sort((a, b) => a.order - b.order)
+  .map(({ entry }) => entry)

@@ -1,0 +1,140 @@
+// Pairs the text of each Markdown file with that of its translation, by section ID, to add it to a catalog.
+
+import type { MarkdownDocument, Section } from '#content/lessons/markdown/document.ts'
+import { MarkdownError } from '#content/lessons/markdown/error.ts'
+import { RECAP_ID } from '#content/lessons/markdown/fields.ts'
+import { listRecapItems } from '#content/lessons/markdown/parse-lesson.ts'
+import { asksQuestion, splitStepText } from '#content/lessons/markdown/questions.ts'
+import { readItems, readMap, textSyntax, unknownName } from '#content/lessons/markdown/syntax.ts'
+import type { YamlNode } from '#content/lessons/markdown/yaml.ts'
+import { getStepContext } from '#content/lessons/translate-lesson.ts'
+import { messageKey } from '#core/i18n/translate.ts'
+import { CONTENT_PATHS, listContentFiles, readContentFile } from '../content/files.ts'
+import { readGlossaryEntry } from '../content/glossary-entry.ts'
+import { getLibraryDescription } from '../content/library-entry.ts'
+import { checkTranslation } from './catalog.ts'
+
+/** A piece of text in the Markdown content. */
+export interface ContentMessage {
+  /** The English file, relative to `src/content`. */
+  readonly file: string
+  /** The message's key in a catalog. */
+  readonly key: string
+  readonly message: string
+  /** An empty string if there is none. */
+  readonly translation: string
+}
+
+/** Text with its catalog context, by a name that is the same in every language. */
+type Texts = Map<string, { readonly context: string; readonly text: string; readonly line: number }>
+/** Lists the text of a document, which is either `english` or a translation of it. */
+type ListTexts = (document: MarkdownDocument, english: MarkdownDocument) => Texts
+
+/**
+ * Lists all text of the lessons, the library, the glossary and the FAQ, with its translation to `locale`.
+ * @throws If a translation has text that its original lacks, or does not keep its citations and markup.
+ */
+export function listContentMessages(locale: string): ContentMessage[] {
+  const translated = new Set(listContentFiles('.', locale).map((path) => path.slice('./'.length)))
+  const files: (readonly [string, ListTexts])[] = [
+    ...listContentFiles(CONTENT_PATHS.course).map((path) => [path, listLessonTexts] as const),
+    ...listContentFiles(CONTENT_PATHS.library).map((path) => [path, listLibraryTexts] as const),
+    [CONTENT_PATHS.faq, listFaqTexts],
+    [CONTENT_PATHS.glossary, listGlossaryTexts],
+  ]
+  return files.flatMap(([file, listTexts]) => {
+    const english = readContentFile(file, (document) => document)
+    const originals = listTexts(english, english)
+    const path = file.replace(/\.md$/, `.${locale}.md`)
+    const translations: Texts = translated.has(path)
+      ? readContentFile(path, (document) => checkTexts(listTexts(document, english), originals))
+      : new Map()
+    return [...originals].flatMap(([name, { context, text }]) => {
+      const translation = translations.get(name)?.text ?? ''
+      // Most fields are not text, so they count only if they are translated.
+      if (text === '' || (name.includes('>') && translation === '')) return []
+      return [{ file, key: messageKey(text, context), message: text, translation }]
+    })
+  })
+}
+
+function checkTexts(translations: Texts, originals: Texts): Texts {
+  for (const [name, { text, line }] of translations) {
+    if (text === '') continue
+    const original = originals.get(name)?.text || unknownName(line, name, [...originals.keys()])
+    const problem = checkTranslation(original, text)
+    if (problem !== null) throw new MarkdownError(line, `The translation of “${original}” ${problem}.`)
+  }
+  return translations
+}
+
+const readField = (node: YamlNode, name: string): string =>
+  readItems(readMap(node).get(name) ?? { line: 0, value: '' })
+    .map(textSyntax.read)
+    .join(', ')
+
+function listLessonTexts(document: MarkdownDocument, english: MarkdownDocument): Texts {
+  const id = readField(english.frontMatter, 'id')
+  const texts: Texts = new Map()
+  for (const name of ['title', 'description', 'misconception', 'keywords'])
+    texts.set(name, { context: id, text: readField(document.frontMatter, name), line: 1 })
+  for (const [i, text] of listRecapItems(document.sections).entries())
+    texts.set(`${RECAP_ID} ${i + 1}`, { context: id, text, line: document.sections.at(-1)?.line ?? 1 })
+  for (const section of document.sections.filter((section) => section.id !== RECAP_ID)) {
+    const original = english.sections.find((other) => other.id === section.id) ?? section
+    for (const [name, text] of listStepTexts(section, asksQuestion(original)))
+      texts.set(`${section.id} ${name}`, {
+        context: getStepContext(id, section.id),
+        text,
+        line: section.line,
+      })
+  }
+  return texts
+}
+
+function listStepTexts(section: Section, hasQuestion: boolean): (readonly [name: string, text: string])[] {
+  const { title, group, options, hints, reply, notes, fields } = section
+  return [
+    ...Object.entries({ title, group, ...splitStepText(section, hasQuestion), reply, notes }),
+    ...options.flatMap(({ text, reply }, i) => [
+      [`option ${i + 1}`, text] as const,
+      [`reply ${i + 1}`, reply] as const,
+    ]),
+    ...hints.map((hint, i) => [`hint ${i + 1}`, hint] as const),
+    ...listScalars(fields, '>'),
+  ]
+}
+
+function listScalars({ value }: YamlNode, path: string): (readonly [path: string, text: string])[] {
+  if (typeof value === 'string') return [[path, value]]
+  return [...value.entries()].flatMap(([key, child]) => listScalars(child, `${path}/${key}`))
+}
+
+/** A library scenario stores its name and steps in English, and they are looked up without a context (stored-text.ts). */
+function listLibraryTexts(document: MarkdownDocument, english: MarkdownDocument): Texts {
+  const texts = listLessonTexts(document, english)
+  for (const [name, entry] of texts)
+    if (name === 'title' || name.endsWith(' text')) texts.set(name, { ...entry, context: '' })
+  const [first] = document.sections
+  const introduction = texts.get(`${first?.id} text`)
+  if (introduction)
+    texts.set('description', { ...introduction, text: getLibraryDescription(introduction.text) })
+  const scenario = first?.scenarios[0]
+  if (scenario) texts.set('name', { context: '', text: readField(scenario, 'name'), line: scenario.line })
+  return texts
+}
+
+const listFaqTexts: ListTexts = ({ sections }) =>
+  new Map(sections.map(({ id, title, line }) => [id, { context: 'faq', text: title, line }]))
+
+const listGlossaryTexts: ListTexts = ({ sections }) =>
+  new Map(
+    sections.flatMap((section) => {
+      const { forms, definition } = readGlossaryEntry(section)
+      const { id, line } = section
+      return [
+        [`${id} forms`, { context: 'glossary', text: forms.join(', '), line }],
+        [id, { context: 'glossary', text: definition, line }],
+      ]
+    }),
+  )
