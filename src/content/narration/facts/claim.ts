@@ -61,6 +61,12 @@ export function formatClaimParts({ message, values }: Claim): SentencePart[] {
 /** Translates a claim to text without emphasis. */
 export const formatClaim = (sentence: Claim): string => formatSentenceParts(formatClaimParts(sentence))
 
+/** Quotes a command that is a phrase, such as “add S4”, which would otherwise run into the sentence around it. */
+function formatCommandInSentence(command: ClientCommand): string {
+  const text = formatCommandAsInLog(command)
+  return 'key' in command ? text : t('“{command}”', { command: text })
+}
+
 /** How each placeholder that is not a plain number is printed. Durations are in microseconds. */
 const VALUE_FORMATS = {
   server: formatNodeName,
@@ -99,7 +105,7 @@ const VALUE_FORMATS = {
   message: ({ kind, from }: { kind: MessageKind; from: NodeId }) => describeMessageKind(kind, from),
   // An imported trace has only the text of a command.
   command: (command: ClientCommand | string) =>
-    typeof command === 'string' ? command : formatCommandAsInLog(command),
+    typeof command === 'string' ? command : formatCommandInSentence(command),
   result: ({ command, result }: { command: ClientCommand; result: CommandResult }) =>
     formatCommandResult(command, result),
   writes: (writes: MissingCommittedEntries['writes']) => formatList(writes.map(describeLostWrite)),

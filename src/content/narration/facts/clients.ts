@@ -105,6 +105,15 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
 const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost'> = {
   ClientSent: ({ command, server, attempt }, client) => {
     const values = { client, command, server, attempt }
+    if (attempt === 1 && command.kind === 'ChangeMembers')
+      return {
+        summary: [claim('clientSent', '{client} asks {server} for the membership change {command}.', values)],
+        statement: claim(
+          'clientSent',
+          '{client} <b>asked {server} for the membership change</b> {command}.',
+          values,
+        ),
+      }
     return {
       ...(attempt === 1 && {
         summary: [claim('clientSent', /* id: clientSends */ '{client} sends {command} to {server}.', values)],

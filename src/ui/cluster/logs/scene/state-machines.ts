@@ -165,7 +165,7 @@ function placeValues({ fontSize: preferred, minFontSize }: LogsLayout, box: Box,
 /** Says that a crash has emptied a state machine, unless it was already empty. */
 function describeLoss({ minFontSize: fontSize }: LogsLayout, server: ServerViewModel, box: Box): TextShape[] {
   if (!server.hasLostValues) return []
-  const text = [t('memory lost'), t('lost')].find((one) => estimateLabelWidth(one, fontSize) < box.width)
+  const text = [t('values lost'), t('lost')].find((one) => estimateLabelWidth(one, fontSize) < box.width)
   if (text === undefined || box.height < fontSize + 2) return []
   return [textShape(text, { ...centerOf(box), align: 'center' }, { fontSize, style: 'note' })]
 }
