@@ -61,11 +61,11 @@ test('logs can be analyzed, replayed and edited @journey', async ({ page }) => {
     const cellHeight = async () => (await cell(page, /^S4, entry 2/).boundingBox())?.height ?? 0
     const before = await cellHeight()
     await page.keyboard.press('p')
-    await expect(page.getByRole('heading', { name: 'Puzzles' })).toBeHidden()
+    await expect(page.getByRole('heading', { name: 'Examples' })).toBeHidden()
     expect(await cellHeight()).toBeGreaterThan(1.3 * before)
     await expect(answers(page)).toBeInViewport({ ratio: 0.8 })
     await page.keyboard.press('Escape')
-    await expect(page.getByRole('heading', { name: 'Puzzles' })).toBeVisible()
+    await expect(page.getByRole('heading', { name: 'Examples' })).toBeVisible()
   })
 })
 
@@ -141,6 +141,7 @@ test('choosing a leader fills in a term that suits the logs', async ({ page }) =
 
 test('a puzzle explains wrong answers and is marked as solved', async ({ page }) => {
   await openBoard(page)
+  await page.getByRole('link', { name: 'Puzzles and other exercises' }).click()
   await page.getByRole('link', { name: 'Puzzle 1', exact: true }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Puzzle 1 of 20')
   const userAnswers = page.getByRole('complementary', { name: 'Your answers' })
@@ -159,7 +160,7 @@ test('a puzzle explains wrong answers and is marked as solved', async ({ page })
   await expect(userAnswers).toContainText(sourceText('puzzleSolved'))
   await page.getByRole('link', { name: 'Next puzzle' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Puzzle 2 of 20')
-  await page.getByRole('link', { name: 'All puzzles and examples' }).click()
+  await page.getByRole('link', { name: 'All exercises' }).click()
   await expect(page.getByRole('link', { name: 'Puzzle 1, solved' })).toBeVisible()
   await expect(page.getByText('1 of 20 solved')).toBeVisible()
 })

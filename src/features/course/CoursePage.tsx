@@ -11,6 +11,7 @@ import { ClusterThumbnail } from '#ui/course/ClusterThumbnail.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { CourseSearch } from './CourseSearch.tsx'
 import { CourseTabs } from './CourseTabs.tsx'
+import { Exercises } from './Exercises.tsx'
 import { loadLessonAnswers } from './saved-answers.ts'
 
 interface Props {
@@ -18,14 +19,16 @@ interface Props {
   readonly onTry: (challenge: CourseChallenge) => void
 }
 
-/** The course overview: the lessons by chapter with a question search, the outages or the challenges. */
+/** The course overview: the lessons by chapter with a question search, the outages or the exercises. */
 export function CoursePage({ part, onTry }: Props) {
   const done = useStore(courseProgressStore, (state) => state.done)
   return (
     <CourseLayout title={t('Learn Raft by running it')} tabs={<CourseTabs current={part} />}>
       {part === 'lessons' && <Lessons done={done} />}
       {part === 'outages' && <Outages done={done} />}
-      {part === 'challenges' && <Challenges done={done} onTry={onTry} />}
+      {part === 'exercises' && (
+        <Exercises done={done} challenges={<Challenges done={done} onTry={onTry} />} />
+      )}
     </CourseLayout>
   )
 }

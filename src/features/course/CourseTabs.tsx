@@ -1,11 +1,14 @@
 import { t } from '#core/i18n/translate.ts'
-import { COURSE_URL_FRAGMENT, OUTAGES_URL_FRAGMENT, PRACTICE_URL_FRAGMENT } from '#services/routing/routes.ts'
+import {
+  COURSE_URL_FRAGMENT,
+  EXERCISES_URL_FRAGMENT,
+  OUTAGES_URL_FRAGMENT,
+} from '#services/routing/routes.ts'
 
 const TABS = [
   { part: 'lessons', label: t('Lessons'), fragment: COURSE_URL_FRAGMENT },
-  { part: 'practice', label: t('Practice'), fragment: PRACTICE_URL_FRAGMENT },
+  { part: 'exercises', label: t('Exercises'), fragment: EXERCISES_URL_FRAGMENT },
   { part: 'outages', label: t('Outages'), fragment: OUTAGES_URL_FRAGMENT },
-  { part: 'challenges', label: t('Challenges'), fragment: `${COURSE_URL_FRAGMENT}/challenges` },
 ] as const
 
 /** The links between the pages of the Learn section. */

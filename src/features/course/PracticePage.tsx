@@ -42,7 +42,7 @@ export function PracticePage({ route }: { route: RouteOfKind<'practice'> }) {
     container.current?.querySelector('h2')?.focus()
   }
   return (
-    <CourseLayout title={t('Practice Raft’s rules')} tabs={<CourseTabs current="practice" />}>
+    <CourseLayout title={t('Practice Raft’s rules')} tabs={<CourseTabs current="exercises" />}>
       <div className="practice-bar">
         <fieldset className="practice-actions" aria-label={t('Topic')}>
           {PRACTICE_TOPICS.map((option) => (

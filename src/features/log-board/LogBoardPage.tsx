@@ -1,13 +1,17 @@
-import { Check, QrCode, Undo2 } from 'lucide-react'
+import { QrCode, Undo2 } from 'lucide-react'
 import { useState } from 'react'
-import { useStore } from 'zustand'
 import type { LogBoardState } from '#analysis/log-board/board.ts'
 import { encodeClusterLogsForUrl } from '#analysis/log-board/text/board-url.ts'
 import { MAX_SERVERS } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { courseProgressStore } from '#services/persistence/progress.ts'
 import { toAbsoluteUrl } from '#services/routing/navigation.ts'
-import { LOG_BOARD_URL_FRAGMENT, type RouteOfKind } from '#services/routing/routes.ts'
+import {
+  EXERCISES_URL_FRAGMENT,
+  LOG_BOARD_URL_FRAGMENT,
+  PUZZLE_ROUTE_PREFIX,
+  puzzleUrlFragment,
+  type RouteOfKind,
+} from '#services/routing/routes.ts'
 import { copyTextToClipboard } from '#services/sharing/share.ts'
 import {
   isPresenting,
@@ -35,7 +39,6 @@ import { LogAnalysisPanel } from './LogAnalysisPanel.tsx'
 import { LogDiagramExport } from './LogDiagramExport.tsx'
 import { LogPuzzlePage } from './LogPuzzlePage.tsx'
 import { LogInputReading, LogTextEditor } from './LogTextEditor.tsx'
-import { LOG_PUZZLES, PUZZLE_ROUTE_PREFIX, puzzleProgressId } from './puzzles.ts'
 import '#ui/components/field.css'
 import '#ui/course/log-grid.css'
 import './log-board.css'
@@ -131,10 +134,7 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
               {presenting ? t('Exit') : t('Present')}
             </Button>
             <Button onClick={() => void share()}>{t('Copy link')}</Button>
-            <a
-              className="button"
-              href={`${LOG_BOARD_URL_FRAGMENT}/${PUZZLE_ROUTE_PREFIX}${encodeClusterLogsForUrl(board)}`}
-            >
+            <a className="button" href={puzzleUrlFragment(encodeClusterLogsForUrl(board))}>
               {t('Open as puzzle')}
             </a>
             <Button aria-expanded={isExportOpen} onClick={() => setExportOpen(!isExportOpen)}>
@@ -165,7 +165,6 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
         </aside>
         <div className="board-more">
           <div>
-            <PuzzleList />
             <section aria-label={t('Examples')}>
               <h2>{t('Examples')}</h2>
               <ul className="board-examples">
@@ -177,6 +176,9 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
                   </li>
                 ))}
               </ul>
+              <p className="board-hint">
+                <a href={EXERCISES_URL_FRAGMENT}>{t('Puzzles and other exercises')}</a>
+              </p>
             </section>
           </div>
           <div>
@@ -192,38 +194,3 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
 const isNumberedAlike = (a: LogBoardState, b: LogBoardState): boolean => a[0]?.firstIndex === b[0]?.firstIndex
 
 const isInField = (event: KeyboardEvent): boolean => isKeyEventInsideElement(event, 'input, textarea, select')
-
-/** Links to all puzzles and marks the solved ones. */
-function PuzzleList() {
-  const done = useStore(courseProgressStore, (state) => state.done)
-  const solved = LOG_PUZZLES.filter((logs) => done.includes(puzzleProgressId(logs)))
-  return (
-    <section aria-label={t('Puzzles')}>
-      <h2>{t('Puzzles')}</h2>
-      <p className="board-hint">
-        {t('What can you deduce from the logs? The puzzles get harder as you go.')}
-        <br />
-        <b>{t('{count} of {total} solved', { count: solved.length, total: LOG_PUZZLES.length })}</b>
-      </p>
-      <ol className="board-puzzles">
-        {LOG_PUZZLES.map((logs, i) => {
-          const isSolved = solved.includes(logs)
-          const number = i + 1
-          return (
-            <li key={logs}>
-              <a
-                href={`${LOG_BOARD_URL_FRAGMENT}/${PUZZLE_ROUTE_PREFIX}${logs}`}
-                aria-label={
-                  isSolved ? t('Puzzle {number}, solved', { number }) : t('Puzzle {number}', { number })
-                }
-                data-solved={isSolved || undefined}
-              >
-                {isSolved ? <Check aria-hidden="true" /> : number}
-              </a>
-            </li>
-          )
-        })}
-      </ol>
-    </section>
-  )
-}

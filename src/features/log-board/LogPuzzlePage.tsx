@@ -9,11 +9,16 @@ import {
   describeLeaderAndCommitIndex,
   withServerLabels,
 } from '#content/narration/log-board.ts'
+import { LOG_PUZZLES, puzzleProgressId } from '#content/practice/log-puzzles.ts'
 import { type ServerId, serverId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { markCourseItemDone } from '#services/persistence/progress.ts'
-import { LOG_BOARD_URL_FRAGMENT } from '#services/routing/routes.ts'
+import {
+  EXERCISES_URL_FRAGMENT,
+  LOG_BOARD_URL_FRAGMENT,
+  puzzleUrlFragment,
+} from '#services/routing/routes.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
@@ -28,10 +33,7 @@ import {
   EMPTY_PUZZLE_GUESS,
   explainPuzzleMistakes,
   isPuzzleGuessComplete,
-  LOG_PUZZLES,
-  PUZZLE_ROUTE_PREFIX,
   type PuzzleGuess,
-  puzzleProgressId,
 } from './puzzles.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
@@ -53,7 +55,7 @@ export function LogPuzzlePage({ logs }: { logs: string }) {
         <p>{decoded.sentence}</p>
       )}
       <p className="board-hint">
-        <a href={LOG_BOARD_URL_FRAGMENT}>{t('All puzzles and examples')}</a>
+        <a href={EXERCISES_URL_FRAGMENT}>{t('All exercises')}</a>
       </p>
     </CourseLayout>
   )
@@ -132,7 +134,7 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
             <div className="board-actions">
               {reasons.length > 0 && <Button onClick={() => setReasons(null)}>{t('Try again')}</Button>}
               {number > 0 && next !== undefined && (
-                <a className="button" href={`${LOG_BOARD_URL_FRAGMENT}/${PUZZLE_ROUTE_PREFIX}${next}`}>
+                <a className="button" href={puzzleUrlFragment(next)}>
                   {t('Next puzzle')}
                 </a>
               )}

@@ -2,9 +2,10 @@ import { expect, test } from 'vitest'
 import { analyzeLogBoard } from '#analysis/log-board/analyze.ts'
 import { findLogEntryOverwritePlan } from '#analysis/log-board/entry-loss.ts'
 import { decodeClusterLogsFromUrl } from '#analysis/log-board/text/board-url.ts'
+import { LOG_PUZZLES } from '#content/practice/log-puzzles.ts'
 import { serverId } from '#core/base/ids.ts'
 import { pickLogEntryToExplain } from './analysis.ts'
-import { EMPTY_PUZZLE_GUESS, explainPuzzleMistakes, isPuzzleGuessComplete, LOG_PUZZLES } from './puzzles.ts'
+import { EMPTY_PUZZLE_GUESS, explainPuzzleMistakes, isPuzzleGuessComplete } from './puzzles.ts'
 import { generateLogPuzzles, ratePuzzleDifficulty } from './testing/puzzle-generator.ts'
 
 function analyzeEncodedLogs(logs: string) {

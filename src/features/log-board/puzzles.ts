@@ -13,36 +13,6 @@ import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
-/** The puzzles' logs in their URL encoding, easiest first. A test checks them against `generateLogPuzzles`. */
-export const LOG_PUZZLES: readonly string[] = [
-  '112.111.1',
-  '3.44.4',
-  '1113.21.222',
-  '44.46.4',
-  '11.1.111',
-  '1.13.11d',
-  '111.22.2225d.226.221',
-  '12.12222.1222',
-  '2244.2246.224',
-  '24444446.24554d.24558',
-  '13333.15.13',
-  '1111.11.114d',
-  '22556d.22.222',
-  '114.116.14',
-  '33.35.3336.33.38',
-  '2.22224.2225.2.1',
-  '11345d.1134.114',
-  '1244.124446.1244447d',
-  '46.45.4558.49.455',
-  '24.35d.336',
-]
-
-/** URL path segment that opens logs as a quiz instead of in the editor, as in `#/board/ask/112.11.1`. */
-export const PUZZLE_ROUTE_PREFIX = 'ask/'
-
-/** Returns the ID under which a solved puzzle is saved in the user's progress. */
-export const puzzleProgressId = (logs: string): string => `board/${logs}`
-
 /** The user's answers to a log puzzle. `null` marks an unanswered question. */
 export interface PuzzleGuess {
   readonly isReachable: boolean | null

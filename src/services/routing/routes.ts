@@ -18,13 +18,13 @@ export interface ScenarioLink {
 export type Route =
   /** The simulator. Without a link it shows the user's current scenario. */
   | { readonly kind: 'cluster'; readonly link: ScenarioLink | null }
-  | { readonly kind: 'course'; readonly part: 'lessons' | 'outages' | 'challenges' }
+  | { readonly kind: 'course'; readonly part: 'lessons' | 'outages' | 'exercises' }
   /** A generated practice question. Parts that the URL leaves out are null. */
   | { readonly kind: 'practice'; readonly topic: string | null; readonly seed: number | null }
   | { readonly kind: 'lesson'; readonly id: string; readonly stepNumber: number }
   /** The editor of a saved lecture, or the list of lectures if `id` is null. */
   | { readonly kind: 'lectures'; readonly id: string | null }
-  /** A lecture being presented, given as a saved lecture's ID or as a whole encoded lecture. */
+  /** A lecture being presented, given by its ID or as a whole encoded lecture. */
   | { readonly kind: 'talk'; readonly source: string; readonly stepNumber: number }
   | { readonly kind: 'speaker'; readonly presentationId: string }
   /** The page for editing Raft logs. `logs` holds the encoded logs; null opens the default example. */
@@ -58,7 +58,7 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
   [/^#?$/, () => ({ kind: 'cluster', link: null })],
   [/^#\/learn$/, () => ({ kind: 'course', part: 'lessons' })],
   [/^#\/learn\/outages$/, () => ({ kind: 'course', part: 'outages' })],
-  [/^#\/learn\/challenges(?:\/\d{1,2})?$/, () => ({ kind: 'course', part: 'challenges' })],
+  [/^#\/learn\/(?:exercises|challenges(?:\/\d{1,2})?)$/, () => ({ kind: 'course', part: 'exercises' })],
   [
     /^#\/learn\/practice(?:\/([\w-]+)(?:\/(\d+))?)?$/,
     (topic, seed) => ({
@@ -148,6 +148,8 @@ export const SIMULATOR_URL_FRAGMENT = '#/'
 export const COURSE_URL_FRAGMENT = '#/learn'
 /** The URL fragment of the list of outages. */
 export const OUTAGES_URL_FRAGMENT = '#/learn/outages'
+/** The URL fragment of the page that lists practice questions, puzzles and challenges. */
+export const EXERCISES_URL_FRAGMENT = '#/learn/exercises'
 /** The URL fragment of the practice page, with the question that was shown last. */
 export const PRACTICE_URL_FRAGMENT = '#/learn/practice'
 /** The URL fragment of the list of lectures. */
@@ -187,7 +189,7 @@ export const SITE_SECTIONS: readonly SiteSection[] = [
     label: t('Learn'),
     fragment: COURSE_URL_FRAGMENT,
     routes: ['course', 'lesson', 'practice', 'assignment'],
-    keywords: [t('lessons'), t('course'), t('challenges')],
+    keywords: [t('lessons'), t('course')],
   },
   {
     label: t('Teach'),
@@ -207,7 +209,7 @@ export const SITE_SECTIONS: readonly SiteSection[] = [
     fragment: LOG_BOARD_URL_FRAGMENT,
     routes: ['board'],
     isTool: true,
-    keywords: [t('edit logs'), t('puzzles')],
+    keywords: [t('edit logs')],
   },
   {
     label: t('Check your Raft'),
@@ -234,6 +236,13 @@ export const lessonUrlFragment = (id: string, stepNumber = 1): string =>
 export const practiceUrlFragment = (topic: string, seed: number): string =>
   `${PRACTICE_URL_FRAGMENT}/${topic}/${seed}`
 
+/** The path segment that opens logs as a puzzle instead of in the editor, as in `#/board/ask/112.11.1`. */
+export const PUZZLE_ROUTE_PREFIX = 'ask/'
+
+/** Returns the URL fragment of the puzzle about the given encoded logs. */
+export const puzzleUrlFragment = (logs: string): string =>
+  `${LOG_BOARD_URL_FRAGMENT}/${PUZZLE_ROUTE_PREFIX}${logs}`
+
 /** The route's source for a new experiment on the scenario that is open in the simulator. */
 export const OPEN_SCENARIO_SOURCE = 'new'
 
@@ -252,7 +261,7 @@ export const lectureEditorUrlFragment = (id: string): string => `${LECTURES_URL_
 
 /**
  * Returns the URL fragment that presents a lecture, starting at the given step (1-based).
- * @param source A saved lecture's ID or a whole encoded lecture.
+ * @param source A built-in or saved lecture's ID, or a whole encoded lecture.
  */
 export const lecturePlaybackUrlFragment = (source: string, stepNumber = 1): string =>
   withStepNumber(`#/talk/${source}`, stepNumber)
