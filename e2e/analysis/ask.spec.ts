@@ -10,6 +10,7 @@ import {
   scenarioLinkAt,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
+import { choosePresentationTool } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
 // The Ask panel, which answers questions about the current state by simulating possible futures.
@@ -55,7 +56,7 @@ test('in presentation mode, the questions open beside the stage', async ({ page 
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 300))
   await expectPaused(page)
   await page.keyboard.press('p')
-  await page.getByRole('button', { name: 'Ask about this moment' }).click()
+  await choosePresentationTool(page, 'Ask about this moment')
   const questions = dialogByTitle(page, 'Ask about this moment')
   await questions.getByRole('button', { name: 'What must happen before it is committed?' }).click()
   await expect(questions).toContainText(

@@ -181,7 +181,7 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
     await walker.tabs('violation')
   },
   async course(walker) {
-    for (const part of ['', '/outages', '/challenges']) await walker.open(`learn${part}`, `#/learn${part}`)
+    for (const part of ['', '/outages', '/exercises']) await walker.open(`learn${part}`, `#/learn${part}`)
     await walker.click('Start challenge')
     await walker.open('course', '#/learn')
     await walker.page.getByRole('searchbox').fill('PreVote')
@@ -200,7 +200,12 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
   },
   async teaching(walker) {
     await walker.open('lectures', '#/lectures')
-    await walker.click('Start from “Raft in 45 minutes”')
+    await walker.click('Edit a copy')
+    await walker.open('lecture title page', '#/talk/raft-in-15-minutes')
+    await walker.press('p', 'title slide')
+    await walker.press('o', 'outline')
+    await walker.page.keyboard.press('Escape')
+    await walker.press('p', 'lecture title page again')
     await walker.open('assignment editor', '#/homework')
     await walker.page.getByRole('textbox').first().fill('第三周')
     await walker.page.getByRole('checkbox').first().check()
@@ -229,6 +234,7 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
   async 'speaker window'(walker) {
     await walker.open('lesson', `#/learn/${LESSON_ID}/2`)
     await walker.press('p', 'present mode')
+    await walker.click('Tools')
     await walker.popup('Open the speaker window')
   },
   async experiments(walker) {

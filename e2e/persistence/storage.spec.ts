@@ -39,7 +39,7 @@ async function saveAndLock(page: Page): Promise<void> {
 
 async function newLecture(page: Page, name: string): Promise<void> {
   await page.goto('/#/lectures')
-  await button(page, /^Start from/).click()
+  await button(page, 'Edit a copy').first().click()
   await nameField(page).fill(name)
 }
 

@@ -12,6 +12,7 @@ import {
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { chooseLessonOption, getStepText } from '../support/lessons.ts'
+import { choosePresentationTool } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
 // The pane that brings the algorithm, variables and causes to present mode, lessons and embeds.
@@ -27,7 +28,7 @@ test('a breakpoint that is set in present mode pauses the presentation', async (
   await openApp(page, await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 400))
   await expectPaused(page)
   await page.keyboard.press('p')
-  await paneButton(page).click()
+  await choosePresentationTool(page, 'Show or hide the algorithm')
   const section = pane(page).getByRole('button', { name: 'AppendEntries', exact: true })
   if ((await section.getAttribute('aria-expanded')) === 'false') await section.click()
   await pane(page)

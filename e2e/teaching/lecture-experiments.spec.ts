@@ -6,6 +6,7 @@ import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.t
 import { tourBar } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { waitForTourStep } from '../support/lessons.ts'
+import { openSpeakerWindow } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
 test.use({ viewport: { width: 1280, height: 720 } })
@@ -39,14 +40,11 @@ test('a lecture shows experiments and their runs with a clicker, in the speaker 
   await expectNoAxeViolations(page, 'the picker')
   const editor = page.url()
 
-  await page.getByRole('button', { name: 'Start lecture' }).click()
+  await page.getByRole('button', { name: 'Present now' }).click()
   await expect(page.getByText('40 of 40 runs')).toBeVisible()
   await expectNoAxeViolations(page, 'an experiment in present mode')
   const median = (await page.locator('td[data-statistic=Median]').first().textContent()) ?? ''
-  const [speaker] = await Promise.all([
-    page.waitForEvent('popup'),
-    page.getByRole('button', { name: 'Open the speaker window' }).click(),
-  ])
+  const speaker = await openSpeakerWindow(page)
   await expect(speaker.getByRole('table')).toContainText(median)
   await page.bringToFront()
 
@@ -84,7 +82,6 @@ test('a shared lecture skips an unknown experiment and reports a damaged one', a
   const sources = ['no-such-experiment', 'e1.damaged', (await encodeExperimentLink(OWN)) ?? '']
   const parts = sources.map((source) => ({ kind: 'experiment', source, title: '', notes: '' }) as const)
   await page.goto(`/#/talk/${await encodeLectureLink({ name: '', about: '', parts })}`)
-  await page.getByRole('button', { name: 'Start lecture' }).click()
   await expect(page.getByRole('main').getByRole('alert')).toContainText(
     anyOf(sourceText('experimentLinkIncomplete'), sourceText('noSuchExperiment')),
   )

@@ -13,6 +13,7 @@ import {
   tourBar,
 } from '../support/app.ts'
 import { getLesson, waitForTourStep } from '../support/lessons.ts'
+import { openSpeakerWindow } from '../support/presentation.ts'
 import { scanQrCode } from '../support/qr-code.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -70,12 +71,11 @@ test('a lecture of three lessons and two saved scenarios can be created and pres
     .getByRole('textbox', { name: 'Notes for “The leader crashes”' })
     .fill('Ask who was here last week.')
 
-  await page.getByRole('button', { name: 'Start lecture' }).click()
+  await page.getByRole('button', { name: 'Present now' }).click()
+  await expect(heading(page)).toHaveText('Raft, week 5')
+  await page.keyboard.press('PageDown')
   await waitForStepText(page)
-  const [speaker] = await Promise.all([
-    page.waitForEvent('popup'),
-    page.getByRole('button', { name: 'Open the speaker window' }).click(),
-  ])
+  const speaker = await openSpeakerWindow(page)
   const notes = speaker.getByRole('complementary', { name: 'Notes' })
   await expect(notes).toContainText(getLesson('who-decides-who-leads').title)
   await page.bringToFront()
@@ -145,4 +145,51 @@ test('a lecture of three lessons and two saved scenarios can be created and pres
     await expect(tourBar(phone)).toContainText('Now S3 crashes.')
     await expect(clusterStage(phone)).toBeVisible()
   })
+})
+
+test('a ready lecture starts with one click, and its outline, search and clicker stay in it', async ({
+  page,
+}) => {
+  test.slow()
+  const figure8 = getLesson('is-a-majority-enough').title
+  await page.goto('/#/lectures')
+  await page
+    .getByRole('group', { name: 'Raft in 45 minutes' })
+    .getByRole('button', { name: 'Present now' })
+    .click()
+  await expect(heading(page)).toHaveText('Raft in 45 minutes')
+  const back = page.getByRole('button', { name: 'Back', exact: true })
+  const place = await back.boundingBox()
+
+  await page.keyboard.press('Control+k')
+  await page.getByRole('combobox').fill('Figure 8')
+  await expect(page.getByRole('option').first()).toContainText('In this presentation')
+  await page.keyboard.press('Enter')
+  await expect(heading(page)).toContainText(figure8)
+  await expect(page).toHaveURL(/#\/talk\/raft-in-45-minutes\/\d+$/)
+  expect(await back.boundingBox()).toEqual(place)
+
+  const speaker = await openSpeakerWindow(page)
+  await speaker.getByRole('button', { name: 'Outline', exact: true }).click()
+  await dialogByTitle(speaker, 'Outline').locator('.tour-outline-link').first().click()
+  await expect(heading(page)).toHaveText(/\D1 \/ \d+$/)
+  await speaker.close()
+
+  await test.step('a scenario that the lecture lacks is a detour', async () => {
+    await waitForStepText(page)
+    const before = await readStepText(page)
+    await runCommand(page, 'A leader in the minority')
+    await expect(heading(page)).toContainText('A leader in the minority')
+    await waitForStepText(page)
+    await page.keyboard.press('PageUp')
+    await expect.poll(() => readStepText(page)).toBe(before)
+  })
+
+  // A slider would otherwise take the clicker's keys.
+  await page.getByRole('slider').focus()
+  await page.keyboard.press('PageUp')
+  await expect(heading(page)).toHaveText('Raft in 45 minutes')
+  await page.getByRole('button', { name: 'Outline' }).click()
+  await page.getByRole('button', { name: figure8, exact: true }).click()
+  await expect(heading(page)).toContainText(figure8)
 })

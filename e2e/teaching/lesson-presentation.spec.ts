@@ -105,8 +105,6 @@ test('dropping a message takes two clicks, and one key returns to the lesson', a
   await expect(serverButton(page, 3, 'leader')).toBeVisible()
   await expect(heading(page)).toHaveText(/3 \/ \d+$/)
   await page.keyboard.press('PageDown')
-  await expect(tourBar(page)).toContainText(sourceText('leftTour'))
-  await page.keyboard.press('PageUp')
   await expect(serverButton(page, 3, 'candidate')).toBeVisible()
   expect(await readStepText(page)).toBe(before)
 })
@@ -124,7 +122,7 @@ test('two clicks compare runs with and without a message, and one key returns to
   await expect(whatIf).toContainText(sourcePattern('dropIntervention'))
   // Playback starts automatically.
   await expect(whatIf.getByRole('button', { name: /^S3, leader, term/ })).toBeVisible()
-  await page.keyboard.press('PageUp')
+  await page.keyboard.press('PageDown')
   await expect(heading(page)).toHaveText(/3 \/ \d+$/)
   await waitForStepText(page)
   expect(await readStepText(page)).toBe(before)

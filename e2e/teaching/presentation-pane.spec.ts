@@ -11,6 +11,7 @@ import {
   serverButton,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
+import { choosePresentationTool } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
 // The pane beside the stage in present mode.
@@ -48,7 +49,7 @@ for (const servers of [3, 5, 9])
       await page.setViewportSize(viewport)
       for (const openDialog of [
         () => chooseAction(page, 'Settings…'),
-        () => page.getByRole('button', { name: 'Ask about this moment' }).click(),
+        () => choosePresentationTool(page, 'Ask about this moment'),
       ]) {
         await openDialog()
         await expectServersBeside(page, page.getByRole('dialog'), servers)
@@ -72,7 +73,7 @@ for (const servers of [3, 5, 9])
 test('a lesson step without logs makes room for a dialog, and the keys keep working', async ({ page }) => {
   await page.goto('/#/learn/raft-in-three-minutes/3')
   await page.getByRole('button', { name: 'Present' }).click()
-  await page.getByRole('button', { name: 'Ask about this moment' }).click()
+  await choosePresentationTool(page, 'Ask about this moment')
   await expectServersBeside(page, dialogByTitle(page, 'Ask about this moment'), 5)
   await expectNoAxeViolations(page, 'questions beside the stage')
   await page.keyboard.press('x')
@@ -90,7 +91,7 @@ test('a drawer that is open when the presentation starts moves into the pane', a
 
 test('a drawer covers neither run of a comparison', async ({ page }) => {
   await presentCluster(page, 5)
-  await page.getByRole('button', { name: 'What if…' }).click()
+  await choosePresentationTool(page, 'What if…')
   await page
     .getByRole('toolbar', { name: 'Intervention tools' })
     .getByRole('button', { name: 'Settings' })

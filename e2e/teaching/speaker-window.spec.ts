@@ -11,23 +11,21 @@ import {
   tourBar,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
+import { openSpeakerWindow } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
 // The speaker window, which controls the presentation in the audience window.
 
-async function openSpeakerWindow(page: Page): Promise<Page> {
+async function presentWithSpeakerWindow(page: Page): Promise<Page> {
   await page.getByRole('button', { name: 'Present', exact: true }).click()
-  const [speaker] = await Promise.all([
-    page.waitForEvent('popup'),
-    page.getByRole('button', { name: 'Open the speaker window' }).click(),
-  ])
+  const speaker = await openSpeakerWindow(page)
   await expect(serverButton(speaker, 1)).toBeVisible()
   return speaker
 }
 
 test('the speaker sees who can win before the audience does', async ({ page }) => {
   await page.goto('/#/learn/is-a-majority-enough/4')
-  const speaker = await openSpeakerWindow(page)
+  const speaker = await presentWithSpeakerWindow(page)
   const answer = speaker.getByRole('region', { name: 'Answer' })
   await expect(answer).toContainText(inOrder(sourceText('answerNotShown'), sourcePattern('canWin')))
   await expect(tourBar(page).getByRole('listitem')).toHaveCount(0)
@@ -45,7 +43,7 @@ test('the speaker window shows the logs, and its commands act on the audience wi
   test.slow()
   await openApp(page, await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 400))
   await expectPaused(page)
-  const speaker = await openSpeakerWindow(page)
+  const speaker = await presentWithSpeakerWindow(page)
   const lastEntry = logGrid(page).getByRole('gridcell', { name: /^S1,/ }).last()
   const name = (await lastEntry.getAttribute('aria-label')) ?? ''
   await expect(logGrid(speaker).getByRole('gridcell', { name })).toBeVisible()

@@ -202,7 +202,7 @@ function PartRow({ lectureId, index, part, partCount }: PartRowProps) {
               ? t('An experiment, about {minutes} min', { minutes: resolved.minutes })
               : t('{steps, plural, one {# step} other {# steps}}, about {minutes} min', {
                   steps: countTourSteps(resolved),
-                  minutes: resolved.minutes,
+                  minutes: Math.max(1, Math.round(resolved.minutes)),
                 })}
         </span>
       </span>

@@ -1,6 +1,7 @@
 import { FolderOpen, Plus, Trash2 } from 'lucide-react'
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
+import { READY_LECTURES, type ReadyLecture } from '#content/lectures/ready-lectures.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Lecture } from '#core/scenario/lecture.ts'
 import { describeLectureLength } from '#services/lectures/lecture-parts.ts'
@@ -18,14 +19,16 @@ import {
   GRADING_URL_FRAGMENT,
   HOMEWORK_URL_FRAGMENT,
   lectureEditorUrlFragment,
+  lecturePlaybackUrlFragment,
 } from '#services/routing/routes.ts'
 import { Button } from '#ui/components/Button.tsx'
+import { ClusterThumbnail } from '#ui/course/ClusterThumbnail.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { useFilePicker } from '#ui/hooks/use-file-picker.ts'
 import { LectureStorageWarning, PresentLectureButton } from './controls.tsx'
 import './lectures.css'
 
-/** Lists the lectures saved in this browser, with buttons to create or import one. */
+/** Lists the built-in lectures and those saved in this browser, with buttons to create or import one. */
 export function LectureListPage() {
   const pickFile = useFilePicker()
   const { all, deleted } = useStore(lectureStore)
@@ -37,15 +40,21 @@ export function LectureListPage() {
     <CourseLayout title={t('Give a lecture')}>
       <p className="learn-about">
         {t(
-          'Combine lessons and your own scenarios into a lecture. Then present it on a projector, using a clicker or the space bar. You can pause any scenario and experiment with it live.',
+          'Present with a clicker or the space bar. At any step, you can crash a server or cut a link live.',
         )}
       </p>
+      <ul className="ready-lectures" aria-label={t('Ready lectures')}>
+        {READY_LECTURES.map((ready) => (
+          <ReadyLectureCard key={ready.id} ready={ready} onCopy={() => createAndEdit(ready.lecture)} />
+        ))}
+      </ul>
+      <h2>{t('Your lectures')}</h2>
+      <p className="learn-about">
+        {t('Combine lessons, scenarios and experiments into a lecture of your own.')}
+      </p>
       <div className="lectures-actions">
-        <Button variant="primary" singleClick onClick={() => createAndEdit()}>
+        <Button singleClick onClick={() => createAndEdit()}>
           <Plus aria-hidden="true" /> {t('New lecture')}
-        </Button>
-        <Button singleClick onClick={() => createAndEdit(RAFT_IN_45_MINUTES)}>
-          {t('Start from “Raft in 45 minutes”')}
         </Button>
         <Button variant="quiet" onClick={pickFile}>
           <FolderOpen aria-hidden="true" /> {t('Open file…')}
@@ -53,7 +62,6 @@ export function LectureListPage() {
       </div>
       {rows.length > 0 && (
         <section aria-label={t('Your lectures')}>
-          <h2>{t('Your lectures')}</h2>
           <ul className="lectures-list">
             {rows.map((saved) => (
               <LectureRow key={saved.id} saved={saved} isDeleted={deleted.includes(saved)} />
@@ -71,6 +79,26 @@ export function LectureListPage() {
         <Button onClick={() => navigate(GRADING_URL_FRAGMENT)}>{t('Grade homework')}</Button>
       </div>
     </CourseLayout>
+  )
+}
+
+function ReadyLectureCard({ ready, onCopy }: { ready: ReadyLecture; onCopy: () => void }) {
+  const { id, lecture, thumbnail } = ready
+  return (
+    <li>
+      <ClusterThumbnail notation={thumbnail} />
+      <h2>
+        <a href={lecturePlaybackUrlFragment(id)}>{lecture.name}</a>
+      </h2>
+      <p>{lecture.about}</p>
+      <p className="ready-lecture-length">{describeLectureLength(lecture)}</p>
+      <fieldset className="lectures-actions" aria-label={lecture.name}>
+        <PresentLectureButton id={id} lecture={lecture} />
+        <Button variant="quiet" singleClick onClick={onCopy}>
+          {t('Edit a copy')}
+        </Button>
+      </fieldset>
+    </li>
   )
 }
 
@@ -112,25 +140,3 @@ function LectureRow({ saved, isDeleted }: { saved: SavedLecture; isDeleted: bool
 }
 
 const EMPTY_LECTURE: Lecture = { name: '', about: '', parts: [] }
-
-const lessonPart = (id: string, notes = '') => ({ kind: 'lesson', id, notes }) as const
-
-/** An introductory lecture that users can present as is or use as a template. */
-const RAFT_IN_45_MINUTES: Lecture = {
-  name: t('Raft in 45 minutes'),
-  about: t('How several servers keep the same log, even when some of them crash.'),
-  parts: [
-    lessonPart(
-      'raft-in-three-minutes',
-      t('Start by asking, “Who has lost data because one machine failed?”'),
-    ),
-    lessonPart('who-decides-who-leads'),
-    lessonPart('two-ask-at-once'),
-    lessonPart('two-leaders', t('Ask the audience for a show of hands before you reveal the answer.')),
-    lessonPart('when-is-a-command-safe'),
-    lessonPart('which-can-win', t('Give students two minutes to agree on an answer with a neighbor.')),
-    lessonPart('whose-log-is-right'),
-    lessonPart('is-a-majority-enough', t('This is Figure 8 of the paper, and a common exam question.')),
-    lessonPart('empty-entry'),
-  ],
-}

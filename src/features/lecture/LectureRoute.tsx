@@ -1,9 +1,10 @@
-import { useCallback, useEffect, useMemo, useState } from 'react'
+import { useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import type { Lecture } from '#core/scenario/lecture.ts'
 import { describeMissingLectureParts, resolveLectureParts } from '#services/lectures/lecture-parts.ts'
 import { lectureStore, loadLectureByIdOrLink } from '#services/lectures/lectures.ts'
+import { getShownTitleSlide, setTitleSlideShown, titleSlideStore } from '#services/lectures/title-slide.ts'
 import { replaceUrlFragment } from '#services/routing/navigation.ts'
 import {
   LECTURES_URL_FRAGMENT,
@@ -12,6 +13,7 @@ import {
   type RouteOfKind,
 } from '#services/routing/routes.ts'
 import { countTourSteps } from '#services/tour/tour.ts'
+import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { NotFoundPage } from '#ui/errors/NotFoundPage.tsx'
 import { TourPage } from '#ui/tour/TourPage.tsx'
 import { LectureEditor } from './LectureEditor.tsx'
@@ -25,7 +27,7 @@ export function LectureRoute({ route }: { route: RouteOfKind<'lectures' | 'talk'
 }
 
 interface LecturePlayerProps {
-  /** The ID of a saved lecture, or an encoded lecture from a link. */
+  /** The ID of a built-in or saved lecture, or an encoded lecture from a link. */
   readonly source: string
   readonly step: number
 }
@@ -48,26 +50,49 @@ function LectureTour({ source, lecture, step }: LecturePlayerProps & { lecture: 
     [source],
   )
   const isOwn = useStore(lectureStore, ({ all }) => all?.some(({ id }) => id === source) === true)
-  // A link holds the encoded lecture, which has a period where a saved lecture's ID has none.
-  const [showsTitle, setShowsTitle] = useState(step === 1 && source.includes('.'))
+  const showsTitle = useTitleSlide(lecture, step)
+  const presenting = useUiState(isPresenting)
+  const [initialStep, setInitialStep] = useState(step)
+  if (showsTitle && initialStep !== 1) setInitialStep(1)
   const notice = describeMissingLectureParts(lecture)
   if (parts.length === 0)
     return <LectureUnavailable reason={notice || t('There is nothing in this lecture yet.')} />
-  if (showsTitle)
-    return <LectureTitlePage lecture={lecture} parts={parts} onStart={() => setShowsTitle(false)} />
+  if (showsTitle === null) return null
+  const start = (stepNumber: number) => {
+    setTitleSlideShown(false)
+    setInitialStep(stepNumber)
+  }
+  if (showsTitle && !presenting) return <LectureTitlePage lecture={lecture} parts={parts} onStart={start} />
   const home = isOwn
     ? { label: t('Back to your lecture'), fragment: lectureEditorUrlFragment(source) }
     : { label: t('All lectures'), fragment: LECTURES_URL_FRAGMENT }
   return (
     <TourPage
       parts={parts}
-      initialStep={step}
+      initialStep={initialStep}
       onStepChange={onStepChange}
       home={home}
       notice={notice}
       endAction={null}
     />
   )
+}
+
+/**
+ * Gives a lecture its title slide, unless it has no name. The slide is shown at first if `step` is 1. Returns
+ * whether it is shown, or `null` until it is set up.
+ */
+function useTitleSlide(lecture: Lecture, step: number): boolean | null {
+  const [isSetUp, setIsSetUp] = useState(false)
+  useLayoutEffect(() => {
+    const { name: title, about } = lecture
+    const slide = title === '' ? null : { title, about }
+    titleSlideStore.setState({ slide, isShown: step === 1 })
+    setIsSetUp(true)
+    return () => titleSlideStore.setState({ slide: null })
+  }, [lecture, step])
+  const isShown = useStore(titleSlideStore, getShownTitleSlide) !== null
+  return isSetUp ? isShown : null
 }
 
 const LectureUnavailable = ({ reason }: { reason: string }) => (

@@ -11,7 +11,7 @@ import { countTourSteps } from '#services/tour/tour.ts'
 import { startPresenting } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 
-/** Button that starts presenting a lecture from its first step. Disabled if the lecture is empty. */
+/** Button that starts presenting a lecture from its title slide. Disabled if the lecture is empty. */
 export function PresentLectureButton({ id, lecture }: { id: string; lecture: Lecture }) {
   const isEmpty = resolveLectureParts(lecture).every((part) => countTourSteps(part) === 0)
   const present = () => {
@@ -24,7 +24,7 @@ export function PresentLectureButton({ id, lecture }: { id: string; lecture: Lec
       disabledReason={isEmpty ? t('Add a lesson, a scenario or an experiment first.') : null}
       onClick={present}
     >
-      <Presentation aria-hidden="true" /> {t('Start lecture')}
+      <Presentation aria-hidden="true" /> {t('Present now')}
     </Button>
   )
 }

@@ -4,6 +4,7 @@ import { Search, X } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
 import type { CourseSearchResult } from '#content/search/search.ts'
 import { t } from '#core/i18n/translate.ts'
+import { presentedTourStore } from '#services/tour/outline.ts'
 import { fieldRequestStore } from '#services/ui-state/field-request.ts'
 import { closeDialog, notifyChunkLoadError, uiStore } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -11,6 +12,7 @@ import { getActiveViewRun } from '#ui/extensions/command-table.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { useCourseLessons } from '#ui/hooks/use-course-lessons.ts'
 import { listPaletteItems, type PaletteItem, searchPaletteItems, withLessonMatches } from './palette-items.ts'
+import { keepResultsInPresentation, listOutlineItems } from './presentation-items.ts'
 import '#ui/components/dialog.css'
 import './palette.css'
 
@@ -20,10 +22,22 @@ export function PaletteDialog() {
   const lessons = useCourseLessons()
   const searchCourse = useCourseSearch()
   const mainRun = useRun()
-  const items = useMemo(() => listPaletteItems(getActiveViewRun() ?? mainRun, lessons), [mainRun, lessons])
+  // The results must not change under the user's hands when the presentation moves on.
+  const [tour] = useState(presentedTourStore.getState)
+  const items = useMemo(
+    () => [
+      ...listPaletteItems(getActiveViewRun() ?? mainRun, lessons),
+      ...(tour === null ? [] : listOutlineItems(tour)),
+    ],
+    [mainRun, lessons, tour],
+  )
   const results = useMemo(
-    () => withLessonMatches(searchPaletteItems(items, query), searchCourse(query)),
-    [items, query, searchCourse],
+    () =>
+      keepResultsInPresentation(
+        withLessonMatches(searchPaletteItems(items, query), searchCourse(query)),
+        tour,
+      ),
+    [items, query, searchCourse, tour],
   )
   const choose = ({ run, label }: PaletteItem) => {
     // A glossary entry already shows its definition, so choosing it lists everything else about the term.
@@ -72,7 +86,7 @@ export function PaletteDialog() {
             <Autocomplete.List className="palette-results" aria-label={t('Results')}>
               {(item: PaletteItem) => (
                 <Autocomplete.Item
-                  key={`${item.category} ${item.label}`}
+                  key={`${item.category} ${item.label} ${item.detail}`}
                   className="palette-item"
                   value={item}
                   data-category={item.category}

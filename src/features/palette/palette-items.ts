@@ -17,8 +17,9 @@ import { SETTINGS_PAGES } from '#services/actions/settings.ts'
 import { listClientPlaces, listSiteActions } from '#services/actions/sites.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import { CLUSTER_SIZES, startClusterOfSize } from '#services/persistence/cluster-size.ts'
-import { currentRoute, navigate } from '#services/routing/navigation.ts'
+import { navigate } from '#services/routing/navigation.ts'
 import {
+  EXERCISES_URL_FRAGMENT,
   GRADING_URL_FRAGMENT,
   HOMEWORK_URL_FRAGMENT,
   lessonUrlFragment,
@@ -37,6 +38,7 @@ import { SIDE_PANELS, STATE_TABS } from '#ui/workspace/panel-names.ts'
 
 /** The kinds of palette items. They stay in English as identifiers, and are shown with `t`. */
 const CATEGORIES = [
+  msg('In this presentation'),
   msg('Action'),
   msg('Server'),
   msg('Site'),
@@ -62,6 +64,8 @@ export interface PaletteItem {
   /** Longer text about the item, which is searched like `detail` but not shown. */
   readonly description?: string
   readonly shortcut?: string | undefined
+  /** The lesson or library scenario that the item opens, and the step (1-based). */
+  readonly opens?: { readonly kind: 'lesson' | 'library'; readonly id: string; readonly step: number }
   /** Performs the item's action. Glossary entries have none. */
   readonly run?: () => void
 }
@@ -77,18 +81,22 @@ const OUTAGES_PAGE = {
   keywords: [t('incidents'), t('postmortems')],
 }
 
+const EXERCISES_PAGE = {
+  label: t('Exercises'),
+  fragment: EXERCISES_URL_FRAGMENT,
+  keywords: [t('challenges'), t('puzzles')],
+}
+
 const PRACTICE_PAGE = {
   label: t('Practice'),
   fragment: PRACTICE_URL_FRAGMENT,
-  keywords: [t('quiz'), t('exercises'), t('questions'), t('exam')],
+  keywords: [t('quiz'), t('questions'), t('exam')],
 }
 
 /** Lists everything that the palette offers in the current view, in the order shown for an empty search. */
 export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteItem[] {
   const actions = listUiCommandStates(run).filter(({ id, isEnabled }) => isEnabled && id !== 'dialog.palette')
   const offers = (command: UiCommandId) => actions.some(({ id }) => id === command)
-  // The speaker window controls a presentation, so it must stay on its page.
-  const canNavigate = currentRoute().kind !== 'speaker'
   const hasWorkbench = offers('pane.reset')
   const items = [
     ...actions.map(
@@ -101,7 +109,7 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
       }),
     ),
     ...(hasWorkbench && canEditRun(run) ? listWorkbenchItems(run) : []),
-    ...[...SITE_SECTIONS, PRACTICE_PAGE, OUTAGES_PAGE, ...HOMEWORK_PAGES].map(
+    ...[...SITE_SECTIONS, EXERCISES_PAGE, PRACTICE_PAGE, OUTAGES_PAGE, ...HOMEWORK_PAGES].map(
       ({ label, fragment, keywords }): PaletteItem => ({
         category: 'Page',
         label,
@@ -116,6 +124,7 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
         label: title,
         detail: description,
         keywords: [scenario.name, id.replaceAll('-', ' ')],
+        opens: { kind: 'library', id, step: 1 },
         run: () => goTo(scenarioUrlFragment(id)),
       }),
     ),
@@ -130,9 +139,7 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
     ),
     ...(offers('tool.crash') ? [...listServerItems(run), ...listPlaceItems(run)] : []),
   ]
-  return withEnglishKeywords(items).filter(
-    ({ category }) => canNavigate || !['Page', 'Scenario', 'Lesson', 'Outage'].includes(category),
-  )
+  return withEnglishKeywords(items)
 }
 
 /** Lets the English originals of translated labels and keywords find an item too. */
@@ -262,6 +269,11 @@ function listSettingItems(hasSettings: boolean): PaletteItem[] {
   return [...settings, ...rules]
 }
 
+const openLesson = (id: string, step = 1): Pick<PaletteItem, 'opens' | 'run'> => ({
+  opens: { kind: 'lesson', id, step },
+  run: () => goTo(lessonUrlFragment(id, step)),
+})
+
 function listLessonItems(lessons: readonly Lesson[]): PaletteItem[] {
   return lessons.flatMap(
     ({ id, title, description, chapter, keywords = [], sources = [] }): PaletteItem[] => [
@@ -269,7 +281,7 @@ function listLessonItems(lessons: readonly Lesson[]): PaletteItem[] {
         category: 'Lesson',
         label: title,
         keywords,
-        run: () => goTo(lessonUrlFragment(id)),
+        ...openLesson(id),
         ...(chapter === 'Outages' && {
           category: 'Outage',
           detail: description,
@@ -281,7 +293,7 @@ function listLessonItems(lessons: readonly Lesson[]): PaletteItem[] {
           category: 'Lesson',
           label: text,
           detail: t('Step {step} of “{title}”', { step, title }),
-          run: () => goTo(lessonUrlFragment(id, step)),
+          ...openLesson(id, step),
         }),
       ),
     ],
@@ -325,7 +337,6 @@ export function withLessonMatches(
   items: readonly PaletteItem[],
   matches: readonly CourseSearchResult[],
 ): readonly PaletteItem[] {
-  if (currentRoute().kind === 'speaker') return items
   const unlisted = matches.filter(({ lesson }) => !items.some(({ label }) => label === lesson.title))
   return [
     ...items,
@@ -334,7 +345,7 @@ export function withLessonMatches(
         category: lesson.chapter === 'Outages' ? 'Outage' : 'Lesson',
         label: lesson.title,
         detail: text,
-        run: () => goTo(lessonUrlFragment(lesson.id, step)),
+        ...openLesson(lesson.id, step),
       }),
     ),
   ]

@@ -1,44 +1,40 @@
-import { NotebookText } from 'lucide-react'
 import { type ReactNode, useRef } from 'react'
+import { useStore } from 'zustand'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { formatScenarioTitle } from '#services/persistence/names.ts'
+import { getShownTitleSlide, titleSlideStore } from '#services/lectures/title-slide.ts'
 import { revealAnswerOrAdvanceTour } from '#services/tour/questions.ts'
 import { getTourStepPanels } from '#services/tour/step-panels.ts'
 import { getCurrentTourPart, getTitleIfTourPartBegins, returnToTourStep } from '#services/tour/tour.ts'
-import { isScreenBlank, showToast, useUiState } from '#services/ui-state/ui-store.ts'
+import { isScreenBlank, useUiState } from '#services/ui-state/ui-store.ts'
 import { ScreenReaderAnnouncer } from '#ui/cluster/caption/ScreenReaderAnnouncer.tsx'
-import { SeekBar } from '#ui/cluster/playback/SeekBar.tsx'
 import { ViolationBanner } from '#ui/cluster/safety/ViolationBanner.tsx'
 import { Timeline } from '#ui/cluster/timeline/Timeline.tsx'
-import { Button } from '#ui/components/Button.tsx'
-import { tRich } from '#ui/components/rich-message.ts'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
 import { DebuggerCaption } from '#ui/debugger/DebuggerPane.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
-import {
-  useIsTourSuspended,
-  useShowsTourStep,
-  useTour,
-  useTourExperiment,
-  useTourStepIndex,
-} from '#ui/hooks/use-tour.ts'
+import { useIsTourSuspended, useShowsTourStep, useTour, useTourExperiment } from '#ui/hooks/use-tour.ts'
 import { useIsPointerIdle, useShrinkTextToFit } from '#ui/presentation/hooks.ts'
-import { PresentationBlackout, PresentationControls } from '#ui/presentation/PresentationControls.tsx'
+import { PresentationBlackout } from '#ui/presentation/PresentationControls.tsx'
 import { PresentationMain } from '#ui/presentation/PresentationMain.tsx'
-import { BackToExperimentButton, TourExperiment } from '#ui/tour/TourExperiment.tsx'
-import { type TourEndAction, useNextButtonLabel } from '#ui/tour/TourNavigation.tsx'
+import { TourExperiment } from '#ui/tour/TourExperiment.tsx'
+import type { TourEndAction } from '#ui/tour/TourNavigation.tsx'
 import { TourSources } from '#ui/tour/TourSources.tsx'
 import { TourMarkupText, TourStepContent } from '#ui/tour/TourStepContent.tsx'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
-import { openSpeakerWindow, useSpeakerWindowConnection } from './speaker/connection.ts'
+import { PresentationFooter } from './PresentationFooter.tsx'
+import { useSpeakerWindowConnection } from './speaker/connection.ts'
+import { TitleSlideView } from './TitleSlideView.tsx'
 import { usePresentationCommands } from './use-presentation-commands.ts'
 
 /** Shows the cluster, its logs and a caption at a size that suits a projector. */
 export function PresentationView({ endAction }: { endAction: TourEndAction | null }) {
-  const typed = usePresentationCommands()
+  const experiment = useTourExperiment()
+  const titleSlide = useStore(titleSlideStore, getShownTitleSlide)
+  const hasCluster = experiment === undefined && titleSlide === null
+  const typed = usePresentationCommands({ hasCluster })
   const hasSpeaker = useSpeakerWindowConnection()
   const isIdle = useIsPointerIdle()
   const isBlank = useUiState(isScreenBlank)
@@ -47,7 +43,6 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
   // Show the logs while the tour is suspended, since the presenter may send a client command.
   const isSuspended = useIsTourSuspended()
   const hasTour = useTour(({ entries }) => entries.length > 0)
-  const experiment = useTourExperiment()
   const hasTimeline = showsCurve || shows?.includes('timeline') === true
   return (
     <div
@@ -56,7 +51,9 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
       data-time={hasTimeline}
       data-tour={hasTour}
     >
-      {experiment !== undefined ? (
+      {titleSlide !== null ? (
+        <TitleSlideView slide={titleSlide} />
+      ) : experiment !== undefined ? (
         <TourExperiment source={experiment} />
       ) : (
         <>
@@ -78,7 +75,7 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
           <ScreenReaderAnnouncer />
         </>
       )}
-      <PresentationFooter typedStep={typed} />
+      <PresentationFooter typedStep={typed} hasCluster={hasCluster} isAtTitle={titleSlide !== null} />
       <ToastRegion />
       <DialogAndFileDropOverlays />
       {isBlank && <PresentationBlackout />}
@@ -177,48 +174,3 @@ const CaptionButton = ({ onClick, children }: { onClick: () => void; children: R
     </button>
   </div>
 )
-
-interface FooterProps {
-  /** The digits that the presenter has typed so far to jump to a tour step by number. */
-  readonly typedStep: string
-}
-
-/** The bottom bar of presentation mode, with a seek bar, buttons, the title and the step number. */
-function PresentationFooter({ typedStep }: FooterProps) {
-  const name = useRunState(({ scenario }) => scenario.name)
-  const title = useTour((tour) => getCurrentTourPart(tour).title) || formatScenarioTitle(name)
-  const count = useTour((tour) => tour.entries.length)
-  const stepIndex = useTourStepIndex()
-  const nextLabel = useNextButtonLabel()
-  const hasCluster = useTourExperiment() === undefined
-  return (
-    <footer className="presentation-footer">
-      {hasCluster && <SeekBar />}
-      <PresentationControls nextLabel={nextLabel} hasCluster={hasCluster}>
-        <BackToExperimentButton />
-        {hasCluster && <FeatureSlot name="tourToolbar" />}
-        <Button variant="quiet" label={t('Open the speaker window')} onClick={openNotes}>
-          <NotebookText aria-hidden="true" />
-        </Button>
-      </PresentationControls>
-      <h1 className="presentation-position">
-        {title}
-        {count > 0 && (
-          <span>
-            {stepIndex + 1} / {count}
-          </span>
-        )}
-      </h1>
-      {typedStep !== '' && (
-        <p className="presentation-typed" role="status">
-          {tRich('Go to step <b>{number}</b> <kbd>Enter</kbd>', { number: typedStep })}
-        </p>
-      )}
-    </footer>
-  )
-}
-
-function openNotes(): void {
-  if (!openSpeakerWindow())
-    showToast(t('The browser blocked the window. Allow pop-ups for this page.'), 'bad')
-}

@@ -22,6 +22,7 @@ export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
     group,
   },
   { id: 'presentation.back', label: t('Go back, or return to the tour'), keys: ['PageUp'], group },
+  { id: 'dialog.outline', label: t('Show the outline'), keys: ['o'], group },
   {
     id: 'presentation.goToStep',
     label: t('Go to step 12'),

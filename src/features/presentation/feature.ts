@@ -1,11 +1,14 @@
 import { stopPresenting } from '#services/ui-state/ui-store.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
+import { lazyComponent, lazyDialog } from '#ui/lazy/lazy-component.tsx'
 import { PRESENTATION_COMMANDS } from './commands.ts'
 
 /** Registers presentation mode (the projector view) and its remote control from the speaker-notes window. */
 export const presentationFeatureModule: FeatureModule = {
   commands: PRESENTATION_COMMANDS,
+  dialogs: {
+    outline: lazyDialog(() => import('./OutlineDialog.tsx').then((module) => module.OutlineDialog)),
+  },
   slots: {
     presentationView: lazyComponent(
       () => import('./PresentationView.tsx').then((module) => module.PresentationView),

@@ -1,32 +1,19 @@
 import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { seekToAdjacentEventOfKind } from '#services/actions/playback.ts'
 import { createPresentationKeyBindings } from '#services/commands/command.ts'
-import {
-  hasActiveStageToolOrSelection,
-  stepToAdjacentTourStepOrEvent,
-} from '#services/commands/core-commands.ts'
-import { revealAnswerOrAdvanceTour } from '#services/tour/questions.ts'
-import {
-  finishTour,
-  getTourStore,
-  goToAdjacentTourStep,
-  isAtOrSeekingTourStep,
-  isTourSuspended,
-  jumpToTourStep,
-  returnToTourStep,
-} from '#services/tour/tour.ts'
-import { showToast } from '#services/ui-state/ui-store.ts'
+import { hasActiveStageToolOrSelection } from '#services/commands/core-commands.ts'
+import { getTourStore, isTourSuspended, returnToTourStep } from '#services/tour/tour.ts'
+import { openDialog, showToast } from '#services/ui-state/ui-store.ts'
 import { DEBUGGER_BINDINGS } from '#ui/debugger/DebuggerPane.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
-import { useTourExperiment } from '#ui/hooks/use-tour.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { experimentControlOwnsKey } from '#ui/tour/TourExperiment.tsx'
+import { advancePresentation, getMainTour, goBackInPresentation, goToPresentationStep } from './navigation.ts'
 
 const STEP_NUMBER_TIMEOUT_MS = 4000
 
-/** An experiment hides the cluster, so the commands that act on a cluster are off. */
+/** An experiment or a title slide hides the cluster, so the commands that act on a cluster are off. */
 const EXPERIMENT_SCOPE = {
   only: ['presentation.toggle', 'dialog.qrCode', 'page.cancel'],
   focusOwnsKey: experimentControlOwnsKey,
@@ -35,9 +22,8 @@ const EXPERIMENT_SCOPE = {
 /**
  * Binds the keyboard commands of presentation mode. Returns the digits typed so far to jump to a tour step.
  */
-export function usePresentationCommands(): string {
+export function usePresentationCommands({ hasCluster }: { hasCluster: boolean }): string {
   const run = useRun()
-  const hasCluster = useTourExperiment() === undefined
   const [typed, setTyped] = useState('')
   useEffect(() => {
     if (typed === '') return
@@ -57,8 +43,8 @@ export function usePresentationCommands(): string {
       removeEventListener('keydown', onKeyDown, true)
     }
   }, [typed, run])
-  const next = () => advance(run)
-  const back = () => (hasCluster ? stepToAdjacentTourStepOrEvent(run, -1) : goToAdjacentTourStep(run, -1))
+  const next = () => advancePresentation(run)
+  const back = () => goBackInPresentation(run)
   const hasSteps = () => getTourStore(run).getState().entries.length > 0
   const hasLeftTour = () => isTourSuspended(run, getTourStore(run).getState())
   useKeyboardCommands({
@@ -69,10 +55,11 @@ export function usePresentationCommands(): string {
       { id: 'presentation.next', keys: ['ArrowRight'], enabled: hasSteps, run: next },
       { id: 'presentation.next', keys: ['Space'], enabled: () => hasSteps() && !hasLeftTour(), run: next },
       { id: 'presentation.back', keys: ['ArrowLeft'], enabled: hasSteps, run: back },
+      { id: 'dialog.outline', enabled: hasSteps, run: () => openDialog('outline') },
       {
         id: 'presentation.goToStep',
         enabled: hasSteps,
-        run: (_, digit = '') => setTyped((before) => (before + digit).replace(/^0+/, '').slice(-2)),
+        run: (_, digit = '') => setTyped((before) => (before + digit).replace(/^0+/, '').slice(-3)),
       },
       // When a clicked button has the focus, the command handler sees Enter before the listener above does.
       {
@@ -92,18 +79,8 @@ export function usePresentationCommands(): string {
 }
 
 function goToStepNumber(run: Run, stepNumber: number): void {
-  const { length } = getTourStore(run).getState().entries
+  const { length } = getMainTour(getTourStore(run).getState()).entries
   if (stepNumber > length)
     showToast(t('{length, plural, one {There is only # step.} other {There are only # steps.}}', { length }))
-  else void jumpToTourStep(run, stepNumber - 1)
-}
-
-/**
- * Handles the "Next" command: moves to the next tour step or notable event. It stops at the end of a tour, so
- * that one press too many does not take the audience somewhere else.
- */
-function advance(run: Run): void {
-  if (revealAnswerOrAdvanceTour(run)) return
-  if (isAtOrSeekingTourStep(run, getTourStore(run).getState())) finishTour(run)
-  else void seekToAdjacentEventOfKind(run, 'notable', 1)
+  else goToPresentationStep(run, stepNumber)
 }

@@ -53,12 +53,12 @@ export function TracePresentationView() {
         </div>
       </section>
       <footer className="presentation-footer">
-        <SeekBar />
-        <PresentationControls />
         <h1 className="presentation-position">
-          {name}
+          <b>{name}</b>
           {problem !== null && <span>{formatTraceLines(playback.metadata, [problem.line])}</span>}
         </h1>
+        <SeekBar />
+        <PresentationControls />
       </footer>
       <ScreenReaderAnnouncer />
       <ToastRegion />

@@ -5,7 +5,14 @@ import { t } from '#core/i18n/translate.ts'
 import { togglePlayback } from '#services/actions/playback.ts'
 import { createPresentationKeyBindings, type ViewCommandHandler } from '#services/commands/command.ts'
 import { BUILT_IN_UI_COMMANDS, hasActiveStageToolOrSelection } from '#services/commands/core-commands.ts'
-import { isPresenting, isScreenBlank, uiStore, useUiState } from '#services/ui-state/ui-store.ts'
+import { getTourStore } from '#services/tour/tour.ts'
+import {
+  activeComparison,
+  isPresenting,
+  isScreenBlank,
+  uiStore,
+  useUiState,
+} from '#services/ui-state/ui-store.ts'
 import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
 import { ScreenReaderAnnouncer } from '#ui/cluster/caption/ScreenReaderAnnouncer.tsx'
 import { SeekBar } from '#ui/cluster/playback/SeekBar.tsx'
@@ -214,7 +221,7 @@ function DifferenceButtons() {
  */
 const comparisonBindings = (comparison: RunComparison): ViewCommandHandler[] => [
   ...createPresentationKeyBindings(
-    () => goToNextDifference(comparison),
+    () => advanceComparison(comparison),
     () => cancelRunComparison(comparison),
   ),
   { id: 'time.nextEvent', run: () => stepComparedRunsByEvent(comparison, 1) },
@@ -229,6 +236,16 @@ const comparisonBindings = (comparison: RunComparison): ViewCommandHandler[] => 
     run: () => cancelRunComparison(comparison),
   },
 ]
+
+/** Handles a presenter's "Next". In a tour, it skips to the end that the step has set, and then returns to the step. */
+function advanceComparison(comparison: RunComparison): void {
+  const { original } = comparison
+  if (getTourStore(original).getState().entries.length === 0) return goToNextDifference(comparison)
+  const until = activeComparison()?.until ?? 0
+  const isOnItsWay = original.state.getState().playing && original.player.now < until
+  if (isOnItsWay) seekToDifference(comparison, until)
+  else cancelRunComparison(comparison)
+}
 
 /** Seeks to the next difference between the two runs or, if none has been found yet, toggles playback. */
 function goToNextDifference(comparison: RunComparison): void {

@@ -9,16 +9,14 @@ import { findLibraryEntry } from '../persistence/library.ts'
 import { formatScenarioTitle } from '../persistence/names.ts'
 import { experimentUrlFragment, scenarioUrlFragment } from '../routing/routes.ts'
 import { countTourSteps, type TourPartWithScenarios } from '../tour/tour.ts'
+import { estimatePresentationMinutes } from './duration.ts'
 
 /** A lecture part with its scenarios looked up, ready to be played in a tour. */
 export interface ResolvedLecturePart extends TourPartWithScenarios {
-  /** The estimated duration, including questions. */
+  /** The estimated duration, not rounded. */
   readonly minutes: number
 }
 
-/** How many times longer a lesson takes with an audience than in self-study. */
-const PRESENTATION_TIME_FACTOR = 1.5
-const MINUTES_PER_STEP = 0.8
 const MINUTES_PER_EXPERIMENT = 3
 
 /**
@@ -31,12 +29,12 @@ export function resolveLecturePart(part: LecturePart): ResolvedLecturePart | nul
   if (part.kind === 'lesson') {
     const lesson = findLesson(part.id)
     if (lesson === undefined) return null
-    const minutes = Math.round(lesson.minutes * PRESENTATION_TIME_FACTOR)
-    return { ...lessonToTourPart(lesson), title: lesson.title, notes, minutes }
+    const tourPart = lessonToTourPart(lesson)
+    return { ...tourPart, title: lesson.title, notes, minutes: estimatePresentationMinutes(tourPart.scenes) }
   }
   const scenario = part.kind === 'library' ? findLibraryEntry(part.id)?.scenario : part.scenario
   if (scenario === undefined) return null
-  const minutes = Math.max(1, Math.round(scenario.stops.length * MINUTES_PER_STEP))
+  const minutes = estimatePresentationMinutes([scenario])
   const fragment = part.kind === 'library' ? scenarioUrlFragment(part.id) : null
   return { title: formatScenarioTitle(scenario.name), scenes: [scenario], notes, fragment, minutes }
 }
@@ -76,14 +74,16 @@ export function describeMissingLectureParts(lecture: Lecture): string {
   )
 }
 
+/** Estimates how long a lecture takes to present, in whole minutes. */
+export const estimateLectureMinutes = (lecture: Lecture): number =>
+  Math.ceil(resolveLectureParts(lecture).reduce((sum, { minutes }) => sum + minutes, 0))
+
 /** Summarizes a lecture's length, as in "6 parts, 34 steps, about 40 minutes". */
 export function describeLectureLength(lecture: Lecture): string {
-  const resolved = resolveLectureParts(lecture)
-  const sum = (of: (part: ResolvedLecturePart) => number) =>
-    resolved.reduce((total, part) => total + of(part), 0)
+  const steps = resolveLectureParts(lecture).reduce((sum, part) => sum + countTourSteps(part), 0)
   if (lecture.parts.length === 0) return t('No parts yet')
   return t(
     '{parts, plural, one {# part} other {# parts}}, {steps, plural, one {# step} other {# steps}}, about {minutes, plural, one {# minute} other {# minutes}}',
-    { parts: lecture.parts.length, steps: sum(countTourSteps), minutes: sum(({ minutes }) => minutes) },
+    { parts: lecture.parts.length, steps, minutes: estimateLectureMinutes(lecture) },
   )
 }

@@ -1,3 +1,4 @@
+import { findReadyLecture } from '#content/lectures/ready-lectures.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCENARIO_FILE_LENGTH } from '#core/scenario/file.ts'
 import {
@@ -248,10 +249,12 @@ function switchToCopy(entry: SavedLecture, copyId: string): void {
 }
 
 /**
- * Loads a lecture by its saved id or from its link encoding. Resolves to an error message for the user if
- * that fails.
+ * Loads a built-in or saved lecture by its ID, or a lecture from its link encoding. Resolves to an error message
+ * for the user if that fails.
  */
 export async function loadLectureByIdOrLink(idOrEncoded: string): Promise<Lecture | string> {
+  const ready = findReadyLecture(idOrEncoded)
+  if (ready !== undefined) return ready.lecture
   if (/^l\d/.test(idOrEncoded) && idOrEncoded.includes('.')) {
     const read = await decodeLectureLink(idOrEncoded)
     return read.ok ? read.lecture : read.sentence

@@ -1,3 +1,4 @@
+import { findReadyLecture } from '#content/lectures/ready-lectures.ts'
 import { encodeLectureLink } from '#core/scenario/lecture.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -47,6 +48,7 @@ const MAX_LECTURE_FRAGMENT_LENGTH = 400
  * fragment opens only the current lesson or scenario.
  */
 async function lectureStepFragment(run: Run, lectureRef: string, stepNumber: number): Promise<string> {
+  if (findReadyLecture(lectureRef) !== undefined) return lecturePlaybackUrlFragment(lectureRef, stepNumber)
   const lecture = await loadLectureByIdOrLink(lectureRef)
   const lectureFragment =
     typeof lecture === 'string'

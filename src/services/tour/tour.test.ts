@@ -208,19 +208,15 @@ describe('an intervention in present mode', () => {
     expect(uiStore.getState().toast).toBeNull()
   })
 
-  test('makes Next step through notable events, and Back revert all edits', async () => {
+  test.for([1, -1] as const)('is reverted, with all other edits, by a step of %i', async (by) => {
     addIntervention(run, crash)
     await settle()
     const leader = run.state.getState().frame?.servers.find(({ role }) => role === 'leader')
     addIntervention(run, { kind: 'Crash', server: leader?.id ?? serverId(2) })
     run.state.setState({ playing: false })
     await settle()
-    const before = run.player.now
-    expect(goToAdjacentTourStep(run, 1)).toBe(true)
-    await settle()
-    expect(run.player.now).toBeGreaterThan(before)
     expect(isSuspended()).toBe(true)
-    expect(goToAdjacentTourStep(run, -1)).toBe(true)
+    expect(goToAdjacentTourStep(run, by)).toBe(true)
     await settle()
     expect(tourPosition()).toEqual({ index: 1, isAtStep: true, now: 160 })
     expect([isSuspended(), isDown()]).toEqual([false, false])

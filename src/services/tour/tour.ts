@@ -10,7 +10,7 @@ import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import type { Position } from '#engine/protocol/protocol.ts'
 import { redoEdit, undoEdit } from '../actions/edit.ts'
-import { pausePlayback, seekToAdjacentEventOfKind, setPlaying } from '../actions/playback.ts'
+import { pausePlayback, setPlaying } from '../actions/playback.ts'
 import { isPresenting } from '../ui-state/ui-store.ts'
 
 /** The state of a guided tour, which steps through one or more scenarios. */
@@ -35,7 +35,7 @@ export interface Tour {
   readonly electionForecasts: readonly ElectionForecast[] | null
   /** Whether the user has advanced past the tour's last step. */
   readonly isFinished: boolean
-  /** The tour and step to return to, while one run of an experiment is being shown. */
+  /** The tour and step to return to, while one run of an experiment or a search result is being shown. */
   readonly detourFrom: Pick<Tour, 'scenes' | 'entries' | 'index'> | null
 }
 
@@ -249,9 +249,9 @@ const lastPassedIndex = (entries: readonly TourEntry[], scene: number, now: numb
 /** Plays to the next tour step (1) or jumps to the previous one (−1). Returns false if there is none. */
 export function goToAdjacentTourStep(run: Run, by: 1 | -1): boolean {
   const tour = getTourStore(run).getState()
-  // While suspended, Next goes to the next notable event and Back resumes the tour.
+  // A clicker has only these two keys, so both return from what the presenter tried out.
   if (isTourSuspended(run, tour)) {
-    void (by === 1 ? seekToAdjacentEventOfKind(run, 'notable', 1) : returnToTourStep(run))
+    void returnToTourStep(run)
     return true
   }
   // Pressing Next during a transition skips to its end.

@@ -32,6 +32,7 @@ export type DialogId =
   | 'share'
   | 'export'
   | 'qrCode'
+  | 'outline'
   | 'shortcuts'
   | 'findViolation'
   | 'tourEditor'

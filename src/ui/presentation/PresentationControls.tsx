@@ -1,10 +1,11 @@
-import { ChevronLeft, ChevronRight, Pause, Play, X } from 'lucide-react'
+import { ChevronLeft, ChevronRight, ChevronUp } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { pausePlayback, setPlaying } from '#services/actions/playback.ts'
 import { toggleBlankScreen } from '#services/ui-state/ui-store.ts'
+import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
-import { DebuggerButton } from '../debugger/DebuggerPane.tsx'
+import { CommandMenuItem, DropdownMenu } from '../components/DropdownMenu.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import './presentation.css'
 
@@ -13,35 +14,59 @@ interface Props {
   readonly nextLabel?: string
   /** Whether to offer playback and the debugger. Defaults to true. */
   readonly hasCluster?: boolean
-  /** Extra buttons, placed before the exit button. */
+  readonly hasOutline?: boolean
+  /** Extra items for the Tools menu. */
   readonly children?: ReactNode
 }
 
-/** The presenter's buttons in present mode: back, play or pause, next, the debugger and exit. */
-export function PresentationControls({ nextLabel = t('Next'), hasCluster = true, children }: Props) {
+/** The presenter's buttons in present mode. Each has a label, and keeps its place when a label changes. */
+export function PresentationControls(props: Props) {
+  const { nextLabel = t('Next'), hasCluster = true, hasOutline = false, children } = props
   const playing = useRunState((state) => state.playing)
   return (
     <div className="presentation-controls">
-      <CommandButton command="presentation.back" variant="quiet" label={tInContext('previous step', 'Back')}>
-        <ChevronLeft aria-hidden="true" />
+      <CommandButton
+        command="time.play"
+        hideShortcut
+        variant="quiet"
+        className="presentation-play"
+        disabledReason={hasCluster ? null : t('This slide has nothing to play.')}
+      >
+        {playing ? t('Pause') : t('Play')}
       </CommandButton>
-      {hasCluster && (
-        <CommandButton
-          command="time.play"
-          hideShortcut
-          variant="quiet"
-          label={playing ? t('Pause') : t('Play')}
-        >
-          {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
-        </CommandButton>
-      )}
-      <CommandButton command="presentation.next" variant="quiet" label={nextLabel}>
+      <CommandButton command="presentation.back" hideShortcut variant="quiet">
+        <ChevronLeft aria-hidden="true" />
+        {tInContext('previous step', 'Back')}
+      </CommandButton>
+      <CommandButton command="presentation.next" hideShortcut className="presentation-next" title={nextLabel}>
+        <span>{nextLabel}</span>
         <ChevronRight aria-hidden="true" />
       </CommandButton>
-      {hasCluster && <DebuggerButton />}
-      {children}
-      <CommandButton command="presentation.toggle" variant="quiet" label={t('Leave present mode')}>
-        <X aria-hidden="true" />
+      {hasOutline && (
+        <CommandButton command="dialog.outline" hideShortcut variant="quiet">
+          {t('Outline')}
+        </CommandButton>
+      )}
+      <DropdownMenu
+        side="top"
+        trigger={
+          <Button variant="quiet">
+            {t('Tools')}
+            <ChevronUp aria-hidden="true" />
+          </Button>
+        }
+      >
+        {hasCluster && <CommandMenuItem command="debugger.algorithm" showsShortcut />}
+        {children}
+        <CommandMenuItem command="presentation.blank" label={t('Blank the screen')} showsShortcut />
+      </DropdownMenu>
+      <CommandButton
+        command="presentation.toggle"
+        hideShortcut
+        variant="quiet"
+        aria-label={t('Leave present mode')}
+      >
+        {tInContext('present mode', 'Leave')}
       </CommandButton>
     </div>
   )

@@ -8,8 +8,13 @@ import { useRun } from '../hooks/run-context.ts'
 import { useTour } from '../hooks/use-tour.ts'
 import { isButtonActivationKey, isKeyEventInsideElement } from '../keyboard/use-keyboard-commands.ts'
 
-/** The label of every button that returns from a run to the experiment that it belongs to. */
-export const BACK_TO_EXPERIMENT_LABEL = t('Back to the experiment')
+/** Returns the label of the buttons that end a tour's detour, or `null` if there is no detour. */
+export const useDetourEndLabel = (): string | null =>
+  useTour(({ detourFrom }) => {
+    if (detourFrom === null) return null
+    const isFromExperiment = detourFrom.entries[detourFrom.index]?.part.experiment !== undefined
+    return isFromExperiment ? t('Back to the experiment') : t('Back to the lecture')
+  })
 
 /** Shows an experiment in place of the cluster. A run that the user picks is played as a detour of the tour. */
 export function TourExperiment({ source }: { source: string }) {
@@ -26,12 +31,13 @@ export function TourExperiment({ source }: { source: string }) {
   )
 }
 
-/** Returns from one of an experiment's runs to its plot. Renders nothing at other times. */
+/** Returns from a detour, such as from one of an experiment's runs to its plot. Renders nothing at other times. */
 export function BackToExperimentButton() {
   const run = useRun()
-  if (useTour(({ detourFrom }) => detourFrom === null)) return null
+  const label = useDetourEndLabel()
+  if (label === null) return null
   return (
-    <Button variant="quiet" label={BACK_TO_EXPERIMENT_LABEL} onClick={() => endTourDetour(run)}>
+    <Button variant="quiet" label={label} onClick={() => endTourDetour(run)}>
       <Undo2 aria-hidden="true" />
     </Button>
   )

@@ -54,10 +54,10 @@ import { ShuffleSeedContext, useLessonAnswers } from './lesson-answers.ts'
 import { StepPanel } from './StepPanel.tsx'
 import { TOUR_STEP_BINDINGS } from './step-keys.ts'
 import {
-  BACK_TO_EXPERIMENT_LABEL,
   BackToExperimentButton,
   experimentControlOwnsKey,
   TourExperiment,
+  useDetourEndLabel,
 } from './TourExperiment.tsx'
 import { ANSWER_REQUIRED_MESSAGE, type TourEndAction, TourNavigation } from './TourNavigation.tsx'
 import { TourPlayer } from './TourPlayer.tsx'
@@ -118,10 +118,9 @@ export function TourPage(props: Props) {
 function ActiveTour(props: ActiveTourProps) {
   const { onStepChange } = props
   const run = useRun()
-  const isDetour = useTour(({ detourFrom }) => detourFrom !== null)
-  const endAction = isDetour
-    ? { label: BACK_TO_EXPERIMENT_LABEL, onSelect: () => endTourDetour(run) }
-    : props.endAction
+  const detourEndLabel = useDetourEndLabel()
+  const isDetour = detourEndLabel !== null
+  const endAction = isDetour ? { label: detourEndLabel, onSelect: () => endTourDetour(run) } : props.endAction
   const index = useTour((tour) => tour.index)
   const count = useTour((tour) => tour.entries.length)
   useEffect(() => {

@@ -16,7 +16,7 @@ import '#ui/components/field.css'
  * need further input from the speaker. The edits that they make are forwarded.
  */
 export const runsInSpeakerWindow = (id: UiCommandId): boolean =>
-  /^(tool\.|cluster\.|dialog\.(settings|rules|palette|shortcuts)$)/.test(id)
+  /^(tool\.|cluster\.|dialog\.(settings|rules|palette|outline|shortcuts)$)/.test(id)
 
 /** A button for every command that works in the audience window, and for every action on a server. */
 export function SpeakerCommands({

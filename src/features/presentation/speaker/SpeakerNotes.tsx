@@ -32,7 +32,7 @@ export function SpeakerNotes({ status }: { status: PresentationStatus }) {
         <h2>{tInContext('heading', 'Now')}</h2>
         <p>
           {isSuspended ? (
-            t(/* id: speakerLeftTour */ 'You have left the tour. Choose “Back to the lecture” to continue.')
+            t(/* id: speakerLeftTour */ 'You have left the tour. Next or Back returns to it.')
           ) : (
             <TourMarkupText text={text} />
           )}

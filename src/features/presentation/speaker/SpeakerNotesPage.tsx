@@ -1,24 +1,27 @@
 import { dequal } from 'dequal'
-import { ChevronLeft, ChevronRight, MonitorOff } from 'lucide-react'
-import { Suspense, useEffect, useId, useState } from 'react'
+import { ChevronLeft, ChevronRight, ListTree, MonitorOff } from 'lucide-react'
+import { Suspense, useEffect, useState } from 'react'
 import { activeCatalog, t, tInContext } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
+import { presentedTourStore } from '#services/tour/outline.ts'
+import { openDialog } from '#services/ui-state/ui-store.ts'
 import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
 import { LogMatrix } from '#ui/cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
 import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
-import { tRich } from '#ui/components/rich-message.ts'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
 import { PanelErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
+import { useDeepValue } from '#ui/hooks/use-deep.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
+import { useClicker } from '../use-clicker.ts'
 import {
   openSpeakerWindowChannel,
   type PresentationStatus,
@@ -145,56 +148,47 @@ function SpeakerControls({
   status: PresentationStatus
   send: (command: PresenterCommand) => void
 }) {
-  const stepMenuId = useId()
+  const { stepNumber, stepCount, isBlank, isSuspended, isAnswerRevealed, question, hasDialog } = status
+  const parts = useDeepValue(status.outline)
+  useEffect(() => {
+    const goToStep = (step: number) => send({ kind: 'goToStep', stepNumber: step })
+    presentedTourStore.setState({ parts, stepNumber, goToStep }, true)
+    return () => presentedTourStore.setState(null, true)
+  }, [parts, stepNumber, send])
+  useClicker()
   const remote = (id: UiCommandId) => ({ id, run: () => send({ kind: 'command', id }) })
   useKeyboardCommands({
     bindings: [
       { ...remote('presentation.next'), keys: ['PageDown', 'ArrowRight', 'Shift+ArrowRight', 'Space'] },
       { ...remote('presentation.back'), keys: ['PageUp', 'ArrowLeft', 'Shift+ArrowLeft'] },
       ...status.commands.filter(({ id }) => !runsInSpeakerWindow(id)).map(({ id }) => remote(id)),
+      { id: 'dialog.outline', enabled: () => stepCount > 0, run: () => openDialog('outline') },
     ],
   })
-  const { stepNumber, stepCount, isBlank, isSuspended, isAnswerRevealed, question, hasDialog } = status
   const hasOpenQuestion = question !== null && question.kind !== 'do' && !isAnswerRevealed && !isSuspended
   return (
     <footer className="speaker-controls">
       <CommandButton command="presentation.back">
-        <ChevronLeft aria-hidden="true" />{' '}
-        {isSuspended ? t('Back to the lecture') : tInContext('previous step', 'Back')}
+        <ChevronLeft aria-hidden="true" /> {tInContext('previous step', 'Back')}
       </CommandButton>
-      <CommandButton command="presentation.next" variant="primary">
-        {hasOpenQuestion ? t('Show the answer') : t('Next')} <ChevronRight aria-hidden="true" />
+      <CommandButton command="presentation.next" variant="primary" className="speaker-next">
+        {isSuspended ? t('Back to the tour') : hasOpenQuestion ? t('Show the answer') : t('Next')}{' '}
+        <ChevronRight aria-hidden="true" />
       </CommandButton>
       <CommandButton command="presentation.blank" aria-pressed={isBlank}>
         <MonitorOff aria-hidden="true" /> {t('Blank the screen')}
       </CommandButton>
+      {stepCount > 0 && (
+        <CommandButton command="dialog.outline">
+          <ListTree aria-hidden="true" /> {t('Outline')}
+        </CommandButton>
+      )}
       {hasDialog && (
         <Button onClick={() => send({ kind: 'closeDialog' })}>
           {t('Close the dialog on the projector')}
         </Button>
       )}
-      {stepCount > 0 && (
-        <label htmlFor={stepMenuId}>
-          {tRich('Step {number} of {total}', {
-            total: stepCount,
-            number: (
-              <select
-                id={stepMenuId}
-                value={stepNumber}
-                onChange={({ currentTarget }) =>
-                  send({ kind: 'goToStep', stepNumber: Number(currentTarget.value) })
-                }
-              >
-                {Array.from({ length: stepCount }, (_, i) => (
-                  <option key={i} value={i + 1}>
-                    {i + 1}
-                  </option>
-                ))}
-              </select>
-            ),
-          })}
-        </label>
-      )}
+      {stepNumber > 0 && <p>{t('Step {number} of {total}', { number: stepNumber, total: stepCount })}</p>}
     </footer>
   )
 }

@@ -3,6 +3,7 @@ import type { TourQuestion } from '#core/scenario/tour-step.ts'
 import type { EditOperation } from '#engine/client/run/edit-history.ts'
 import type { Position } from '#engine/protocol/protocol.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
+import type { TourOutlinePart } from '#services/tour/outline.ts'
 import type { UiCommandState } from '#ui/extensions/command-table.ts'
 
 /**
@@ -16,7 +17,8 @@ export interface PresentationStatus {
   readonly title: string
   /** The ID or encoding of the experiment that is shown in place of the scenario, if any. */
   readonly experiment: string | null
-  /** The number of the current tour step, starting at 1. */
+  readonly outline: readonly TourOutlinePart[]
+  /** The number of the current tour step, starting at 1. It is 0 on a lecture's title slide. */
   readonly stepNumber: number
   readonly stepCount: number
   /** The text of the current tour step. */

@@ -3,26 +3,34 @@ import { useEffect, useState } from 'react'
 import { translateStepText } from '#core/scenario/stored-text.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { replayEditOperation } from '#services/actions/edit.ts'
+import { getShownTitleSlide } from '#services/lectures/title-slide.ts'
 import { createRandomId } from '#services/persistence/random.ts'
 import { speakerWindowUrlFragment } from '#services/routing/routes.ts'
 import { createSafeStorage } from '#services/storage/safe-storage.ts'
+import { presentedTourStore } from '#services/tour/outline.ts'
 import {
   getCurrentTourPart,
   getTourStepPosition,
   getTourStore,
   isTourSuspended,
-  jumpToTourStep,
 } from '#services/tour/tour.ts'
 import { activeComparison, closeDialog, isScreenBlank, uiStore } from '#services/ui-state/ui-store.ts'
 import { executeUiCommand, listUiCommandStates } from '#ui/extensions/command-table.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
+import { getMainTour, goToPresentationStep, useOfferPresentedTour } from '../navigation.ts'
+import { useClicker } from '../use-clicker.ts'
 import { openSpeakerWindowChannel, type PresentationStatus } from './channel.ts'
 
-/** Lets the speaker-notes window control the current run. Returns whether that window has connected. */
+/**
+ * Lets the speaker-notes window, the outline and a clicker control the current run. Returns whether that window
+ * has connected.
+ */
 export function useSpeakerWindowConnection(): boolean {
   const run = useRun()
   const [hasSpeaker, setHasSpeaker] = useState(false)
   useEffect(() => connectSpeakerWindow(run, () => setHasSpeaker(true)), [run])
+  useOfferPresentedTour()
+  useClicker()
   return hasSpeaker
 }
 
@@ -81,7 +89,7 @@ function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
       onConnect()
     } else if (command.kind === 'command') executeUiCommand(run, command.id)
     else if (command.kind === 'closeDialog') closeDialog()
-    else if (command.kind === 'goToStep') void jumpToTourStep(run, command.stepNumber - 1)
+    else if (command.kind === 'goToStep') goToPresentationStep(run, command.stepNumber)
     else replayEditOperation(run, command.step)
     publish()
   })
@@ -102,12 +110,14 @@ function getStatus(run: Run, position: PresentationStatus['position']): Omit<Pre
   const text = translateStepText(step?.text ?? '')
   const part = getCurrentTourPart(tour)
   const next = entries[index + 1] ?? detourFrom?.entries[detourFrom.index]
-  return {
+  const main = getMainTour(tour)
+  const status = {
     position,
     title: part.title,
     experiment: part.experiment ?? null,
-    stepNumber: index + 1,
-    stepCount: entries.length,
+    outline: presentedTourStore.getState()?.parts ?? [],
+    stepNumber: main.index + 1,
+    stepCount: main.entries.length,
     text,
     question,
     stepPosition: step === undefined ? null : getTourStepPosition(step),
@@ -123,5 +133,15 @@ function getStatus(run: Run, position: PresentationStatus['position']): Omit<Pre
     isBlank: isScreenBlank(),
     hasDialog: uiStore.getState().dialog !== null,
     commands: listUiCommandStates(run),
+  }
+  const slide = getShownTitleSlide()
+  if (slide === null) return status
+  return {
+    ...status,
+    title: slide.title,
+    stepNumber: 0,
+    text: slide.about,
+    question: null,
+    next: `**${part.title}**`,
   }
 }

@@ -1,0 +1,71 @@
+// While a tour is presented, the palette finds its steps, and keeps other results from leaving it.
+
+import { t } from '#core/i18n/translate.ts'
+import { currentRoute } from '#services/routing/navigation.ts'
+import { lessonUrlFragment, scenarioUrlFragment } from '#services/routing/routes.ts'
+import type { PresentedTour } from '#services/tour/outline.ts'
+import { countTourSteps } from '#services/tour/tour.ts'
+import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
+import type { PaletteItem } from './palette-items.ts'
+
+/** Lists the parts and steps of the presented tour. */
+export const listOutlineItems = ({ parts, goToStep }: PresentedTour): PaletteItem[] =>
+  parts.flatMap(({ title, firstStep, stepTitles }) =>
+    [title, ...stepTitles].map((label, i): PaletteItem => {
+      const step = firstStep + Math.max(0, i - 1)
+      return {
+        category: 'In this presentation',
+        label,
+        ...(i > 0 && { detail: t('Step {step}, in “{title}”', { step, title }) }),
+        run: () => goToStep(step),
+      }
+    }),
+  )
+
+/**
+ * Redirects the results that open a lesson or scenario. One that is part of the presentation jumps to it, and
+ * comes before the others, which a lecture shows as a detour. The speaker window offers nothing that leaves its page.
+ */
+export function keepResultsInPresentation(
+  results: readonly PaletteItem[],
+  tour: PresentedTour | null,
+): readonly PaletteItem[] {
+  const canNavigate = currentRoute().kind !== 'speaker'
+  const redirected = results
+    .map((item) => (tour === null ? item : redirect(item, tour)))
+    .filter((item) => canNavigate || (item.opens === undefined && item.category !== 'Page'))
+    .filter((item, i, all) => !isInside(item) || all.findIndex((other) => isSame(item, other)) === i)
+  const firstOutside = redirected.findIndex(({ opens }) => opens !== undefined)
+  if (firstOutside === -1) return redirected
+  const rest = redirected.slice(firstOutside)
+  return [
+    ...redirected.slice(0, firstOutside),
+    ...rest.filter(isInside),
+    ...rest.filter((item) => !isInside(item)),
+  ]
+}
+
+const isInside = ({ category }: PaletteItem): boolean => category === 'In this presentation'
+
+const isSame = (a: PaletteItem, b: PaletteItem): boolean =>
+  a.category === b.category && a.label === b.label && a.detail === b.detail
+
+function redirect(item: PaletteItem, { parts, goToStep, showDetour }: PresentedTour): PaletteItem {
+  const { opens, ...rest } = item
+  if (opens === undefined) return item
+  const { kind, id, step } = opens
+  const fragment = kind === 'lesson' ? lessonUrlFragment(id) : scenarioUrlFragment(id)
+  const part = parts.find((candidate) => candidate.fragment === fragment)
+  if (part !== undefined)
+    return { ...rest, category: 'In this presentation', run: () => goToStep(part.firstStep + step - 1) }
+  if (showDetour === undefined) return item
+  const run = () =>
+    void import('#services/lectures/lecture-parts.ts')
+      .then(({ resolveLecturePart }) => {
+        const resolved = resolveLecturePart({ kind, id, notes: '' })
+        if (resolved !== null && countTourSteps(resolved) > 0) showDetour(resolved, step)
+        else item.run?.()
+      })
+      .catch(notifyChunkLoadError)
+  return { ...item, run }
+}
