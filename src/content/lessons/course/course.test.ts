@@ -84,6 +84,10 @@ function findFalseClaims(
 const pick = <T>(wanted: object | undefined, of: (id: number) => T): Record<string, T> =>
   Object.fromEntries(Object.keys(wanted ?? {}).map((id) => [id, of(Number(id))]))
 
+/** A close-up can also show a message that has arrived. The close-ups' own tests check that it was sent. */
+const isOpenedUp = ({ kind }: HighlightTarget, { shows }: TourStep): boolean =>
+  kind === 'message' && shows.includes('message')
+
 function targetExists(target: HighlightTarget, world: World): boolean {
   switch (target.kind) {
     case 'server':
@@ -139,7 +143,7 @@ describe.each(COURSE_LESSONS.map((lesson) => [lesson.title, lesson] as const))('
       expect(step.at, 'does not come before the previous step').toBeGreaterThanOrEqual(before?.at ?? 0)
       expect(world.halted?.at ?? step.at, 'is reached').toBeGreaterThanOrEqual(step.at)
       expect(
-        step.targets.filter((target) => !targetExists(target, world)),
+        step.targets.filter((target) => !isOpenedUp(target, step) && !targetExists(target, world)),
         'highlight targets exist',
       ).toEqual([])
       expect(findFalseClaims(claims, world, violations, scene), 'claims hold').toEqual({})

@@ -1,5 +1,11 @@
 import { logIndex } from '#core/base/ids.ts'
-import type { HighlightTarget, TourPanelId } from '#core/scenario/tour-step.ts'
+import { CLOSE_UP_FIELDS } from '#core/scenario/close-up-fields.ts'
+import {
+  CLOSE_UP_IDS,
+  type HighlightTarget,
+  TOUR_PANEL_IDS,
+  type TourPanelId,
+} from '#core/scenario/tour-step.ts'
 import {
   choiceSyntax,
   convertedSyntax,
@@ -12,15 +18,14 @@ import {
 import { messageSyntax, serverSyntax } from './values.ts'
 import type { YamlNode } from './yaml.ts'
 
-const PANELS = { logs: true, timeline: true, clients: true } satisfies Record<TourPanelId, true>
-
-/** A step's `focus` field: the panels to show. `ring` stands for none, which leaves all the space to the ring. */
+/** A step's `focus` field: the panels to show. The ring needs naming only beside a close-up, which would replace it. */
 export const focusSyntax: Syntax<readonly TourPanelId[]> = convertedSyntax<
   readonly TourPanelId[],
-  readonly (TourPanelId | 'ring')[]
+  readonly TourPanelId[]
 >(
-  listSyntax(choiceSyntax<TourPanelId | 'ring'>(['ring', ...(Object.keys(PANELS) as TourPanelId[])])),
-  (names) => names.filter((name) => name !== 'ring'),
+  listSyntax(choiceSyntax(TOUR_PANEL_IDS)),
+  (names) =>
+    CLOSE_UP_IDS.some((id) => names.includes(id)) ? names : names.filter((name) => name !== 'ring'),
   (panels) => panels,
 )
 
@@ -51,7 +56,11 @@ function readTargets(node: YamlNode): HighlightTarget[] {
   if (kind === 'link' && rest.length === 0) return [{ kind, from: server(first), to: server(second) }]
   if (kind === 'message' && second === '')
     return [{ kind, message: messageSyntax.read({ ...node, value: first }) }]
-  return expected(node, '[S1, entry 2 on S1 S2, link S1 S2, message S1>S2#4]')
+  const isField = (name: string) => CLOSE_UP_FIELDS.some((field) => field === name)
+  if (isField(text)) return [{ kind: 'field', name: text }]
+  if (kind === 'hide' && isField(first) && second === '') return [{ kind: 'blank', name: first }]
+  if (/^stage [a-z]$/.test(text)) return [{ kind: 'stage', name: first }]
+  return expected(node, '[S1, entry 2 on S1 S2, link S1 S2, message S1>S2#4, commitIndex, stage a]')
 }
 
 function formatTarget(target: HighlightTarget): string {
@@ -64,5 +73,11 @@ function formatTarget(target: HighlightTarget): string {
       return `link S${target.from} S${target.to}`
     case 'message':
       return `message ${messageSyntax.write(target.message)}`
+    case 'field':
+      return target.name
+    case 'blank':
+      return `hide ${target.name}`
+    case 'stage':
+      return `stage ${target.name}`
   }
 }

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
+import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { serverId } from '#core/base/ids.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
+import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { HighlightTarget } from '#core/scenario/tour-step.ts'
 import { centerOf } from '../../cluster/logs/scene/shapes.ts'
@@ -12,6 +15,7 @@ import type { CloseUpOptions, CloseUpScene } from './scene.ts'
 import { buildStorageScene, buildVariablesScene } from './servers-scene.ts'
 import { buildSnapshotScene } from './snapshot-scene.ts'
 import { buildStagesScene } from './stages-scene.ts'
+import { formatFieldName } from './variables.ts'
 
 const SIZES = {
   laptop: { width: 930, height: 540, minFontSize: 10 },
@@ -125,6 +129,32 @@ test.for(Object.entries(SIZES))('on a %s, all text is inside, large enough and a
       ).toBeGreaterThanOrEqual(0)
       expect(
         texts.slice(i + 1).filter((other) => boxesOverlap(box, other.box)),
+        text,
+      ).toEqual([])
+    }
+})
+
+test('every field that a lesson or tour highlights is drawn', () => {
+  const scenes = [...COURSE_LESSONS.flatMap((lesson) => lesson.scenes), ...SCENARIO_LIBRARY]
+  for (const { scenario } of scenes)
+    for (const step of scenario.stops) {
+      const { shows, targets, text } = step
+      const names = targets.flatMap((one) => (one.kind === 'field' || one.kind === 'blank' ? [one.name] : []))
+      if (names.length === 0 && !shows.includes('message')) continue
+      const { servers, flight } = replayToStep(scenario, step) ?? expect.unreachable(text)
+      const options = { ...SIZES.laptop, targets, hasOpenQuestion: false, servers, serversAtStep: servers }
+      const builders: Partial<Record<string, () => CloseUpScene>> = {
+        message: () =>
+          buildMessageScene(options, (flight?.message ?? expect.unreachable(text)) as PeerMessage, 'sent'),
+        variables: () => buildVariablesScene(options),
+        storage: () => buildStorageScene(options, scenario.settings),
+        snapshot: () => buildSnapshotScene(options),
+      }
+      const drawn = shows.flatMap((id) => builders[id]?.().description ?? [])
+      const isDrawn = (name: string) =>
+        drawn.some((line) => line.startsWith(formatFieldName(name as CloseUpField)))
+      expect(
+        names.filter((name) => !isDrawn(name)),
         text,
       ).toEqual([])
     }

@@ -3,6 +3,7 @@ import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
 import {
   buildPutCommand,
   buildScenario,
+  buildScenarioViewState,
   clientRequest,
   crashServer,
   expireElectionTimer,
@@ -37,6 +38,7 @@ export const stepAt = (ms: number, shows: TourPanelId[], ...targets: HighlightTa
 export const TWO_WRITES = buildScenario({
   name: 'Two writes',
   seed: 4,
+  view: buildScenarioViewState(0),
   servers: 3,
   settings: LONG_CLIENT_TIMEOUTS,
   script: [
