@@ -10,8 +10,8 @@ import type { PaletteItem } from './palette-items.ts'
 
 /** Lists the parts and steps of the presented tour. */
 export const listOutlineItems = ({ parts, goToStep }: PresentedTour): PaletteItem[] =>
-  parts.flatMap(({ title, firstStep, stepTitles }) =>
-    [title, ...stepTitles].map((label, i): PaletteItem => {
+  parts.flatMap(({ title, firstStep, steps }) =>
+    [title, ...steps.map((step) => step.title)].map((label, i): PaletteItem => {
       const step = firstStep + Math.max(0, i - 1)
       return {
         category: 'In this presentation',

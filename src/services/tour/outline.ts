@@ -7,7 +7,8 @@ import type { TourPart, TourPartWithScenarios } from './tour.ts'
 export interface TourOutlinePart extends Pick<TourPart, 'title' | 'fragment'> {
   /** The number of the part's first step within the whole tour, starting at 1. */
   readonly firstStep: number
-  readonly stepTitles: readonly string[]
+  /** A step's `section` is the title of the section that begins there, or an empty string. */
+  readonly steps: readonly { readonly title: string; readonly section: string }[]
 }
 
 /** Lists the parts that a tour's steps belong to, in order, with the title of each step. */
@@ -16,14 +17,22 @@ export function buildTourOutline(
 ): TourOutlinePart[] {
   return entries.flatMap(({ part }, i) => {
     if (entries[i - 1]?.part === part) return []
-    const steps = entries.filter((entry) => entry.part === part)
-    const stepTitles = steps.map(({ step }) => getStepTitle(step))
-    return { title: part.title, fragment: part.fragment, firstStep: i + 1, stepTitles }
+    const details = part.lesson?.scenes.flatMap((scene) => scene.steps) ?? []
+    const steps = entries
+      .filter((entry) => entry.part === part)
+      .map(({ step }, j) => {
+        const { title = '', section = '' } = details[j] ?? {}
+        return {
+          title: title || getFirstSentence(step),
+          section: section === details[j - 1]?.section ? '' : section,
+        }
+      })
+    return { title: part.title, fragment: part.fragment, firstStep: i + 1, steps }
   })
 }
 
 /** A step without a title goes by its first sentence. */
-function getStepTitle({ text, question }: TourStep): string {
+function getFirstSentence({ text, question }: TourStep): string {
   const plain = translateStepText(text || (question?.text ?? '')).replace(/\*\*|\b_|_\b/g, '')
   return /^.*?(?:[.?!](?=\s)|[。？！])/su.exec(plain)?.[0] ?? plain
 }

@@ -11,7 +11,7 @@ export function TourOutline({ parts, stepNumber, goToStep }: Omit<PresentedTour,
   const [expanded, setExpanded] = useState(current)
   return (
     <ol className="tour-outline" aria-label={t('Outline')}>
-      {parts.map(({ title, firstStep, stepTitles }, i) => (
+      {parts.map(({ title, firstStep, steps }, i) => (
         <li key={firstStep}>
           <Button
             variant="quiet"
@@ -31,15 +31,16 @@ export function TourOutline({ parts, stepNumber, goToStep }: Omit<PresentedTour,
           </button>
           {i === expanded && (
             <ol>
-              {stepTitles.map((stepTitle, j) => (
+              {steps.map((step, j) => (
                 <li key={j}>
+                  {step.section !== '' && <p>{step.section}</p>}
                   <button
                     type="button"
                     className="tour-outline-link"
                     aria-current={firstStep + j === stepNumber ? 'step' : undefined}
                     onClick={() => goToStep(firstStep + j)}
                   >
-                    <span>{firstStep + j}</span> {stepTitle}
+                    <span>{firstStep + j}</span> {step.title}
                   </button>
                 </li>
               ))}
