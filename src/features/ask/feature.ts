@@ -3,7 +3,6 @@ import { createDialogCommand } from '#services/commands/command.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
 import { lazyComponent, lazyDialog } from '#ui/lazy/lazy-component.tsx'
 import { isClusterQuestionsPanelVisible, selectLogEntryForQuestion } from './ask-store.ts'
-import { ClusterQuestionsButton } from './ClusterQuestionsButton.tsx'
 
 /**
  * Registers the panel and dialog that answer questions about the cluster, such as who can win an election.
@@ -19,7 +18,6 @@ export const clusterQuestionsFeatureModule: FeatureModule = {
     clusterQuestions: lazyComponent(() =>
       import('./ClusterQuestionsPanel.tsx').then((module) => module.ClusterQuestionsPanel),
     ),
-    tourToolbar: ClusterQuestionsButton,
   },
   onLogEntryClick(run, entry) {
     if (!isClusterQuestionsPanelVisible(run)) return false

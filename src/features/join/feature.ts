@@ -2,11 +2,9 @@ import { t } from '#core/i18n/translate.ts'
 import { createDialogCommand } from '#services/commands/command.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
 import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
-import { QrCodeButton } from './QrCodeButton.tsx'
 
-/** Registers the dialog and button for a QR code that lets an audience open the current page. */
+/** Registers the dialog with a QR code that lets an audience open the current page. */
 export const qrCodeFeatureModule: FeatureModule = {
   commands: [createDialogCommand('qrCode', t('Show a QR code for this moment'), { key: 'q', order: 40 })],
   dialogs: { qrCode: lazyDialog(() => import('./QrCodeDialog.tsx').then((module) => module.QrCodeDialog)) },
-  slots: { tourToolbar: QrCodeButton },
 }

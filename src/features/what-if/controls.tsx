@@ -24,16 +24,6 @@ export function tryWhatIf(run: Run, intervention?: Intervention): void {
   })
 }
 
-/** The icon button that starts a side-by-side what-if comparison from a lesson or from presentation mode. */
-export function WhatIfButton() {
-  const run = useRun()
-  return (
-    <Button variant="quiet" label={t('What if…')} onClick={() => tryWhatIf(run)}>
-      <Split aria-hidden="true" />
-    </Button>
-  )
-}
-
 /** A button that compares the run with a copy in which `message` is dropped. Hidden during a comparison. */
 export function WhatIfMessageLostButton({ message, compact }: FeatureSlotProps['messageActions']) {
   const run = useRun()

@@ -3,7 +3,7 @@ import { canEditRun } from '#services/actions/edit.ts'
 import { activeComparison, endComparison } from '#services/ui-state/ui-store.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
 import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
-import { listWhatIfActionsForServer, tryWhatIf, WhatIfButton, WhatIfMessageLostButton } from './controls.tsx'
+import { listWhatIfActionsForServer, tryWhatIf, WhatIfMessageLostButton } from './controls.tsx'
 import { restoreSavedRunComparison } from './state/persistence.ts'
 
 /** Registers the what-if view, which plays a modified copy of the scenario beside the original. */
@@ -20,7 +20,6 @@ export const whatIfFeatureModule: FeatureModule = {
     comparisonView: lazyComponent(() => import('./WhatIfView.tsx').then((module) => module.WhatIfView), {
       onCancel: endComparison,
     }),
-    tourToolbar: WhatIfButton,
     messageActions: WhatIfMessageLostButton,
   },
   serverActions: listWhatIfActionsForServer,

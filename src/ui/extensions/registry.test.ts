@@ -19,7 +19,7 @@ test('a slot passes its props to each of its components, in registration order',
 })
 
 test('a slot that no feature fills renders nothing', () => {
-  registerFeatureModules([{ slots: { tourToolbar: () => 'elsewhere' } }])
+  registerFeatureModules([{ slots: { pageOverlay: () => 'elsewhere' } }])
   expect(render()).toBe('')
   expect(isFeatureSlotFilled('violationActions')).toBe(false)
 })

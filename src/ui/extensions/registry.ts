@@ -38,8 +38,6 @@ export interface FeatureSlotProps {
   experimentFigure: { source: string; onSettled?: () => void }
   /** Slot for the component that lets a presenter control the current view remotely. */
   remoteControl: object
-  /** Slot for icon buttons in the footer of presentation mode. */
-  tourToolbar: object
   /** Slot for the tab of the Share dialog that exports an image or a video. */
   imageExport: object
   /** Slot for overlays that work on every page. */
