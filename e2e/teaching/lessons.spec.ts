@@ -7,6 +7,7 @@ import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text
 import { clickPlay, expectPaused, openApp, readShareLink, readTimeMs, serverButton } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import {
+  chooseLessonOption,
   findQuestionStep,
   getLesson,
   getStepText,
@@ -98,7 +99,8 @@ for (const width of [1280, 390])
   test(`at ${width} px, the user can open a step in the sandbox and return`, async ({ page }) => {
     await page.setViewportSize({ width, height: 720 })
     await openLesson(page, 'two-leaders', 3)
-    await page.getByRole('button', { name: 'Open in simulator' }).click()
+    if (width === 390) await chooseLessonOption(page, 'Open in simulator')
+    else await page.getByRole('button', { name: 'Open in simulator' }).click()
     await expect(page.getByRole('toolbar', { name: 'Actions' })).toBeVisible()
     await expect(serverButton(page, 5, 'leader')).toBeVisible()
     await page.getByRole('button', { name: 'Back to the lesson' }).click()

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { importInChinese } from '../locales/testing/chinese.ts'
-import { parseTourMarkup } from './tour-markup.ts'
+import { parseTourBlocks, parseTourMarkup } from './tour-markup.ts'
 
 const chinese = await importInChinese(() => import('./tour-markup.ts'))
 
@@ -12,6 +12,9 @@ test.for([
   ['It is _not_ C_old or C_new.', 'It is [italic not] C_old or C_new.'],
   ['See §5.4.2. Thesis §9.6, D 4.1', 'See [citation §5.4.2]. [citation Thesis §9.6], [citation Thesis §4.1]'],
   ['Figure 13, not Figure 4.2 or Figure 10.1', '[citation Figure 13], not Figure 4.2 or Figure 10.1'],
+  ['It is *not* 2 * 3 * 4 or a*b*c.', 'It is [italic not] 2 * 3 * 4 or a*b*c.'],
+  ['Set `_next_ **§5**` to \\*one\\*.', 'Set [code _next_ **§5**] to *one*.'],
+  ['[Raft](https://raft.github.io/), log[i](x)', '[link Raft], log[i](x)'],
   ['见博士论文 §9.6。', '见[citation Thesis §9.6]。'],
 ] as const)('in either language, %s', ([text, expected]) => {
   expect(outline(parseTourMarkup(text))).toBe(expected)
@@ -30,5 +33,20 @@ test('a word after bold text that ends in full-width punctuation is not bold', (
   expect(parseTourMarkup('**解决办法：**Raft 对此无能为力。')).toEqual([
     { kind: 'bold', text: '解决办法：' },
     { kind: 'plain', text: 'Raft 对此无能为力。' },
+  ])
+})
+
+test('only an https address makes a link', () => {
+  const url = 'https://en.wikipedia.org/wiki/Raft_(algorithm)'
+  expect(parseTourMarkup(`[Raft](${url})`)).toEqual([{ kind: 'link', text: 'Raft', url }])
+  for (const text of ['[a](javascript:alert(1))', '[a](http://a.example)', '[a](//a.example)', '<img src=a>'])
+    expect(parseTourMarkup(text)).toEqual([{ kind: 'plain', text }])
+})
+
+test('blank lines separate paragraphs and lists', () => {
+  expect(parseTourBlocks('One\n- more\n\n- a\n- b\n \n1. c\n2. d\n')).toEqual([
+    { kind: 'paragraph', text: 'One\n- more' },
+    { kind: 'list', isOrdered: false, items: ['a', 'b'] },
+    { kind: 'list', isOrdered: true, items: ['c', 'd'] },
   ])
 })

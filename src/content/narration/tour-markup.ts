@@ -2,10 +2,28 @@ import { formatCitation } from './paper-sections.ts'
 import { ATTACHED_SUFFIX, escapePattern } from './terms.ts'
 
 /** A run of a tour step's text, without its markup. The text of a citation is in English, as in `Thesis §9.6`. */
-export interface TourMarkupSpan {
-  readonly kind: 'plain' | 'bold' | 'italic' | 'citation'
-  readonly text: string
-}
+export type TourMarkupSpan =
+  | { readonly kind: 'plain' | 'bold' | 'italic' | 'code' | 'citation'; readonly text: string }
+  | { readonly kind: 'link'; readonly text: string; readonly url: string }
+
+/** A paragraph or a list of a tour step's text. Its text still has the markup that `parseTourMarkup` reads. */
+export type TourTextBlock =
+  | { readonly kind: 'paragraph'; readonly text: string }
+  | { readonly kind: 'list'; readonly isOrdered: boolean; readonly items: readonly string[] }
+
+const LIST_MARKER = /^(?:-|\d+\.) /
+
+/** Splits a tour step's text at blank lines. A block whose lines all start with `- ` or a number like `1. ` is a list. */
+export const parseTourBlocks = (text: string): TourTextBlock[] =>
+  text
+    .trim()
+    .split(/\n\s*\n/)
+    .map((block) => {
+      const lines = block.split('\n')
+      if (!lines.every((line) => LIST_MARKER.test(line))) return { kind: 'paragraph', text: block }
+      const items = lines.map((line) => line.replace(LIST_MARKER, ''))
+      return { kind: 'list', isOrdered: !block.startsWith('-'), items }
+    })
 
 /** Returns the source of a pattern for a citation in English or the active language, with `number` for its 0. */
 const citationPattern = (example: string, number: string): string =>
@@ -28,9 +46,14 @@ const THESIS_CITATION = [
 
 const MARKUP_PATTERN = new RegExp(
   [
+    '\\\\(?<escaped>[*_])',
+    '`(?<code>[^`]+)`',
+    // Other schemes stay text, so that a link cannot run a script.
+    '\\[(?<label>[^\\[\\]]+)\\]\\((?<url>https://(?:[^\\s()]|\\([^\\s()]*\\))+)\\)',
     // No space follows full-width punctuation, so the next word would look like a suffix.
     `(?<bold>\\*\\*[^*]+\\*\\*(?:(?<![，。；：！？]\\*\\*)${ATTACHED_SUFFIX})?)`,
     '(?<!\\w)_(?<italic>[^_]+)_(?!\\w)',
+    '(?<![\\w*])\\*(?<starred>[^\\s*](?:[^*]*[^\\s*])?)\\*(?![\\w*])',
     `(?<thesis>${THESIS_CITATION})`,
     `(?<figure>${FIGURE_CITATION})`,
     `§${SECTION_NUMBER}`,
@@ -39,8 +62,9 @@ const MARKUP_PATTERN = new RegExp(
 )
 
 /**
- * Splits a tour step's text at its markup: `**bold**` with any attached suffix, `_italics_` outside words, and
- * citations such as `§5.4.2`, `Thesis §9.6` and `Figure 2`.
+ * Splits a tour step's text at its markup: `**bold**` with any attached suffix, `_italics_` or `*italics*` outside
+ * words, code in backticks, `[links](https://…)`, and citations such as `§5.4.2`, `Thesis §9.6` and `Figure 2`. These
+ * do not nest. A backslash makes `*` and `_` literal. Anything else, including HTML, is plain text.
  */
 export function parseTourMarkup(text: string): TourMarkupSpan[] {
   const spans: TourMarkupSpan[] = []
@@ -54,7 +78,10 @@ export function parseTourMarkup(text: string): TourMarkupSpan[] {
 }
 
 function toSpan({ 0: markup, groups = {} }: RegExpExecArray): TourMarkupSpan {
-  const { bold, italic, thesis, figure } = groups
+  const { escaped, code, label = '', url, bold, starred, italic = starred, thesis, figure } = groups
+  if (escaped !== undefined) return { kind: 'plain', text: escaped }
+  if (code !== undefined) return { kind: 'code', text: code }
+  if (url !== undefined) return { kind: 'link', text: label, url }
   if (bold !== undefined) return { kind: 'bold', text: bold.replaceAll('**', '') }
   if (italic !== undefined) return { kind: 'italic', text: italic }
   const prefix = thesis !== undefined ? 'Thesis §' : figure !== undefined ? 'Figure ' : '§'

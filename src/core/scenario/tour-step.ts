@@ -86,7 +86,7 @@ export interface TourStep {
   readonly at: Micros
   /** How many of the events at exactly this step's time have already run, or `null` for all of them. */
   readonly skip: number | null
-  /** The explanation shown at this tour step, as plain text in which `**double asterisks**` mark bold. */
+  /** The explanation shown at this tour step, in the subset of Markdown that `parseTourMarkup` reads. */
   readonly text: string
   readonly targets: readonly HighlightTarget[]
   readonly shows: readonly TourPanelId[]

@@ -12,7 +12,7 @@ const ON_DEMAND_MODULES = [
   /\/node_modules\/(d3|react-resizable-panels)\//,
   /\/src\/ui\/cluster\/(timeline\/Timeline|algorithm\/AlgorithmPanel)\.tsx/,
   /\/src\/content\/(lessons\/course\/|library\/library\.ts)/,
-  /\/src\/content\/(narration\/facts\/describe-fact|algorithm\/rule-text)\.ts/,
+  /\/src\/content\/(narration\/(facts\/describe-fact|glossary)|algorithm\/rule-text)\.ts/,
   /\/src\/content\/algorithm\/demonstrations\//,
   /\/src\/core\/scenario\/settings\/(breakable-rules|setting-text)\.ts/,
   /\/src\/core\/simulation\/world\.ts/,

@@ -6,7 +6,7 @@ import { experimentUrlFragment } from '#services/routing/routes.ts'
 import { jumpToTourStep } from '#services/tour/tour.ts'
 import { Button } from '../components/Button.tsx'
 import { useRun } from '../hooks/run-context.ts'
-import { TourMarkupText } from './TourStepContent.tsx'
+import { TourMarkupText } from './TourMarkupText.tsx'
 import './lesson-summary.css'
 
 interface Props {

@@ -1,12 +1,13 @@
 // @vitest-environment jsdom
 
-import { act, cleanup, render, screen } from '@testing-library/react'
+import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { TourQuestion, TourStep } from '#core/scenario/tour-step.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { getTourStore } from '#services/tour/tour.ts'
+import { pointedServerStore } from '../cluster/caption/highlights.ts'
 import { RunContext } from '../hooks/run-context.ts'
 import { TourStepContent } from './TourStepContent.tsx'
 
@@ -63,4 +64,18 @@ test('a task that has been done is not asked for again', () => {
 test('a question does not stay up over a step that goes back in time', () => {
   const before = { ...step('Before', PREDICTION), at: millis(9) }
   expect(renderTransition(before, step('Again')).container.textContent).toBe('Again')
+})
+
+test('a term is underlined only in the first step that uses it', () => {
+  renderTransition(step('A leader'), step('The leader has a log'))
+  const isFamiliar = (name: string) => screen.getByRole('button', { name }).hasAttribute('data-familiar')
+  expect([isFamiliar('leader'), isFamiliar('log')]).toEqual([true, false])
+})
+
+test('pointing at the name of a server highlights it until the text is gone', () => {
+  renderTransition(step('Before'), step('S1 asks **S3**'))
+  fireEvent.pointerEnter(screen.getByText('S3'))
+  expect(pointedServerStore.getState().server).toBe(3)
+  cleanup()
+  expect(pointedServerStore.getState().server).toBeNull()
 })

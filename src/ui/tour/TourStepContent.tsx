@@ -1,12 +1,10 @@
 import { Check, X } from 'lucide-react'
-import { Fragment, use } from 'react'
+import { use } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import {
   describeElectionForecast,
   formatElectionWinnersHeading,
 } from '#content/narration/futures/election-forecasts.ts'
-import type { GlossaryEntry } from '#content/narration/glossary.ts'
-import { parseTourMarkup } from '#content/narration/tour-markup.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog, formatCommandResult } from '#core/raft/model/format-command.ts'
@@ -22,10 +20,12 @@ import {
 } from '#services/tour/questions.ts'
 import { getCurrentTourPart } from '#services/tour/tour.ts'
 import { formatServerName } from '../components/format.ts'
-import { linkGlossaryTerms, PaperSectionLink } from '../components/rich-text.tsx'
+import { FamiliarTermsContext } from '../components/GlossaryText.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useTour } from '../hooks/use-tour.ts'
 import { ShuffleSeedContext } from './lesson-answers.ts'
+import { TourMarkupText } from './TourMarkupText.tsx'
+import { useFamiliarTerms } from './use-familiar-terms.ts'
 
 const NO_SERVER_LABEL = tInContext('no server', 'None')
 
@@ -38,13 +38,14 @@ export function TourStepContent() {
   const isAnimating = useTour((tour) => tour.isAnimating)
   const isCurrent = useTour((tour) => tour.entries[tour.index]?.step === step)
   const isAnswerRevealed = useTour((tour) => tour.isAnswerRevealed)
+  const familiarTerms = useFamiliarTerms(step)
   if (step === undefined) return null
   const { question } = step
   const text = translateStepText(step.text)
   // The election results need the space, so they replace the text.
   const showsElectionResults = question?.kind === 'winners' && isAnswerRevealed
   return (
-    <>
+    <FamiliarTermsContext value={familiarTerms}>
       {!showsElectionResults && (
         <p className="step-text" data-animating={isAnimating ? '' : undefined}>
           <TourMarkupText text={text} />
@@ -57,7 +58,7 @@ export function TourStepContent() {
           <h2>{question.text}</h2>
         </div>
       )}
-    </>
+    </FamiliarTermsContext>
   )
 }
 
@@ -71,20 +72,6 @@ function LastClientCommand() {
     return `${formatCommandAsInLog(command)} → ${result === null ? t('no reply') : formatCommandResult(command, result)}`
   })
   return text === '' ? null : <p className="step-client mono">C1: {text}</p>
-}
-
-/**
- * Renders a tour step's markup: `**bold**`, `_italics_`, citations as links to the paper, and glossary terms
- * with definitions.
- */
-export function TourMarkupText({ text }: { text: string }) {
-  const seen = new Set<GlossaryEntry>()
-  return parseTourMarkup(text).map(({ kind, text }, i) => {
-    if (kind === 'plain') return <Fragment key={i}>{linkGlossaryTerms(text, seen)}</Fragment>
-    if (kind === 'bold') return <b key={i}>{linkGlossaryTerms(text, seen)}</b>
-    if (kind === 'italic') return <i key={i}>{text}</i>
-    return <PaperSectionLink key={i} rule={text} />
-  })
 }
 
 /** Shows a tour step's question and inputs and, once it is answered, the solution and explanation. */

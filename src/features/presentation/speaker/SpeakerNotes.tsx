@@ -11,7 +11,7 @@ import type { Position } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '#ui/components/format.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useDeepValue } from '#ui/hooks/use-deep.ts'
-import { TourMarkupText } from '#ui/tour/TourStepContent.tsx'
+import { TourMarkupText } from '#ui/tour/TourMarkupText.tsx'
 import type { PresentationStatus } from './channel.ts'
 
 /** Shows the presenter's private notes, the current tour step with its answer, and the next step. */

@@ -1,13 +1,19 @@
 import { useMemo } from 'react'
+import { useStore } from 'zustand'
+import { createStore } from 'zustand/vanilla'
 import { listRuleEntries } from '#content/algorithm/rule-highlights.ts'
 import { findHighlightTargetsForFact } from '#content/narration/fact-highlights.ts'
-import type { HighlightTarget } from '#core/scenario/tour-step.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import { type HighlightTarget, highlightServers } from '#core/scenario/tour-step.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useIsAtTourStep, useTour } from '../../hooks/use-tour.ts'
 import { useDecidingRule } from '../selectors/deciding-rule.ts'
 import { findCaptionFact } from './caption-subject.ts'
 
 const NO_TARGETS: readonly HighlightTarget[] = []
+
+/** Holds the server whose name the user is pointing at in a step's text. It replaces all other highlights. */
+export const pointedServerStore = createStore<{ readonly server: ServerId | null }>(() => ({ server: null }))
 
 /**
  * Returns the servers, links, messages and entries to highlight: the targets of the current tour step, or
@@ -30,5 +36,7 @@ export function useHighlightTargets(): readonly HighlightTarget[] {
     ]
     return all.length === 0 ? NO_TARGETS : all
   }, [record, deciding])
-  return stepTargets ?? eventTargets
+  const { server } = useStore(pointedServerStore)
+  const pointedTargets = useMemo(() => (server === null ? null : highlightServers(server)), [server])
+  return pointedTargets ?? stepTargets ?? eventTargets
 }
