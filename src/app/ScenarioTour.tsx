@@ -1,7 +1,6 @@
 import { CornerUpLeft, Pencil, X } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import { hasActiveStageToolOrSelection } from '#services/commands/core-commands.ts'
 import { getCurrentTourPart, leaveTour, type Tour } from '#services/tour/tour.ts'
 import { EventCaption } from '#ui/cluster/caption/EventCaption.tsx'
 import { WhyButton } from '#ui/cluster/caption/WhyButton.tsx'
@@ -22,8 +21,13 @@ import { useBackToPreviousPageAction, useTourEndAction } from './caption-bar/end
  * actions for whatever the user selects.
  */
 export function ScenarioTour({ parts, banner }: { parts: WorkbenchParts; banner: ReactNode }) {
-  const run = useRun()
-  const isActing = useRunState(() => hasActiveStageToolOrSelection(run))
+  // Many scenarios open with a server selected, which is not the user's doing.
+  const isActing = useRunState(
+    ({ tool, selection, selectedLink, selectedSite, scenario }) =>
+      tool !== 'select' ||
+      (selectedLink ?? selectedSite) !== null ||
+      (selection !== null && selection !== scenario.view.selection),
+  )
   return (
     <TourPlayer isLesson={false} banner={banner} footer={isActing ? parts.actions : parts.playback}>
       <ScenarioStepPanel hasStepKeys />

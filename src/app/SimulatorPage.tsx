@@ -4,7 +4,6 @@ import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getChallengeStore } from '#services/challenges/challenge-attempt.ts'
-import { hasActiveStageToolOrSelection } from '#services/commands/core-commands.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { getTourStore, isAtOrSeekingTourStep } from '#services/tour/tour.ts'
 import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
@@ -102,10 +101,10 @@ function RunEndBanner() {
   )
 }
 
-/** Whether keys move through the tour. Away from its steps, and with something selected, they control the simulator. */
+/** Whether keys move through the tour. Away from its steps, and with a tool in use, they control the simulator. */
 function isFollowingTour(run: Run): boolean {
   const tour = getTourStore(run).getState()
-  return (tour.isAnimating || isAtOrSeekingTourStep(run, tour)) && !hasActiveStageToolOrSelection(run)
+  return (tour.isAnimating || isAtOrSeekingTourStep(run, tour)) && run.state.getState().tool === 'select'
 }
 
 const TOUR_LAYOUT: WorkbenchLayout = {

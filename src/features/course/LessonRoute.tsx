@@ -3,7 +3,7 @@ import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { gradeLesson } from '#services/lessons/grading.ts'
-import { findLesson, lessonToTourPart } from '#services/lessons/lesson-parts.ts'
+import { findLesson, lessonToTourPart, resolveLessonStep } from '#services/lessons/lesson-parts.ts'
 import { markCourseItemDone } from '#services/persistence/progress.ts'
 import { navigate, replaceUrlFragment } from '#services/routing/navigation.ts'
 import {
@@ -17,9 +17,11 @@ import { TourPage } from '#ui/tour/TourPage.tsx'
 import { clearLessonAnswers, loadLessonAnswers, saveLessonAnswer } from './saved-answers.ts'
 
 /** Plays the route's lesson from its step, or shows a not-found page. */
-export function LessonRoute({ route: { id, stepNumber: step } }: { route: RouteOfKind<'lesson'> }) {
-  const lesson = findLesson(id)
-  return lesson === undefined ? <LessonNotFound /> : <LessonTour key={id} lesson={lesson} step={step} />
+export function LessonRoute({ route }: { route: RouteOfKind<'lesson'> }) {
+  const lesson = findLesson(route.id)
+  if (lesson === undefined) return <LessonNotFound />
+  const { stepNumber, notice } = resolveLessonStep(lesson, route)
+  return <LessonTour key={route.id} lesson={lesson} step={stepNumber} notice={notice} />
 }
 
 const CHALLENGES_ACTION = {
@@ -27,7 +29,7 @@ const CHALLENGES_ACTION = {
   onSelect: () => navigate(`${COURSE_URL_FRAGMENT}/challenges`),
 }
 
-function LessonTour({ lesson, step }: { lesson: Lesson; step: number }) {
+function LessonTour({ lesson, step, notice }: { lesson: Lesson; step: number; notice: string }) {
   const parts = useMemo(() => [lessonToTourPart(lesson)], [lesson])
   const [answers, setAnswers] = useState(() => loadLessonAnswers(lesson.id))
   const [hasReachedEnd, setHasReachedEnd] = useState(false)
@@ -49,6 +51,7 @@ function LessonTour({ lesson, step }: { lesson: Lesson; step: number }) {
     <TourPage
       parts={parts}
       initialStep={step}
+      notice={notice}
       onStepChange={onStepChange}
       answers={answers}
       onAnswer={(questionId, chosen) => setAnswers(saveLessonAnswer(lesson.id, questionId, chosen))}

@@ -35,14 +35,14 @@ export interface LessonGrade {
   }[]
 }
 
-/** Lists a lesson's graded questions in step order. Open questions, what-ifs and prompts are not graded. */
+/** Lists a lesson's graded questions in step order. Predictions, open questions, what-ifs and prompts are not graded. */
 export function listGradedQuestions(lesson: Lesson): readonly GradedQuestion[] {
   const steps = lesson.scenes.flatMap(({ scenario, steps }, scene) =>
-    scenario.stops.map(({ at, question }, i) => ({ scene, at, question, claims: steps[i]?.claims })),
+    scenario.stops.map(({ at, question }, i) => ({ scene, at, question, ...steps[i] })),
   )
-  return steps.flatMap(({ scene, at, question, claims }, stepIndex) => {
+  return steps.flatMap(({ scene, at, question, claims, isPrediction }, stepIndex) => {
     const correct = question === null ? null : findCorrectAnswer(question, claims?.winners)
-    if (question === null || correct === null) return []
+    if (question === null || correct === null || isPrediction) return []
     const optionCount = question.kind === 'choice' ? question.options.length : 0
     const key = [lesson.id, scene, at, question.kind, optionCount, ...correct].join()
     return [{ id: `q${new Hasher().string(key).value().toString(36)}`, stepIndex, question, correct }]

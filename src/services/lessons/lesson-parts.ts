@@ -1,6 +1,7 @@
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
-import { lessonUrlFragment } from '../routing/routes.ts'
+import { t } from '#core/i18n/translate.ts'
+import { lessonUrlFragment, type RouteOfKind } from '../routing/routes.ts'
 import type { TourPartWithScenarios } from '../tour/tour.ts'
 
 /** Returns a lesson as a tour, titled with its number in the course. The introduction and outages have none. */
@@ -21,3 +22,17 @@ export function lessonToTourPart(lesson: Lesson): TourPartWithScenarios {
 /** Returns the lesson with this id, if the course has one. */
 export const findLesson = (id: string): Lesson | undefined =>
   COURSE_LESSONS.find((lesson) => lesson.id === id)
+
+/** Returns the 1-based step that a link to a lesson opens, with a notice if the lesson has no step with the link's ID. */
+export function resolveLessonStep(
+  lesson: Lesson,
+  { stepNumber, stepId }: Pick<RouteOfKind<'lesson'>, 'stepNumber' | 'stepId'>,
+): { readonly stepNumber: number; readonly notice: string } {
+  if (stepId === undefined) return { stepNumber, notice: '' }
+  const index = lesson.scenes.flatMap(({ steps }) => steps).findIndex(({ id }) => id === stepId)
+  if (index !== -1) return { stepNumber: index + 1, notice: '' }
+  return {
+    stepNumber: 1,
+    notice: t('There is no step “{stepId}”, so this link opens the first step.', { stepId }),
+  }
+}

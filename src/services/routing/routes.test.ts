@@ -18,6 +18,7 @@ test.for([
   ['#/learn/practice/vote/12', { kind: 'practice', topic: 'vote', seed: 12 }],
   ['#/learn/two-leaders', { kind: 'lesson', id: 'two-leaders', stepNumber: 1 }],
   ['#/learn/two-leaders/4', { kind: 'lesson', id: 'two-leaders', stepNumber: 4 }],
+  ['#/learn/two-leaders/the-rule', { kind: 'lesson', id: 'two-leaders', stepNumber: 1, stepId: 'the-rule' }],
   ['#/learn/two-leaders/100', { kind: 'lesson', id: 'two-leaders', stepNumber: 100 }],
   ['#/board', { kind: 'board', logs: null }],
   ['#/board/112.11.0d', { kind: 'board', logs: '112.11.0d' }],
@@ -131,7 +132,7 @@ test.for([
 
 test.for([
   '#/lern/two-leaders',
-  '#/learn/two-leaders/three',
+  '#/learn/two-leaders/3rd',
   '#/learn/two-leaders/3/4',
   '#/learn/two-leaders/-1',
   '#/learn/two-leaders,3',

@@ -21,7 +21,8 @@ export type Route =
   | { readonly kind: 'course'; readonly part: 'lessons' | 'outages' | 'exercises' }
   /** A generated practice question. Parts that the URL leaves out are null. */
   | { readonly kind: 'practice'; readonly topic: string | null; readonly seed: number | null }
-  | { readonly kind: 'lesson'; readonly id: string; readonly stepNumber: number }
+  /** A link can give `stepId` instead of a number, so that it survives edits to the lesson. */
+  | { readonly kind: 'lesson'; readonly id: string; readonly stepNumber: number; readonly stepId?: string }
   /** The editor of a saved lecture, or the list of lectures if `id` is null. */
   | { readonly kind: 'lectures'; readonly id: string | null }
   /** A lecture being presented, given by its ID or as a whole encoded lecture. */
@@ -70,6 +71,10 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
   [
     /^#\/learn\/([\w-]+)(?:\/(\d{1,9}))?$/,
     (id = '', stepNumber) => ({ kind: 'lesson', id, stepNumber: parseStepNumber(stepNumber) }),
+  ],
+  [
+    /^#\/learn\/([\w-]+)\/([A-Za-z][\w-]*)$/,
+    (id = '', stepId = '') => ({ kind: 'lesson', id, stepNumber: 1, stepId }),
   ],
   [/^#\/lectures(?:\/([\w-]+))?$/, (id) => ({ kind: 'lectures', id: id ?? null })],
   [

@@ -55,19 +55,20 @@ const importLectureParts = () => import('../lectures/lecture-parts.ts')
 export async function loadRouteContent(route: Route): Promise<RouteContent | string> {
   if (route.kind === 'unknown') return UNKNOWN_ADDRESS_MESSAGE
   if (route.kind === 'lesson') {
-    const { findLesson, lessonToTourPart } = await import('../lessons/lesson-parts.ts')
+    const { findLesson, lessonToTourPart, resolveLessonStep } = await import('../lessons/lesson-parts.ts')
     const lesson = findLesson(route.id)
     if (lesson === undefined) return t(/* id: noSuchLesson */ 'There is no lesson at this address.')
     const part = lessonToTourPart(lesson)
     const start = lessonUrlFragment(route.id)
+    const { stepNumber, notice } = resolveLessonStep(lesson, route)
     return {
       kind: 'lesson',
       lesson,
       parts: [part],
-      stepNumber: route.stepNumber,
+      stepNumber,
       stepCount: countTourSteps(part),
       start,
-      notice: describeTourLinkChanges([part], route.stepNumber),
+      notice: notice || describeTourLinkChanges([part], stepNumber),
     }
   }
   if (route.kind === 'talk') {

@@ -1,6 +1,7 @@
 import { useStore } from 'zustand'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import { hasUnrevealedAnswer } from '#services/tour/questions.ts'
+import { getStepDetails } from '#services/tour/step-details.ts'
 import {
   getCurrentTourPart,
   getCurrentTourStepIndex,
@@ -51,12 +52,7 @@ const NO_RULES: readonly RuleId[] = []
 
 /** Returns the rules that the current lesson step teaches, even if they would give away the answer to its question. */
 export const useAllTourStepRules = (): readonly RuleId[] =>
-  useTour((tour) => {
-    const entry = tour.entries[tour.index]
-    if (entry === undefined || tour.isFinished) return NO_RULES
-    const scene = entry.part.lesson?.scenes.find(({ scenario }) => scenario.stops.includes(entry.step))
-    return scene?.steps[scene.scenario.stops.indexOf(entry.step)]?.rules ?? NO_RULES
-  })
+  useTour((tour) => (tour.isFinished ? NO_RULES : (getStepDetails(tour, tour.index)?.rules ?? NO_RULES)))
 
 /** Returns the rules that the current lesson step teaches. They are withheld until its question is answered. */
 export function useTourStepRules(): readonly RuleId[] {

@@ -65,7 +65,7 @@ export function LessonSummary({ lesson, answers, onRetry }: Props) {
         </>
       )}
       <div className="lesson-summary-actions">
-        {onRetry !== undefined && <Button onClick={retry}>{t('Try again')}</Button>}
+        {onRetry !== undefined && total > 0 && <Button onClick={retry}>{t('Try again')}</Button>}
         {experiment !== undefined && (
           <a href={experimentUrlFragment(experiment)}>{t('Run the experiment')}</a>
         )}

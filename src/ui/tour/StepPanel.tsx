@@ -1,5 +1,6 @@
 import type { ReactNode, Ref } from 'react'
 import { t } from '#core/i18n/translate.ts'
+import { getStepDetails } from '#services/tour/step-details.ts'
 import { getCurrentTourPart, returnToTourStep } from '#services/tour/tour.ts'
 import { Button } from '../components/Button.tsx'
 import { useRun } from '../hooks/run-context.ts'
@@ -52,8 +53,10 @@ function Step({ isAway }: { isAway: boolean }) {
   const run = useRun()
   const isAnimating = useTour((tour) => tour.isAnimating)
   const sources = useTour((tour) => getCurrentTourPart(tour).sources)
+  const section = useTour((tour) => getStepDetails(tour, tour.index)?.section)
   return (
     <>
+      {section && <h2 className="step-section">{section}</h2>}
       {isAway && (
         <p className="step-away">
           {t(/* id: movedFromStep */ 'The simulation has moved away from this step.')}

@@ -1,10 +1,12 @@
 import { ChevronLeft } from 'lucide-react'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { hasUnrevealedAnswer, isAwaitingAnswer, revealAnswerOrAdvanceTour } from '#services/tour/questions.ts'
-import { finishTour, goToAdjacentTourStep, jumpToTourStep, type Tour } from '#services/tour/tour.ts'
+import { isPredictionStep } from '#services/tour/step-details.ts'
+import { finishTour, goToAdjacentTourStep, type Tour } from '#services/tour/tour.ts'
 import { Button } from '../components/Button.tsx'
 import { useRun } from '../hooks/run-context.ts'
 import { useIsAtTourStep, useTour, useTourStepIndex } from '../hooks/use-tour.ts'
+import { TourProgress } from './TourProgress.tsx'
 import './tour-step.css'
 
 /** Explains why a question that requires an answer cannot be checked yet. */
@@ -58,20 +60,7 @@ export function TourNavigation({
       >
         <ChevronLeft aria-hidden="true" /> {tInContext('previous step', 'Back')}
       </Button>
-      <ol className="step-dots" aria-label={t('Steps')}>
-        {Array.from({ length: count }, (_, i) => (
-          <li key={i}>
-            <button
-              type="button"
-              aria-label={t('Step {number}', { number: i + 1 })}
-              aria-current={i === stepIndex ? 'step' : undefined}
-              data-past={i < stepIndex ? '' : undefined}
-              disabled={i > lastOpenStep}
-              onClick={() => void jumpToTourStep(run, i)}
-            />
-          </li>
-        ))}
-      </ol>
+      <TourProgress lastOpenStep={lastOpenStep} />
       {isOver && hasSummary && !isFinished ? (
         <Button variant="primary" onClick={() => finishTour(run)} hotkey={hotkey}>
           {t('Finish lesson')}
@@ -103,15 +92,13 @@ export function useNextButtonLabel(): string {
   return useTour((tour) => getNextLabel(tour, isAtStep))
 }
 
-function getNextLabel(
-  { entries, index, isAnimating, isAnswerRevealed, chosenAnswers }: Tour,
-  isAtStep: boolean,
-): string {
+function getNextLabel(tour: Tour, isAtStep: boolean): string {
+  const { entries, index, isAnimating, isAnswerRevealed, chosenAnswers } = tour
   const question = entries[index]?.step.question ?? null
   if (isAnimating) return t('Skip ahead')
   if (!isAtStep || question === null) return t('Next')
   if (question.kind === 'do') return question.button
   if (isAnswerRevealed) return t('Next')
   if (question.kind === 'what if') return t('Compare runs')
-  return chosenAnswers.length === 0 ? t('Show answer') : t('Check answer')
+  return chosenAnswers.length === 0 || isPredictionStep(tour) ? t('Show answer') : t('Check answer')
 }

@@ -185,7 +185,10 @@ function TourLayout(props: ActiveTourProps) {
   const experiment = useTourExperiment()
   const hasCluster = experiment === undefined
   const lesson = useTour((tour) => getCurrentTourPart(tour).lesson)
-  const summary = lesson && answers && <LessonSummary lesson={lesson} answers={answers} onRetry={onRetry} />
+  const hasSummary = lesson && answers && (lesson.recap.length > 0 || listGradedQuestions(lesson).length > 0)
+  const summary = hasSummary ? (
+    <LessonSummary lesson={lesson} answers={answers} onRetry={onRetry} />
+  ) : undefined
   // Without a second attempt, one key press too many must not cost the point.
   const requiresAnswer = hasSingleAttempt(props)
   // Later steps give the answer away.

@@ -1,4 +1,4 @@
-import { Check, X } from 'lucide-react'
+import { ArrowRight, Check, X } from 'lucide-react'
 import { use } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import {
@@ -18,6 +18,7 @@ import {
   getCorrectAnswerServers,
   getNarratedStep,
 } from '#services/tour/questions.ts'
+import { isPredictionStep } from '#services/tour/step-details.ts'
 import { getCurrentTourPart } from '#services/tour/tour.ts'
 import { formatServerName } from '../components/format.ts'
 import { FamiliarTermsContext } from '../components/GlossaryText.tsx'
@@ -78,8 +79,10 @@ function LastClientCommand() {
 function QuestionForm({ question }: { question: TourQuestion }) {
   const isAnswerRevealed = useTour((tour) => tour.isAnswerRevealed)
   const showsElectionResults = question.kind === 'winners' && isAnswerRevealed
+  const isPrediction = useTour(isPredictionStep)
   return (
     <div className="question">
+      {isPrediction && !showsElectionResults && <p className="question-label">{t('Make a prediction')}</p>}
       {!showsElectionResults && <h2>{question.text}</h2>}
       {question.kind === 'choice' && <ChoiceOptions question={question} />}
       {question.kind === 'servers' && !isAnswerRevealed && (
@@ -98,12 +101,15 @@ function ChoiceOptions({ question }: { question: TourQuestion & { kind: 'choice'
   const lesson = useTour((tour) => getCurrentTourPart(tour).lesson)
   const chosen = useTour((tour) => tour.chosenAnswers[0])
   const isAnswerRevealed = useTour((tour) => tour.isAnswerRevealed)
+  const isPrediction = useTour(isPredictionStep)
   const { options, right } = question
   return (
     <div className="question-options">
       {getOptionOrder(question, lesson, use(ShuffleSeedContext)).map((i) => {
-        const isCorrect = isAnswerRevealed && i === right
-        const isWrong = isAnswerRevealed && i === chosen && right !== null && !isCorrect
+        const isSolution = isAnswerRevealed && i === right
+        const isCorrect = isSolution && !isPrediction
+        const isOutcome = isSolution && isPrediction
+        const isWrong = isAnswerRevealed && i === chosen && right !== null && !isSolution && !isPrediction
         return (
           <button
             key={i}
@@ -111,11 +117,13 @@ function ChoiceOptions({ question }: { question: TourQuestion & { kind: 'choice'
             className="question-option"
             aria-pressed={chosen === i}
             data-correct={isCorrect ? '' : undefined}
+            data-outcome={isOutcome ? '' : undefined}
             data-wrong={isWrong ? '' : undefined}
             disabled={isAnswerRevealed}
             onClick={() => chooseTourAnswer(run, i)}
           >
             {isCorrect && <Check role="img" aria-label={t('Correct answer:')} />}
+            {isOutcome && <ArrowRight role="img" aria-label={t('Answer:')} />}
             {isWrong && <X role="img" aria-label={t('Incorrect answer:')} />}
             {options[i]?.text}
           </button>
@@ -125,7 +133,10 @@ function ChoiceOptions({ question }: { question: TourQuestion & { kind: 'choice'
   )
 }
 
-/** Says whether the answer was correct and explains it. After a wrong or skipped answer, gives the solution. */
+/**
+ * Says whether the answer was correct and explains it. After a wrong or skipped answer, gives the solution. A
+ * prediction gets the explanations without a verdict.
+ */
 function Feedback({ question }: { question: TourQuestion }) {
   const tour = useTour((tour) => tour)
   const chosen = tour.chosenAnswers
@@ -137,6 +148,9 @@ function Feedback({ question }: { question: TourQuestion }) {
         ? question.reply
         : ''
   if (correct === null) return explain(chosen) === '' ? null : <Reply text={explain(chosen)} />
+  const isPrediction = isPredictionStep(tour)
+  if (isPrediction && isCorrectAnswer(chosen, correct))
+    return <Reply lead={t(/* id: predictionHeld */ 'As you predicted.')} text={explain(correct)} />
   if (isCorrectAnswer(chosen, correct))
     return <Reply verdict="correct" lead={t(/* id: answerCorrect */ 'Correct.')} text={explain(correct)} />
   const mistake =
@@ -145,6 +159,16 @@ function Feedback({ question }: { question: TourQuestion }) {
       : explain(chosen) === explain(correct)
         ? ''
         : explain(chosen)
+  if (isPrediction)
+    return (
+      <>
+        {chosen.length > 0 && mistake !== '' && <Reply text={mistake} />}
+        <Reply
+          lead={t('Answer: {answer}', { answer: formatAnswer(question, correct) })}
+          text={explain(correct)}
+        />
+      </>
+    )
   return (
     <>
       {chosen.length > 0 && <Reply verdict="wrong" lead={t('Incorrect.')} text={mistake} />}
