@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
-import { searchCourse } from '#content/lessons/course/search.ts'
+import { searchCourse } from '#content/search/search.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { resolveLectureParts } from '#services/lectures/lecture-parts.ts'
 import { buildTourOutline } from '#services/tour/outline.ts'
