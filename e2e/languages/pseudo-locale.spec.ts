@@ -18,7 +18,7 @@ const UNTRANSLATED = new RegExp(
     /[A-Za-z][a-z]*([A-Z][a-z]*)+/.source,
     'Whitewater|Raft|English',
     // Units, the notation of commands and log entries, and the fields and values of RPCs.
-    'ms|put|get|delete|cas|no-op|log|term|success|true|false|null|min',
+    'ms|put|get|delete|increment|cas|no-op|log|term|success|true|false|null|min',
     'Ctrl|Shift|Alt|Esc|Space|Home|End|Enter|Tab|Page',
   ].join('|')})$`,
 )

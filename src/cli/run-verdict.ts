@@ -39,7 +39,7 @@ export function buildRunVerdict(history: SafetyCheckedSimulationHistory): RunVer
   const findings = notes.map((note): Finding => {
     const { kind, at, event } = note
     if (note.kind === 'UndecidedKey') {
-      const sentence = `Linearizability is undecided for ${note.key}: too many concurrent commands.`
+      const sentence = `Linearizability is undecided for ${note.key}: it was incremented, or had too many concurrent commands.`
       return { kind, at, event, breaksGuarantee: false, sentence }
     }
     const breaksGuarantee = violatesRaftGuarantee(note)

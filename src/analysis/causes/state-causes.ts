@@ -262,6 +262,7 @@ function findRepeatedWrite(
     ({ command: write }) =>
       isKeyValueCommand(write) &&
       write.kind !== 'Get' &&
+      write.kind !== 'Increment' &&
       write.key === command.key &&
       (write.kind === 'Delete' ? null : write.value) === result.value,
   )

@@ -1,5 +1,5 @@
 import type { ClientId, LogIndex, ServerId, Term } from '../base/ids.ts'
-import { isKeyValueCommand } from '../raft/model/commands.ts'
+import { isKeyValueCommand, isKeyValueWrite } from '../raft/model/commands.ts'
 import type { LogEntry } from '../raft/model/log.ts'
 import type { RepeatedWrite } from './properties.ts'
 import { ReferenceKeyValueStore } from './reference-store.ts'
@@ -142,7 +142,7 @@ class AppliedCommands {
   /** Records an applied entry. Returns the index at which its command was applied before, or `null`. */
   add(entry: LogEntry): LogIndex | null {
     const { request, index } = entry
-    if (request === null || !isWrite(entry)) return null
+    if (request === null || !isKeyValueWrite(entry.command)) return null
     const ofClient = this.forClient(request.client)
     const before = ofClient.get(request.serial)
     if (before === undefined) ofClient.set(request.serial, index)
@@ -167,6 +167,3 @@ class AppliedCommands {
     return fresh
   }
 }
-
-const isWrite = ({ command: { kind } }: LogEntry): boolean =>
-  kind === 'Put' || kind === 'Delete' || kind === 'CompareAndSet'

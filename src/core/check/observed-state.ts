@@ -196,6 +196,7 @@ function sameCommand(a: KeyValueCommand, b: KeyValueCommand): boolean {
       return b.kind === 'Put' && a.value === b.value
     case 'Get':
     case 'Delete':
+    case 'Increment':
       return b.kind === a.kind
     case 'CompareAndSet':
       return b.kind === 'CompareAndSet' && a.expected === b.expected && a.value === b.value

@@ -1,5 +1,5 @@
 import { unreachable } from '../base/assert.ts'
-import { isKeyValueCommand, type KeyValueCommand } from '../raft/model/commands.ts'
+import { incrementValue, isKeyValueCommand, type KeyValueCommand } from '../raft/model/commands.ts'
 import type { LogEntry } from '../raft/model/log.ts'
 
 interface Version {
@@ -69,6 +69,8 @@ export function getKeyValueAfterCommand(command: KeyValueCommand, before: string
       return command.value
     case 'Delete':
       return null
+    case 'Increment':
+      return incrementValue(before)
     case 'CompareAndSet':
       return before === command.expected ? command.value : before
     default:

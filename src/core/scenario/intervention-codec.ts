@@ -148,6 +148,7 @@ export const keyValueCommandCodec: Codec<KeyValueCommand> = taggedUnionCodec<Key
   Get: [2, { key }],
   Delete: [3, { key }],
   CompareAndSet: [4, { key, expected: value, value }],
+  Increment: [5, { key }],
 })
 
 const nodeIdCodec: Codec<NodeId> = {

@@ -13,6 +13,7 @@ describe('parseClientCommand', () => {
     ['delete x', 'delete x'],
     ['del x', 'delete x'],
     ['cas x 3 5', 'cas x 3 5'],
+    ['increment x', 'increment x'],
     ['x=3', 'put x 3'],
     ['x = 3', 'put x 3'],
     ['x<-3', 'put x 3'],

@@ -16,8 +16,8 @@ const ASSIGNMENT = /^([^=←\s]+?)\s*(?:[:：]?[=＝]|<-|←)\s*(\S+)$/u
 const OPERATOR = /[=＝←]|<-|[,;]$/
 
 /**
- * Parses a user-typed command: `put x 3` (or `x=3`), `get x`, `delete x` or `cas x 3 5`. Returns a
- * user-facing error message for invalid input.
+ * Parses a user-typed command: `put x 3` (or `x=3`), `get x`, `delete x`, `increment x` or `cas x 3 5`.
+ * Returns a user-facing error message for invalid input.
  */
 export function parseClientCommand(text: string): CommandParseResult {
   if (text.length > MAX_COMMAND_LENGTH)
@@ -48,6 +48,11 @@ export function parseClientCommand(text: string): CommandParseResult {
     case 'delete':
       return parseArguments(args, 1, t('delete needs one key: delete x.'), ([key]) => ({
         kind: 'Delete',
+        key,
+      }))
+    case 'increment':
+      return parseArguments(args, 1, t('increment needs one key: increment x.'), ([key]) => ({
+        kind: 'Increment',
         key,
       }))
     case 'cas':

@@ -29,6 +29,8 @@ interface KnownValue {
  */
 export class StaleReadDetector {
   private readonly keys = new Map<string, KnownValue[]>()
+  /** The keys that have been incremented. An increment could have written any number, so no read of them is judged. */
+  private readonly counters = new Set<string>()
 
   /** Creates the detector for a new run. Commands in the initial logs count as writes that get no reply. */
   static create(initial: readonly InitialServerState[] | null): StaleReadDetector {
@@ -50,12 +52,14 @@ export class StaleReadDetector {
         key,
         values.map((known) => ({ ...known })),
       )
+    for (const key of this.counters) copy.counters.add(key)
     return copy
   }
 
   /** Records that a client has issued a command. Retries do not count. */
   onRequest(command: KeyValueCommand): void {
-    if (command.kind === 'Get') return
+    if (command.kind === 'Increment') this.counters.add(command.key)
+    if (command.kind === 'Get' || command.kind === 'Increment') return
     const value = valueWrittenBy(command)
     const values = this.valuesOf(command.key)
     const known = values.find((other) => other.value === value)
@@ -73,6 +77,7 @@ export class StaleReadDetector {
     sent: number,
     now: number,
   ): StaleReadEvidence | null {
+    if (command.kind === 'Increment' || this.counters.has(command.key)) return null
     const values = this.valuesOf(command.key)
     let evidence: StaleReadEvidence | null = null
     if (result.kind === 'Found' || result.kind === 'Mismatch') {
@@ -112,7 +117,7 @@ export class StaleReadDetector {
   }
 }
 
-const valueWrittenBy = (command: Exclude<KeyValueCommand, { kind: 'Get' }>): string | null =>
+const valueWrittenBy = (command: Exclude<KeyValueCommand, { kind: 'Get' | 'Increment' }>): string | null =>
   command.kind === 'Delete' ? null : command.value
 
 function findEvidence(

@@ -126,7 +126,7 @@ const createFieldsSyntax = (kind: Intervention['kind']) => {
   )
 }
 
-const COMMAND_VERBS = ['put', 'get', 'delete', 'cas']
+const COMMAND_VERBS = ['put', 'get', 'delete', 'increment', 'cas']
 const COMMAND_PATTERN = /^(.+?)(?: to (S\d))?( once)?$/
 /** A word, or a number with its unit. */
 const ARGUMENT_PATTERN = /[\d.]+ m?s\b|\S+/g

@@ -70,6 +70,8 @@ export const commandSyntax: Syntax<KeyValueCommand> = {
         return `get ${command.key}`
       case 'Delete':
         return `delete ${command.key}`
+      case 'Increment':
+        return `increment ${command.key}`
       case 'CompareAndSet':
         return `cas ${command.key} ${command.expected} ${command.value}`
     }

@@ -33,7 +33,7 @@ interface CheckerResults {
 
 /**
  * Derives a safety property's status from the checker's findings. The status is `unknown` only for
- * linearizability, when a key had too many concurrent operations to check.
+ * linearizability, when a key was incremented or had too many concurrent operations to check.
  */
 export function getSafetyPropertyStatus(
   id: SafetyPropertyId,
@@ -51,7 +51,7 @@ export function getSafetyPropertyStatus(
   const keys = notes.flatMap((entry) => (entry.kind === 'UndecidedKey' ? [entry.key] : []))
   if (id !== 'Linearizability' || keys.length === 0) return { kind: 'holds', note }
   const caveat = t(
-    'Undecided for {keys}: too many concurrent commands. The property holds for all other keys.',
+    'Undecided for {keys}: the checker cannot handle increments or too many concurrent commands. The property holds for all other keys.',
     {
       keys: formatList(keys),
     },

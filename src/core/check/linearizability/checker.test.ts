@@ -253,6 +253,12 @@ describe('evidence', () => {
   })
 })
 
+it('an increment leaves its own key undecided, and other keys are still checked', () => {
+  const counted = [op(11, 0, 1, { kind: 'Increment', key: 'x' }, done), op(11, 2, 3, get(), found('1'))]
+  expect(play(counted).verdict()).toEqual({ kind: 'unknown', keys: ['x'] })
+  expect(play([...counted, op(11, 4, 5, get('y'), found('1'))]).verdict().kind).toBe('no')
+})
+
 describe('search budgets', () => {
   it('the Wing-Gong search returns unknown when it runs out of steps', () => {
     const clients = Array.from({ length: 9 }, (_, i) => `${i}-100 put ${i}`)
@@ -329,6 +335,8 @@ function apply(store: Readonly<Record<string, string>>, command: KeyValueCommand
       return { store: { ...others, [key]: command.value }, result: done }
     case 'Delete':
       return { store: others, result: done }
+    case 'Increment':
+      throw new Error('the checkers do not decide keys that are incremented')
     case 'Get':
       return { store, result: found(now) }
     case 'CompareAndSet':

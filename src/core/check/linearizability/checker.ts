@@ -22,7 +22,7 @@ export interface LinearizabilityCheckpoint {
 type LinearizabilityVerdict =
   | { readonly kind: 'yes' }
   | { readonly kind: 'no'; readonly evidence: LinearizabilityEvidence }
-  /** The listed keys exceeded the search budget. All other keys are linearizable. */
+  /** The listed keys exceeded the search budget or were incremented. All other keys are linearizable. */
   | { readonly kind: 'unknown'; readonly keys: readonly string[] }
 
 /** A client operation that has been invoked and is still waiting for its response. */
@@ -126,7 +126,7 @@ export class LinearizabilityChecker {
     return keys.length > 0 ? { kind: 'unknown', keys } : { kind: 'yes' }
   }
 
-  /** Whether the key is still being checked. The checker gives up on a key that takes too much work. */
+  /** Whether the key is still being checked. The checker gives up on a key that takes too much work or is incremented. */
   isDecidable(key: string): boolean {
     return this.statesOf(key).verdict.kind !== 'unknown'
   }

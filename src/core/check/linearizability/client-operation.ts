@@ -54,6 +54,9 @@ export function inferKeyValueAccess(command: KeyValueCommand, result: CommandRes
       return { valueRead: changes ? undefined : UNMATCHABLE_VALUE_SENTINEL, valueWritten: command.value }
     case 'Delete':
       return { valueRead: changes ? undefined : UNMATCHABLE_VALUE_SENTINEL, valueWritten: null }
+    case 'Increment':
+      // Its reply reveals neither value, which is why `PerKeyLinearizationSet` gives up on the key.
+      return { valueRead: undefined, valueWritten: undefined }
     case 'Get':
       if (result === null) return { valueRead: undefined, valueWritten: undefined }
       return {

@@ -54,7 +54,7 @@ export class PerKeyLinearizationSet {
 
   /**
    * Returns a copy with a newly invoked operation. Passing its eventual `result`, if known, narrows the
-   * search.
+   * search. After an increment, the verdict is `unknown`: the search needs to know what each operation writes.
    */
   invoke(
     id: number,
@@ -63,6 +63,7 @@ export class PerKeyLinearizationSet {
     result: CommandResult | null = null,
   ): PerKeyLinearizationSet {
     if (this.verdict.kind !== 'yes') return this
+    if (command.kind === 'Increment') return new PerKeyLinearizationSet({ kind: 'unknown' }, [], [], [])
     const operation = {
       id,
       command,

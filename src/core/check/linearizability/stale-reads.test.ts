@@ -38,6 +38,16 @@ test.for<[string, readonly Operation[], string | null]>([
   ['an overwritten value', [...ONE_THEN_TWO, [GET, 6, 7, found('1')]], 'AcknowledgedWrite'],
   ['no value after a write', [...ONE_THEN_TWO, [GET, 6, 7, found(null)]], 'AcknowledgedWrite'],
   [
+    'an overwritten value that an increment has brought back',
+    [
+      [put('2'), 0, 1, DONE],
+      [put('1'), 2, 3, DONE],
+      [{ kind: 'Increment', key: 'x' }, 4, 5, DONE],
+      [GET, 6, 7, found('2')],
+    ],
+    null,
+  ],
+  [
     'a deleted value',
     [
       [put('1'), 0, 1, DONE],

@@ -7,6 +7,8 @@ export type KeyValueCommand =
   | { readonly kind: 'Put'; readonly key: string; readonly value: string }
   | { readonly kind: 'Get'; readonly key: string }
   | { readonly kind: 'Delete'; readonly key: string }
+  /** Adds 1 to the key's value. Unlike the other commands, it has a further effect each time it is repeated. */
+  | { readonly kind: 'Increment'; readonly key: string }
   | {
       readonly kind: 'CompareAndSet'
       readonly key: string
@@ -82,12 +84,22 @@ export type CommandResult =
   | { readonly kind: 'SessionExpired' }
   | { readonly kind: 'ChangeRefused'; readonly why: MembershipRefusalReason | 'NotCaughtUp' }
 
-/** Whether the payload is a Put, Get, Delete or CompareAndSet. */
+/** Whether the payload is a Put, Get, Delete, Increment or CompareAndSet. */
 export const isKeyValueCommand = (payload: EntryPayload | ClientCommand): payload is KeyValueCommand =>
+  payload.kind === 'Get' || isKeyValueWrite(payload)
+
+/** Whether the payload is a key-value command that can change the store. */
+export const isKeyValueWrite = (
+  payload: EntryPayload | ClientCommand,
+): payload is Exclude<KeyValueCommand, { kind: 'Get' }> =>
   payload.kind === 'Put' ||
-  payload.kind === 'Get' ||
   payload.kind === 'Delete' ||
+  payload.kind === 'Increment' ||
   payload.kind === 'CompareAndSet'
+
+/** Returns a value plus 1. An absent key, or a value that is not an integer, counts as 0. */
+export const incrementValue = (value: string | null): string =>
+  value !== null && /^-?\d+$/.test(value) ? String(BigInt(value) + 1n) : '1'
 
 /** Compares two log entry payloads by value. */
 export function isSamePayload(a: EntryPayload, b: EntryPayload): boolean {
@@ -96,6 +108,7 @@ export function isSamePayload(a: EntryPayload, b: EntryPayload): boolean {
       return b.kind === 'Put' && a.key === b.key && a.value === b.value
     case 'Get':
     case 'Delete':
+    case 'Increment':
       return b.kind === a.kind && a.key === b.key
     case 'CompareAndSet':
       return b.kind === 'CompareAndSet' && a.key === b.key && a.expected === b.expected && a.value === b.value

@@ -2,10 +2,10 @@ import { unreachable } from '../../base/assert.ts'
 import { formatNodeName } from '../../base/ids.ts'
 import { joinPhrases } from '../../i18n/join.ts'
 import { t } from '../../i18n/translate.ts'
-import type { ClientCommand, CommandResult, EntryPayload } from './commands.ts'
+import { type ClientCommand, type CommandResult, type EntryPayload, isKeyValueWrite } from './commands.ts'
 import type { Configuration } from './configuration.ts'
 
-/** Formats an entry's payload compactly for a log cell: `x←3`, `x?`, `x✕`, `x:3→5`, `no-op`. */
+/** Formats an entry's payload compactly for a log cell: `x←3`, `x?`, `x✕`, `x+1`, `x:3→5`, `no-op`. */
 export function formatEntryPayload(payload: EntryPayload): string {
   switch (payload.kind) {
     case 'Put':
@@ -14,6 +14,8 @@ export function formatEntryPayload(payload: EntryPayload): string {
       return `${payload.key}?`
     case 'Delete':
       return `${payload.key}✕`
+    case 'Increment':
+      return `${payload.key}+1`
     case 'CompareAndSet':
       return `${payload.key}:${payload.expected}→${payload.value}`
     case 'NoOp':
@@ -44,6 +46,8 @@ export function formatClientCommand(command: ClientCommand): string {
       return `get ${command.key}`
     case 'Delete':
       return `delete ${command.key}`
+    case 'Increment':
+      return `increment ${command.key}`
     case 'CompareAndSet':
       return `cas ${command.key} ${command.expected} ${command.value}`
     case 'OpenSession':
@@ -66,9 +70,7 @@ export function formatClientCommand(command: ClientCommand): string {
 
 /** Formats a write as it appears in the logs, such as `x←3`. Any other command appears as it is typed. */
 export const formatCommandAsInLog = (command: ClientCommand): string =>
-  command.kind === 'Put' || command.kind === 'Delete' || command.kind === 'CompareAndSet'
-    ? formatEntryPayload(command)
-    : formatClientCommand(command)
+  isKeyValueWrite(command) ? formatEntryPayload(command) : formatClientCommand(command)
 
 /** Formats a command's result as a lowercase phrase: `done`, `x is 3`, `there is no x`. */
 export function formatCommandResult(command: ClientCommand, result: CommandResult): string {

@@ -1,6 +1,6 @@
 import { assert, unreachable } from '../../base/assert.ts'
 import { type ClientId, type LogIndex, logIndex, type Term } from '../../base/ids.ts'
-import { type CommandResult, isKeyValueCommand, type KeyValueCommand } from './commands.ts'
+import { type CommandResult, incrementValue, isKeyValueCommand, type KeyValueCommand } from './commands.ts'
 import type { ConfigurationWithLogIndex } from './configuration.ts'
 import { entriesBetween, type Log, type LogEntry, lastIndex } from './log.ts'
 
@@ -120,6 +120,9 @@ export function applyKeyValueCommand(store: KeyValueStore, command: KeyValueComm
       return { kind: 'Found', value: store.get(command.key) ?? null }
     case 'Delete':
       store.delete(command.key)
+      return { kind: 'Done' }
+    case 'Increment':
+      store.set(command.key, incrementValue(store.get(command.key) ?? null))
       return { kind: 'Done' }
     case 'CompareAndSet': {
       const found = store.get(command.key) ?? null

@@ -1,4 +1,5 @@
 import { t } from '#core/i18n/translate.ts'
+import { isKeyValueWrite } from '#core/raft/model/commands.ts'
 import type { FactRecord } from '#core/simulation/records.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { type Box, estimateLabelWidth, lerp, truncateLabel } from '../../scene/geometry.ts'
@@ -110,12 +111,11 @@ function findLastApply({ timing }: LogsLayout, { id, entries }: ServerViewModel)
   return timing.facts.findLast(({ fact }) => {
     if (fact.kind === 'SnapshotInstalled') return fact.server === id && fact.partial === undefined
     if ((fact.kind !== 'Committed' && fact.kind !== 'CommitLearned') || fact.server !== id) return false
-    return entries.some(({ index, command }) => index >= fact.first && index <= fact.last && isWrite(command))
+    return entries.some(
+      ({ index, command }) => index >= fact.first && index <= fact.last && isKeyValueWrite(command),
+    )
   })
 }
-
-const isWrite = (command: ServerViewModel['entries'][number]['command']) =>
-  command.kind === 'Put' || command.kind === 'Delete' || command.kind === 'CompareAndSet'
 
 function undoLastChanges({ frame }: LogsLayout, { id, store }: ServerViewModel): Store {
   const values = new Map(store)
@@ -132,7 +132,7 @@ function sortByLastWrite(store: Store, { entries, lastApplied }: ServerViewModel
   if (store.length < 2) return store
   const writtenAt = new Map<string, number>()
   for (const { index, command } of entries)
-    if (index <= lastApplied && isWrite(command)) writtenAt.set(command.key, index)
+    if (index <= lastApplied && isKeyValueWrite(command)) writtenAt.set(command.key, index)
   return store.toSorted(([a], [b]) => (writtenAt.get(b) ?? 0) - (writtenAt.get(a) ?? 0))
 }
 
