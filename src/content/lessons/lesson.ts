@@ -1,5 +1,6 @@
 import { msg } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
+import type { ClusterConditions } from '#core/scenario/conditions.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 
 /** The course's chapter titles, in order. They are also identifiers, so show them with `t`. */
@@ -88,37 +89,10 @@ export interface LessonStepDetails {
   readonly isPrediction: boolean
 }
 
-/**
- * The cluster state that tests expect at a lesson step. A log is written as its entries' terms, such as
- * `'112'`.
- */
-export interface LessonStepAssertions {
-  /** The IDs of all running servers in the leader role, including stale leaders. */
-  readonly leaders?: readonly number[]
-  readonly terms?: Readonly<Record<number, number>>
-  readonly down?: readonly number[]
-  /** The highest committed log index. */
-  readonly committed?: number
-  /** A log entry's index and term, and the IDs of the servers that are expected to store it. */
-  readonly stored?: { readonly index: number; readonly term: number; readonly on: readonly number[] }
-  readonly logs?: Readonly<Record<number, string>>
+/** What a lesson's step claims about its run. `findLessonProblems` checks it. */
+export interface LessonStepAssertions extends ClusterConditions {
   /** The servers that could win an election at this step. */
   readonly winners?: readonly number[]
-  /** Values in each server's key-value store; `null` means the key is absent. */
-  readonly data?: readonly (readonly [server: number, key: string, value: string | null])[]
-  /** The voting members in each server's latest configuration. */
-  readonly voters?: Readonly<Record<number, readonly number[]>>
-  /** The last index in each server's snapshot; 0 if it has none. */
-  readonly snapshots?: Readonly<Record<number, number>>
-  /** The last index in each server's log. */
-  readonly lastIndexes?: Readonly<Record<number, number>>
-  /**
-   * What has become of each of C1's commands, in the order sent: `waiting`, the value that a read returned
-   * (`null` if the key is absent), or the kind of any other result, such as `Done`.
-   */
-  readonly replies?: readonly (string | null)[]
-  /** The safety properties violated so far. */
-  readonly violations?: readonly string[]
   /** The expected state at the end of the alternative run, if the step asks a what-if question. */
   readonly afterWhatIf?: LessonStepAssertions
 }

@@ -26,6 +26,7 @@ import {
   validateFields,
   visibleTextCodec,
 } from './encoding/codec.ts'
+import { createGoalFieldCodecs } from './goal-codec.ts'
 import {
   interventionCodec,
   keyValueCommandCodec,
@@ -223,6 +224,7 @@ const options = arrayCodec(objectCodec({ text: stepText, reply: stepText }), MAX
 const servers: Codec<readonly ServerId[]> = arrayCodec(serverIdCodec, 9)
 
 const question = taggedUnionCodec<TourQuestion>('question', {
+  goal: [20, createGoalFieldCodecs(stepText)],
   choice: [
     1,
     { text: stepText, options, right: nullableIntegerCodec(integerCodec(0, MAX_QUESTION_OPTIONS - 1)) },

@@ -1,5 +1,6 @@
 import { type LogIndex, logIndex, type Micros, type ServerId, serverId } from '../base/ids.ts'
 import type { Intervention, MessageId } from '../simulation/script.ts'
+import type { GoalQuestion } from './goal.ts'
 
 /** The maximum number of steps in one scenario's tour. */
 export const MAX_TOUR_STEPS = 100
@@ -40,6 +41,7 @@ export type TourPanelId = (typeof TOUR_PANEL_IDS)[number]
 
 /** A question or task that a tour step gives the user. `reply` is the feedback shown after the answer. */
 export type TourQuestion =
+  | GoalQuestion
   | {
       readonly kind: 'choice'
       readonly text: string

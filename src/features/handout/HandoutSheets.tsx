@@ -211,7 +211,7 @@ function PrintedQuestion({ question, lesson, servers }: PrintedQuestionProps) {
 function listOptions({ question, lesson, servers }: PrintedQuestionProps): readonly string[] {
   if (question.kind === 'choice')
     return getOptionOrder(question, lesson).map((i) => question.options[i]?.text ?? '')
-  if (question.kind === 'number' || question.kind === 'what if') return []
+  if (question.kind !== 'servers' && question.kind !== 'winners') return []
   return servers.filter(({ state }) => state !== 'down').map(({ id }) => formatServerName(id))
 }
 

@@ -65,6 +65,7 @@ export function TourQuestionEditor({ index, step: { at, question } }: { index: n
           </option>
         ))}
         {isFeatureSlotFilled('comparisonView') && <option value={WHAT_IF}>{t('What if…?')}</option>}
+        {question?.kind === 'goal' && <option value="goal">{t('Reach a goal')}</option>}
         {question?.kind === 'do' && <option value="do">{t('Task')}</option>}
       </select>
       {question !== null && (

@@ -65,6 +65,7 @@ export function findCorrectAnswer(
       return toServerAnswer(question.right)
     case 'winners':
       return winners === undefined ? null : toServerAnswer(winners)
+    case 'goal':
     case 'what if':
     case 'do':
       return null

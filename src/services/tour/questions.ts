@@ -1,4 +1,5 @@
 import type { ServerId } from '#core/base/ids.ts'
+import type { GoalQuestion } from '#core/scenario/goal.ts'
 import { NO_SERVER_ANSWER, type TourStep } from '#core/scenario/tour-step.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { startComparison } from '../ui-state/ui-store.ts'
@@ -19,6 +20,7 @@ export function chooseTourAnswer(run: Run, choice: number): void {
   const { chosenAnswers, isAnswerRevealed, entries, index, isAnimating } = tour.getState()
   const question = entries[index]?.step.question
   if (isAnswerRevealed || isAnimating || question == null || question.kind === 'what if') return
+  if (question.kind === 'goal') return
   if (question.kind === 'do') return void (question.server === choice && goToAdjacentTourStep(run, 1))
   const isSingleChoice =
     question.kind !== 'winners' && (question.kind !== 'servers' || question.right.length === 1)
@@ -78,7 +80,15 @@ export function revealAnswerOrAdvanceTour(run: Run): boolean {
 /** Whether the current tour step has a question whose answer has not been revealed yet. */
 export function hasUnrevealedAnswer({ entries, index, isAnswerRevealed }: Tour): boolean {
   const question = entries[index]?.step.question ?? null
+  // Homework withholds the solution to a challenge.
+  if (question?.kind === 'goal' && question.solution.length === 0 && !question.isImpossible) return false
   return question !== null && question.kind !== 'do' && !isAnswerRevealed
+}
+
+/** Returns the goal toward which the user can act on the cluster now, or `null` if there is none. */
+export function getOpenGoal({ entries, index, attempt, isAnswerRevealed }: Tour): GoalQuestion | null {
+  const question = entries[index]?.step.question
+  return question?.kind === 'goal' && attempt !== null && !isAnswerRevealed ? question : null
 }
 
 /** Whether the current tour step asks for an answer and the user has not entered one yet. */
@@ -86,6 +96,7 @@ export const isAwaitingAnswer = (tour: Tour): boolean =>
   hasUnrevealedAnswer(tour) &&
   !tour.isAnimating &&
   tour.chosenAnswers.length === 0 &&
+  tour.entries[tour.index]?.step.question?.kind !== 'goal' &&
   tour.entries[tour.index]?.step.question?.kind !== 'what if'
 
 /** Whether the current tour step has a question that is answered by choosing servers. */

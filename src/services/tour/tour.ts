@@ -33,11 +33,29 @@ export interface Tour {
   readonly isAnswerRevealed: boolean
   /** Each server's simulated election result for a "who can win?" question; `null` until revealed. */
   readonly electionForecasts: readonly ElectionForecast[] | null
+  /** The user's attempt at the current step's goal, or `null` if the cluster is not live. */
+  readonly attempt: GoalAttempt | null
   /** Whether the user has advanced past the tour's last step. */
   readonly isFinished: boolean
   /** The tour and step to return to, while one run of an experiment or a search result is being shown. */
   readonly detourFrom: Pick<Tour, 'scenes' | 'entries' | 'index'> | null
 }
+
+/** How far the user is with a goal. The step stays current meanwhile, wherever playback is. */
+export interface GoalAttempt {
+  /** The user has not started, is trying or has reached the goal, or else the solution is playing or has played. */
+  readonly phase: 'ready' | 'trying' | 'reached' | 'showing' | 'shown'
+  readonly hintCount: number
+  /** Once the user has reached the goal, the time at which the scene's own solution does. */
+  readonly resumeAt: Micros | null
+}
+
+/** Stands for the scene's index while the run holds an attempt at a goal. */
+export const ATTEMPT_SCENE = -1
+
+/** Whether the current step is a goal that can be attempted. Only a lesson has a run of its own for that. */
+export const isLiveGoalStep = ({ entries, index }: Tour): boolean =>
+  entries[index]?.step.question?.kind === 'goal' && entries[index].part.lesson !== undefined
 
 /** A tour step, together with the scenario and the tour part that it belongs to. */
 interface TourEntry {
@@ -70,6 +88,7 @@ const INITIAL_STEP_STATE = {
   chosenAnswers: [],
   isAnswerRevealed: false,
   electionForecasts: null,
+  attempt: null,
   isFinished: false,
 } as const
 const EMPTY_PART: TourPart = { title: '', notes: '', fragment: null }
@@ -94,6 +113,8 @@ export const getTourStore = memoizePerRun((run) => {
     const { entries, opened, index, isAnimating } = tour.getState()
     const isTourScene = scenario !== before.scenario && scenario === opened?.scenario
     if (isTourScene) return
+    if (tour.getState().attempt !== null && isEdit(state, before))
+      return tour.setState({ opened: { scene: ATTEMPT_SCENE, scenario } })
     if (opened !== null && isPresenterExperiment(state, before)) {
       // The audience has not seen the next step yet, so fall back to the previous one.
       if (isAnimating)
@@ -204,7 +225,8 @@ export const isTourSuspended = ({ state }: Run, { opened }: Tour): boolean =>
  */
 export function returnToTourStep(run: Run): Promise<void> {
   run.state.setState({ tool: 'select' })
-  const { entries, index } = getTourStore(run).getState()
+  const { entries, index, attempt } = getTourStore(run).getState()
+  if (attempt !== null) return jumpToTourStep(run, index)
   const entry = entries[index]
   return entry === undefined ? Promise.resolve() : showStep(run, entry)
 }
@@ -216,6 +238,7 @@ export function isAtTourStep(run: Run, tour: Tour): boolean {
   const { frame, playing } = state.getState()
   const step = entries[index]?.step
   if (isTourSuspended(run, tour)) return false
+  if (tour.attempt !== null) return true
   if (frame === null || playing || isAnimating || step === undefined) return false
   const { at, skip } = step
   // A step past the end of the run counts as reached at the end.
@@ -293,8 +316,16 @@ async function animateToStep(run: Run, index: number): Promise<void> {
   const { entries } = tour.getState()
   const entry = entries[index]
   if (entry === undefined) return
+  // Having reached a goal, the user need not watch the scene's solution get there too.
+  const resumeAt = entries[index - 1]?.scene === entry.scene ? tour.getState().attempt?.resumeAt : null
   tour.setState({ index, isAnimating: true, isSeeking: false, ...INITIAL_STEP_STATE })
-  if (!isSceneOpen(run, entry)) await transitionToScene(run, entry)
+  if (resumeAt != null)
+    await openScene(
+      run,
+      entry,
+      resumeAt < entry.step.at ? { at: resumeAt, skip: null } : toTimePosition(entry.step),
+    )
+  else if (!isSceneOpen(run, entry)) await transitionToScene(run, entry)
   await run.player.playTo(getTourStepPosition(entry.step), { maxMs: MAX_STEP_ANIMATION_MS })
   if (isStillAt(tour.getState(), entries, index)) tour.setState({ isAnimating: false })
 }

@@ -1,5 +1,6 @@
 import { type ReactNode, useRef } from 'react'
 import { t } from '#core/i18n/translate.ts'
+import { isLiveGoalStep } from '#services/tour/tour.ts'
 import { LazyCloseUp, useCloseUp } from '../close-up/use-close-up.ts'
 import { ActionBar } from '../cluster/actions/ActionBar.tsx'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
@@ -9,6 +10,7 @@ import { DebuggerPane, useDebuggerTab } from '../debugger/DebuggerPane.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useElementSize } from '../hooks/browser.ts'
 import { useAllTourStepRules, useTour } from '../hooks/use-tour.ts'
+import { LazyGoalBar } from '../tour/goal/lazy.ts'
 import { StepRules } from '../tour/StepRules.tsx'
 import { usePresentationZoom } from './hooks.ts'
 import './presentation-caption.css'
@@ -37,6 +39,7 @@ export function PresentationMain({ hasLogs, algorithm, children }: Props) {
   // A close-up needs the width more than the rules do.
   const hasRules = useAllTourStepRules().length > 0 && closeUp.ring === undefined
   const hasLogsPane = hasLogs || closeUp.needsLogsPane
+  const hasGoal = useTour(isLiveGoalStep)
   const logsBox = useRef<HTMLDivElement>(null)
   // The font size depends on the size of the window.
   useElementSize(logsBox, {})
@@ -64,7 +67,7 @@ export function PresentationMain({ hasLogs, algorithm, children }: Props) {
         <DebuggerPane algorithm={algorithm} />
       </div>
       {children}
-      <ActionBar hasDetails={false} />
+      {hasGoal ? <LazyGoalBar /> : <ActionBar hasDetails={false} />}
     </main>
   )
 }

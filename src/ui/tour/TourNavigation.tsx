@@ -1,6 +1,11 @@
 import { ChevronLeft } from 'lucide-react'
 import { t, tInContext } from '#core/i18n/translate.ts'
-import { hasUnrevealedAnswer, isAwaitingAnswer, revealAnswerOrAdvanceTour } from '#services/tour/questions.ts'
+import {
+  getOpenGoal,
+  hasUnrevealedAnswer,
+  isAwaitingAnswer,
+  revealAnswerOrAdvanceTour,
+} from '#services/tour/questions.ts'
 import { isPredictionStep } from '#services/tour/step-details.ts'
 import { finishTour, goToAdjacentTourStep, type Tour } from '#services/tour/tour.ts'
 import { Button } from '../components/Button.tsx'
@@ -49,6 +54,8 @@ export function TourNavigation({
   const hasTask = useTour(
     (tour) => hasUnrevealedAnswer(tour) || tour.entries[tour.index]?.step.question?.kind === 'do',
   )
+  // The picture is then the thing to click.
+  const isTrying = useTour(getOpenGoal) !== null
   const isBlocked = useTour(isAwaitingAnswer) && requiresAnswer && isAtStep
   const isOver = stepIndex === count - 1 && !isAnimating && !(isAtStep && hasTask)
   return (
@@ -75,6 +82,7 @@ export function TourNavigation({
       ) : (
         <Button
           variant="primary"
+          className={isTrying ? 'goal-skip' : undefined}
           disabledReason={isBlocked ? ANSWER_REQUIRED_MESSAGE : null}
           onClick={() => revealAnswerOrAdvanceTour(run)}
           hotkey={hotkey}
@@ -100,5 +108,6 @@ function getNextLabel(tour: Tour, isAtStep: boolean): string {
   if (question.kind === 'do') return question.button
   if (isAnswerRevealed) return t('Next')
   if (question.kind === 'what if') return t('Compare runs')
+  if (question.kind === 'goal') return question.isImpossible ? t('Give up') : t('Show me')
   return chosenAnswers.length === 0 || isPredictionStep(tour) ? t('Show answer') : t('Check answer')
 }

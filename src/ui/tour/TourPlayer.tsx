@@ -1,11 +1,13 @@
 import type { ReactNode } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { getTourStepPanels } from '#services/tour/step-panels.ts'
+import { isLiveGoalStep } from '#services/tour/tour.ts'
 import { LazyCloseUp, useCloseUp } from '../close-up/use-close-up.ts'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useTour } from '../hooks/use-tour.ts'
+import { LazyGoalBar } from './goal/lazy.ts'
 import './tour-player.css'
 
 interface Props {
@@ -31,6 +33,7 @@ export function TourPlayer({ isLesson, banner, footer, children }: Props) {
     return panels === null ? 'both' : panels.includes('logs') ? 'logs' : 'ring'
   })
   const hasQuestion = useTour(({ entries, index }) => entries[index]?.step.question != null)
+  const hasGoal = useTour(isLiveGoalStep)
   return (
     <div className="tour-player" data-subject={subject} data-question={hasQuestion || undefined}>
       <div className="tour-picture">
@@ -49,6 +52,7 @@ export function TourPlayer({ isLesson, banner, footer, children }: Props) {
             </PanelErrorBoundary>
           </div>
         )}
+        {hasGoal && <LazyGoalBar />}
       </div>
       {footer && <div className="tour-footer">{footer}</div>}
       {children}

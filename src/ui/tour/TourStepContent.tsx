@@ -24,6 +24,7 @@ import { formatServerName } from '../components/format.ts'
 import { FamiliarTermsContext } from '../components/GlossaryText.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useTour } from '../hooks/use-tour.ts'
+import { LazyGoalTask } from './goal/lazy.ts'
 import { ShuffleSeedContext } from './lesson-answers.ts'
 import { TourMarkupText } from './TourMarkupText.tsx'
 import { useFamiliarTerms } from './use-familiar-terms.ts'
@@ -91,6 +92,7 @@ function QuestionForm({ question }: { question: TourQuestion }) {
       {question.kind === 'winners' && !isAnswerRevealed && <ServerOptions isSingle={false} />}
       {question.kind === 'number' && <NumberField isAnswerRevealed={isAnswerRevealed} />}
       {showsElectionResults && <ElectionResults />}
+      {question.kind === 'goal' && <LazyGoalTask question={question} Reply={Reply} />}
       {isAnswerRevealed && <Feedback question={question} />}
     </div>
   )
@@ -147,6 +149,7 @@ function Feedback({ question }: { question: TourQuestion }) {
       : 'reply' in question
         ? question.reply
         : ''
+  if (question.kind === 'goal') return null
   if (correct === null) return explain(chosen) === '' ? null : <Reply text={explain(chosen)} />
   const isPrediction = isPredictionStep(tour)
   if (isPrediction && isCorrectAnswer(chosen, correct))

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { listReplies } from '#analysis/goals/measures.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -6,7 +7,6 @@ import { advanceWorldTo } from '#core/simulation/position.ts'
 import { World } from '#core/simulation/world.ts'
 import { SCENARIO_LIBRARY } from '../../library/library.ts'
 import { RAFT_FAQ } from '../faq.ts'
-import { listReplies } from '../testing/replies.ts'
 import { getOutageRuns, OUTAGES } from './course.ts'
 
 const SEEDS = Array.from({ length: 25 }, (_, i) => 100 + i)

@@ -3,6 +3,7 @@ import type { TourStep } from '#core/scenario/tour-step.ts'
 import type { Lesson, LessonStepDetails } from '../lesson.ts'
 import { formatFrontMatter, formatSection } from './document.ts'
 import { frontMatterSyntax, RECAP_ID, stepFieldsSyntax } from './fields.ts'
+import { omitSolutions } from './goal.ts'
 import { writeQuestion } from './questions.ts'
 import { formatScenes } from './scene.ts'
 import type { YamlData } from './yaml.ts'
@@ -11,7 +12,7 @@ import type { YamlData } from './yaml.ts'
 export function formatLesson(lesson: Lesson): string {
   const { scenes, recap, chapter, ...fields } = lesson
   const frontMatter = omitEmpty(frontMatterSyntax.write({ ...fields, ...(chapter !== null && { chapter }) }))
-  const blocks = formatScenes(scenes.map(({ scenario }) => scenario))
+  const blocks = formatScenes(scenes.map(({ scenario }) => omitSolutions(scenario)))
   const parts = [formatFrontMatter(frontMatter, ['sources'])]
   let section = ''
   for (const [i, { scenario, steps }] of scenes.entries()) {

@@ -1,3 +1,4 @@
+import { findSolutionEnd } from '#analysis/goals/attempt.ts'
 import { micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -7,8 +8,9 @@ import type { Lesson, LessonScene, LessonStepDetails } from '../lesson.ts'
 import { createSlug, type MarkdownDocument, type Section } from './document.ts'
 import { MarkdownError } from './error.ts'
 import { frontMatterSyntax, RECAP_ID, stepFieldsSyntax } from './fields.ts'
+import { listSolutionItems } from './goal.ts'
 import { asksQuestion, readQuestion, splitStepText } from './questions.ts'
-import { DEFAULT_SCENE, readScene } from './scene.ts'
+import { DEFAULT_SCENE, mergeScripts, readScene } from './scene.ts'
 
 const MINUTES_PER_STEP = 0.6
 
@@ -63,16 +65,27 @@ function readScenes(sections: readonly Section[]): LessonScene[] {
       steps: [],
     }
     const { step, details } = readStep(section, scenario)
-    scenes.push({ scenario: { ...scenario, stops: [...scenario.stops, step] }, steps: [...steps, details] })
+    scenes.push({ scenario: addStep(scenario, step), steps: [...steps, details] })
   }
   return scenes
 }
+
+const addStep = (scenario: Scenario, step: TourStep): Scenario => ({
+  ...scenario,
+  script: mergeScripts(scenario.script, listSolutionItems(step)),
+  stops: [...scenario.stops, step],
+})
+
+/** Returns where a step leaves its scene: at its own position or, if it has a goal, where the solution ends. */
+const findStepEnd = (scenario: Scenario, step: TourStep) =>
+  step.question?.kind === 'goal' ? findSolutionEnd(scenario, step, step.question) : step
 
 /** Reads the step that follows those in `scenario`. */
 function readStep(section: Section, scenario: Scenario): { step: TourStep; details: LessonStepDetails } {
   const { id, title, group, line, notes } = section
   const fields = stepFieldsSyntax.read(section.fields)
-  const previous = scenario.stops.at(-1)
+  const last = scenario.stops.at(-1)
+  const previous = last && fields.at === undefined ? findStepEnd(scenario, last) : last
   const at = fields.at ?? previous?.at ?? micros(0)
   const hasQuestion = asksQuestion(section)
   const { text, questionText } = splitStepText(section, hasQuestion)
@@ -85,7 +98,7 @@ function readStep(section: Section, scenario: Scenario): { step: TourStep; detai
     question: hasQuestion ? readQuestion({ ...section, fields, text: questionText, scenario, at }) : null,
     notes,
   }
-  const checked = validateScenario({ ...scenario, stops: [...scenario.stops, step] })
+  const checked = validateScenario(addStep(scenario, step))
   if (!checked.ok) throw new MarkdownError(line, checked.sentence)
   const { expect: claims = {}, rules = [], teaches = [], predict: isPrediction = false } = fields
   return { step, details: { id, title, section: group, claims, rules, teaches, isPrediction } }

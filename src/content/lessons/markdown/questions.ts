@@ -7,6 +7,7 @@ import type { TourQuestion } from '#core/scenario/tour-step.ts'
 import type { Intervention } from '#core/simulation/script.ts'
 import type { Section, SectionText } from './document.ts'
 import { MarkdownError } from './error.ts'
+import { GOAL_FIELD_SYNTAXES, type GoalFields, readGoal, writeGoalFields } from './goal.ts'
 import { interventionSyntax } from './interventions.ts'
 import {
   choiceSyntax,
@@ -19,7 +20,7 @@ import {
 import { serverSyntax, serversSyntax, timeSyntax } from './values.ts'
 
 /** The fields of a step that describe its question. */
-export interface QuestionFields {
+export interface QuestionFields extends GoalFields {
   readonly ask?: 'winners'
   /** The correct servers or number. */
   readonly answer?: readonly ServerId[] | number
@@ -43,6 +44,7 @@ export const QUESTION_FIELD_SYNTAXES: FieldSyntaxes<QuestionFields> = {
   until: timeSyntax,
   button: textSyntax,
   click: serverSyntax,
+  ...GOAL_FIELD_SYNTAXES,
 }
 
 /** A step as it is written, and the run that it shows. */
@@ -94,6 +96,18 @@ const QUESTION_SYNTAXES: { [Kind in TourQuestion['kind']]: QuestionSyntax<TourQu
     read: ({ fields: { answer }, text, reply }) =>
       typeof answer === 'number' ? { kind: 'number', text, right: answer, reply } : null,
     write: ({ right, reply }) => ({ fields: { answer: right }, reply }),
+  },
+  goal: {
+    read(source) {
+      const question = readGoal(source.fields, source)
+      if (question?.solution.length !== 0 || question.isImpossible) return question
+      throw new MarkdownError(source.line, t('The field “{name}” is missing.', { name: 'solution' }))
+    },
+    write: (question) => ({
+      fields: writeGoalFields(question),
+      hints: question.hints,
+      reply: question.reply,
+    }),
   },
   winners: {
     read: ({ fields, text, reply }) => (fields.ask === 'winners' ? { kind: 'winners', text, reply } : null),

@@ -21,7 +21,9 @@ export const pointedServerStore = createStore<{ readonly server: ServerId | null
  */
 export function useHighlightTargets(): readonly HighlightTarget[] {
   const run = useRun()
-  const targets = useTour(({ index, entries }) => entries[index]?.step.targets ?? NO_TARGETS)
+  const targets = useTour(({ index, entries, attempt }) =>
+    attempt !== null && attempt.phase !== 'ready' ? NO_TARGETS : (entries[index]?.step.targets ?? NO_TARGETS),
+  )
   const stepTargets = useIsAtTourStep() ? targets : null
   const record = useRunState(({ frame, playing }) => {
     if (playing || frame === null || stepTargets !== null) return null

@@ -8,6 +8,7 @@ import type { ServerPair } from '#engine/client/run/state.ts'
 import { applyStageToolToServer, applyStageToolToSite } from '#services/selection/selection.ts'
 import {
   chooseTourAnswer,
+  getOpenGoal,
   isServerChoiceQuestion,
   isTourAwaitingServerClick,
 } from '#services/tour/questions.ts'
@@ -126,7 +127,9 @@ function useRingInteraction(
       })),
       selectedSite,
       onPickServer: (id) =>
-        isLesson || isAwaitingServerAnswer(run) ? chooseTourAnswer(run, id) : applyStageToolToServer(run, id),
+        (isLesson && getOpenGoal(getTourStore(run).getState()) === null) || isAwaitingServerAnswer(run)
+          ? chooseTourAnswer(run, id)
+          : applyStageToolToServer(run, id),
       onPickClient: () => openAndScrollToStateTab('clients'),
       onPickSite: canPickSites ? (site) => applyStageToolToSite(run, site) : undefined,
     }

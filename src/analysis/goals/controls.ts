@@ -1,0 +1,34 @@
+import { dequal } from 'dequal'
+import { GOAL_KEY, type GoalControl, type GoalQuestion } from '#core/scenario/goal.ts'
+import type { Intervention } from '#core/simulation/script.ts'
+
+/** The interventions that each control offers. One that makes a fault also offers to repair it. */
+const CONTROL_KINDS: Readonly<Record<GoalControl, readonly Intervention['kind'][]>> = {
+  crash: ['Crash', 'Restart'],
+  restart: ['Restart'],
+  pause: ['Pause', 'Resume'],
+  'time-out': ['TimeOut'],
+  isolate: ['Isolate', 'Heal'],
+  'cut-link': ['Cut', 'Mend'],
+  partition: ['Partition', 'Heal'],
+  heal: ['Heal'],
+  write: ['Command'],
+  read: ['Command'],
+  drop: ['Drop'],
+  delay: ['Delay'],
+  duplicate: ['Duplicate'],
+  deliver: ['Deliver'],
+}
+
+/** Whether a goal's general controls offer interventions of this kind. */
+export const allowsKind = ({ allow }: Pick<GoalQuestion, 'allow'>, kind: Intervention['kind']): boolean =>
+  allow.some((control) => CONTROL_KINDS[control].includes(kind))
+
+/** Whether the user can make this move, with one of the goal's buttons or general controls. */
+export function isMoveAllowed(question: Pick<GoalQuestion, 'allow' | 'buttons'>, act: Intervention): boolean {
+  if (question.buttons.some((button) => dequal(button, act))) return true
+  if (act.kind !== 'Command') return allowsKind(question, act.kind)
+  const { command, server } = act
+  const control = command.kind === 'Put' ? 'write' : command.kind === 'Get' ? 'read' : null
+  return control !== null && question.allow.includes(control) && command.key === GOAL_KEY && server !== null
+}

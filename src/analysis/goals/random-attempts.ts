@@ -1,0 +1,69 @@
+import { micros, millis } from '#core/base/ids.ts'
+import { RandomPurpose, randomIntBetween } from '#core/base/random.ts'
+import { GOAL_KEY, type GoalMove, type GoalQuestion, listScriptUpTo } from '#core/scenario/goal.ts'
+import { advanceWorldTo } from '#core/simulation/position.ts'
+import type { Intervention, SimulationConfig } from '#core/simulation/script.ts'
+import { World } from '#core/simulation/world.ts'
+import type { StepPosition } from './attempt.ts'
+import { isMoveAllowed } from './controls.ts'
+
+const MAX_MOVES = 12
+/** Most failures need moves that are closer together than a round trip, and some need an election in between. */
+const WAITS_MS = [0, 0, 0, 5, 15, 25, 40, 80, 200, 400]
+
+/** Returns the `n`th random sequence of the moves that a goal allows. */
+export function createRandomAttempt(
+  setup: SimulationConfig,
+  step: StepPosition,
+  question: GoalQuestion,
+  n: number,
+): GoalMove[] {
+  let draws = 0
+  const drawUpTo = (high: number) => randomIntBetween(setup.seed, RandomPurpose.Search, n, draws++, 0, high)
+  const pick = <T>(items: readonly T[]) => items[drawUpTo(items.length - 1)]
+  // The script grows as the world runs, so that each move can name a message that is in flight.
+  const script = listScriptUpTo(setup.script, step)
+  const world = new World({ ...setup, script })
+  const moves: GoalMove[] = []
+  let [now, lastMoveAt] = [step.at + 1, step.at + 1]
+  for (let left = 1 + drawUpTo(MAX_MOVES - 1); left > 0; left--) {
+    now += millis(pick(WAITS_MS) ?? 0)
+    advanceWorldTo(world, micros(now - 1), null)
+    const allowed = [
+      ...question.buttons,
+      ...listInterventions(world, moves.length, () => drawUpTo(1) === 0),
+    ].filter((act) => isMoveAllowed(question, act))
+    // Choosing the kind first keeps the many messages and links from crowding out the rest.
+    const kind = pick([...new Set(allowed.map(({ kind }) => kind))])
+    const act = pick(allowed.filter((other) => other.kind === kind))
+    if (act === undefined) continue
+    script.push({ at: micros(now), skip: 0, act })
+    moves.push({ wait: micros(now - lastMoveAt), act })
+    lastMoveAt = now
+  }
+  return moves
+}
+
+function listInterventions(world: World, value: number, flipCoin: () => boolean): Intervention[] {
+  const ids = world.ids()
+  const side = ids.filter(flipCoin)
+  const onServers = world.hosts.flatMap<Intervention>(({ id: server, up, paused }) => [
+    { kind: up ? 'Crash' : 'Restart', server },
+    { kind: paused ? 'Resume' : 'Pause', server },
+    { kind: 'TimeOut', server },
+    { kind: 'Isolate', server },
+    { kind: 'Command', server, command: { kind: 'Put', key: GOAL_KEY, value: `v${value}` } },
+    { kind: 'Command', server, command: { kind: 'Get', key: GOAL_KEY } },
+    ...ids
+      .filter((to) => to !== server)
+      .map((to) => ({ kind: world.network.isCut(server, to) ? 'Mend' : 'Cut', from: server, to }) as const),
+  ])
+  const onMessages = world.network.inFlight.all().flatMap<Intervention>(({ name: message }) => [
+    { kind: 'Drop', message },
+    { kind: 'Delay', message, by: millis(50) },
+    { kind: 'Duplicate', message },
+    { kind: 'Deliver', message },
+  ])
+  const partitions = side.length === 0 ? [] : [{ kind: 'Partition', groups: [side] } as const]
+  return [...onServers, ...onMessages, ...partitions, { kind: 'Heal' }]
+}

@@ -1,0 +1,108 @@
+import type { LogIndex, Micros, ServerId, Term } from '#core/base/ids.ts'
+import { RunChecker } from '#core/check/run-checker.ts'
+import { isKeyValueCommand } from '#core/raft/model/commands.ts'
+import { termAt } from '#core/raft/model/log.ts'
+import type { Fact } from '#core/simulation/facts.ts'
+import { recordMessage } from '#core/simulation/message-news.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
+import { hasRunAllEventsBefore } from '#core/simulation/position.ts'
+import type { SimulationConfig } from '#core/simulation/script.ts'
+import { World } from '#core/simulation/world.ts'
+
+/** The entry of a write that a client was told had succeeded, and the term of the server that said so. */
+interface AcknowledgedWrite {
+  readonly index: LogIndex
+  readonly entryTerm: Term
+  readonly term: Term
+}
+
+/** A simulation that checks safety and remembers as much of its past as `ClusterConditions` ask about. */
+export class WatchedRun {
+  readonly world: World
+  /** The facts since the start, or since the last call of `forgetFacts`. */
+  facts: Fact[] = []
+  /** The facts of the latest event. */
+  latestFacts: Fact[] = []
+  /** The safety properties violated so far, in that order. */
+  readonly violations = new Set<string>()
+  readonly leadersByTerm = new Map<Term, Set<ServerId>>()
+  readonly acknowledgedWrites: AcknowledgedWrite[] = []
+  /** When each message that is more than a routine heartbeat was sent, and when it is due, in µs. */
+  readonly news: { readonly sentAt: Micros; readonly at: Micros }[] = []
+  /** Whether the simulation has halted or a fatal violation has occurred. The app plays no further then. */
+  hasEnded = false
+  private readonly checker: RunChecker
+  /** The entries that replies in flight report as written, by the message's serial number. */
+  private readonly replies = new Map<number, AcknowledgedWrite>()
+  private arrivedReply: AcknowledgedWrite | undefined
+
+  constructor(setup: SimulationConfig) {
+    this.world = new World(setup)
+    this.checker = new RunChecker(this.world)
+    this.noteLeaders()
+    this.world.observer = {
+      event() {},
+      redirected() {},
+      sent: (flight) => this.onSent(flight),
+      ended: ({ serial }) => {
+        this.arrivedReply = this.replies.get(serial)
+      },
+      fact: (fact) => this.onFact(fact),
+    }
+  }
+
+  /** Executes the next event. False if there is none. */
+  advance(): boolean {
+    this.latestFacts = []
+    if (!this.world.advance()) return false
+    const fatal = this.checker.afterEvent(this.world)
+    for (const { kind } of [...(fatal === null ? [] : [fatal]), ...this.checker.notes])
+      this.violations.add(kind)
+    if (fatal !== null || this.world.halted !== null) this.hasEnded = true
+    this.noteLeaders()
+    return true
+  }
+
+  /** Runs up to a time. `skip` limits how many events at that exact time run (`null` for all). */
+  advanceTo(
+    { at, skip }: { readonly at: Micros; readonly skip: number | null },
+    afterEvent?: () => void,
+  ): this {
+    while (!hasRunAllEventsBefore(this.world, { kind: 'time', at, skip }) && this.advance()) afterEvent?.()
+    return this
+  }
+
+  /** Makes the conditions that count occurrences start from zero. */
+  forgetFacts(): void {
+    this.facts = []
+  }
+
+  private noteLeaders(): void {
+    for (const { up, server } of this.world.hosts) {
+      if (!up || server.role !== 'leader') continue
+      const leaders = this.leadersByTerm.get(server.currentTerm) ?? new Set()
+      this.leadersByTerm.set(server.currentTerm, leaders.add(server.id))
+    }
+  }
+
+  private onSent(flight: InFlightMessage): void {
+    const { message, sentAt, at, serial } = flight
+    if (recordMessage(flight, this.world).newsTransitTime !== undefined) this.news.push({ sentAt, at })
+    if (message.kind !== 'ClientReply' || message.result?.kind !== 'Done') return
+    const server = this.world.hostOf(message.from)?.server
+    const index = message.upTo
+    if (server === undefined || index < server.log.base || index > server.log.length) return
+    this.replies.set(serial, { index, entryTerm: termAt(server.log, index), term: server.currentTerm })
+  }
+
+  private onFact(fact: Fact): void {
+    this.facts.push(fact)
+    this.latestFacts.push(fact)
+    if (isWriteAcknowledgment(fact) && this.arrivedReply !== undefined)
+      this.acknowledgedWrites.push(this.arrivedReply)
+  }
+}
+
+/** Whether a client has just learned that a write succeeded. */
+export const isWriteAcknowledgment = (fact: Fact): boolean =>
+  fact.kind === 'ClientAnswered' && isKeyValueCommand(fact.command) && fact.result.kind === 'Done'

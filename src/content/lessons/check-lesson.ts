@@ -1,0 +1,107 @@
+import { forecastElections } from '#analysis/ask/elections.ts'
+import type { StepPosition } from '#analysis/goals/attempt.ts'
+import { findGoalProblems, type GoalProblem } from '#analysis/goals/check-goal.ts'
+import { runAndCheckConditions, type UnmetConditions } from '#analysis/goals/conditions.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { TourStep } from '#core/scenario/tour-step.ts'
+import { describeIntervention } from '../narration/interventions.ts'
+import { describeDuration } from '../narration/sentence.ts'
+import type { Lesson, LessonStepAssertions } from './lesson.ts'
+
+/** Something that a step says or asks for, and that its run does not bear out. */
+export interface LessonProblem {
+  readonly stepId: string
+  readonly sentence: string
+}
+
+/**
+ * Simulates a lesson, and returns its false claims and the goals that cannot be played as written.
+ * @param randomAttempts How many random attempts each impossible goal must withstand.
+ */
+export const findLessonProblems = ({ scenes }: Lesson, randomAttempts?: number): LessonProblem[] =>
+  scenes.flatMap(({ scenario, steps }) =>
+    scenario.stops.flatMap((step, i) => {
+      const { id: stepId = '', claims = {} } = steps[i] ?? {}
+      const { question } = step
+      const unmet = [findFalseClaims(scenario, step, claims), findFalseWhatIfClaims(scenario, step, claims)]
+      const problems =
+        question?.kind === 'goal' ? findGoalProblems(scenario, step, question, randomAttempts) : []
+      return [...unmet.flatMap(describeFalseClaims), ...problems.map(describeGoalProblem)].map(
+        (sentence) => ({
+          stepId,
+          sentence,
+        }),
+      )
+    }),
+  )
+
+function findFalseClaims(
+  scenario: Scenario,
+  position: StepPosition,
+  claims: LessonStepAssertions,
+): UnmetConditions {
+  const { winners, afterWhatIf: _, ...conditions } = claims
+  const { world, unmet } = runAndCheckConditions(scenario, position, conditions)
+  if (winners === undefined) return unmet
+  const actual = forecastElections(scenario, world.snapshot()).flatMap(({ server, wins }) =>
+    wins ? [server] : [],
+  )
+  return actual.join() === winners.join() ? unmet : { ...unmet, winners: { claimed: winners, actual } }
+}
+
+function findFalseWhatIfClaims(scenario: Scenario, { at, question }: TourStep, claims: LessonStepAssertions) {
+  if (question?.kind !== 'what if') return {}
+  const script = [
+    ...scenario.script.filter((item) => item.at <= at),
+    { at, skip: 0, act: question.act },
+    ...scenario.script.filter((item) => item.at > at),
+  ]
+  return findFalseClaims(
+    { ...scenario, script },
+    { at: question.until, skip: null },
+    claims.afterWhatIf ?? {},
+  )
+}
+
+const describeFalseClaims = (unmet: UnmetConditions): string[] =>
+  Object.entries(unmet).map(([name, { claimed, actual }]) =>
+    t('The step expects “{name}” to be {claimed}, but it is {actual}.', {
+      name,
+      claimed: JSON.stringify(claimed),
+      actual: JSON.stringify(actual ?? null),
+    }),
+  )
+
+function describeGoalProblem(problem: GoalProblem): string {
+  const solution =
+    'solution' in problem && problem.solution > 0 ? `alsoSolvedBy ${problem.solution}` : 'solution'
+  switch (problem.kind) {
+    case 'noControls':
+      return t('The field “{name}” is missing.', { name: 'allow' })
+    case 'reachedByWaiting':
+      return t('Waiting is enough to reach the goal, at {time}.', { time: describeDuration(problem.at) })
+    case 'notAllowed':
+      return t('“{solution}” has a move that “allow” does not offer: {move}.', {
+        solution,
+        move: describeIntervention(problem.act),
+      })
+    case 'notReached':
+      return t('“{solution}” does not reach the goal.', { solution })
+    case 'needsTiming':
+      return t(
+        '“{solution}” works only if a move is made while time is running. Try “time: manual”, or other waits.',
+        { solution },
+      )
+    case 'scriptInterferes':
+      return t('The scene’s script acts between this step and {time}, when the solution reaches the goal.', {
+        time: describeDuration(problem.at),
+      })
+    case 'notImpossible':
+      return t('The goal is not impossible. These moves reach it: {moves}', {
+        moves: problem.moves
+          .map(({ wait, act }) => `+${describeDuration(wait)} ${describeIntervention(act)}`)
+          .join('; '),
+      })
+  }
+}

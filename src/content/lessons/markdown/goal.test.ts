@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest'
+import { findLessonProblems } from '../check-lesson.ts'
+import { parseMarkdownDocument } from './document.ts'
+import { formatLesson } from './format-lesson.ts'
+import { readLesson } from './parse-lesson.ts'
+
+const SOURCE = `---
+title: Goals
+---
+
+\`\`\`scenario
+servers: 3
+break: [vote-twice]
+script:
+  - 900 ms: crash S1
+\`\`\`
+
+## Make two leaders {#goal}
+> at: 100 ms
+> goal: { leadersInOneTerm: 2, happened: [vote-granted S3], not: { any: [{ down: [S1] }] } }
+> allow: [time-out, cut-link, put x 1 to S1]
+> solution: [cut-link S1 S2, time-out S1, wait 5 ms, time-out S2]
+> alsoSolvedBy: [[time-out S2, time-out S1]]
+
+### Get two leaders elected.
+
+1. A hint.
+
+## Two leaders {#after}
+> expect: { leaders: [S1, S2], inOrder: [{ leadersAtOnce: 1 }, { violation: ElectionSafety }] }
+
+Both lead.
+
+\`\`\`scenario
+servers: 3
+\`\`\`
+
+## Try again {#again}
+> goal: { leadersInOneTerm: 2 }
+> allow: [time-out]
+> impossible: true
+
+Try it.
+`
+
+const read = (source: string) => readLesson(parseMarkdownDocument(source))
+
+test('the step after a goal shows the moment at which its solution reaches it', () => {
+  const lesson = read(SOURCE)
+  expect(findLessonProblems(lesson, 3)).toEqual([])
+  const { script, stops } = lesson.scenes[0]?.scenario ?? expect.fail()
+  expect(script.map(({ act }) => act.kind)).toEqual(['Cut', 'Cut', 'TimeOut', 'TimeOut', 'Crash'])
+  expect(stops[0]?.question).toMatchObject({
+    allow: ['time-out', 'cut-link'],
+    time: 'manual',
+    hints: ['A hint.'],
+  })
+})
+
+test('a lesson with goals reads back as it was written', () => {
+  const lesson = read(SOURCE)
+  expect(read(formatLesson(lesson))).toEqual(lesson)
+})
+
+test('a false claim and a broken solution are reported at their steps', () => {
+  const listSteps = (from: string, to: string) =>
+    findLessonProblems(read(SOURCE.replace(from, to)), 0).map(({ stepId }) => stepId)
+  expect(listSteps('leaders: [S1, S2]', 'leaders: [S1]')).toEqual(['after'])
+  expect(listSteps('[[time-out S2, time-out S1]]', '[[time-out S2]]')).toEqual(['goal'])
+  expect(listSteps('[cut-link S1 S2,', '[cut S1 S2,')).toEqual(['goal'])
+})

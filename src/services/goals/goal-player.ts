@@ -1,0 +1,181 @@
+import {
+  findGoalOutcome,
+  findNextPause,
+  findSolutionEnd,
+  type GoalOutcome,
+  withGoalMoves,
+} from '#analysis/goals/attempt.ts'
+import { micros } from '#core/base/ids.ts'
+import type { GoalMove, GoalQuestion } from '#core/scenario/goal.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { TourStep } from '#core/scenario/tour-step.ts'
+import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
+import { pausePlayback, setPlaying } from '../actions/playback.ts'
+import { resetStageTool, setSelection } from '../selection/selection.ts'
+import { ATTEMPT_SCENE, type GoalAttempt, getTourStore, isAtTourStep, isLiveGoalStep } from '../tour/tour.ts'
+
+/** The longest that playback takes to get to the goal or to the next pause, in milliseconds. */
+const MAX_PLAY_MS = 15_000
+
+/** Returns the player of a run's goal steps. From the first call on, it takes over whenever the tour reaches one. */
+export const getGoalPlayer = memoizePerRun((run) => new GoalPlayer(run))
+
+interface GoalStep {
+  readonly scene: Scenario
+  readonly step: TourStep
+  readonly question: GoalQuestion
+}
+
+/**
+ * Lets the user act on a copy of the step's scene, and runs the clock for them. The user's moves are ordinary edits.
+ * After each, playback goes straight to the goal if waiting reaches it, and otherwise to the next pause.
+ */
+class GoalPlayer {
+  private readonly run: Run
+  /** The scenario that `outcome` is for. */
+  private scenario: Scenario | null = null
+  private outcome: GoalOutcome = { kind: 'missed' }
+  /** The playback that this player has started and that has not ended. */
+  private playback: Promise<void> | null = null
+  /** Whether the user has pressed Pause, after which their moves do not start the clock. */
+  private isHeld = false
+  /** Whether playback is paused only while the user chooses an action. */
+  private isChoosing = false
+
+  constructor(run: Run) {
+    this.run = run
+    // The tour and the run are in the middle of a change when they notify.
+    const schedule = () => queueMicrotask(() => this.update())
+    getTourStore(run).subscribe(schedule)
+    run.state.subscribe(schedule)
+    schedule()
+  }
+
+  /** Lets time pass until the goal or the next pause. */
+  play(): void {
+    this.isHeld = false
+    this.proceed('play')
+  }
+
+  pause(): void {
+    this.isHeld = true
+    pausePlayback(this.run)
+  }
+
+  /** Discards the user's moves and returns to the step. Hints stay revealed. */
+  reset(): void {
+    const current = this.getStep()
+    if (current === null) return
+    getTourStore(this.run).setState({ isAnswerRevealed: false, isFinished: false })
+    this.open(current, 'ready', [])
+  }
+
+  showHint(): void {
+    this.setAttempt({ hintCount: (this.getAttempt()?.hintCount ?? 0) + 1 })
+  }
+
+  private update(): void {
+    const current = this.getStep()
+    if (current === null) return
+    const { run } = this
+    const tour = getTourStore(run).getState()
+    const { scenario, frame, playing, selection, tool } = run.state.getState()
+    if (tour.attempt === null) {
+      if (isAtTourStep(run, tour) && !tour.isSeeking) this.open(current, 'ready', [])
+      return
+    }
+    if (tour.attempt.phase !== 'ready' && tour.attempt.phase !== 'trying') return
+    if (tour.isAnswerRevealed) return void this.showSolution(current)
+    if (scenario !== this.scenario) return this.onMove(current)
+    if (frame === null || !run.isCurrentFrame(frame)) return
+    const isChoosing = selection !== null || tool !== 'select'
+    if (playing && isChoosing) {
+      this.isChoosing = true
+      pausePlayback(run)
+    } else if (this.isChoosing && !isChoosing) {
+      this.isChoosing = false
+      setPlaying(run, true)
+    } else if (playing) {
+      // A presenter can also start playback with a key.
+      if (this.playback === null) this.play()
+    } else if (this.outcome.kind === 'reached' && frame.events >= this.outcome.events) {
+      const { at } = findSolutionEnd(current.scene, current.step, current.question)
+      this.setAttempt({ phase: 'reached', resumeAt: at })
+      getTourStore(run).setState({ isAnswerRevealed: true })
+    }
+  }
+
+  private onMove({ step, question }: GoalStep): void {
+    const { scenario } = this.run.state.getState()
+    this.scenario = scenario
+    this.outcome = findGoalOutcome(scenario, question.goal, step)
+    this.proceed('move')
+  }
+
+  private proceed(cause: 'move' | 'play'): void {
+    const { run, outcome } = this
+    const question = this.getStep()?.question
+    if (question === undefined) return
+    this.isChoosing = false
+    setSelection(run, null)
+    resetStageTool(run)
+    this.setAttempt({ phase: 'trying' })
+    const { scenario, positionAfterEdit } = run.state.getState()
+    const now = cause === 'move' ? positionAfterEdit.at : micros(Math.floor(run.player.now))
+    const pace = this.isHeld ? ({ ...question, time: 'manual' } as const) : question
+    const playback = run.player.playTo(
+      outcome.kind === 'reached'
+        ? { kind: 'events', events: outcome.events }
+        : { kind: 'time', at: findNextPause(scenario, now, pace, cause), skip: null },
+      { maxMs: MAX_PLAY_MS },
+    )
+    this.playback = playback
+    void playback.then(() => {
+      if (this.playback === playback) this.playback = null
+    })
+  }
+
+  private async showSolution(current: GoalStep): Promise<void> {
+    const { scene, step, question } = current
+    const scenario = this.open(current, 'showing', question.solution)
+    if (question.solution.length > 0) {
+      const end = findSolutionEnd(scene, step, question)
+      await this.run.player.playTo({ kind: 'time', ...end }, { maxMs: 2 * MAX_PLAY_MS })
+    }
+    if (this.scenario === scenario) this.setAttempt({ phase: 'shown' })
+  }
+
+  /** Opens the scene at the step, with `moves` in place of its future. */
+  private open({ scene, step }: GoalStep, phase: GoalAttempt['phase'], moves: readonly GoalMove[]): Scenario {
+    const view = { ...scene.view, at: step.at, skip: step.skip, selection: null }
+    const scenario = { ...withGoalMoves(scene, step, moves), stops: [], view }
+    this.scenario = scenario
+    this.outcome = { kind: 'missed' }
+    this.isHeld = false
+    this.isChoosing = false
+    getTourStore(this.run).setState({
+      opened: { scene: ATTEMPT_SCENE, scenario },
+      attempt: { phase, hintCount: this.getAttempt()?.hintCount ?? 0, resumeAt: null },
+    })
+    pausePlayback(this.run)
+    void this.run.open(scenario)
+    return scenario
+  }
+
+  private getStep(): GoalStep | null {
+    const tour = getTourStore(this.run).getState()
+    const entry = tour.entries[tour.index]
+    const [scene, question] = [entry && tour.scenes[entry.scene], entry?.step.question]
+    if (entry === undefined || scene === undefined || question?.kind !== 'goal') return null
+    return isLiveGoalStep(tour) && !tour.isAnimating ? { scene, step: entry.step, question } : null
+  }
+
+  private getAttempt(): GoalAttempt | null {
+    return getTourStore(this.run).getState().attempt
+  }
+
+  private setAttempt(change: Partial<GoalAttempt>): void {
+    const attempt = this.getAttempt()
+    if (attempt !== null) getTourStore(this.run).setState({ attempt: { ...attempt, ...change } })
+  }
+}

@@ -1,0 +1,169 @@
+// @vitest-environment jsdom
+import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
+import { afterEach, expect, test, vi } from 'vitest'
+import { findSolutionEnd, withGoalMoves } from '#analysis/goals/attempt.ts'
+import { buildGoal, buildMoves } from '#analysis/goals/testing/build-goal.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { millis } from '#core/base/ids.ts'
+import type { GoalQuestion } from '#core/scenario/goal.ts'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import {
+  buildPutCommand,
+  clientRequest,
+  crashServer,
+  expireElectionTimer,
+} from '#core/scenario/script-builders.ts'
+import type { TourStep } from '#core/scenario/tour-step.ts'
+import { Run } from '#engine/client/run/run.ts'
+import {
+  runStubbedAnimationFrames,
+  stubAnimationFrames,
+} from '#engine/client/run/testing/animation-frames.ts'
+import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
+import { applyStageToolToServer } from '#services/selection/selection.ts'
+import { revealAnswerOrAdvanceTour } from '#services/tour/questions.ts'
+import { getTourStore, goToAdjacentTourStep, isAtTourStep, startTour } from '#services/tour/tour.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
+import { RunContext } from '../../hooks/run-context.ts'
+import { GoalBar } from './GoalBar.tsx'
+import { GoalTask } from './GoalTask.tsx'
+import { GoalReachedContext } from './goal-reached.ts'
+
+stubAnimationFrames()
+let run: Run
+afterEach(() => {
+  cleanup()
+  run.close()
+})
+
+/** Plays a lesson with a goal at 300 ms, when S3 leads, and a second step at which its solution has reached it. */
+async function renderGoal(question: GoalQuestion, settings = {}) {
+  const step: TourStep = {
+    at: millis(300),
+    skip: null,
+    text: '',
+    targets: [],
+    shows: [],
+    question,
+    notes: '',
+  }
+  const cluster = { ...FRESH_SCENARIO, settings: { ...FRESH_SCENARIO.settings, ...settings } }
+  const solved = withGoalMoves(cluster, step, question.solution)
+  const next = { ...step, ...findSolutionEnd(solved, step, question), question: null }
+  const scene = { ...solved, stops: [step, next] }
+  const port = new InProcessSimulationWorker()
+  run = new Run({ ...scene })
+  run.state.setState({ playing: false, autoRate: 4 })
+  void startTour(run, [{ title: '', notes: '', fragment: null, scenes: [scene], lesson: {} as Lesson }])
+  run.player.start()
+  run.start(() => port)
+  const onReached = vi.fn()
+  render(
+    <RunContext value={run}>
+      <GoalReachedContext value={onReached}>
+        <GoalBar />
+        <GoalTask question={question} Reply={({ text }) => <p>{text}</p>} />
+      </GoalReachedContext>
+    </RunContext>,
+  )
+  /** Does something, and lets playback run until it pauses. */
+  const perform = async (action: () => unknown) => {
+    await act(async () => void (await action()))
+    await act(async () => {
+      for (let idle = 0; idle < 10; idle = run.state.getState().playing ? 0 : idle + 1) {
+        runStubbedAnimationFrames()
+        await port.respondToAll()
+      }
+    })
+  }
+  await perform(() => {})
+  return {
+    scene,
+    onReached,
+    perform,
+    click: (name: string) => perform(() => fireEvent.click(screen.getByRole('button', { name }))),
+    clickServer: (id: number) => perform(() => applyStageToolToServer(run, id)),
+  }
+}
+
+const getTour = () => getTourStore(run).getState()
+const getStatus = () => screen.getByRole('status').textContent
+const listLeaders = () =>
+  run.state.getState().frame?.servers.flatMap(({ id, role }) => (role === 'leader' ? id : []))
+const listButtons = () => screen.getAllByRole('button').map(({ textContent }) => textContent)
+
+const TWO_LEADERS = buildGoal({
+  goal: { leadersInOneTerm: 2 },
+  allow: ['time-out'],
+  solution: buildMoves(expireElectionTimer(1), expireElectionTimer(2)),
+})
+
+test('time waits between the moves, any solution counts, and the next step shows the lesson’s own', async () => {
+  const { scene, onReached, perform, clickServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
+  await clickServer(4)
+  expect([run.player.now, getStatus()]).toEqual([millis(300), sourceText('goalPaused')])
+  await clickServer(5)
+  expect([listLeaders(), getStatus()]).toEqual([[4, 5], sourceText('goalReached')])
+  expect(onReached).toHaveBeenCalledWith(run.state.getState().scenario.script)
+  expect(screen.getByText(TWO_LEADERS.reply)).toBeDefined()
+
+  const times: number[] = []
+  run.state.subscribe(({ frame }) => times.push(frame?.time ?? 0))
+  await perform(() => revealAnswerOrAdvanceTour(run))
+  expect([getTour().index, isAtTourStep(run, getTour()), listLeaders()]).toEqual([1, true, [1, 2]])
+  expect(run.state.getState().scenario.script).toEqual(scene.script)
+  expect(Math.min(...times), 'nothing is replayed').toBeGreaterThan(millis(310))
+})
+
+test('Next plays the solution first, which does not count as reaching the goal', async () => {
+  const { onReached, perform, clickServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
+  await clickServer(4)
+  await perform(() => revealAnswerOrAdvanceTour(run))
+  expect([getTour().index, getTour().attempt?.phase, listLeaders()]).toEqual([0, 'shown', [1, 2]])
+  expect(onReached).not.toHaveBeenCalled()
+  await perform(() => revealAnswerOrAdvanceTour(run))
+  expect([getTour().index, isAtTourStep(run, getTour())]).toEqual([1, true])
+  await perform(() => goToAdjacentTourStep(run, -1))
+  expect([getTour().attempt?.phase, run.player.now, listLeaders()]).toEqual(['ready', millis(300), [3]])
+})
+
+test('Play does not run the solution, a failed attempt says so, and Reset starts over', async () => {
+  const { click, clickServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
+  await click('Hint')
+  await click('Play')
+  expect([run.player.now > millis(300), listLeaders()]).toEqual([true, [3]])
+  await clickServer(1)
+  await clickServer(1)
+  expect(getStatus()).toBe(sourceText('goalNotYet'))
+  await click('Reset')
+  expect([run.player.now, run.state.getState().scenario.script]).toEqual([millis(300), []])
+  expect(TWO_LEADERS.hints.map((hint) => screen.queryByText(hint) !== null)).toEqual([true, false])
+})
+
+test('only the allowed actions are offered, and the cluster reacts to each', async () => {
+  const write = clientRequest(3, buildPutCommand('x', '1'))
+  const { click, clickServer } = await renderGoal(
+    buildGoal({
+      goal: { writesAcknowledged: 1, down: [3] },
+      buttons: [write],
+      solution: buildMoves(write, 100, crashServer(3)),
+    }),
+  )
+  await click('Send x←1 to S3')
+  expect([run.state.getState().frame?.committed, getTour().attempt?.phase]).toEqual([1, 'trying'])
+  await clickServer(3)
+  expect(listButtons()).toEqual(['Crash', 'Time out', '', 'Hint'])
+  await click('Crash')
+  expect(getStatus()).toBe(sourceText('goalReached'))
+})
+
+test('a run that a violation has stopped asks for a reset', async () => {
+  const { click, clickServer } = await renderGoal(
+    { ...TWO_LEADERS, goal: { termAtLeast: 9 } },
+    { voteTwice: true },
+  )
+  await clickServer(1)
+  await clickServer(2)
+  for (let i = 0; i < 3; i++) await click('Play')
+  expect(getStatus()).toBe(sourceText('goalRunEnded'))
+})

@@ -1,0 +1,247 @@
+import { Check, ChevronDown, Pause, Play, RotateCcw } from 'lucide-react'
+import { useEffect, useLayoutEffect } from 'react'
+import { MESSAGE_CONTROLS } from '#analysis/goals/attempt.ts'
+import { allowsKind } from '#analysis/goals/controls.ts'
+import { formatMessageTitle } from '#content/narration/messages.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { type GoalQuestion, groupMovesByClick } from '#core/scenario/goal.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { getLinkCut, setLinkCut } from '#services/actions/cluster.ts'
+import { getGoalPlayer } from '#services/goals/goal-player.ts'
+import { setSelection, toggleStageTool } from '#services/selection/selection.ts'
+import { getOpenGoal } from '#services/tour/questions.ts'
+import type { GoalAttempt } from '#services/tour/tour.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { MessageActions } from '../../cluster/actions/MessageActions.tsx'
+import { SelectionToolbar } from '../../cluster/actions/SelectionToolbar.tsx'
+import { ToolControls } from '../../cluster/actions/ToolControls.tsx'
+import { isMessageSelected } from '../../cluster/selectors/messages.ts'
+import { Button } from '../../components/Button.tsx'
+import { DropdownMenu, Menu } from '../../components/DropdownMenu.tsx'
+import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
+import { useTour } from '../../hooks/use-tour.ts'
+import {
+  actsOnServerClick,
+  createGoalButton,
+  type GoalAction,
+  hasServerControls,
+  listGoalInstructions,
+  listGoalServerActions,
+} from './goal-actions.ts'
+import '../../cluster/actions/action-bar.css'
+import './goal.css'
+
+/** After this many moves without success, the user is reminded of Reset, unless the solution takes more. */
+const TYPICAL_MOVE_COUNT = 6
+
+/** The action bar of a goal step: what to do next, the allowed actions, Play and Reset. */
+export function GoalBar() {
+  const run = useRun()
+  useEffect(() => void getGoalPlayer(run), [run])
+  const question = useTour(({ entries, index }) => entries[index]?.step.question)
+  const phase = useTour(({ attempt }) => attempt?.phase)
+  const isOpen = useTour(getOpenGoal) !== null
+  const frame = useThrottledRunState((state) => state.frame)
+  if (question?.kind !== 'goal' || phase === undefined || frame === null)
+    return <div className="action-bar goal-bar" />
+  return (
+    <div
+      className="action-bar goal-bar"
+      data-phase={phase}
+      data-invites-click={(phase === 'ready' && hasServerControls(question)) || undefined}
+    >
+      <GoalStatus question={question} phase={phase} />
+      {isOpen ? (
+        <GoalControls question={question} frame={frame} />
+      ) : (
+        <div className="action-row goal-actions">
+          <ResetButton label={phase === 'reached' ? t('Try another way') : t('Try it yourself')} />
+        </div>
+      )}
+    </div>
+  )
+}
+
+const picksMessages = ({ allow }: GoalQuestion) => allow.some((control) => MESSAGE_CONTROLS.includes(control))
+
+function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAttempt['phase'] }) {
+  const isResting = useRunState(
+    ({ playing, selection, tool }) => !playing && selection === null && tool === 'select',
+  )
+  const hasEnded = useRunState(({ frame }) => frame?.end != null)
+  const moveCount = useRunState(({ undoable }) => undoable.length)
+  const instruction = joinSentences(...listGoalInstructions(question, picksMessages(question)))
+  const expectedMoveCount = question.isImpossible
+    ? TYPICAL_MOVE_COUNT
+    : groupMovesByClick(question.solution).length || TYPICAL_MOVE_COUNT
+  function describe(): string {
+    if (phase === 'reached') return t(/* id: goalReached */ 'You did it!')
+    if (phase === 'showing')
+      return question.isImpossible ? t('Watch one attempt.') : t('Watch one way to do it.')
+    if (phase === 'shown') return ''
+    if (phase === 'ready' || !isResting) return instruction
+    if (hasEnded) return t(/* id: goalRunEnded */ 'The run has stopped. Reset to try again.')
+    if (moveCount >= expectedMoveCount)
+      return t(/* id: goalNotYet */ 'Not there yet. Keep going, or reset to start over.')
+    return t(/* id: goalPaused */ 'Time is paused. Make your next move, or press Play.')
+  }
+  return (
+    <p className="goal-status" role="status">
+      {phase === 'reached' && <Check aria-hidden="true" />}
+      {describe()}
+    </p>
+  )
+}
+
+interface ControlsProps {
+  readonly question: GoalQuestion
+  readonly frame: Frame
+}
+
+function GoalControls({ question, frame }: ControlsProps) {
+  const run = useRun()
+  const selection = useRunState((state) => state.selection)
+  const tool = useRunState((state) => state.tool)
+  const server = selection?.kind === 'server' ? frame.servers[selection.server - 1] : undefined
+  const actions = server === undefined ? [] : listGoalServerActions(run, question, frame, server)
+  const flight = picksMessages(question)
+    ? frame.inFlightMessages.find(({ name }) => isMessageSelected(selection, name))
+    : undefined
+  const showsServer = server !== undefined && (actions.length > 1 || !actsOnServerClick(question))
+  // A selection that offers no choice is used up at once.
+  useLayoutEffect(() => {
+    if (run.state.getState().selection === null || showsServer || flight !== undefined) return
+    setSelection(run, null)
+    const [action] = actions
+    if (action?.disabledReason) showToast(action.disabledReason)
+    else action?.onSelect()
+  })
+  if (tool !== 'select') return <ToolControls tool={tool} />
+  if (showsServer)
+    return (
+      <SelectionToolbar label={formatNodeName(server.id)} title={formatNodeName(server.id)}>
+        {actions.map(renderAction)}
+        {question.allow.includes('cut-link') && <LinkMenu frame={frame} server={server} />}
+      </SelectionToolbar>
+    )
+  if (flight !== undefined)
+    return (
+      <SelectionToolbar label={t('Message')} title={formatFlight(flight)}>
+        <MessageActions message={flight.name} showLabels isOffered={(kind) => allowsKind(question, kind)} />
+      </SelectionToolbar>
+    )
+  return <GoalButtons question={question} frame={frame} />
+}
+
+function GoalButtons({ question, frame }: ControlsProps) {
+  const run = useRun()
+  const playing = useRunState((state) => state.playing)
+  const { allow, buttons } = question
+  const heals = allowsKind(question, 'Heal') && !buttons.some(({ kind }) => kind === 'Heal')
+  const hasEnded = frame.end !== null
+  const player = getGoalPlayer(run)
+  return (
+    <div className="action-row goal-actions" role="toolbar" aria-label={t('Actions')}>
+      {[...buttons, ...(heals ? [{ kind: 'Heal' } as const] : [])]
+        .map((act) => createGoalButton(run, frame, act))
+        .map(renderAction)}
+      {allow.includes('partition') && (
+        <Button className="goal-action" disabled={hasEnded} onClick={() => toggleStageTool(run, 'partition')}>
+          {t('Split the network')}
+        </Button>
+      )}
+      {picksMessages(question) && <MessageMenu flights={frame.inFlightMessages} />}
+      <span className="goal-clock">
+        <Button
+          className="goal-play"
+          disabled={hasEnded}
+          onClick={() => (playing ? player.pause() : player.play())}
+        >
+          {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
+          {playing ? t('Pause') : t('Play')}
+        </Button>
+        <ResetButton label={t('Reset')} isPrimary={hasEnded && !playing} />
+      </span>
+    </div>
+  )
+}
+
+const renderAction = ({ label, disabledReason, onSelect }: GoalAction, i: number) => (
+  <Button key={i} className="goal-action" disabledReason={disabledReason} singleClick onClick={onSelect}>
+    {label}
+  </Button>
+)
+
+function ResetButton({ label, isPrimary = false }: { label: string; isPrimary?: boolean }) {
+  const run = useRun()
+  const isAtStart = useTour(({ attempt }) => attempt?.phase === 'ready')
+  return (
+    <Button
+      variant={isPrimary ? 'primary' : 'quiet'}
+      disabled={isAtStart}
+      onClick={() => getGoalPlayer(run).reset()}
+    >
+      <RotateCcw aria-hidden="true" />
+      {label}
+    </Button>
+  )
+}
+
+const renderMenuButton = (label: string, isDisabled = false) => (
+  <Button className="goal-action" disabled={isDisabled}>
+    {label}
+    <ChevronDown aria-hidden="true" />
+  </Button>
+)
+
+/** The keyboard's way to a server's links. */
+function LinkMenu({ frame, server: { id } }: { frame: Frame; server: ServerViewModel }) {
+  const run = useRun()
+  return (
+    <DropdownMenu trigger={renderMenuButton(t('Links'))} side="top">
+      {frame.servers
+        .filter((other) => other.id !== id)
+        .map((other) => {
+          const isCut = getLinkCut(frame.cuts, [id, other.id]) !== 'none'
+          const names = { a: formatNodeName(id), b: formatNodeName(other.id) }
+          return (
+            <Menu.Item
+              key={other.id}
+              className="menu-item"
+              onClick={() => setLinkCut(run, [id, other.id], isCut ? 'none' : 'both')}
+            >
+              {isCut
+                ? t('Restore the link between {a} and {b}', names)
+                : t('Cut the link between {a} and {b}', names)}
+            </Menu.Item>
+          )
+        })}
+    </DropdownMenu>
+  )
+}
+
+/** The keyboard's way to the messages in flight. */
+function MessageMenu({ flights }: { flights: readonly InFlightMessage[] }) {
+  const run = useRun()
+  const trigger = renderMenuButton(t('Messages'), flights.length === 0)
+  if (flights.length === 0) return trigger
+  return (
+    <DropdownMenu trigger={trigger} side="top">
+      {flights.map((flight) => (
+        <Menu.Item
+          key={flight.serial}
+          className="menu-item"
+          onClick={() => setSelection(run, { kind: 'message', message: flight.name })}
+        >
+          {formatFlight(flight)}
+        </Menu.Item>
+      ))}
+    </DropdownMenu>
+  )
+}
+
+const formatFlight = ({ message: { from, to, kind } }: InFlightMessage): string =>
+  `${formatNodeName(from)} → ${formatNodeName(to)} ${formatMessageTitle(kind)}`

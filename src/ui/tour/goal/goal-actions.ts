@@ -1,0 +1,134 @@
+import { allowsKind } from '#analysis/goals/controls.ts'
+import { describeIntervention } from '#content/narration/interventions.ts'
+import { formatPartitionGroups } from '#content/narration/sentence.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
+import { GOAL_KEY, type GoalControl, type GoalQuestion } from '#core/scenario/goal.ts'
+import type { Intervention } from '#core/simulation/script.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { whyCannotTriggerElectionTimeout } from '#services/actions/cluster.ts'
+import { addIntervention } from '#services/actions/edit.ts'
+import { buildCommandIntervention, suggestCommand } from '#services/actions/suggestions.ts'
+import { listServerActions } from '../../cluster/actions/server-actions.ts'
+
+/** Something that the user can do toward a goal. */
+export interface GoalAction {
+  readonly label: string
+  readonly disabledReason: string | null
+  readonly onSelect: () => void
+}
+
+/** What the user is told to do if a control is the only one for servers, so that a click performs it. */
+const SERVER_CONTROL_INSTRUCTIONS: Partial<Record<GoalControl, string>> = {
+  crash: t('Click a server to crash or restart it.'),
+  restart: t('Click a crashed server to restart it.'),
+  pause: t('Click a server to pause or resume it.'),
+  'time-out': t('Click a server to make it time out.'),
+  isolate: t('Click a server to cut it off from the others.'),
+  write: t('Click a server to send it a write.'),
+  read: t('Click a server to read from it.'),
+}
+
+const listServerControls = ({ allow }: GoalQuestion): GoalControl[] =>
+  allow.filter(
+    (control) =>
+      control in SERVER_CONTROL_INSTRUCTIONS && !(control === 'restart' && allow.includes('crash')),
+  )
+
+/** Whether a click on a server performs its only action. Otherwise, the click shows a choice. */
+export const actsOnServerClick = (question: GoalQuestion): boolean =>
+  listServerControls(question).length <= 1 && !question.allow.includes('cut-link')
+
+/** Whether any server can be acted on by clicking it. */
+export const hasServerControls = (question: GoalQuestion): boolean => listServerControls(question).length > 0
+
+/** Tells the user how to act on the picture. Returns no sentence if there are only buttons. */
+export function listGoalInstructions(question: GoalQuestion, picksMessages: boolean): string[] {
+  const [control] = listServerControls(question)
+  const onServer =
+    control &&
+    (actsOnServerClick(question) ? SERVER_CONTROL_INSTRUCTIONS[control] : t('Click a server to act on it.'))
+  return [
+    onServer,
+    question.allow.includes('cut-link') && t('Click a link to cut or restore it.'),
+    picksMessages && t('Click a message to act on it.'),
+  ].filter((sentence) => typeof sentence === 'string')
+}
+
+/** Lists what a goal lets the user do to one server. */
+export function listGoalServerActions(
+  run: Run,
+  question: GoalQuestion,
+  frame: Frame,
+  server: ServerViewModel,
+): GoalAction[] {
+  const { allow, buttons } = question
+  if (!hasServerControls(question))
+    return buttons
+      .filter((act) => act.kind !== 'Command' && 'server' in act && act.server === server.id)
+      .map((act) => createGoalButton(run, frame, act))
+      .filter(({ disabledReason }) => disabledReason === null)
+  const isAllowed: Readonly<Record<string, boolean>> = {
+    crash: allowsKind(question, server.state === 'down' ? 'Restart' : 'Crash'),
+    pause: allow.includes('pause'),
+    'time out': allow.includes('time-out'),
+    isolate: allow.includes('isolate'),
+  }
+  const faults = listServerActions(run, frame, server).flatMap(({ kind, label, disabledReason, onSelect }) =>
+    isAllowed[kind] && typeof onSelect === 'function' ? [{ label, disabledReason, onSelect }] : [],
+  )
+  const commands = [
+    ...(allow.includes('write') ? [{ ...suggestCommand(run.state.getState().scenario), key: GOAL_KEY }] : []),
+    ...(allow.includes('read') ? [{ kind: 'Get', key: GOAL_KEY } as const] : []),
+  ].map((command) => ({
+    ...createGoalButton(run, frame, buildCommandIntervention(frame, server.id, command)),
+    label: formatMove({ kind: 'Command', server: null, command }),
+  }))
+  return [...faults, ...commands]
+}
+
+/** Returns the button that performs one specific intervention. */
+export const createGoalButton = (run: Run, frame: Frame, act: Intervention): GoalAction => ({
+  label: formatMove(act),
+  disabledReason: frame.end === null ? whyMoveHasNoEffect(frame, act) : t('The run has ended.'),
+  onSelect: () => addIntervention(run, act),
+})
+
+function whyMoveHasNoEffect({ servers, cuts }: Frame, act: Intervention): string | null {
+  if (act.kind === 'Heal') return cuts.length === 0 ? t('No link is cut.') : null
+  const target = 'server' in act && act.server !== null ? servers[act.server - 1] : undefined
+  if (target === undefined) return null
+  const server = formatNodeName(target.id)
+  if (act.kind === 'TimeOut') return whyCannotTriggerElectionTimeout(target)
+  if (act.kind === 'Crash' && target.state === 'down') return t('{server} is down.', { server })
+  return act.kind === 'Restart' && target.state !== 'down' ? t('{server} is not down.', { server }) : null
+}
+
+/** Words an intervention as something to do, such as "Crash S1". */
+export function formatMove(act: Intervention): string {
+  const server = 'server' in act && act.server !== null ? formatNodeName(act.server) : null
+  if (act.kind === 'Heal') return t('Heal the network')
+  if (act.kind === 'Partition')
+    return t('Split off {servers}', {
+      servers: formatPartitionGroups(act.groups.slice(0, Math.max(1, act.groups.length - 1))),
+    })
+  if (act.kind === 'Command' && act.command.kind === 'Get') {
+    const { key } = act.command
+    return server === null ? t('Read {key}', { key }) : t('Read {key} from {server}', { key, server })
+  }
+  if (act.kind === 'Command') {
+    const command = formatCommandAsInLog(act.command)
+    return server === null
+      ? t('Send {command}', { command })
+      : t('Send {command} to {server}', { command, server })
+  }
+  if (server === null) return describeIntervention(act)
+  if (act.kind === 'Crash') return t('Crash {server}', { server })
+  if (act.kind === 'Restart') return t('Restart {server}', { server })
+  if (act.kind === 'Pause') return t('Pause {server}', { server })
+  if (act.kind === 'Resume') return t('Resume {server}', { server })
+  if (act.kind === 'TimeOut') return t('Time out {server}', { server })
+  return act.kind === 'Isolate' ? t('Isolate {server}', { server }) : describeIntervention(act)
+}
