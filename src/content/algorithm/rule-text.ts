@@ -165,7 +165,7 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
   ),
   'membership.ownEntry': rule(
     t('Defer a membership change until an entry from this term is committed.'),
-    'Thesis §4.1',
+    '2015 erratum',
   ),
   'membership.overlap': rule(t('Add or remove one server at a time, or use joint consensus.'), '§6'),
   'membership.catchUp': rule(t('Let new servers catch up as learners first.'), 'Thesis §4.2.1', CATCH_UP),

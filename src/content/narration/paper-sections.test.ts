@@ -14,6 +14,11 @@ test.for([
     'Raft dissertation, §9.6: preventing disruptions when a server rejoins',
     'https://github.com/ongardie/dissertation/blob/master/stanford.pdf',
   ],
+  [
+    '2015 erratum',
+    'Raft dissertation, 2015 erratum: a bug in single-server membership changes',
+    'https://groups.google.com/g/raft-dev/c/t4xj6dJTP6E',
+  ],
   ['§9', 'Raft paper, §9', 'https://raft.github.io/raft.pdf'],
 ] as const)('%s has a title and a URL', ([rule, title, url]) => {
   expect([formatPaperSectionTitle(rule), paperSectionUrl(rule)]).toEqual([title, url])

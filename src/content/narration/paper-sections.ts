@@ -5,10 +5,14 @@ import type { PaperSection } from '#core/raft/model/facts.ts'
 export const RAFT_PAPER_URL = 'https://raft.github.io/raft.pdf'
 const DISSERTATION_URL = 'https://github.com/ongardie/dissertation/blob/master/stanford.pdf'
 
+/** The correction to single-server changes, which the dissertation's author posted to the raft-dev mailing list. */
+const ERRATUM = '2015 erratum'
+const ERRATUM_URL = 'https://groups.google.com/g/raft-dev/c/t4xj6dJTP6E'
+
 type DissertationSection = `Thesis §${string}`
 
 /** The PDF page on which each section or figure starts. */
-const PAGES: Readonly<Record<Exclude<PaperSection, DissertationSection>, number>> = {
+const PAGES: Readonly<Record<Exclude<PaperSection, DissertationSection | typeof ERRATUM>, number>> = {
   '§5.1': 5,
   '§5.2': 5,
   '§5.3': 6,
@@ -42,6 +46,7 @@ const TITLES: Readonly<Record<PaperSection, string>> = {
   'Thesis §9.6': t('preventing disruptions when a server rejoins'),
   'Thesis §10.2.1': t('writing to the leader’s disk in parallel'),
   'Thesis §10.2.2': t('batching and pipelining'),
+  [ERRATUM]: t('a bug in single-server membership changes'),
   'Fig. 2': t('the algorithm on one page'),
   'Fig. 3': t('the safety properties'),
 }
@@ -52,6 +57,7 @@ const TITLES: Readonly<Record<PaperSection, string>> = {
  */
 export const formatCitation = (citation: string): string =>
   citation
+    .replace(ERRATUM, () => t('2015 erratum'))
     .replace(/Thesis (§[\d.]*\d)/g, (_, section: string) => t('Thesis {section}', { section }))
     .replace(/Figure (\d+)/g, (_, number: string) => t('Figure {number}', { number }))
     .replace(/Fig\. (\d+)/g, (_, number: string) => t('Fig. {number}', { number }))
@@ -62,14 +68,16 @@ export const formatCitation = (citation: string): string =>
  */
 export function formatPaperSectionTitle(rule: string): string {
   const title = Object.hasOwn(TITLES, rule) ? TITLES[rule as PaperSection] : undefined
-  const citation = isInDissertation(rule)
-    ? t('Raft dissertation, {section}', { section: rule.slice(rule.indexOf('§')) })
-    : t('Raft paper, {section}', { section: formatCitation(rule) })
+  const citation =
+    rule === ERRATUM || isInDissertation(rule)
+      ? t('Raft dissertation, {section}', { section: formatCitation(rule.replace('Thesis ', '')) })
+      : t('Raft paper, {section}', { section: formatCitation(rule) })
   return title === undefined ? citation : t('{citation}: {title}', { citation, title })
 }
 
 /** Returns the URL of the paper or dissertation for a citation such as `§5.3`, with the page if it is known. */
 export function paperSectionUrl(rule: string): string {
+  if (rule === ERRATUM) return ERRATUM_URL
   if (isInDissertation(rule)) return DISSERTATION_URL
   const key = rule.replace('Figure', 'Fig.')
   return Object.hasOwn(PAGES, key)

@@ -212,7 +212,7 @@ export type MembershipRequest = Extract<
 
 /**
  * Makes the client send a membership request. A leader holds it until it has committed an entry from its own term
- * (Thesis §4.1). If no such entry is coming, this sends a command first, and says why.
+ * (the 2015 erratum). If no such entry is coming, this sends a command first, and says why.
  */
 export function addMembershipRequest(run: Run, request: MembershipRequest): void {
   run.withSettledFrame((frame) => {

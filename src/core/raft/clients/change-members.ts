@@ -56,7 +56,8 @@ export function onMembershipChangeRequest(
     context.out.fact({ server: server.id, rule: 'Thesis §4.1', ...details })
   const held = reasonToHold(server, context)
   if (held !== null) {
-    fact({ kind: 'ChangeHeld', why: held })
+    const rule = held === 'NoOwnEntry' ? '2015 erratum' : 'Thesis §4.1'
+    context.out.fact({ server: server.id, rule, kind: 'ChangeHeld', why: held })
     rejectClientRequest(server, requestId, server.id, context)
     return
   }

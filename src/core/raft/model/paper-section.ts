@@ -1,4 +1,4 @@
-/** A citation: a section or figure of the Raft paper, or a section of Ongaro's thesis. */
+/** A citation: a section or figure of the Raft paper, a section of Ongaro's thesis, or the erratum to its §4.1. */
 export type PaperSection =
   | '§5.1'
   | '§5.2'
@@ -20,5 +20,6 @@ export type PaperSection =
   | 'Thesis §9.6'
   | 'Thesis §10.2.1'
   | 'Thesis §10.2.2'
+  | '2015 erratum'
   | 'Fig. 2'
   | 'Fig. 3'

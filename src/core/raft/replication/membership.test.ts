@@ -72,7 +72,7 @@ describe('membership change requests (§6, Thesis §4.1)', () => {
   })
 })
 
-describe('no change before an entry of the leader’s own term is committed (Thesis §4.1, as corrected in 2015)', () => {
+describe('no change before an entry of the leader’s own term is committed (the 2015 erratum)', () => {
   it('tells the client to retry if nothing is committed in this term', () => {
     const bench = createLeaderBench({ term: 4, log: '12' }).receive(buildChangeMembersRequest([4]))
     expect(bench.factsOfKind('ChangeHeld')).toMatchObject([{ why: 'NoOwnEntry' }])

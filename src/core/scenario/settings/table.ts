@@ -212,7 +212,7 @@ export const SETTING_TABLE: readonly SettingRow[] = [
     key: 'changeAfterOwnEntry',
     number: 22,
     group: msg('Membership'),
-    rule: 'Thesis §4.1',
+    rule: '2015 erratum',
   },
   {
     ...toggle,

@@ -73,7 +73,7 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     about: t(
       'A new leader’s membership change can be committed by a majority that does not overlap that of an earlier change (a bug found in 2015).',
     ),
-    rule: 'Thesis §4.1',
+    rule: '2015 erratum',
     unsafeSettings: { membership: 'single', changeAfterOwnEntry: false },
     safeSettings: { changeAfterOwnEntry: true },
   },

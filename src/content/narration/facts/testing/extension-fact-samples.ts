@@ -120,7 +120,7 @@ export const MEMBERSHIP_FACT_SAMPLES = {
     { ...change, why: 'CatchingUp' },
     { ...change, why: 'AnotherChange' },
     { ...change, why: 'AnotherChange', alreadyCommitted: true },
-    { ...change, why: 'NoOwnEntry' },
+    { ...change, why: 'NoOwnEntry', rule: '2015 erratum' },
   ],
   ChangeRefused: [
     { ...change, why: 'NotOneAtATime' },
