@@ -2,6 +2,18 @@ import { describe, expect, it } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { type Micros, micros } from '#core/base/ids.ts'
 import {
+  buildPutCommand,
+  buildScenarioViewState,
+  clientRequest,
+  crashServer,
+  expireElectionTimer,
+  HEAL_NETWORK,
+  isolateServer,
+  partitionNetwork,
+  restartServer,
+  scriptItemAtMs,
+} from '#core/scenario/script-builders.ts'
+import {
   createTestSimulationConfig,
   ELECT_S1_SCRIPT,
   scriptItemAt,
@@ -21,7 +33,42 @@ function fromLibrary(id: string) {
   return entry.scenario
 }
 
-const figure8 = fromLibrary('figure-8-overwritten')
+const write = (server: number, key: string, value: string) =>
+  clientRequest(server, buildPutCommand(key, value))
+
+/**
+ * Figure 8 (d), staged with partitions. The library drops single messages instead, which are other messages in a
+ * sampled future.
+ */
+const figure8 = {
+  ...fromLibrary('figure-8-overwritten'),
+  view: buildScenarioViewState(475),
+  script: [
+    scriptItemAtMs(10, expireElectionTimer(1)),
+    scriptItemAtMs(70, partitionNetwork([1, 2], [3, 4, 5])),
+    scriptItemAtMs(75, write(1, 'y', '2')),
+    scriptItemAtMs(115, crashServer(1)),
+    scriptItemAtMs(120, HEAL_NETWORK),
+    scriptItemAtMs(125, expireElectionTimer(5)),
+    scriptItemAtMs(164, isolateServer(5)),
+    scriptItemAtMs(170, write(5, 'y', '3')),
+    scriptItemAtMs(200, crashServer(5)),
+    scriptItemAtMs(205, HEAL_NETWORK),
+    scriptItemAtMs(210, restartServer(1)),
+    scriptItemAtMs(215, expireElectionTimer(1)),
+    scriptItemAtMs(260, expireElectionTimer(1)),
+    scriptItemAtMs(292, partitionNetwork([1, 2, 3], [4, 5])),
+    scriptItemAtMs(352, isolateServer(1)),
+    scriptItemAtMs(353, write(1, 'z', '4')),
+    scriptItemAtMs(380, crashServer(1)),
+    scriptItemAtMs(382, HEAL_NETWORK),
+    scriptItemAtMs(385, restartServer(5)),
+    scriptItemAtMs(387, expireElectionTimer(5)),
+    scriptItemAtMs(425, expireElectionTimer(5)),
+    scriptItemAtMs(490, restartServer(1)),
+    scriptItemAtMs(560, write(5, 'z', '5')),
+  ],
+}
 const figure8Broken = { ...figure8, settings: { ...figure8.settings, commitOldTerms: true } }
 
 interface SampledCurve {

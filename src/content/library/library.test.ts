@@ -271,6 +271,11 @@ describe('figure-7', () => {
   })
 })
 
+test.for(['figure-8', 'figure-8-overwritten'])('%s cuts no link, as in the paper', (id) => {
+  const kinds = new Set(get(id).script.map(({ act }) => act.kind))
+  expect([...kinds].sort()).toEqual(['Command', 'Crash', 'Drop', 'Restart', 'TimeOut'])
+})
+
 describe('figure-8', () => {
   it('(a), (b): S1 and S5 have different entries at index 2', () => {
     const { world } = play(get('figure-8'), 208)
@@ -279,7 +284,7 @@ describe('figure-8', () => {
   })
 
   it('(c): the term 2 entry reaches a majority but is not committed', () => {
-    const held = factsAfterOpening('figure-8', 30, 'CommitHeld', 'Committed')
+    const held = factsAfterOpening('figure-8', 250, 'CommitHeld', 'Committed')
     expect(held).toMatchObject([{ kind: 'CommitHeld', server: 1, index: 2, entryTerm: 2, term: 4 }])
     const { world } = play(get('figure-8'), 355)
     expect(logs(world)).toEqual(['12', '12', '12', '1', '13'])
@@ -287,7 +292,7 @@ describe('figure-8', () => {
   })
 
   it('(e): an entry of term 4 on a majority commits both', () => {
-    expect(factsAfterOpening('figure-8', 90, 'Committed')).toMatchObject([
+    expect(factsAfterOpening('figure-8', 310, 'Committed')).toMatchObject([
       { server: 1, first: 1, last: 3, storedOn: [1, 2, 3], earlier: 2 },
     ])
     expect(logs(play(get('figure-8'), 420).world)).toEqual(['124', '124', '124', '1', '13'])
@@ -299,7 +304,7 @@ describe('figure-8', () => {
 describe('figure-8-overwritten', () => {
   it('(d): the entry of term 2 was on a majority, and S5 erases it', () => {
     expect(logs(play(get('figure-8-overwritten'), 379).world)).toEqual(['124', '12', '12', '1', '13'])
-    expect(factsAfterOpening('figure-8-overwritten', 30, 'EntriesErased')).toMatchObject([
+    expect(factsAfterOpening('figure-8-overwritten', 395, 'EntriesErased')).toMatchObject([
       { server: 3, leader: 5, first: 2, last: 2, mine: 2, theirs: 3 },
       { server: 2, leader: 5, first: 2, last: 2, mine: 2, theirs: 3 },
     ])
