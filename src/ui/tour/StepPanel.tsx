@@ -1,8 +1,9 @@
-import type { ReactNode, Ref } from 'react'
+import { type ReactNode, type Ref, useLayoutEffect, useRef } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { getStepDetails } from '#services/tour/step-details.ts'
 import { getCurrentTourPart, returnToTourStep } from '#services/tour/tour.ts'
 import { Button } from '../components/Button.tsx'
+import { useElementSize } from '../hooks/browser.ts'
 import { useRun } from '../hooks/run-context.ts'
 import { useShowsTourStep, useTour } from '../hooks/use-tour.ts'
 import { StepRules } from './StepRules.tsx'
@@ -28,11 +29,12 @@ export function StepPanel({ header, summary, whileAway, ref, ...navigation }: Pr
   const isSeeking = useTour((tour) => tour.isSeeking)
   const isAway = !useShowsTourStep()
   const isReplaced = isAway && !isSeeking && whileAway !== undefined
+  const content = useNeededHeight(!isSeeking && !isReplaced)
   return (
     <section className="step-panel" aria-label={t('Current step')} tabIndex={-1} ref={ref}>
       {header}
       {/* Away from the steps, `ScreenReaderAnnouncer` reads out the events. */}
-      <div className="step-content" aria-live={isReplaced ? 'off' : 'polite'}>
+      <div className="step-content" ref={content} aria-live={isReplaced ? 'off' : 'polite'}>
         {showsSummary ? (
           summary
         ) : isSeeking ? (
@@ -47,6 +49,27 @@ export function StepPanel({ header, summary, whileAway, ref, ...navigation }: Pr
       <TourNavigation {...navigation} hasSummary={hasSummary} />
     </section>
   )
+}
+
+/**
+ * Tells the panel's styles, in `--needed-height`, what it takes to show the step's text and every option. It is measured
+ * once for each step, so that feedback does not resize the picture. Returns the ref for the panel's content.
+ */
+function useNeededHeight(isShown: boolean) {
+  const ref = useRef<HTMLDivElement>(null)
+  const { width } = useElementSize(ref, {})
+  const step = useTour(({ entries, index, isAnimating }) => (isAnimating ? undefined : entries[index]?.step))
+  useLayoutEffect(() => {
+    const content = ref.current
+    const panel = content?.parentElement
+    if (!content || !panel || !isShown || step === undefined || width === 0) return
+    const last = [...content.querySelectorAll('.step-text, .question-option, .question-number')].at(-1)
+    if (last === undefined) return
+    const overflow =
+      last.getBoundingClientRect().bottom + content.scrollTop - content.getBoundingClientRect().bottom
+    panel.style.setProperty('--needed-height', `${Math.ceil(panel.offsetHeight + overflow)}px`)
+  }, [isShown, step, width])
+  return ref
 }
 
 function Step({ isAway }: { isAway: boolean }) {
