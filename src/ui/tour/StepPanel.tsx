@@ -3,7 +3,6 @@ import { t } from '#core/i18n/translate.ts'
 import { getStepDetails } from '#services/tour/step-details.ts'
 import { getCurrentTourPart, returnToTourStep } from '#services/tour/tour.ts'
 import { Button } from '../components/Button.tsx'
-import { useElementSize } from '../hooks/browser.ts'
 import { useRun } from '../hooks/run-context.ts'
 import { useShowsTourStep, useTour } from '../hooks/use-tour.ts'
 import { StepRules } from './StepRules.tsx'
@@ -57,19 +56,25 @@ export function StepPanel({ header, summary, whileAway, ref, ...navigation }: Pr
  */
 function useNeededHeight(isShown: boolean) {
   const ref = useRef<HTMLDivElement>(null)
-  const { width } = useElementSize(ref, {})
   const step = useTour(({ entries, index, isAnimating }) => (isAnimating ? undefined : entries[index]?.step))
   useLayoutEffect(() => {
     const content = ref.current
-    const panel = content?.parentElement
-    if (!content || !panel || !isShown || step === undefined || width === 0) return
-    const last = [...content.querySelectorAll('.step-text, .question-option, .question-number')].at(-1)
-    if (last === undefined) return
-    const overflow =
-      last.getBoundingClientRect().bottom + content.scrollTop - content.getBoundingClientRect().bottom
-    panel.style.setProperty('--needed-height', `${Math.ceil(panel.offsetHeight + overflow)}px`)
-  }, [isShown, step, width])
+    if (content === null || !isShown || step === undefined) return
+    const measure = () => measureNeededHeight(content)
+    measure()
+    addEventListener('resize', measure)
+    return () => removeEventListener('resize', measure)
+  }, [isShown, step])
   return ref
+}
+
+function measureNeededHeight(content: HTMLElement): void {
+  const panel = content.parentElement
+  const last = [...content.querySelectorAll('.step-text, .question-option, .question-number')].at(-1)
+  if (panel === null || last === undefined) return
+  const overflow =
+    last.getBoundingClientRect().bottom + content.scrollTop - content.getBoundingClientRect().bottom
+  panel.style.setProperty('--needed-height', `${Math.ceil(panel.offsetHeight + overflow)}px`)
 }
 
 function Step({ isAway }: { isAway: boolean }) {
