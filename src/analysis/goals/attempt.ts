@@ -46,6 +46,15 @@ export function findGoalOutcome(
   return { kind: 'missed' }
 }
 
+/**
+ * Returns a step's position with the events at its time counted. The user's first move has that time too, and must
+ * come after the step.
+ */
+export function findAttemptStart(scene: SimulationConfig, step: StepPosition): StepPosition {
+  const { world } = new WatchedRun(scene).advanceTo(step)
+  return { at: step.at, skip: world.now === step.at ? world.eventsNow : 0 }
+}
+
 /** Returns a scenario in which the given moves replace whatever its script has after the step. */
 export const withGoalMoves = <Setup extends SimulationConfig>(
   setup: Setup,

@@ -2,7 +2,13 @@ import { dequal } from 'dequal'
 import { type Micros, micros } from '#core/base/ids.ts'
 import { type GoalMove, type GoalQuestion, groupMovesByClick, listScriptUpTo } from '#core/scenario/goal.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/script.ts'
-import { findGoalOutcome, findNextPause, type StepPosition, withGoalMoves } from './attempt.ts'
+import {
+  findAttemptStart,
+  findGoalOutcome,
+  findNextPause,
+  type StepPosition,
+  withGoalMoves,
+} from './attempt.ts'
 import { isMoveAllowed } from './controls.ts'
 import { createRandomAttempt } from './random-attempts.ts'
 
@@ -77,13 +83,14 @@ function canBePlayedAtPauses(
   moves: readonly GoalMove[],
 ): boolean {
   const clicks = groupMovesByClick(moves)
+  const start = findAttemptStart(scene, step)
   let playthroughs = 0
   function play(script: readonly ScriptItem[], lastMoveAt: Micros, pausedAt: Micros, i: number): boolean {
     const setup = { ...scene, script }
     const move = clicks[i]
     if (move === undefined) {
       playthroughs++
-      return findGoalOutcome(setup, question.goal, step).kind === 'reached'
+      return findGoalOutcome(setup, question.goal, start).kind === 'reached'
     }
     let [before, after] = [pausedAt, pausedAt]
     while (after < lastMoveAt + move.wait)

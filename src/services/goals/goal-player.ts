@@ -1,4 +1,5 @@
 import {
+  findAttemptStart,
   findGoalOutcome,
   findNextPause,
   findSolutionEnd,
@@ -105,10 +106,10 @@ class GoalPlayer {
     }
   }
 
-  private onMove({ step, question }: GoalStep): void {
+  private onMove({ scene, step, question }: GoalStep): void {
     const { scenario } = this.run.state.getState()
     this.scenario = scenario
-    this.outcome = findGoalOutcome(scenario, question.goal, step)
+    this.outcome = findGoalOutcome(scenario, question.goal, findAttemptStart(scene, step))
     this.proceed('move')
   }
 

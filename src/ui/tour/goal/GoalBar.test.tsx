@@ -167,3 +167,12 @@ test('a run that a violation has stopped asks for a reset', async () => {
   for (let i = 0; i < 3; i++) await click('Play')
   expect(getStatus()).toBe(sourceText('goalRunEnded'))
 })
+
+test('the first move counts, although it is made at the time of the step', async () => {
+  const goal = { happened: [{ kind: 'crashed', server: 1 }] } as const
+  const { clickServer } = await renderGoal(
+    buildGoal({ goal, allow: ['crash'], solution: buildMoves(crashServer(1)) }),
+  )
+  await clickServer(1)
+  expect([run.player.now, getStatus()]).toEqual([millis(300), sourceText('goalReached')])
+})
