@@ -182,7 +182,7 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
   },
   async course(walker) {
     for (const part of ['', '/outages', '/exercises']) await walker.open(`learn${part}`, `#/learn${part}`)
-    await walker.click('Start challenge')
+    await walker.open('challenge', '#/learn/build-figure-8')
     await walker.open('course', '#/learn')
     await walker.page.getByRole('searchbox').fill('PreVote')
     await walker.visit('search results')

@@ -12,7 +12,7 @@ import {
 import { getAssignmentVariant } from '#features/homework/model/variant.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { clickPlay, serverButton, waitForCluster } from '../support/app.ts'
+import { serverButton } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { stepPanel } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
@@ -71,16 +71,14 @@ async function answerPractice(page: Page, link: string, student: string, verdict
 
 async function solveChallenge(page: Page): Promise<void> {
   await button(page, /Elect S4/).click()
-  await waitForCluster(page)
+  await expect(button(page, 'Hint')).toBeVisible()
   await page.reload()
-  await waitForCluster(page)
+  await expect(button(page, 'Hint')).toBeVisible()
+  await expect(button(page, 'Show me')).toBeHidden()
   await serverButton(page, 4).click()
-  await page.keyboard.press('t')
-  await clickPlay(page)
-  await expect(page.getByRole('complementary', { name: 'Challenge' })).toContainText(
-    sourcePattern('challengeSolved'),
-  )
-  await button(page, 'Back to the assignment').click()
+  await button(page, 'Time out').click()
+  await expect(page.getByText(sourcePattern('goalReached'))).toBeVisible()
+  await button(page, 'Back to the assignment').last().click()
 }
 
 async function download(page: Page, label: string): Promise<string> {

@@ -3,8 +3,8 @@ import type { CourseChallenge } from '#content/challenges/challenges.ts'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
-import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { clickPlay, expectPaused, openApp, readShareLink, readTimeMs, serverButton } from '../support/app.ts'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { openApp, serverButton } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import {
   chooseLessonOption,
@@ -143,33 +143,24 @@ test('a search result links to the step that answers it', async ({ page }) => {
   await expect(stepPanel(page)).toContainText(getStepText('two-ask-at-once', 6))
 })
 
-test('a challenge gives hints and reports when it is solved', async ({ page }) => {
-  const { task, hints } = COURSE_CHALLENGES.find(({ id }) => id === 'elect-s4') as CourseChallenge
+test('a challenge gives hints, is played on the picture and is then marked as solved', async ({ page }) => {
+  const { question } = COURSE_CHALLENGES.find(({ id }) => id === 'elect-s4') as CourseChallenge
   await page.goto('/#/learn/challenges')
-  await page.getByRole('button', { name: /^Elect S4/ }).click()
-  const challenge = page.getByRole('complementary', { name: 'Challenge' })
-  await expect(challenge).toContainText(task)
-  await challenge.getByRole('button', { name: 'Hint' }).click()
-  await expect(challenge).toContainText(hints.slice(0, 1))
-  // A digit selects a server only once the worker has sent the first frame.
-  await expect(serverButton(page, 4)).toBeVisible()
-  await expectPaused(page)
-  await expect.poll(() => readTimeMs(page)).toBe(0)
-  await page.keyboard.press('4')
-  await page.keyboard.press('t')
-  await clickPlay(page)
-  await expect(challenge).toContainText(sourcePattern('challengeSolved'))
-  const link = await readShareLink(page)
-  await page.reload()
-  await expect(challenge).toContainText(inOrder(task, sourcePattern('challengeSolved')))
-  await page.goto('about:blank')
-  await page.goto(link)
-  await expect(challenge).toContainText(inOrder(task, sourcePattern('challengeSolved')))
+  await page.getByRole('link', { name: /^Elect S4/ }).click()
+  await expect(stepPanel(page)).toContainText(question.text)
+  await page.getByRole('button', { name: 'Hint' }).click()
+  await expect(stepPanel(page)).toContainText(question.hints.slice(0, 1))
+  await serverButton(page, 4).press('Enter')
+  await page.getByRole('button', { name: 'Time out' }).click()
+  await expect(page.getByText(sourcePattern('goalReached'))).toBeVisible()
+  await expect(serverButton(page, 4, 'leader')).toBeVisible()
+  await page.getByRole('button', { name: 'All exercises' }).click()
+  await expect(page.getByRole('link', { name: /^Elect S4/ })).toContainText('Solved')
 })
 
 test('the course and its lessons have no axe violations', async ({ page }) => {
   test.slow()
-  for (const path of ['', '/challenges', '/two-leaders/4', '/which-can-win/4']) {
+  for (const path of ['', '/challenges', '/elect-s4', '/two-leaders/4', '/which-can-win/4']) {
     await page.goto(`/#/learn${path}`)
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
     await expect(page.locator('[aria-busy=true]')).toHaveCount(0)

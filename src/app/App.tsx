@@ -41,8 +41,8 @@ function resetUiMode(): void {
   stopPresenting()
 }
 
-const CourseRoute = lazyComponent(() =>
-  import('#features/course/CourseRoute.tsx').then((module) => module.CourseRoute),
+const CoursePage = lazyComponent(() =>
+  import('#features/course/CoursePage.tsx').then((module) => module.CoursePage),
 )
 const LessonRoute = lazyComponent(() =>
   import('#features/course/LessonRoute.tsx').then((module) => module.LessonRoute),
@@ -131,7 +131,7 @@ function AppRouter() {
 function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number): ReactElement {
   switch (route.kind) {
     case 'course':
-      return <CourseRoute key={key} route={route} />
+      return <CoursePage key={key} route={route} />
     case 'lesson':
       return <LessonRoute key={key} route={route} />
     case 'practice':

@@ -1,9 +1,7 @@
 import { Presentation } from 'lucide-react'
 import { useEffect } from 'react'
-import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { getChallengeStore } from '#services/challenges/challenge-attempt.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { getTourStore, isAtOrSeekingTourStep } from '#services/tour/tour.ts'
 import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
@@ -11,7 +9,7 @@ import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { FeatureSlot } from '#ui/extensions/registry.ts'
-import { useRun, useRunState } from '#ui/hooks/run-context.ts'
+import { useRunState } from '#ui/hooks/run-context.ts'
 import { useTour } from '#ui/hooks/use-tour.ts'
 import { useFocusRecovery } from '#ui/keyboard/focus.ts'
 import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
@@ -37,7 +35,6 @@ const ScenarioStepPanel = lazyComponent(() =>
 export function SimulatorPage() {
   const endAction = useTourEndAction()
   const hasTour = useTour((tour) => tour.entries.length > 0)
-  const hasChallenge = useStore(getChallengeStore(useRun()), (attempt) => attempt.challenge !== null)
   useFocusRecovery()
   useScenarioTitle()
   return (
@@ -50,7 +47,7 @@ export function SimulatorPage() {
         caption={<Caption hasTour={hasTour} />}
         layout={hasTour ? TOUR_LAYOUT : undefined}
         timeline={<TimelineWithCurve />}
-        prompt={hasTour || hasChallenge ? null : <WelcomePrompt />}
+        prompt={hasTour ? null : <WelcomePrompt />}
       />
       <DialogAndFileDropOverlays />
     </DisplayModeRouter>

@@ -1,7 +1,6 @@
 import { setToast } from '#services/ui-state/ui-store.ts'
 import 'fake-indexeddb/auto'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import { COURSE_CHALLENGES, type CourseChallenge } from '#content/challenges/challenges.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO, describeOlderEngine } from '#core/scenario/scenario.ts'
@@ -16,9 +15,7 @@ import {
   undoEdit,
 } from '#services/actions/edit.ts'
 import { seekToTime } from '#services/actions/playback.ts'
-import { startChallenge } from '#services/challenges/challenge-attempt.ts'
 import {
-  getChallengeAssignment,
   getOpenScenarioId,
   listSavedScenariosExceptOpen,
   openSavedScenarioById,
@@ -270,21 +267,6 @@ describe('scenarios saved in the legacy localStorage format', () => {
     await migrateLegacyScenarios(safeLocalStorage, scenarioRepository)
     expect(safeLocalStorage.get('whitewater.current')).not.toBeNull()
   })
-})
-
-test('an attempt at a homework challenge keeps its assignment wherever it is reopened', async () => {
-  const assignment = { solutionKey: 'key', fragment: '#/assignment/h1' }
-  startChallenge(run, COURSE_CHALLENGES[0] as CourseChallenge, assignment)
-  await port.respondToAll()
-  crash(1)
-  const id = getOpenScenarioId(run)
-  vi.stubGlobal('sessionStorage', createFakeStorage())
-  await loadPage('new')
-  expect(getChallengeAssignment(run)).toEqual(assignment)
-  void openScenario(run, named('Other'))
-  expect(getChallengeAssignment(run)).toBeNull()
-  await openSavedScenarioById(run, id)
-  expect(getChallengeAssignment(run)).toEqual(assignment)
 })
 
 describe('work from an older engine', () => {

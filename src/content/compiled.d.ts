@@ -3,6 +3,8 @@
 
 /** From `#compiled/course`: the lessons, in order. */
 export const lessons: readonly import('./lessons/lesson.ts').Lesson[]
+/** From `#compiled/challenges`: the challenges, in order. */
+export const challenges: readonly import('./lessons/lesson.ts').Lesson[]
 /** From `#compiled/library`: the scenarios with a tour, in order. */
 export const entries: readonly import('./library/entry.ts').ScenarioLibraryEntry[]
 /** From `#compiled/faq`. */

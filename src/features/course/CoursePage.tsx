@@ -1,6 +1,5 @@
 import { Check, Printer } from 'lucide-react'
 import { useStore } from 'zustand'
-import { COURSE_CHALLENGES, type CourseChallenge } from '#content/challenges/challenges.ts'
 import { COURSE_LESSONS, OUTAGES } from '#content/lessons/course/course.ts'
 import { LESSON_CHAPTERS, type Lesson } from '#content/lessons/lesson.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -14,21 +13,14 @@ import { CourseTabs } from './CourseTabs.tsx'
 import { Exercises } from './Exercises.tsx'
 import { loadLessonAnswers } from './saved-answers.ts'
 
-interface Props {
-  readonly part: RouteOfKind<'course'>['part']
-  readonly onTry: (challenge: CourseChallenge) => void
-}
-
 /** The course overview: the lessons by chapter with a question search, the outages or the exercises. */
-export function CoursePage({ part, onTry }: Props) {
+export function CoursePage({ route: { part } }: { route: RouteOfKind<'course'> }) {
   const done = useStore(courseProgressStore, (state) => state.done)
   return (
     <CourseLayout title={t('Learn Raft by running it')} tabs={<CourseTabs current={part} />}>
       {part === 'lessons' && <Lessons done={done} />}
       {part === 'outages' && <Outages done={done} />}
-      {part === 'exercises' && (
-        <Exercises done={done} challenges={<Challenges done={done} onTry={onTry} />} />
-      )}
+      {part === 'exercises' && <Exercises done={done} />}
     </CourseLayout>
   )
 }
@@ -42,35 +34,6 @@ function Outages({ done }: { done: readonly string[] }) {
         )}
       </p>
       <Chapter name={t('Outages')} lessons={OUTAGES} done={done} />
-    </>
-  )
-}
-
-function Challenges({ done, onTry }: { done: readonly string[]; onTry: Props['onTry'] }) {
-  return (
-    <>
-      <p className="learn-about">
-        {t(
-          'Each challenge gives you a cluster and a goal. Use any tool to reach the goal, and ask for a hint if you get stuck.',
-        )}
-      </p>
-      <div className="learn-cards">
-        {COURSE_CHALLENGES.map((challenge) => (
-          <button key={challenge.id} type="button" className="learn-card" onClick={() => onTry(challenge)}>
-            <b>{challenge.title}</b>
-            <span>{challenge.task}</span>
-            <span className="learn-footer">
-              {done.includes(challenge.id) ? (
-                <>
-                  <Check aria-hidden="true" /> {t('Solved')}
-                </>
-              ) : (
-                t('Start challenge')
-              )}
-            </span>
-          </button>
-        ))}
-      </div>
     </>
   )
 }

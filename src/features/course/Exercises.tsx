@@ -1,9 +1,9 @@
 import { Check } from 'lucide-react'
-import type { ReactNode } from 'react'
+import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
 import { LOG_PUZZLES, puzzleProgressId } from '#content/practice/log-puzzles.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/question-text.ts'
 import { t } from '#core/i18n/translate.ts'
-import { PRACTICE_URL_FRAGMENT, puzzleUrlFragment } from '#services/routing/routes.ts'
+import { lessonUrlFragment, PRACTICE_URL_FRAGMENT, puzzleUrlFragment } from '#services/routing/routes.ts'
 import { PRACTICE_TOPICS } from './practice-session.ts'
 import './exercises.css'
 
@@ -11,7 +11,7 @@ import './exercises.css'
  * Lists every kind of exercise: practice questions, log puzzles and challenges.
  * @param done The IDs of what the user has solved.
  */
-export function Exercises({ done, challenges }: { done: readonly string[]; challenges: ReactNode }) {
+export function Exercises({ done }: { done: readonly string[] }) {
   return (
     <div className="exercises">
       <section aria-label={t('Practice questions')}>
@@ -30,7 +30,21 @@ export function Exercises({ done, challenges }: { done: readonly string[]; chall
       <Puzzles done={done} />
       <section className="exercise-challenges" aria-label={t('Challenges')}>
         <h2>{t('Challenges')}</h2>
-        {challenges}
+        <p className="learn-about">
+          {t('Act on a live cluster until it reaches the goal. Any way of getting there counts.')}
+        </p>
+        <div className="learn-cards">
+          {COURSE_CHALLENGES.map(({ id, title, question }) => (
+            <a key={id} className="learn-card" href={lessonUrlFragment(id)}>
+              <b>{title}</b>
+              <span>{question.text}</span>
+              <span className="learn-footer">
+                {done.includes(id) && <Check aria-hidden="true" />}{' '}
+                {done.includes(id) ? t('Solved') : t('Start challenge')}
+              </span>
+            </a>
+          ))}
+        </div>
       </section>
     </div>
   )

@@ -1,4 +1,5 @@
 import { useCallback, useEffect, useMemo, useState } from 'react'
+import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -14,10 +15,13 @@ import {
 } from '#services/routing/routes.ts'
 import { NotFoundPage } from '#ui/errors/NotFoundPage.tsx'
 import { TourPage } from '#ui/tour/TourPage.tsx'
+import { ChallengeTour } from './ChallengeTour.tsx'
 import { clearLessonAnswers, loadLessonAnswers, saveLessonAnswer } from './saved-answers.ts'
 
 /** Plays the route's lesson from its step, or shows a not-found page. */
 export function LessonRoute({ route }: { route: RouteOfKind<'lesson'> }) {
+  const challenge = COURSE_CHALLENGES.find(({ id }) => id === route.id)
+  if (challenge !== undefined) return <ChallengeTour key={route.id} challenge={challenge} />
   const lesson = findLesson(route.id)
   if (lesson === undefined) return <LessonNotFound />
   const { stepNumber, notice } = resolveLessonStep(lesson, route)

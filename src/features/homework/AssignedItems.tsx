@@ -1,4 +1,4 @@
-import { useCallback, useMemo } from 'react'
+import { type ComponentProps, useCallback, useMemo } from 'react'
 import { generatePracticeQuestion, type PracticeKind } from '#analysis/practice/practice.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/question-text.ts'
@@ -11,6 +11,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { useNotice } from '#ui/hooks/use-notice.ts'
 import { PracticeQuestionView } from '#ui/practice/PracticeQuestionView.tsx'
+import { ChallengePage } from '#ui/tour/ChallengePage.tsx'
 import { TourPage } from '#ui/tour/TourPage.tsx'
 import type { Assignment } from './model/assignment.ts'
 import type { Submission } from './model/result-file.ts'
@@ -50,6 +51,22 @@ export function AssignedLesson({
       answers={submission.answers}
       onAnswer={onAnswer}
       shuffleSeed={getAssignmentVariant(assignment, submission.student).shuffleSeed}
+    />
+  )
+}
+
+/** Plays a challenge without its solution. Each time the student solves it, `onSolved` receives their script. */
+export function AssignedChallenge({
+  route,
+  ...props
+}: Pick<Props, 'route'> & Pick<ComponentProps<typeof ChallengePage>, 'challenge' | 'onSolved'>) {
+  const overview = assignmentUrlFragment(route.source)
+  return (
+    <ChallengePage
+      {...props}
+      hidesSolution
+      home={{ label: BACK_LABEL, fragment: overview }}
+      endAction={{ label: BACK_LABEL, onSelect: () => navigate(overview) }}
     />
   )
 }

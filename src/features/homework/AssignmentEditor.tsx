@@ -30,7 +30,11 @@ const LESSON_CHOICES = COURSE_LESSONS.map((lesson) => ({
     points: listGradedQuestions(lesson).length,
   }),
 }))
-const CHALLENGE_CHOICES = COURSE_CHALLENGES.map(({ id, title, task }) => ({ id, title, detail: task }))
+const CHALLENGE_CHOICES = COURSE_CHALLENGES.map(({ id, title, question }) => ({
+  id,
+  title,
+  detail: question.text,
+}))
 const PRACTICE_COUNTS = Array.from({ length: MAX_PRACTICE_COUNT + 1 }, (_, count) => count)
 
 /** The page on which a teacher picks an assignment's items and gets its link. */

@@ -15,7 +15,6 @@ import { loadCurrentStudent, loadSubmission, saveFirstAnswer } from './storage.t
 vi.mock('#ui/course/CourseLayout.tsx', () => ({
   CourseLayout: ({ children }: { children: ReactNode }) => children,
 }))
-vi.mock('#ui/hooks/run-context.ts', () => ({ useRun: () => null }))
 vi.mock('./AssignedItems.tsx', () => ({}))
 
 const assignment = resolveAssignment({

@@ -1,17 +1,17 @@
 import { Check } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import { startChallenge } from '#services/challenges/challenge-attempt.ts'
+import type { ScriptItem } from '#core/simulation/script.ts'
 import { downloadFile } from '#services/persistence/files.ts'
-import { markHomeworkSavedToFile } from '#services/persistence/homework-answer.ts'
+import { markHomeworkSavedToFile, saveHomeworkAnswer } from '#services/persistence/homework-answer.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
-import { clearHistoryEntryScenarioId, navigate } from '#services/routing/navigation.ts'
-import { assignmentUrlFragment, type RouteOfKind, SIMULATOR_URL_FRAGMENT } from '#services/routing/routes.ts'
+import { markCourseItemDone } from '#services/persistence/progress.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { assignmentUrlFragment, type RouteOfKind } from '#services/routing/routes.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
-import { useRun } from '#ui/hooks/run-context.ts'
-import { AssignedLesson, AssignedPractice } from './AssignedItems.tsx'
+import { AssignedChallenge, AssignedLesson, AssignedPractice } from './AssignedItems.tsx'
 import { LoadResultButton } from './LoadResultButton.tsx'
 import type { Assignment } from './model/assignment.ts'
 import { gradeSubmission, type ItemGrade } from './model/grading.ts'
@@ -79,6 +79,15 @@ function StudentWork({
   const shared = { assignment, route, submission, onAnswer }
   const lesson = assignment.lessons.find(({ id }) => id === route.item)
   if (lesson !== undefined) return <AssignedLesson {...shared} lesson={lesson} />
+  const challenge = assignment.challenges.find(({ id }) => id === route.item)
+  if (challenge !== undefined) {
+    const onSolved = (script: readonly ScriptItem[]) => {
+      markCourseItemDone(challenge.id)
+      saveHomeworkAnswer(getAnswerKey(assignment, student, challenge.id), script)
+      setSubmission(loadSubmission(assignment, student))
+    }
+    return <AssignedChallenge key={challenge.id} route={route} challenge={challenge} onSolved={onSolved} />
+  }
   const practice = assignment.practice.find(({ kind }) => kind === route.item)
   if (practice !== undefined) return <AssignedPractice {...shared} kind={practice.kind} />
   return (
@@ -101,22 +110,11 @@ function Overview({
   onLoad,
   onSignOut,
 }: Props & { submission: Submission; onLoad: (student: string) => void; onSignOut: () => void }) {
-  const run = useRun()
   const grade = useMemo(() => gradeSubmission(assignment, submission), [assignment, submission])
   const { student } = submission
   const open = ({ kind, id, marks }: ItemGrade) => {
-    const challenge = assignment.challenges.find((candidate) => kind === 'challenge' && candidate.id === id)
-    if (challenge === undefined) {
-      const step = kind === 'practice' ? marks.findIndex(({ isAnswered }) => !isAnswered) + 1 : 1
-      return navigate(assignmentUrlFragment(route.source, id, Math.max(1, step)))
-    }
-    navigate(SIMULATOR_URL_FRAGMENT)
-    // Otherwise, the browser's Back button would first show the simulator's previous scenario.
-    clearHistoryEntryScenarioId()
-    startChallenge(run, challenge, {
-      solutionKey: getAnswerKey(assignment, student, id),
-      fragment: assignmentUrlFragment(route.source),
-    })
+    const step = kind === 'practice' ? marks.findIndex(({ isAnswered }) => !isAnswered) + 1 : 1
+    navigate(assignmentUrlFragment(route.source, id, Math.max(1, step)))
   }
   const save = () => {
     const name = `${toFileNameStem(`${assignment.title} ${student}`) ?? 'homework'}.result.json`

@@ -76,12 +76,11 @@ test('a file made in Chinese gets the same score in both languages', async () =>
   }
 })
 
-test('a challenge that was started in one language is recognized in the other', () => {
-  for (const [i, { id, title, scenario }] of chinese.COURSE_CHALLENGES.entries()) {
-    expect(title).toMatch(/\p{Script=Han}/u)
-    expect(scenario).toEqual(english.COURSE_CHALLENGES[i]?.scenario)
-    expect(english.findAttemptedChallenge(scenario)?.id).toBe(id)
-  }
+test('a challenge has the same cluster and goal in every language', () => {
+  const listRules = ({ COURSE_CHALLENGES }: typeof english) =>
+    COURSE_CHALLENGES.map(({ scenario, question }) => [{ ...scenario, stops: [] }, question.goal])
+  expect(listRules(chinese)).toEqual(listRules(english))
+  for (const { question } of chinese.COURSE_CHALLENGES) expect(question.text).toMatch(/\p{Script=Han}/u)
 })
 
 test('the Chinese CSV is marked as UTF-8, sorted by pinyin, and free of formulas', async () => {

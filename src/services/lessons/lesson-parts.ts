@@ -1,3 +1,4 @@
+import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -19,9 +20,9 @@ export function lessonToTourPart(lesson: Lesson): TourPartWithScenarios {
   }
 }
 
-/** Returns the lesson with this id, if the course has one. */
+/** Returns the course's lesson or challenge with this id, if there is one. */
 export const findLesson = (id: string): Lesson | undefined =>
-  COURSE_LESSONS.find((lesson) => lesson.id === id)
+  [...COURSE_LESSONS, ...COURSE_CHALLENGES].find((lesson) => lesson.id === id)
 
 /** Returns the 1-based step that a link to a lesson opens, with a notice if the lesson has no step with the link's ID. */
 export function resolveLessonStep(

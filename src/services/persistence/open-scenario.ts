@@ -14,7 +14,6 @@ import { createRandomId } from './random.ts'
 import type { DocumentSaveResult, StoredDocumentListing } from './repository.ts'
 import { createSaveFailureNotifier, warnIfDeletionFails } from './save-warning.ts'
 import {
-  type ChallengeAssignment,
   type SavedScenario,
   scenarioRepository,
   serializeEditJournal,
@@ -35,7 +34,6 @@ interface SaveState {
   /** The id to save under if another tab has made conflicting edits. */
   conflictCopyId: string
   link: string | null
-  assignment: ChallengeAssignment | null
   /** The scenario as it was opened, before any edit, serialized as one line of JSON. */
   opened: string
   savedAt: number
@@ -48,7 +46,6 @@ const getSaveState = memoizePerRun(
     id: createRandomId(),
     conflictCopyId: createRandomId(),
     link: null,
-    assignment: null,
     opened: serializeScenarioCompact(run.state.getState().scenario),
     savedAt: 0,
     savedJournal: null,
@@ -58,26 +55,17 @@ const getSaveState = memoizePerRun(
 /** Returns the id that identifies the run's scenario in storage and in the browser history. */
 export const getOpenScenarioId = (run: Run): string => getSaveState(run).id
 
-/** Returns the assignment from which the run's challenge was opened, in any tab, or `null` if there is none. */
-export const getChallengeAssignment = (run: Run): ChallengeAssignment | null => getSaveState(run).assignment
-
 /** Saves the current scenario and replaces it with the default cluster. */
 export const openDefaultScenario = (run: Run): Promise<void> => openScenario(run, FRESH_SCENARIO)
 
 /**
  * Saves the current scenario, then opens `scenario` in a new browser history entry. `link` is the URL
- * fragment it came from, and `assignment` the homework that it belongs to, if any. Resolves when it is displayed.
+ * fragment it came from, if any. Resolves when it is displayed.
  */
-export function openScenario(
-  run: Run,
-  scenario: Scenario,
-  link: string | null = null,
-  assignment: ChallengeAssignment | null = null,
-): Promise<void> {
+export function openScenario(run: Run, scenario: Scenario, link: string | null = null): Promise<void> {
   return replaceScenario(run, scenario, null, {
     id: createRandomId(),
     link,
-    assignment,
     opened: serializeScenarioCompact(scenario),
   })
 }
@@ -86,7 +74,7 @@ function replaceScenario(
   run: Run,
   scenario: Scenario,
   edits: EditHistory | null,
-  identity: Pick<SaveState, 'id' | 'link' | 'assignment' | 'opened'>,
+  identity: Pick<SaveState, 'id' | 'link' | 'opened'>,
 ): Promise<void> {
   setToast(null)
   saveOpenScenario(run, identity.id !== getOpenScenarioId(run))
@@ -116,9 +104,9 @@ export function openSavedScenario(run: Run, saved: SavedScenario | SessionStorag
     return false
   }
   const { edited, playing, strayed } = { edited: true, playing: false, strayed: null, ...saved }
-  const { id, link, assignment = null, journal } = saved
+  const { id, link, journal } = saved
   const [opened = ''] = journal.split('\n', 1)
-  void replaceScenario(run, read.edits.scenario, edited ? read.edits : null, { id, link, assignment, opened })
+  void replaceScenario(run, read.edits.scenario, edited ? read.edits : null, { id, link, opened })
   const engine = saved.engine ?? read.edits.scenario.engine
   run.state.setState({ playing, replayMismatchWarning: strayed ?? (describeOlderEngine({ engine }) || null) })
   return true
@@ -131,7 +119,7 @@ export function openSavedScenario(run: Run, saved: SavedScenario | SessionStorag
 export function saveOpenScenario(run: Run, left = false): void {
   const saveState = getSaveState(run)
   const { scenario, steps, edited, playing, replayMismatchWarning } = run.state.getState()
-  const { id, link, assignment, opened } = saveState
+  const { id, link, opened } = saveState
   saveState.savedAt = Math.max(Date.now(), saveState.savedAt + 1)
   const record: SavedScenario = {
     id,
@@ -140,7 +128,6 @@ export function saveOpenScenario(run: Run, left = false): void {
     acts: scenario.script.length,
     savedAt: saveState.savedAt,
     link,
-    ...(assignment !== null && { assignment }),
     left,
     view: getViewStateToSave(run),
     journal: serializeEditJournal(opened, steps),

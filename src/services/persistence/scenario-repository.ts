@@ -15,8 +15,6 @@ export interface SavedScenario {
   readonly savedAt: number
   /** The URL fragment that the scenario was opened from, if any. */
   readonly link: string | null
-  /** The assignment that gets the credit if this is an attempt at a homework challenge. */
-  readonly assignment?: ChallengeAssignment
   /** Whether the user switched to another scenario. If so, the next visit does not reopen this one. */
   readonly left: boolean
   /** The position, selection and speed to restore. */
@@ -25,14 +23,6 @@ export interface SavedScenario {
   readonly journal: string
   /** The engine version with which the user last worked on it. If missing, that of the journal's scenario. */
   readonly engine?: number
-}
-
-/** The assignment from which a challenge was opened. */
-export interface ChallengeAssignment {
-  /** The localStorage key under which the script is saved, as JSON, once it solves the challenge. */
-  readonly solutionKey: string
-  /** The URL fragment that leads back to the assignment. */
-  readonly fragment: string
 }
 
 /**
@@ -76,7 +66,7 @@ const MAX_DATE_MS = 8.64e15
 /** Checks the shape of a stored scenario record, without parsing its journal. */
 export function isSavedScenario(value: unknown): value is SavedScenario {
   if (!isJsonObject(value)) return false
-  const { id, name, servers, acts, savedAt, link, assignment, left, view, journal } = value
+  const { id, name, servers, acts, savedAt, link, left, view, journal } = value
   return (
     [id, name, journal].every((part) => typeof part === 'string') &&
     (name as string).length <= MAX_SCENARIO_NAME_LENGTH &&
@@ -84,16 +74,9 @@ export function isSavedScenario(value: unknown): value is SavedScenario {
     isIntegerInRange(0, Infinity, acts) &&
     isIntegerInRange(0, MAX_DATE_MS, savedAt) &&
     (link === null || typeof link === 'string') &&
-    (assignment === undefined || isChallengeAssignment(assignment)) &&
     typeof left === 'boolean' &&
     typeof view === 'object'
   )
-}
-
-function isChallengeAssignment(value: unknown): boolean {
-  if (!isJsonObject(value)) return false
-  const { solutionKey, fragment } = value
-  return typeof solutionKey === 'string' && typeof fragment === 'string'
 }
 
 const isIntegerInRange = (min: number, max: number, value: unknown): boolean =>

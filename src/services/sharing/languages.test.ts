@@ -4,7 +4,6 @@ import { importInChinese } from '#content/locales/testing/chinese.ts'
 async function loadPage() {
   return {
     ...(await import('#analysis/experiments/experiment-file.ts')),
-    ...(await import('#content/challenges/challenges.ts')),
     ...(await import('#content/experiments/built-in.ts')),
     ...(await import('#content/library/library.ts')),
     ...(await import('#core/scenario/file.ts')),
@@ -30,7 +29,6 @@ afterAll(() => {
 test('built-in content is stored identically in every language', () => {
   const listStored = (page: typeof english) => [
     page.SCENARIO_LIBRARY.map(({ scenario }) => scenario),
-    page.COURSE_CHALLENGES.map(({ scenario }) => scenario),
     page.BUILT_IN_EXPERIMENTS.map((experiment) => page.serializeExperiment(experiment)),
     Object.values(page.SITE_PRESETS).map(({ layout }) => layout),
   ]
@@ -47,10 +45,8 @@ test('a library scenario that was shared in one language is recognized in the ot
 })
 
 test('stored names and tours are shown in the reader’s language', () => {
-  const { SCENARIO_LIBRARY, COURSE_CHALLENGES, BUILT_IN_EXPERIMENTS, SITE_PRESETS } = english
-  const scenarios = [...SCENARIO_LIBRARY, ...COURSE_CHALLENGES, ...BUILT_IN_EXPERIMENTS].map(
-    ({ scenario }) => scenario,
-  )
+  const { SCENARIO_LIBRARY, BUILT_IN_EXPERIMENTS, SITE_PRESETS } = english
+  const scenarios = [...SCENARIO_LIBRARY, ...BUILT_IN_EXPERIMENTS].map(({ scenario }) => scenario)
   const names = [
     ...scenarios.map(({ name }) => name),
     ...BUILT_IN_EXPERIMENTS.map(({ title }) => title),

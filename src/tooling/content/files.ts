@@ -9,6 +9,7 @@ const CONTENT_FOLDER = fileURLToPath(new URL('../../content', import.meta.url))
 /** Where the Markdown content is, relative to `src/content`. */
 export const CONTENT_PATHS = {
   course: 'lessons/course',
+  challenges: 'challenges',
   library: 'library',
   faq: 'lessons/faq.md',
   glossary: 'narration/glossary.md',

@@ -37,7 +37,9 @@ type ListTexts = (document: MarkdownDocument, english: MarkdownDocument) => Text
 export function listContentMessages(locale: string): ContentMessage[] {
   const translated = new Set(listContentFiles('.', locale).map((path) => path.slice('./'.length)))
   const files: (readonly [string, ListTexts])[] = [
-    ...listContentFiles(CONTENT_PATHS.course).map((path) => [path, listLessonTexts] as const),
+    ...[CONTENT_PATHS.course, CONTENT_PATHS.challenges]
+      .flatMap((folder) => listContentFiles(folder))
+      .map((path) => [path, listLessonTexts] as const),
     ...listContentFiles(CONTENT_PATHS.library).map((path) => [path, listLibraryTexts] as const),
     [CONTENT_PATHS.faq, listFaqTexts],
     [CONTENT_PATHS.glossary, listGlossaryTexts],

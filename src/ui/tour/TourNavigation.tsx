@@ -75,7 +75,12 @@ export function TourNavigation({
       ) : isOver ? (
         // Show "The end" only while the playhead is actually at the last step.
         (isAtStep || endAction !== null) && (
-          <Button variant="primary" disabled={endAction === null} onClick={endAction?.onSelect}>
+          <Button
+            variant="primary"
+            className={isTrying ? 'goal-skip' : undefined}
+            disabled={endAction === null}
+            onClick={endAction?.onSelect}
+          >
             {endAction?.label ?? t('The end')}
           </Button>
         )

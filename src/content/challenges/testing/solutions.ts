@@ -12,7 +12,7 @@ import {
 } from '#core/scenario/script-builders.ts'
 import type { ScriptItem } from '#core/simulation/script.ts'
 
-/** A solution for each challenge, by ID. Without interventions, S3 leads from 183 ms. */
+/** A solution for each challenge, by ID, as an older result file may hold it. Without interventions, S3 leads from 183 ms. */
 export const CHALLENGE_SOLUTIONS: Readonly<Record<string, readonly ScriptItem[]>> = {
   'elect-s4': [scriptItemAtMs(20, expireElectionTimer(4))],
   'two-leaders-at-once': [scriptItemAtMs(300, isolateServer(3))],

@@ -1,6 +1,6 @@
 import { generatePracticeQuestion, isPracticeAnswerCorrect } from '#analysis/practice/practice.ts'
+import { solvesChallenge } from '#content/challenges/replay.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/question-text.ts'
-import { replayChallenge } from '#services/challenges/replay.ts'
 import { gradeLesson } from '#services/lessons/grading.ts'
 import type { Assignment } from './assignment.ts'
 import {
@@ -83,11 +83,11 @@ export function gradeSubmission(
     return item('practice', kind, PRACTICE_KIND_LABELS[kind], marks)
   })
   const challenges = assignment.challenges.map((challenge) => {
-    const { id, title, task } = challenge
+    const { id, title, question } = challenge
     const script = scripts[id]
-    const isCorrect = script !== undefined && replayChallenge(challenge, script).kind === 'solved'
+    const isCorrect = script !== undefined && solvesChallenge(challenge, script)
     return item('challenge', id, title, [
-      { id, answerId: id, text: task, isAnswered: script !== undefined, isCorrect },
+      { id, answerId: id, text: question.text, isAnswered: script !== undefined, isCorrect },
     ])
   })
   const items = [...lessons, ...practice, ...challenges]

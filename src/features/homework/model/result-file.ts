@@ -36,7 +36,7 @@ export const isAnswer = (value: unknown): value is readonly number[] =>
 export const isChallengeScript = (
   { scenario }: CourseChallenge,
   script: unknown,
-): script is readonly ScriptItem[] => validateScenario({ ...scenario, script }).ok
+): script is readonly ScriptItem[] => validateScenario({ ...scenario, script, stops: [] }).ok
 
 /** Lists the IDs of an assignment's lesson and practice questions, which are the same for all students. */
 export const listQuestionIds = (assignment: Assignment): readonly string[] => [

@@ -1,6 +1,6 @@
 import { dequal } from 'dequal'
 import { Lightbulb } from 'lucide-react'
-import { type ComponentType, use, useEffect } from 'react'
+import { type ComponentType, use, useEffect, useEffectEvent } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { type GoalQuestion, groupMovesByClick, listScriptUpTo } from '#core/scenario/goal.ts'
 import { getGoalPlayer } from '#services/goals/goal-player.ts'
@@ -25,10 +25,11 @@ export function GoalTask({ question, Reply }: GoalTaskProps) {
   const isRevealed = useTour((tour) => tour.isAnswerRevealed)
   const continuesDifferently = useTour((tour) => willContinueDifferently(tour, question))
   const onReached = use(GoalReachedContext)
+  const report = useEffectEvent(() => onReached?.(run.state.getState().scenario.script))
   const isReached = attempt?.phase === 'reached'
   useEffect(() => {
-    if (isReached) onReached?.(run.state.getState().scenario.script)
-  }, [run, isReached, onReached])
+    if (isReached) report()
+  }, [isReached])
   const { hints, reply, solution, isImpossible } = question
   if (!isRevealed) {
     if (attempt === null) return null

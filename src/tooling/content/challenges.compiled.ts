@@ -1,0 +1,7 @@
+import { readLesson } from '#content/lessons/markdown/parse-lesson.ts'
+import { CONTENT_PATHS, listContentFiles, readContentFile } from './files.ts'
+
+/** The challenges in English, sorted by `order`. */
+export const challenges = listContentFiles(CONTENT_PATHS.challenges)
+  .map((path) => readContentFile(path, readLesson))
+  .sort((a, b) => a.order - b.order)
