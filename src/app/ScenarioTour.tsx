@@ -29,8 +29,8 @@ export function ScenarioTour({ parts, banner }: { parts: WorkbenchParts; banner:
       (selection !== null && selection !== scenario.view.selection),
   )
   return (
-    <TourPlayer isLesson={false} banner={banner} footer={isActing ? parts.actions : parts.playback}>
-      <ScenarioStepPanel hasStepKeys />
+    <TourPlayer isLesson={false} footer={isActing ? parts.actions : parts.playback}>
+      <ScenarioStepPanel hasStepKeys banner={banner} />
     </TourPlayer>
   )
 }
@@ -42,7 +42,13 @@ let startedEntries: Tour['entries'] | null = null
  * The step panel of the open scenario's tour. Away from the steps, it shows the latest event.
  * @param props.hasStepKeys Whether the keys of a lesson work, rather than those of the debugger.
  */
-export function ScenarioStepPanel({ hasStepKeys = false }) {
+export function ScenarioStepPanel({
+  hasStepKeys = false,
+  banner,
+}: {
+  hasStepKeys?: boolean
+  banner?: ReactNode
+}) {
   const run = useRun()
   const panel = useRef<HTMLElement>(null)
   const entries = useTour((tour) => tour.entries)
@@ -64,6 +70,7 @@ export function ScenarioStepPanel({ hasStepKeys = false }) {
     <StepPanel
       ref={panel}
       header={<PanelHeader showsStep={showsStep} />}
+      banner={banner}
       whileAway={<EventCaption />}
       endAction={useTourEndAction()}
       hotkey={hasStepKeys && showsStep ? getShortcutHint('tour.next') : undefined}

@@ -18,11 +18,13 @@ interface Props extends Omit<TourNavigationProps, 'hasSummary'> {
   readonly summary?: ReactNode
   /** Replaces the step while the playhead is elsewhere. By default, the step stays, with a way back to it. */
   readonly whileAway?: ReactNode
+  /** A notice below the step, such as why the run has stopped. */
+  readonly banner?: ReactNode
   readonly ref?: Ref<HTMLElement>
 }
 
 /** The text, question and navigation of the current step of a lesson or tour. */
-export function StepPanel({ header, summary, whileAway, ref, ...navigation }: Props) {
+export function StepPanel({ header, summary, whileAway, banner, ref, ...navigation }: Props) {
   const hasSummary = summary !== undefined
   const showsSummary = useTour((tour) => tour.isFinished) && hasSummary
   const isSeeking = useTour((tour) => tour.isSeeking)
@@ -44,6 +46,7 @@ export function StepPanel({ header, summary, whileAway, ref, ...navigation }: Pr
         ) : (
           <Step isAway={isAway} />
         )}
+        {banner}
       </div>
       <TourNavigation {...navigation} hasSummary={hasSummary} />
     </section>

@@ -52,7 +52,7 @@ function renderSpan(span: TourMarkupSpan, seen: Set<GlossaryEntry>): ReactNode {
     case 'link':
       // The title shows where a link in someone else's lesson leads.
       return (
-        <a href={span.url} title={span.url} target="_blank" rel="noreferrer">
+        <a className="markup-link" href={span.url} title={span.url} target="_blank" rel="noreferrer">
           {span.text}
         </a>
       )

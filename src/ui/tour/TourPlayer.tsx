@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import { getTourStepPanels } from '#services/tour/step-panels.ts'
 import { isLiveGoalStep } from '#services/tour/tour.ts'
 import { LazyCloseUp, useCloseUp } from '../close-up/use-close-up.ts'
@@ -13,8 +14,6 @@ import './tour-player.css'
 interface Props {
   /** Whether the run belongs to a lesson. Otherwise, the stage can be edited as in the simulator. */
   readonly isLesson: boolean
-  /** A banner below the ring. */
-  readonly banner?: ReactNode
   /** A bar below the ring and the logs, such as the timeline. */
   readonly footer?: ReactNode
   /** The `StepPanel`, after any `DebuggerPane`. */
@@ -25,12 +24,13 @@ interface Props {
  * The layout of every lesson and tour: the picture, and beside it the current step. The step's panel stays in place.
  * The picture's space goes to the logs if the step shows them, and otherwise to the ring.
  */
-export function TourPlayer({ isLesson, banner, footer, children }: Props) {
+export function TourPlayer({ isLesson, footer, children }: Props) {
   const closeUp = useCloseUp()
   const subject = useTour((tour) => {
     if (closeUp.needsLogsPane) return 'logs'
     const panels = getTourStepPanels(tour)
-    return panels === null ? 'both' : panels.includes('logs') ? 'logs' : 'ring'
+    if (panels === null) return tour.scenes.every(hasOnlyElections) ? 'ring' : 'both'
+    return panels.includes('logs') ? 'logs' : 'ring'
   })
   const hasQuestion = useTour(({ entries, index }) => entries[index]?.step.question != null)
   const hasGoal = useTour(isLiveGoalStep)
@@ -43,7 +43,6 @@ export function TourPlayer({ isLesson, banner, footer, children }: Props) {
           ) : (
             <ClusterStage isLesson={isLesson} showsLogs={subject === 'ring'} />
           )}
-          {banner}
         </div>
         {subject !== 'ring' && (
           <div className="lesson-logs">
@@ -59,3 +58,10 @@ export function TourPlayer({ isLesson, banner, footer, children }: Props) {
     </div>
   )
 }
+
+/** Whether nothing in a scenario gives the logs anything to show. If that is wrong, the ring still has their ends. */
+const hasOnlyElections = ({ initial, settings, script }: Scenario): boolean =>
+  initial === null &&
+  settings.clientRate === 0 &&
+  !settings.noOp &&
+  !script.some(({ act }) => act.kind === 'Command' || act.kind === 'ChangeMembers')
