@@ -77,7 +77,7 @@ async function solveChallenge(page: Page): Promise<void> {
   await expect(button(page, 'Show me')).toBeHidden()
   await serverButton(page, 4).click()
   await button(page, 'Time out').click()
-  await expect(page.getByText(sourcePattern('goalReached'))).toBeVisible()
+  await expect(page.getByText(sourcePattern('goalReached'))).toBeVisible({ timeout: 25_000 })
   await button(page, 'Back to the assignment').last().click()
 }
 

@@ -52,7 +52,7 @@ const byServer = <T>(item: Codec<T>) =>
   )
 
 /** Validates and encodes the conditions of a goal. */
-export const conditionsCodec: Codec<ClusterConditions> = jsonCodec(
+const conditionsCodec: Codec<ClusterConditions> = jsonCodec(
   (data) =>
     (isJsonObject(data) ? textCodec(MAX_CONDITIONS_LENGTH).validate(JSON.stringify(data)) : null) ??
     validateFields(data, CONDITION_CODECS, []),

@@ -16,7 +16,7 @@ import { resetStageTool, setSelection } from '../selection/selection.ts'
 import { ATTEMPT_SCENE, type GoalAttempt, getTourStore, isAtTourStep, isLiveGoalStep } from '../tour/tour.ts'
 
 /** The longest that playback takes to get to the goal or to the next pause, in milliseconds. */
-const MAX_PLAY_MS = 15_000
+const MAX_PLAY_MS = 12_000
 
 /** Returns the player of a run's goal steps. From the first call on, it takes over whenever the tour reaches one. */
 export const getGoalPlayer = memoizePerRun((run) => new GoalPlayer(run))

@@ -68,9 +68,9 @@ export function GoalBar() {
 const picksMessages = ({ allow }: GoalQuestion) => allow.some((control) => MESSAGE_CONTROLS.includes(control))
 
 function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAttempt['phase'] }) {
-  const isResting = useRunState(
-    ({ playing, selection, tool }) => !playing && selection === null && tool === 'select',
-  )
+  const playing = useRunState((state) => state.playing)
+  const isChoosing = useRunState(({ selection }) => selection !== null)
+  const hasTool = useRunState(({ tool }) => tool !== 'select')
   const hasEnded = useRunState(({ frame }) => frame?.end != null)
   const moveCount = useRunState(({ undoable }) => undoable.length)
   const instruction = joinSentences(...listGoalInstructions(question, picksMessages(question)))
@@ -82,7 +82,9 @@ function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAt
     if (phase === 'showing')
       return question.isImpossible ? t('Watch one attempt.') : t('Watch one way to do it.')
     if (phase === 'shown') return ''
-    if (phase === 'ready' || !isResting) return instruction
+    if (isChoosing) return t('Choose an action.')
+    if (hasTool) return ''
+    if (phase === 'ready' || playing) return instruction
     if (hasEnded) return t(/* id: goalRunEnded */ 'The run has stopped. Reset to try again.')
     if (moveCount >= expectedMoveCount)
       return t(/* id: goalNotYet */ 'Not there yet. Keep going, or reset to start over.')
@@ -119,21 +121,28 @@ function GoalControls({ question, frame }: ControlsProps) {
     if (action?.disabledReason) showToast(action.disabledReason)
     else action?.onSelect()
   })
-  if (tool !== 'select') return <ToolControls tool={tool} />
-  if (showsServer)
-    return (
+  const choice =
+    tool !== 'select' ? (
+      <ToolControls tool={tool} />
+    ) : showsServer ? (
       <SelectionToolbar label={formatNodeName(server.id)} title={formatNodeName(server.id)}>
         {actions.map(renderAction)}
         {question.allow.includes('cut-link') && <LinkMenu frame={frame} server={server} />}
       </SelectionToolbar>
-    )
-  if (flight !== undefined)
-    return (
+    ) : flight !== undefined ? (
       <SelectionToolbar label={t('Message')} title={formatFlight(flight)}>
         <MessageActions message={flight.name} showLabels isOffered={(kind) => allowsKind(question, kind)} />
       </SelectionToolbar>
-    )
-  return <GoalButtons question={question} frame={frame} />
+    ) : null
+  // The buttons keep their room while a choice covers them, so that the picture does not move.
+  return (
+    <div className="goal-controls">
+      <div aria-hidden={choice !== null || undefined}>
+        <GoalButtons question={question} frame={frame} />
+      </div>
+      {choice}
+    </div>
+  )
 }
 
 function GoalButtons({ question, frame }: ControlsProps) {
@@ -161,7 +170,7 @@ function GoalButtons({ question, frame }: ControlsProps) {
           onClick={() => (playing ? player.pause() : player.play())}
         >
           {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
-          {playing ? t('Pause') : t('Play')}
+          <span>{playing ? t('Pause') : t('Play')}</span>
         </Button>
         <ResetButton label={t('Reset')} isPrimary={hasEnded && !playing} />
       </span>
@@ -185,7 +194,7 @@ function ResetButton({ label, isPrimary = false }: { label: string; isPrimary?: 
       onClick={() => getGoalPlayer(run).reset()}
     >
       <RotateCcw aria-hidden="true" />
-      {label}
+      <span>{label}</span>
     </Button>
   )
 }
