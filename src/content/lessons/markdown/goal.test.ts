@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { decodeScenarioBytes, encodeScenarioBytes } from '#core/scenario/scenario-codec.ts'
 import { findLessonProblems } from '../check-lesson.ts'
 import { parseMarkdownDocument } from './document.ts'
 import { formatLesson } from './format-lesson.ts'
@@ -68,4 +69,9 @@ test('a false claim and a broken solution are reported at their steps', () => {
   expect(listSteps('leaders: [S1, S2]', 'leaders: [S1]')).toEqual(['after'])
   expect(listSteps('[[time-out S2, time-out S1]]', '[[time-out S2]]')).toEqual(['goal'])
   expect(listSteps('[cut-link S1 S2,', '[cut S1 S2,')).toEqual(['goal'])
+})
+
+test('a scene with a goal survives a link', () => {
+  for (const { scenario } of read(SOURCE).scenes)
+    expect(decodeScenarioBytes(encodeScenarioBytes(scenario, null)).scenario).toEqual(scenario)
 })
