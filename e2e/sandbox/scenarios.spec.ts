@@ -86,6 +86,24 @@ test('a tour fits on a phone and has no axe violations', async ({ newIsolatedPag
   await expectNoAxeViolations(page, 'the story', '.step-panel')
 })
 
+test.describe('with the debugger closed', () => {
+  test.use({ debuggerOpen: false })
+
+  test('a tour plays like a lesson, and closing it leaves the simulator at that moment', async ({ page }) => {
+    await openApp(page, '#/scenario/split-vote/2')
+    await expect(tourBar(page)).toContainText(getTourText('split-vote', 2))
+    await page.keyboard.press('Space')
+    await expect(tourBar(page)).toContainText(getTourText('split-vote', 3))
+    await waitForTourStep(page)
+    const step = SCENARIO_LIBRARY.find(({ id }) => id === 'split-vote')?.scenario.stops[2]
+    await expect.poll(() => readTimeMs(page)).toBe((step?.at ?? 0) / 1000)
+    await expectNoAxeViolations(page, 'a tour beside the picture')
+    await tourBar(page).getByRole('button', { name: 'Close the tour' }).click()
+    await expect(page.getByRole('region', { name: 'Now' })).toBeVisible()
+    await expect.poll(() => readTimeMs(page)).toBe((step?.at ?? 0) / 1000)
+  })
+})
+
 test('an intervention truncates the tour, and undo restores it', async ({ page }) => {
   await openApp(page)
   await openFromLibrary(page, 'A split vote')
