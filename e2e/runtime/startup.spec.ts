@@ -30,7 +30,7 @@ test('navigating before the main chunk loads shows only the new route', async ({
     location.hash = '#/learn'
   })
   release()
-  await expect(page.getByRole('link', { name: /Raft in three minutes/ })).toBeVisible()
+  await expect(page.getByRole('link', { name: /Raft in ten minutes/ })).toBeVisible()
   await expect(serverButton(page, 5)).toBeHidden()
   await page.goBack()
   await expect(serverButton(page, 5)).toBeVisible()

@@ -1,9 +1,12 @@
 import { expect, type Locator, type Page } from '@playwright/test'
+import { dequal } from 'dequal'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import type { GoalQuestion } from '#core/scenario/goal.ts'
 import { NO_SERVER_ANSWER, type TourStep } from '#core/scenario/tour-step.ts'
 import type { GradedQuestion } from '#services/lessons/grading.ts'
+import { serverButton } from './app.ts'
 
 // Tests take a lesson's text and answers from its data, so that editing a lesson does not break them.
 
@@ -73,4 +76,30 @@ export async function submitAnswer(
     else await click(value === NO_SERVER_ANSWER ? 'None' : `S${value}`)
   }
   await click('Check answer')
+}
+
+/** Hurries playback until an element appears. The page's clock must be installed. */
+export const runClockUntilVisible = (page: Page, locator: Locator): Promise<void> =>
+  expect(async () => {
+    await page.clock.fastForward(250)
+    expect(await locator.isVisible()).toBe(true)
+  }).toPass({ intervals: [1], timeout: 60_000 })
+
+/**
+ * Makes the moves of a goal's solution, each of which must take one click, or gives up on an impossible goal. The
+ * page's clock must be installed.
+ */
+export async function playGoal(page: Page, { solution, buttons, isImpossible }: GoalQuestion): Promise<void> {
+  const bar = page.locator('.goal-bar')
+  await expect(bar).toHaveAttribute('data-phase', 'ready')
+  if (isImpossible) return stepPanel(page).getByRole('button', { name: 'Give up' }).click()
+  for (const { act } of solution) {
+    await runClockUntilVisible(page, bar.getByRole('button', { name: 'Play' }))
+    const index = buttons.findIndex((button) => dequal(button, act))
+    if (index !== -1) await bar.locator('.goal-action').nth(index).click()
+    else if ('server' in act && act.server !== null) await serverButton(page, act.server).first().click()
+    else await bar.getByRole('button', { name: 'Heal the network' }).click()
+    await expect(bar).not.toHaveAttribute('data-phase', 'ready')
+  }
+  await runClockUntilVisible(page, page.locator('.goal-bar[data-phase=reached]'))
 }

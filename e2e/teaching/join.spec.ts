@@ -139,8 +139,8 @@ test('an invalid join URL shows an error and links to the first lesson', async (
     await page.goto(`/#/join/${url}`)
     await expect(page.getByText(message)).toBeVisible()
   }
-  await page.getByRole('link', { name: 'Raft in three minutes' }).click()
-  await expect(page.getByText('1 / 8')).toBeVisible()
+  await page.getByRole('link', { name: 'Raft in ten minutes' }).click()
+  await expect(page.getByText(/^1 \/ \d+$/)).toBeVisible()
 })
 
 test('a link opened while saved scenarios are still loading takes precedence', async ({ page }) => {

@@ -94,34 +94,34 @@ test('a reload keeps the step and presentation mode, and a key press ends a blan
 })
 
 test('dropping a message takes two clicks, and one key returns to the lesson', async ({ page }) => {
-  await presentLesson(page, 'raft-in-three-minutes', 3)
+  await presentLesson(page, 'who-decides-who-leads', 3)
   const before = await readStepText(page)
-  await pointAtMessage(page, 3, 4)
+  await pointAtMessage(page, 4, 5)
   await page.mouse.down()
   await page.mouse.up()
   await actionBar(page).getByRole('button', { name: 'Drop' }).click()
   await expect(tourBar(page)).toContainText(sourceText('leftTour'))
   // Playback resumes to show the consequences.
-  await expect(serverButton(page, 3, 'leader')).toBeVisible()
+  await expect(serverButton(page, 4, 'leader')).toBeVisible()
   await expect(heading(page)).toHaveText(/3 \/ \d+$/)
   await page.keyboard.press('PageDown')
-  await expect(serverButton(page, 3, 'candidate')).toBeVisible()
+  await expect(serverButton(page, 4, 'candidate')).toBeVisible()
   expect(await readStepText(page)).toBe(before)
 })
 
 test('two clicks compare runs with and without a message, and one key returns to the lesson', async ({
   page,
 }) => {
-  await presentLesson(page, 'raft-in-three-minutes', 3)
+  await presentLesson(page, 'who-decides-who-leads', 3)
   const before = await readStepText(page)
-  await pointAtMessage(page, 3, 4)
+  await pointAtMessage(page, 4, 5)
   await page.mouse.down()
   await page.mouse.up()
   await actionBar(page).getByRole('button', { name: 'What if it is lost?' }).click()
   const whatIf = page.getByRole('region', { name: 'What if', exact: true })
   await expect(whatIf).toContainText(sourcePattern('dropIntervention'))
   // Playback starts automatically.
-  await expect(whatIf.getByRole('button', { name: /^S3, leader, term/ })).toBeVisible()
+  await expect(whatIf.getByRole('button', { name: /^S4, leader, term/ })).toBeVisible()
   await page.keyboard.press('PageDown')
   await expect(heading(page)).toHaveText(/3 \/ \d+$/)
   await waitForStepText(page)
@@ -179,7 +179,7 @@ test('typing a number jumps to that step, regardless of focus and earlier experi
 })
 
 test('the dialog that breaks a rule opens within the viewport', async ({ page }) => {
-  await presentLesson(page, 'raft-in-three-minutes', 3)
+  await presentLesson(page, 'who-decides-who-leads', 3)
   await page.keyboard.press('r')
   const rules = dialogByTitle(page, 'Break a rule')
   await expect(rules.getByRole('heading', { name: 'Break a rule', exact: true })).toBeInViewport()

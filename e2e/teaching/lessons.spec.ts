@@ -12,6 +12,8 @@ import {
   getLesson,
   getStepText,
   listLessonSteps,
+  playGoal,
+  runClockUntilVisible,
   stepPanel,
   submitAnswer,
   toShownText,
@@ -27,27 +29,38 @@ async function openLesson(page: Page, id: string, at = 1): Promise<void> {
 test.describe('on the first screen', () => {
   test.use({ debuggerOpen: false })
 
-  test('a first-time user is offered a lesson, completes it, and is not asked again @journey', async ({
+  test('a first-time user is offered a lesson, completes it by acting, and is not asked again @journey', async ({
     page,
   }) => {
     test.slow()
+    await page.clock.install()
     await openApp(page)
-    await page.getByRole('button', { name: 'Take the 3-minute tour' }).click()
-    const lesson = getLesson('raft-in-three-minutes')
+    await page.getByRole('button', { name: 'Learn it in 10 minutes' }).click()
+    const lesson = getLesson('raft-in-ten-minutes')
     await expect(page.getByRole('heading', { level: 1 })).toContainText(lesson.title)
-    for (const [i, { text }] of listLessonSteps(lesson.id).entries()) {
-      await waitForTourStep(page)
-      await expect(stepPanel(page)).toContainText(toShownText(text))
-      const graded = listGradedQuestions(lesson).find(({ stepIndex }) => stepIndex === i)
-      if (graded !== undefined) await submitAnswer(page, graded, graded.correct)
-      await page.keyboard.press('Space')
+    for (const [i, { text, question }] of listLessonSteps(lesson.id).entries()) {
+      if (i > 0) await stepPanel(page).getByRole('button', { name: /^Next/ }).click()
+      await expect(stepPanel(page)).toContainText(toShownText(text.split('\n')[0] ?? ''))
+      await runClockUntilVisible(page, page.locator('.step-text:not([data-animating])'))
+      if (question?.kind === 'goal') await playGoal(page, question)
+      if (question?.kind === 'choice') {
+        await stepPanel(page)
+          .getByRole('button', { name: question.options[0]?.text ?? '' })
+          .click()
+        await stepPanel(page)
+          .getByRole('button', { name: /answer$/ })
+          .click()
+      }
     }
-    await expect(stepPanel(page)).toContainText(/Your score: (\d+) of \1/)
+    await stepPanel(page).getByRole('link', { name: 'Figure 8' }).click()
+    await expect(page.getByRole('heading', { level: 1 })).toContainText(
+      getLesson('is-a-majority-enough').title,
+    )
     await page.goto('/#/learn')
     await expect(page.locator('.learn-first')).toContainText('Review')
     await page.getByRole('link', { name: 'Explore' }).click()
     await expect(serverButton(page, 1)).toBeVisible()
-    await expect(page.getByRole('button', { name: 'Take the 3-minute tour' })).toHaveCount(0)
+    await expect(page.getByRole('button', { name: 'Learn it in 10 minutes' })).toHaveCount(0)
   })
 })
 

@@ -91,7 +91,7 @@ test('all text in the sandbox is at least 20 px', async ({ page }) => {
 })
 
 test('all text in a lesson, including answers, is at least 20 px', async ({ page }) => {
-  for (const lesson of ['is-a-majority-enough', 'raft-in-three-minutes', 'not-all-at-once'])
+  for (const lesson of ['is-a-majority-enough', 'raft-in-ten-minutes', 'not-all-at-once'])
     for (let step = 1; step <= listLessonSteps(lesson).length; step++) {
       await page.goto(`/#/learn/${lesson}/${step}`)
       await expect(page.getByRole('heading', { level: 1 })).toContainText(`${step} / `)

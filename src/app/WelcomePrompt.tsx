@@ -19,13 +19,13 @@ export function WelcomePrompt() {
   if (!isOffered) return wasOffered ? <div className="welcome-prompt" /> : null
   const startIntroLesson = () => {
     dismissWelcomePrompt()
-    navigate(lessonUrlFragment('raft-in-three-minutes'))
+    navigate(lessonUrlFragment('raft-in-ten-minutes'))
   }
   return (
     <section className="welcome-prompt" aria-label={t('New to Raft?')}>
       <span>{t('New to Raft?')}</span>
       <button type="button" className="welcome-link" onClick={startIntroLesson}>
-        {t('Take the 3-minute tour')}
+        {t('Learn it in 10 minutes')}
       </button>
       <Button variant="quiet" small label={t('Not now')} onClick={dismissWelcomePrompt}>
         <X aria-hidden="true" />

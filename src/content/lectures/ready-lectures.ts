@@ -25,7 +25,7 @@ const defineLecture = (
 })
 
 const INTRODUCTION = lesson(
-  'raft-in-three-minutes',
+  'replicated-state-machine',
   t('Start by asking, “Who has lost data because one machine failed?”'),
 )
 const ELECTION_RESTRICTION = lesson('which-can-win', t('Have students agree on an answer with a neighbor.'))

@@ -17,6 +17,8 @@ export const LESSON_CHAPTERS = [
 export interface Lesson {
   /** The lesson's unique ID. Must never change: URLs and saved progress refer to it. */
   readonly id: string
+  /** The IDs of the lessons that this one has replaced. They still open it, and count as progress. */
+  readonly formerIds?: readonly string[]
   /** The lesson's heading, usually a common question about Raft. */
   readonly title: string
   /** A short subtitle for the lesson list. */
@@ -72,6 +74,9 @@ export interface LessonScene {
   readonly steps: readonly LessonStepDetails[]
 }
 
+/** The details that a step can leave out of the picture. `warnings` are those about broken rules and violations. */
+export const OMITTABLE_DETAILS = ['crown', 'terms', 'timers', 'warnings'] as const
+
 /** The parts of a lesson's step that a scenario's tour does not store. */
 export interface LessonStepDetails {
   /** Unique within the lesson. Translations, links and the FAQ refer to it. */
@@ -87,6 +92,8 @@ export interface LessonStepDetails {
   readonly teaches: readonly string[]
   /** Whether the step's question comes before its answer has been taught, so that it is not graded. */
   readonly isPrediction: boolean
+  /** What the picture leaves out, because the lesson has not explained it yet. */
+  readonly omits?: readonly (typeof OMITTABLE_DETAILS)[number][]
 }
 
 /** What a lesson's step claims about its run. `findLessonProblems` checks it. */

@@ -36,7 +36,8 @@ test('a word after bold text that ends in full-width punctuation is not bold', (
   ])
 })
 
-test('only an https address makes a link', () => {
+test('only an https address or a page of the app makes a link', () => {
+  expect(parseTourMarkup('[Learn](#/learn)')).toEqual([{ kind: 'link', text: 'Learn', url: '#/learn' }])
   const url = 'https://en.wikipedia.org/wiki/Raft_(algorithm)'
   expect(parseTourMarkup(`[Raft](${url})`)).toEqual([{ kind: 'link', text: 'Raft', url }])
   for (const text of ['[a](javascript:alert(1))', '[a](http://a.example)', '[a](//a.example)', '<img src=a>'])

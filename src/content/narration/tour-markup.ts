@@ -49,7 +49,7 @@ const MARKUP_PATTERN = new RegExp(
     '\\\\(?<escaped>[*_])',
     '`(?<code>[^`]+)`',
     // Other schemes stay text, so that a link cannot run a script.
-    '\\[(?<label>[^\\[\\]]+)\\]\\((?<url>https://(?:[^\\s()]|\\([^\\s()]*\\))+)\\)',
+    '\\[(?<label>[^\\[\\]]+)\\]\\((?<url>#/[\\w/-]*|https://(?:[^\\s()]|\\([^\\s()]*\\))+)\\)',
     // No space follows full-width punctuation, so the next word would look like a suffix.
     `(?<bold>\\*\\*[^*]+\\*\\*(?:(?<![，。；：！？]\\*\\*)${ATTACHED_SUFFIX})?)`,
     '(?<!\\w)_(?<italic>[^_]+)_(?!\\w)',
@@ -63,8 +63,9 @@ const MARKUP_PATTERN = new RegExp(
 
 /**
  * Splits a tour step's text at its markup: `**bold**` with any attached suffix, `_italics_` or `*italics*` outside
- * words, code in backticks, `[links](https://…)`, and citations such as `§5.4.2`, `Thesis §9.6` and `Figure 2`. These
- * do not nest. A backslash makes `*` and `_` literal. Anything else, including HTML, is plain text.
+ * words, code in backticks, `[links](https://…)` or `[links](#/learn)`, and citations such as `§5.4.2`, `Thesis §9.6`
+ * and `Figure 2`. These do not nest. A backslash makes `*` and `_` literal. Anything else, including HTML, is plain
+ * text.
  */
 export function parseTourMarkup(text: string): TourMarkupSpan[] {
   const spans: TourMarkupSpan[] = []

@@ -106,7 +106,7 @@ describe('in Chinese', () => {
     ['安全性证明', 'which-can-win'],
     ['选主', 'who-decides-who-leads'],
     ['日志同步', 'append-entries'],
-    ['一致性算法', 'raft-in-three-minutes'],
+    ['一致性算法', 'raft-in-ten-minutes'],
     ['线性一致性', 'may-the-leader-answer-alone'],
     ['拜占庭', 'failure-model'],
     ['幂等', 'carried-out-twice'],

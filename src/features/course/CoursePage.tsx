@@ -4,6 +4,7 @@ import { COURSE_LESSONS, OUTAGES } from '#content/lessons/course/course.ts'
 import { LESSON_CHAPTERS, type Lesson } from '#content/lessons/lesson.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { gradeLesson } from '#services/lessons/grading.ts'
+import { findLesson } from '#services/lessons/lesson-parts.ts'
 import { courseProgressStore } from '#services/persistence/progress.ts'
 import { handoutUrlFragment, lessonUrlFragment, type RouteOfKind } from '#services/routing/routes.ts'
 import { ClusterThumbnail } from '#ui/course/ClusterThumbnail.tsx'
@@ -15,7 +16,7 @@ import { loadLessonAnswers } from './saved-answers.ts'
 
 /** The course overview: the lessons by chapter with a question search, the outages or the exercises. */
 export function CoursePage({ route: { part } }: { route: RouteOfKind<'course'> }) {
-  const done = useStore(courseProgressStore, (state) => state.done)
+  const done = useStore(courseProgressStore, (state) => state.done).map((id) => findLesson(id)?.id ?? id)
   return (
     <CourseLayout title={t('Learn Raft by running it')} tabs={<CourseTabs current={part} />}>
       {part === 'lessons' && <Lessons done={done} />}

@@ -25,7 +25,7 @@ export function LessonRoute({ route }: { route: RouteOfKind<'lesson'> }) {
   const lesson = findLesson(route.id)
   if (lesson === undefined) return <LessonNotFound />
   const { stepNumber, notice } = resolveLessonStep(lesson, route)
-  return <LessonTour key={route.id} lesson={lesson} step={stepNumber} notice={notice} />
+  return <LessonTour key={lesson.id} lesson={lesson} step={stepNumber} notice={notice} />
 }
 
 const CHALLENGES_ACTION = {

@@ -7,7 +7,7 @@ import type { LinkPreview } from './link-preview.ts'
 import { useLinkPreview } from './link-preview.ts'
 import './join-page.css'
 
-const FIRST_LESSON = lessonUrlFragment('raft-in-three-minutes')
+const FIRST_LESSON = lessonUrlFragment('raft-in-ten-minutes')
 
 /** The page that opens when a QR code is scanned. Summarizes the shared content and links to it. */
 export function QrCodeLandingPage({ to }: { to: string }) {
@@ -25,7 +25,7 @@ export function QrCodeLandingPage({ to }: { to: string }) {
           <ReloadButton />
           <p>{t('Scan the code again, or start with a short introduction.')}</p>
           <a className="button primary" href={FIRST_LESSON}>
-            {t('Raft in three minutes')}
+            {t('Raft in ten minutes')}
           </a>
         </>
       ) : (

@@ -14,7 +14,9 @@ const chinese = await importInChinese(async () => ({
 const TEXT_FIELDS = new Set([
   'text',
   'reply',
+  'hints',
   'button',
+  'section',
   'title',
   'description',
   'misconception',

@@ -20,15 +20,20 @@ export function lessonToTourPart(lesson: Lesson): TourPartWithScenarios {
   }
 }
 
-/** Returns the course's lesson or challenge with this id, if there is one. */
+/** Returns the course's lesson or challenge that has this ID, or has replaced the one that had it. */
 export const findLesson = (id: string): Lesson | undefined =>
-  [...COURSE_LESSONS, ...COURSE_CHALLENGES].find((lesson) => lesson.id === id)
+  [...COURSE_LESSONS, ...COURSE_CHALLENGES].find(
+    (lesson) => lesson.id === id || lesson.formerIds?.includes(id),
+  )
 
 /** Returns the 1-based step that a link to a lesson opens, with a notice if the lesson has no step with the link's ID. */
 export function resolveLessonStep(
   lesson: Lesson,
-  { stepNumber, stepId }: Pick<RouteOfKind<'lesson'>, 'stepNumber' | 'stepId'>,
+  route: Pick<RouteOfKind<'lesson'>, 'stepNumber' | 'stepId'> & { readonly id?: string },
 ): { readonly stepNumber: number; readonly notice: string } {
+  const { id = lesson.id, stepNumber, stepId } = route
+  // A step of a replaced lesson means nothing in its successor.
+  if (id !== lesson.id) return { stepNumber: 1, notice: '' }
   if (stepId === undefined) return { stepNumber, notice: '' }
   const index = lesson.scenes.flatMap(({ steps }) => steps).findIndex(({ id }) => id === stepId)
   if (index !== -1) return { stepNumber: index + 1, notice: '' }

@@ -11,6 +11,7 @@ import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useElementSize } from '../hooks/browser.ts'
 import { useAllTourStepRules, useTour } from '../hooks/use-tour.ts'
 import { LazyGoalBar } from '../tour/goal/lazy.ts'
+import { useOmittedDetailsAttribute } from '../tour/omitted-details.ts'
 import { StepRules } from '../tour/StepRules.tsx'
 import { usePresentationZoom } from './hooks.ts'
 import './presentation-caption.css'
@@ -40,6 +41,7 @@ export function PresentationMain({ hasLogs, algorithm, children }: Props) {
   const hasRules = useAllTourStepRules().length > 0 && closeUp.ring === undefined
   const hasLogsPane = hasLogs || closeUp.needsLogsPane
   const hasGoal = useTour(isLiveGoalStep)
+  const omits = useOmittedDetailsAttribute()
   const logsBox = useRef<HTMLDivElement>(null)
   // The font size depends on the size of the window.
   useElementSize(logsBox, {})
@@ -47,6 +49,7 @@ export function PresentationMain({ hasLogs, algorithm, children }: Props) {
   return (
     <main
       className="presentation-main"
+      data-omits={omits}
       data-subject={isAboutLogs || closeUp.needsLogsPane ? 'logs' : 'ring'}
       data-pane={hasDebugger ? 'debugger' : hasLogsPane ? 'logs' : hasRules ? 'rules' : 'none'}
     >

@@ -50,6 +50,7 @@ function renderSpan(span: TourMarkupSpan, seen: Set<GlossaryEntry>): ReactNode {
     case 'citation':
       return <PaperSectionLink rule={span.text} />
     case 'link':
+      if (span.url.startsWith('#')) return <a href={span.url}>{span.text}</a>
       // The title shows where a link in someone else's lesson leads.
       return (
         <a className="markup-link" href={span.url} title={span.url} target="_blank" rel="noreferrer">

@@ -9,6 +9,7 @@ import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useTour } from '../hooks/use-tour.ts'
 import { LazyGoalBar } from './goal/lazy.ts'
+import { useOmittedDetailsAttribute } from './omitted-details.ts'
 import './tour-player.css'
 
 interface Props {
@@ -32,11 +33,12 @@ export function TourPlayer({ isLesson, footer, children }: Props) {
     if (panels === null) return tour.scenes.every(hasOnlyElections) ? 'ring' : 'both'
     return panels.includes('logs') ? 'logs' : 'ring'
   })
+  const omits = useOmittedDetailsAttribute()
   const hasQuestion = useTour(({ entries, index }) => entries[index]?.step.question != null)
   const hasGoal = useTour(isLiveGoalStep)
   return (
     <div className="tour-player" data-subject={subject} data-question={hasQuestion || undefined}>
-      <div className="tour-picture">
+      <div className="tour-picture" data-omits={omits}>
         <div className="lesson-stage">
           {closeUp.ring ? (
             <LazyCloseUp id={closeUp.ring} />

@@ -56,7 +56,9 @@ describe.each(COURSE_LESSONS.map((lesson) => [lesson.title, lesson] as const))('
     scene.scenario.stops.map((step, i) => ({ scene, step, claims: scene.steps[i]?.claims ?? {} })),
   )
 
-  test('has 5 to 14 steps and a question', () => {
+  // The introduction covers all of Raft. Its own test limits its words instead.
+  const isShort = lesson.id !== 'raft-in-ten-minutes'
+  test.runIf(isShort)('has 5 to 14 steps and a question', () => {
     expect(steps.length).toBeGreaterThanOrEqual(5)
     expect(steps.length).toBeLessThanOrEqual(14)
     expect(steps.some(({ step }) => step.question !== null)).toBe(true)

@@ -10,6 +10,8 @@ import {
   type Lesson,
   type LessonSource,
   type LessonStepAssertions,
+  type LessonStepDetails,
+  OMITTABLE_DETAILS,
 } from '../lesson.ts'
 import { claimsSyntax } from './claims.ts'
 import { QUESTION_FIELD_SYNTAXES, type QuestionFields } from './questions.ts'
@@ -31,6 +33,8 @@ export const RECAP_ID = 'recap'
 const matching = (pattern: RegExp, example: string) =>
   patternSyntax(pattern, example, (text = '') => text, String)
 
+const lessonIdSyntax = matching(/^([\w-]{1,60})$/, 'two-leaders')
+
 const sourceSyntax = objectSyntax<LessonSource>(
   {
     kind: choiceSyntax(LESSON_SOURCE_KINDS),
@@ -51,7 +55,8 @@ export type FrontMatterFields = Pick<Lesson, 'title'> &
 /** A lesson's front matter. */
 export const frontMatterSyntax = objectSyntax<FrontMatterFields>(
   {
-    id: matching(/^([\w-]{1,60})$/, 'two-leaders'),
+    id: lessonIdSyntax,
+    formerIds: listSyntax(lessonIdSyntax),
     title: textSyntax,
     description: textSyntax,
     chapter: choiceSyntax([...LESSON_CHAPTERS, 'Outages']),
@@ -72,6 +77,7 @@ export interface StepFields extends QuestionFields {
   readonly skip?: number
   readonly focus?: readonly TourPanelId[]
   readonly highlight?: readonly HighlightTarget[]
+  readonly omit?: NonNullable<LessonStepDetails['omits']>
   readonly rules?: readonly RuleId[]
   readonly teaches?: readonly string[]
   readonly predict?: boolean
@@ -84,6 +90,7 @@ export const stepFieldsSyntax = objectSyntax<StepFields>({
   skip: integerSyntax,
   focus: focusSyntax,
   highlight: highlightSyntax,
+  omit: listSyntax(choiceSyntax(OMITTABLE_DETAILS)),
   rules: listSyntax(choiceSyntax(RULE_IDS)),
   teaches: listSyntax(textSyntax),
   predict: booleanSyntax,

@@ -28,7 +28,8 @@ export function formatLesson(lesson: Lesson): string {
   return `${parts.join('\n\n')}\n`
 }
 
-function formatStep(step: TourStep, { id, title, claims, rules, teaches, isPrediction }: LessonStepDetails) {
+function formatStep(step: TourStep, details: LessonStepDetails) {
+  const { id, title, claims, rules, teaches, isPrediction, omits } = details
   const { at, skip, text, targets, shows, question, notes } = step
   const { fields: questionFields, ...questionText } = question === null ? {} : writeQuestion(question)
   const fields = stepFieldsSyntax.write({
@@ -36,6 +37,7 @@ function formatStep(step: TourStep, { id, title, claims, rules, teaches, isPredi
     ...(skip !== null && { skip }),
     ...(shows.length > 0 && { focus: shows }),
     ...(targets.length > 0 && { highlight: targets }),
+    ...(omits && { omit: omits }),
     ...(rules.length > 0 && { rules }),
     ...(teaches.length > 0 && { teaches }),
     ...(isPrediction && { predict: true }),

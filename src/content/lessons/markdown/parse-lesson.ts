@@ -101,5 +101,6 @@ function readStep(section: Section, scenario: Scenario): { step: TourStep; detai
   const checked = validateScenario(addStep(scenario, step))
   if (!checked.ok) throw new MarkdownError(line, checked.sentence)
   const { expect: claims = {}, rules = [], teaches = [], predict: isPrediction = false } = fields
-  return { step, details: { id, title, section: group, claims, rules, teaches, isPrediction } }
+  const details = { id, title, section: group, claims, rules, teaches, isPrediction }
+  return { step, details: { ...details, ...(fields.omit && { omits: fields.omit }) } }
 }
