@@ -36,6 +36,7 @@ export function PaletteDialog() {
       keepResultsInPresentation(
         withLessonMatches(searchPaletteItems(items, query), searchCourse(query)),
         tour,
+        query,
       ),
     [items, query, searchCourse, tour],
   )

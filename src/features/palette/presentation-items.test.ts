@@ -20,7 +20,7 @@ function search(query: string, ...lessons: string[]) {
   const tour = { parts: buildTourOutline(entries), stepNumber: 1, goToStep: vi.fn(), showDetour: vi.fn() }
   const items = [...listPaletteItems(new Run(), COURSE_LESSONS), ...listOutlineItems(tour)]
   const results = withLessonMatches(searchPaletteItems(items, query), searchCourse(query))
-  return { tour, results: keepResultsInPresentation(results, tour) }
+  return { tour, results: keepResultsInPresentation(results, tour, query) }
 }
 
 test('the first result for Figure 8 jumps to the part of the lecture about it', () => {

@@ -24,18 +24,22 @@ export const listOutlineItems = ({ parts, goToStep }: PresentedTour): PaletteIte
 
 /**
  * Redirects the results that open a lesson or scenario. One that is part of the presentation jumps to it, and
- * comes before the others, which a lecture shows as a detour. The speaker window offers nothing that leaves its page.
+ * comes before the others, unless `query` is their exact name. A lecture shows those as a detour.
+ * The speaker window offers nothing that leaves its page.
  */
 export function keepResultsInPresentation(
   results: readonly PaletteItem[],
   tour: PresentedTour | null,
+  query: string,
 ): readonly PaletteItem[] {
   const canNavigate = currentRoute().kind !== 'speaker'
   const redirected = results
     .map((item) => (tour === null ? item : redirect(item, tour)))
     .filter((item) => canNavigate || (item.opens === undefined && item.category !== 'Page'))
     .filter((item, i, all) => !isInside(item) || all.findIndex((other) => isSame(item, other)) === i)
-  const firstOutside = redirected.findIndex(({ opens }) => opens !== undefined)
+  const firstOutside = redirected.findIndex(
+    ({ opens, label }) => opens !== undefined && label.toLowerCase() !== query.trim().toLowerCase(),
+  )
   if (firstOutside === -1) return redirected
   const rest = redirected.slice(firstOutside)
   return [
