@@ -4,7 +4,7 @@ import { expectNoAxeViolations } from '../support/axe.ts'
 import { getStepText, getWhatIfQuestion } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
-const REMEDY = getWhatIfQuestion('partial-connectivity', 7)
+const REMEDY = getWhatIfQuestion('partial-connectivity', 8)
 const POSTMORTEM_URL = 'https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/'
 
 test('an outage cites its source, says what was simplified and compares the remedy', async ({ page }) => {
@@ -22,7 +22,7 @@ test('an outage cites its source, says what was simplified and compares the reme
   await expectNoAxeViolations(page, 'an outage')
   await page.keyboard.press('2')
   await expect(page.getByText(sourceText('outageSimplifications'))).toBeVisible()
-  await page.keyboard.press('7')
+  await page.keyboard.press('8')
   await expect(page.getByRole('heading', { name: REMEDY.text })).toBeVisible()
   await page.getByRole('button', { name: 'Compare runs', exact: true }).click()
   const pane = (name: string) => page.getByRole('region', { name, exact: true })
