@@ -24,10 +24,8 @@ const defineLecture = (
   lecture: { name: t('Raft in {minutes} minutes', { minutes }), ...content },
 })
 
-const INTRODUCTION = lesson(
-  'replicated-state-machine',
-  t('Start by asking, “Who has lost data because one machine failed?”'),
-)
+const OPENING_NOTES = t('Start by asking, “Who has lost data because one machine failed?”')
+const INTRODUCTION = lesson('raft-in-ten-minutes', OPENING_NOTES)
 const ELECTION_RESTRICTION = lesson('which-can-win', t('Have students agree on an answer with a neighbor.'))
 const FIGURE_8 = lesson(
   'is-a-majority-enough',
@@ -39,20 +37,22 @@ export const READY_LECTURES: readonly ReadyLecture[] = [
   defineLecture(15, {
     about: t('How several servers keep the same log, even when some of them crash.'),
     thumbnail: 'L1 f1 f1',
-    parts: [INTRODUCTION, lesson('two-leaders'), lesson('when-is-a-command-safe')],
+    // With an audience, the introduction alone takes longer than this.
+    parts: [
+      lesson('replicated-state-machine', OPENING_NOTES),
+      lesson('who-decides-who-leads'),
+      lesson('when-is-a-command-safe'),
+    ],
   }),
   defineLecture(45, {
     about: t('How Raft works, and why a committed entry survives every change of leader.'),
     thumbnail: 'x L2 f2 f2 f2',
     parts: [
       INTRODUCTION,
-      lesson('who-decides-who-leads'),
-      lesson('two-leaders'),
-      lesson('when-is-a-command-safe'),
       ELECTION_RESTRICTION,
       FIGURE_8,
-      lesson('whose-log-is-right'),
       lesson('empty-entry'),
+      lesson('what-must-be-on-disk'),
     ],
   }),
   defineLecture(90, {
@@ -61,15 +61,13 @@ export const READY_LECTURES: readonly ReadyLecture[] = [
     parts: [
       INTRODUCTION,
       lesson('who-decides-who-leads'),
-      lesson('two-ask-at-once'),
-      lesson('two-leaders', t('Ask the audience for a show of hands before you reveal the answer.')),
-      lesson('when-is-a-command-safe'),
+      lesson('two-ask-at-once', t('Ask the audience for a show of hands before you reveal the answer.')),
+      lesson('append-entries'),
       lesson('whose-log-is-right'),
       ELECTION_RESTRICTION,
       FIGURE_8,
       lesson('empty-entry'),
       lesson('what-must-be-on-disk'),
-      lesson('is-my-request-lost'),
       lesson('carried-out-twice'),
       lesson('may-the-leader-answer-alone'),
       lesson('log-too-long'),
