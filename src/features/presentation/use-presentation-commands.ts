@@ -9,7 +9,12 @@ import { DEBUGGER_BINDINGS } from '#ui/debugger/DebuggerPane.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { experimentControlOwnsKey } from '#ui/tour/TourExperiment.tsx'
-import { advancePresentation, getMainTour, goBackInPresentation, goToPresentationStep } from './navigation.ts'
+import {
+  advancePresentation,
+  getMainTour,
+  goBackInPresentation,
+  goToPresentationStep,
+} from './control/navigation.ts'
 
 const STEP_NUMBER_TIMEOUT_MS = 4000
 

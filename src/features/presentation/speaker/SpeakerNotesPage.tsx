@@ -21,7 +21,7 @@ import { RunContext } from '#ui/hooks/run-context.ts'
 import { useDeepValue } from '#ui/hooks/use-deep.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
-import { useClicker } from '../use-clicker.ts'
+import { useClicker } from '../control/use-clicker.ts'
 import {
   openSpeakerWindowChannel,
   type PresentationStatus,

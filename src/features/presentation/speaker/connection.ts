@@ -17,8 +17,8 @@ import {
 import { activeComparison, closeDialog, isScreenBlank, uiStore } from '#services/ui-state/ui-store.ts'
 import { executeUiCommand, listUiCommandStates } from '#ui/extensions/command-table.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
-import { getMainTour, goToPresentationStep, useOfferPresentedTour } from '../navigation.ts'
-import { useClicker } from '../use-clicker.ts'
+import { getMainTour, goToPresentationStep, useOfferPresentedTour } from '../control/navigation.ts'
+import { useClicker } from '../control/use-clicker.ts'
 import { openSpeakerWindowChannel, type PresentationStatus } from './channel.ts'
 
 /**
