@@ -21,7 +21,7 @@ test('an outage cites its source, says what was simplified and compares the reme
   )
   await expectNoAxeViolations(page, 'an outage')
   await page.keyboard.press('2')
-  await expect(page.getByText(sourceText('outageSimplifications'))).toBeVisible()
+  await expect(page.getByText(getStepText('partial-connectivity', 2))).toBeVisible()
   await page.keyboard.press('8')
   await expect(page.getByRole('heading', { name: REMEDY.text })).toBeVisible()
   await page.getByRole('button', { name: 'Compare runs', exact: true }).click()

@@ -107,10 +107,16 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost'> = {
     const values = { client, command, server, attempt }
     if (attempt === 1 && command.kind === 'ChangeMembers')
       return {
-        summary: [claim('clientSent', '{client} asks {server} for the membership change {command}.', values)],
+        summary: [
+          claim(
+            'clientSent',
+            /* id: clientAsksForChange */ '{client} asks {server} for the membership change {command}.',
+            values,
+          ),
+        ],
         statement: claim(
           'clientSent',
-          '{client} <b>asked {server} for the membership change</b> {command}.',
+          /* id: clientAskedForChange */ '{client} <b>asked {server} for the membership change</b> {command}.',
           values,
         ),
       }
