@@ -47,7 +47,9 @@ import {
   type SelectedServerOrMessage,
 } from './scenario.ts'
 import {
+  DECISION_KINDS,
   type HighlightTarget,
+  MAJORITY_SUBJECTS,
   MAX_HIGHLIGHT_TARGETS,
   MAX_QUESTION_OPTIONS,
   MAX_TOUR_STEP_NOTES_LENGTH,
@@ -230,6 +232,19 @@ const question = taggedUnionCodec<TourQuestion>('question', {
     { text: stepText, options, right: nullableIntegerCodec(integerCodec(0, MAX_QUESTION_OPTIONS - 1)) },
   ],
   servers: [2, { text: stepText, right: servers, reply: stepText }],
+  decide: [
+    10,
+    {
+      text: stepText,
+      server: serverIdCodec,
+      sender: serverIdCodec,
+      decision: enumCodec(DECISION_KINDS),
+      right: nonNegativeIntegerCodec,
+      until: objectCodec({ at: timestampCodec, skip: nonNegativeIntegerCodec }),
+      reply: stepText,
+    },
+  ],
+  majorities: [11, { text: stepText, subject: enumCodec(MAJORITY_SUBJECTS), reply: stepText }],
   winners: [3, { text: stepText, reply: stepText }],
   number: [4, { text: stepText, right: integerCodec(0, 1_000_000_000), reply: stepText }],
   'what if': [6, { text: stepText, act: interventionCodec, until: timestampCodec, reply: stepText }],

@@ -39,9 +39,42 @@ export const TOUR_PANEL_IDS = ['logs', 'timeline', 'clients', 'ring', ...CLOSE_U
 /** One of `TOUR_PANEL_IDS`. */
 export type TourPanelId = (typeof TOUR_PANEL_IDS)[number]
 
+/** What the user decides in place of a server. Links store the position in this list, so only append to it. */
+export const DECISION_KINDS = ['vote', 'append', 'commit', 'reply', 'snapshot'] as const
+/** One of `DECISION_KINDS`. */
+export type DecisionKind = (typeof DECISION_KINDS)[number]
+
+/** Asks the user to handle the next message from `sender` in place of `server`. Build it with `buildDecisionQuestion`. */
+export interface DecisionQuestion {
+  readonly kind: 'decide'
+  readonly text: string
+  readonly server: ServerId
+  readonly sender: ServerId
+  readonly decision: DecisionKind
+  /** What the Raft core does with the message, as a `DecisionAnswer`. */
+  readonly right: number
+  /** The position just after the server has handled the message. Playback goes there once the answer is revealed. */
+  readonly until: { readonly at: Micros; readonly skip: number }
+  readonly reply: string
+}
+
+/** What the two majorities that the user picks stand for. Links store the position in this list. */
+export const MAJORITY_SUBJECTS = ['any', 'entry'] as const
+
+/** Asks the user to pick two majorities, and marks the servers that they share. It has no wrong answer. */
+export interface MajoritiesQuestion {
+  readonly kind: 'majorities'
+  readonly text: string
+  /** With `entry`, the first stores an entry and the second votes, and a run with these majorities is offered. */
+  readonly subject: (typeof MAJORITY_SUBJECTS)[number]
+  readonly reply: string
+}
+
 /** A question or task that a tour step gives the user. `reply` is the feedback shown after the answer. */
 export type TourQuestion =
   | GoalQuestion
+  | DecisionQuestion
+  | MajoritiesQuestion
   | {
       readonly kind: 'choice'
       readonly text: string

@@ -1,5 +1,6 @@
 import { Suspense } from 'react'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
+import { formatDecisionAnswer } from '#content/decisions/answer-text.ts'
 import {
   describeElectionForecast,
   formatElectionWinnersHeading,
@@ -211,6 +212,7 @@ function PrintedQuestion({ question, lesson, servers }: PrintedQuestionProps) {
 function listOptions({ question, lesson, servers }: PrintedQuestionProps): readonly string[] {
   if (question.kind === 'choice')
     return getOptionOrder(question, lesson).map((i) => question.options[i]?.text ?? '')
+  // The figure of a decision shows its options.
   if (question.kind !== 'servers' && question.kind !== 'winners') return []
   return servers.filter(({ state }) => state !== 'down').map(({ id }) => formatServerName(id))
 }
@@ -261,6 +263,8 @@ function formatCorrectAnswer(question: TourQuestion, electionForecasts: readonly
     case 'winners':
       if (!electionForecasts.some(({ wins }) => wins)) return formatElectionWinnersHeading(electionForecasts)
       return formatServers(electionForecasts.filter(({ wins }) => wins).map(({ server }) => server))
+    case 'decide':
+      return formatDecisionAnswer(question.decision, question.right)
     case 'number':
       return `${question.right}`
     default:

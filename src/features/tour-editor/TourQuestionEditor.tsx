@@ -67,6 +67,8 @@ export function TourQuestionEditor({ index, step: { at, question } }: { index: n
         {isFeatureSlotFilled('comparisonView') && <option value={WHAT_IF}>{t('What if…?')}</option>}
         {question?.kind === 'goal' && <option value="goal">{t('Reach a goal')}</option>}
         {question?.kind === 'do' && <option value="do">{t('Task')}</option>}
+        {question?.kind === 'decide' && <option value="decide">{t('Be the server')}</option>}
+        {question?.kind === 'majorities' && <option value="majorities">{t('Pick two majorities')}</option>}
       </select>
       {question !== null && (
         <AutosaveTextField

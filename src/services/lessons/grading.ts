@@ -60,6 +60,7 @@ export function findCorrectAnswer(
   switch (question.kind) {
     case 'choice':
     case 'number':
+    case 'decide':
       return question.right === null ? null : [question.right]
     case 'servers':
       return toServerAnswer(question.right)
@@ -68,6 +69,7 @@ export function findCorrectAnswer(
     case 'goal':
     case 'what if':
     case 'do':
+    case 'majorities':
       return null
   }
 }

@@ -1,3 +1,4 @@
+import { arePicksComplete, completePicks, togglePick } from '#analysis/decisions/majority-picks.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
 import { NO_SERVER_ANSWER, type TourStep } from '#core/scenario/tour-step.ts'
@@ -22,6 +23,11 @@ export function chooseTourAnswer(run: Run, choice: number): void {
   if (isAnswerRevealed || isAnimating || question == null || question.kind === 'what if') return
   if (question.kind === 'goal') return
   if (question.kind === 'do') return void (question.server === choice && goToAdjacentTourStep(run, 1))
+  if (question.kind === 'majorities') {
+    const count = countServers(run)
+    const picks = togglePick(chosenAnswers, choice, count)
+    return tour.setState({ chosenAnswers: picks, isAnswerRevealed: arePicksComplete(picks, count) })
+  }
   const isSingleChoice =
     question.kind !== 'winners' && (question.kind !== 'servers' || question.right.length === 1)
   if (isSingleChoice) tour.setState({ chosenAnswers: [choice] })
@@ -30,6 +36,17 @@ export function chooseTourAnswer(run: Run, choice: number): void {
   else if (choice === NO_SERVER_ANSWER || chosenAnswers.includes(NO_SERVER_ANSWER))
     tour.setState({ chosenAnswers: [choice] })
   else tour.setState({ chosenAnswers: [...chosenAnswers, choice].sort((a, b) => a - b) })
+}
+
+const countServers = ({ state }: Run): number => state.getState().scenario.servers
+
+/** Lets the user pick two other majorities. */
+export const clearMajorityPicks = (run: Run): void =>
+  getTourStore(run).setState({ chosenAnswers: [], isAnswerRevealed: false })
+
+/** Handles a click on a server in the picture. It does nothing unless the current step asks for one. */
+export function pickServerInTour(run: Run, server: number): void {
+  if (isTourAwaitingServerClick(getTourStore(run).getState())) chooseTourAnswer(run, server)
 }
 
 /** Withdraws the user's answer to the current tour question, unless the solution is already revealed. */
@@ -46,7 +63,7 @@ export function restoreTourAnswer(run: Run, chosenAnswers: readonly number[]): v
 
 /**
  * Reveals the answer to the current tour question. For "who can win?", it first simulates the elections. For
- * "what if?", it opens a side-by-side comparison.
+ * "what if?", it opens a side-by-side comparison. If the user was the server, it plays the server's own decision.
  */
 async function revealAnswer(run: Run): Promise<void> {
   const tour = getTourStore(run)
@@ -55,6 +72,15 @@ async function revealAnswer(run: Run): Promise<void> {
   if (step?.question?.kind === 'what if') {
     const { act: intervention, until, text: title } = step.question
     startComparison({ intervention, until, title })
+  }
+  if (step?.question?.kind === 'majorities')
+    return tour.setState({
+      isAnswerRevealed: true,
+      chosenAnswers: completePicks(chosenAnswers, countServers(run)),
+    })
+  if (step?.question?.kind === 'decide') {
+    tour.setState({ isAnswerRevealed: true })
+    return run.player.playTo({ kind: 'time', ...step.question.until })
   }
   if (step?.question?.kind !== 'winners') return tour.setState({ isAnswerRevealed: true })
   const found = await run.request({ kind: 'winners', position: getTourStepPosition(step) })
@@ -109,7 +135,7 @@ export function isServerChoiceQuestion({ entries, index }: Tour): boolean {
 export function isTourAwaitingServerClick(tour: Tour): boolean {
   const question = tour.entries[tour.index]?.step.question
   if (question?.kind === 'do') return question.server !== null
-  return isServerChoiceQuestion(tour) && !tour.isAnswerRevealed
+  return (isServerChoiceQuestion(tour) || question?.kind === 'majorities') && !tour.isAnswerRevealed
 }
 
 /**

@@ -121,7 +121,7 @@ export function getEditableTourStepIndex(run: Run): number {
 
 /** The placeholder content for each kind of question that an author can add to a tour step. */
 export const TOUR_QUESTION_TEMPLATES: Readonly<
-  Record<Exclude<TourQuestion['kind'], 'do' | 'what if' | 'goal'>, TourQuestion>
+  Record<Exclude<TourQuestion['kind'], 'do' | 'what if' | 'goal' | 'decide' | 'majorities'>, TourQuestion>
 > = {
   choice: {
     kind: 'choice',

@@ -38,7 +38,7 @@ export interface Tour {
   /** Whether the user has advanced past the tour's last step. */
   readonly isFinished: boolean
   /** The tour and step to return to, while one run of an experiment or a search result is being shown. */
-  readonly detourFrom: Pick<Tour, 'scenes' | 'entries' | 'index'> | null
+  readonly detourFrom: (Pick<Tour, 'scenes' | 'entries' | 'index'> & { readonly answer?: StepAnswer }) | null
 }
 
 /** How far the user is with a goal. The step stays current meanwhile, wherever playback is. */
@@ -56,6 +56,8 @@ export const ATTEMPT_SCENE = -1
 /** Whether the current step is a goal that can be attempted. Only a lesson has a run of its own for that. */
 export const isLiveGoalStep = ({ entries, index }: Tour): boolean =>
   entries[index]?.step.question?.kind === 'goal' && entries[index].part.lesson !== undefined
+
+type StepAnswer = Pick<Tour, 'chosenAnswers' | 'isAnswerRevealed' | 'electionForecasts'>
 
 /** A tour step, together with the scenario and the tour part that it belongs to. */
 interface TourEntry {
@@ -181,18 +183,20 @@ export function startTour(run: Run, parts: readonly TourPartWithScenarios[], ind
 /** Shows a scenario's own tour. Stepping past either of its ends returns to the current step. */
 export function startTourDetour(run: Run, scenario: Scenario): void {
   const tour = getTourStore(run)
-  const { scenes, entries, index } = tour.getState()
+  const { scenes, entries, index, chosenAnswers, isAnswerRevealed, electionForecasts } = tour.getState()
+  const answer = { chosenAnswers, isAnswerRevealed, electionForecasts }
   const detour = createScenarioTour(scenario)
-  tour.setState({ ...detour, opened: null, detourFrom: { scenes, entries, index } }, true)
+  tour.setState({ ...detour, opened: null, detourFrom: { scenes, entries, index, answer } }, true)
   void jumpToTourStep(run, 0)
 }
 
-/** Returns to the step at which `startTourDetour` was called. Returns false if there is no detour. */
+/** Returns to the step at which `startTourDetour` was called, with its answer. Returns false if there is no detour. */
 export function endTourDetour(run: Run): boolean {
   const { detourFrom } = getTourStore(run).getState()
   if (detourFrom === null) return false
-  getTourStore(run).setState({ ...NO_TOUR, ...detourFrom }, true)
-  void jumpToTourStep(run, detourFrom.index)
+  const { answer, ...left } = detourFrom
+  getTourStore(run).setState({ ...NO_TOUR, ...left }, true)
+  void jumpToTourStep(run, left.index, answer)
   return true
 }
 
@@ -239,8 +243,12 @@ export function isAtTourStep(run: Run, tour: Tour): boolean {
   const step = entries[index]?.step
   if (isTourSuspended(run, tour)) return false
   if (tour.attempt !== null) return true
-  if (frame === null || playing || isAnimating || step === undefined) return false
-  const { at, skip } = step
+  if (frame === null || isAnimating || step === undefined) return false
+  const { at, skip, question } = step
+  // The server's own decision plays as part of the answer.
+  if (question?.kind === 'decide' && tour.isAnswerRevealed)
+    return player.now >= at && player.now <= question.until.at
+  if (playing) return false
   // A step past the end of the run counts as reached at the end.
   if (frame.end !== null && at > frame.end.at) return true
   return player.now === at && (skip === null || (frame.at === at ? frame.eventsNow : 0) === skip)
@@ -289,26 +297,29 @@ export function goToAdjacentTourStep(run: Run, by: 1 | -1): boolean {
   return true
 }
 
-/** Seeks to tour step `index` without animation and resets its question. Resolves when it is displayed. */
-export async function jumpToTourStep(run: Run, index: number): Promise<void> {
+/** Seeks to tour step `index` without animation and resets its question, or gives it `answer`. Resolves when it is displayed. */
+export async function jumpToTourStep(run: Run, index: number, answer?: StepAnswer): Promise<void> {
   const tour = getTourStore(run)
   const { entries } = tour.getState()
   const entry = entries[index]
   if (entry === undefined) return
   const isShown =
-    isSceneOpen(run, entry) && isAtTourStep(run, { ...tour.getState(), index, isAnimating: false })
-  tour.setState({ index, isAnimating: false, isSeeking: !isShown, ...INITIAL_STEP_STATE })
+    isSceneOpen(run, entry) &&
+    isAtTourStep(run, { ...tour.getState(), index, isAnimating: false, isAnswerRevealed: false })
+  tour.setState({ index, isAnimating: false, isSeeking: !isShown, ...INITIAL_STEP_STATE, ...answer })
   await showStep(run, entry)
   if (isStillAt(tour.getState(), entries, index)) tour.setState({ isSeeking: false })
 }
 
 async function showStep(run: Run, entry: TourEntry): Promise<void> {
-  const { opened } = getTourStore(run).getState()
+  const { opened, isAnswerRevealed } = getTourStore(run).getState()
   if (opened !== null) revertToScenario(run, opened.scenario)
   pausePlayback(run)
+  const { question } = entry.step
+  const { at, skip } = isAnswerRevealed && question?.kind === 'decide' ? question.until : entry.step
   await (isSceneOpen(run, entry)
-    ? run.player.seek(getTourStepPosition(entry.step))
-    : openScene(run, entry, toTimePosition(entry.step)))
+    ? run.player.seek({ kind: 'time', at, skip })
+    : openScene(run, entry, { at, skip }))
 }
 
 async function animateToStep(run: Run, index: number): Promise<void> {
@@ -320,11 +331,7 @@ async function animateToStep(run: Run, index: number): Promise<void> {
   const resumeAt = entries[index - 1]?.scene === entry.scene ? tour.getState().attempt?.resumeAt : null
   tour.setState({ index, isAnimating: true, isSeeking: false, ...INITIAL_STEP_STATE })
   if (resumeAt != null)
-    await openScene(
-      run,
-      entry,
-      resumeAt < entry.step.at ? { at: resumeAt, skip: null } : toTimePosition(entry.step),
-    )
+    await openScene(run, entry, resumeAt < entry.step.at ? { at: resumeAt, skip: null } : entry.step)
   else if (!isSceneOpen(run, entry)) await transitionToScene(run, entry)
   await run.player.playTo(getTourStepPosition(entry.step), { maxMs: MAX_STEP_ANIMATION_MS })
   if (isStillAt(tour.getState(), entries, index)) tour.setState({ isAnimating: false })
@@ -338,11 +345,15 @@ function isSceneOpen(run: Run, { scene }: TourEntry): boolean {
   return opened?.scene === scene && opened.scenario === run.state.getState().scenario
 }
 
-function openScene(run: Run, { scene }: TourEntry, position: Pick<TourStep, 'at' | 'skip'>): Promise<void> {
+function openScene(
+  run: Run,
+  { scene }: TourEntry,
+  { at, skip }: Pick<TourStep, 'at' | 'skip'>,
+): Promise<void> {
   const tour = getTourStore(run)
   const source = tour.getState().scenes[scene]
   if (source === undefined) return Promise.resolve()
-  const scenario = { ...source, view: { ...source.view, ...position } }
+  const scenario = { ...source, view: { ...source.view, at, skip } }
   tour.setState({ opened: { scene, scenario } })
   return run.open(scenario)
 }
@@ -370,7 +381,6 @@ function lastCommonTime(a: Scenario, b: Scenario): number {
   return Math.max(0, Math.min(...next.map((at) => at ?? Infinity)) - 1)
 }
 
-const toTimePosition = ({ at, skip }: TourStep) => ({ at, skip })
 /** Returns the playback position that a tour step shows. */
 export const getTourStepPosition = ({ at, skip }: TourStep): Position & { kind: 'time' } => ({
   kind: 'time',

@@ -30,6 +30,15 @@ export function useShowsTourStep(): boolean {
   return useIsAtTourStep() || isAnimating
 }
 
+/** Whether the user is deciding for a server. The answer to a decision about its log then plays in the logs. */
+export function useShowsDecisionBoard(): boolean {
+  const isOpen = useTour(({ entries, index, isAnswerRevealed }) => {
+    const question = entries[index]?.step.question
+    return question?.kind === 'decide' && (!isAnswerRevealed || ['vote', 'reply'].includes(question.decision))
+  })
+  return useIsAtTourStep() && isOpen
+}
+
 /** Whether the tour is suspended because the user has edited its scenario. */
 export function useIsTourSuspended(): boolean {
   const run = useRun()

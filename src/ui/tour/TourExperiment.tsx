@@ -12,8 +12,10 @@ import { isButtonActivationKey, isKeyEventInsideElement } from '../keyboard/use-
 export const useDetourEndLabel = (): string | null =>
   useTour(({ detourFrom }) => {
     if (detourFrom === null) return null
-    const isFromExperiment = detourFrom.entries[detourFrom.index]?.part.experiment !== undefined
-    return isFromExperiment ? t('Back to the experiment') : t('Back to the lecture')
+    const { entries, index } = detourFrom
+    if (entries[index]?.part.experiment !== undefined) return t('Back to the experiment')
+    const isOneLesson = entries[0]?.part.lesson !== undefined && entries[0].part === entries.at(-1)?.part
+    return isOneLesson ? t('Back to the lesson') : t('Back to the lecture')
   })
 
 /** Shows an experiment in place of the cluster. A run that the user picks is played as a detour of the tour. */

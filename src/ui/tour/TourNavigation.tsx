@@ -114,5 +114,6 @@ function getNextLabel(tour: Tour, isAtStep: boolean): string {
   if (isAnswerRevealed) return t('Next')
   if (question.kind === 'what if') return t('Compare runs')
   if (question.kind === 'goal') return question.isImpossible ? t('Give up') : t('Show me')
+  if (question.kind === 'majorities') return t('Pick for me')
   return chosenAnswers.length === 0 || isPredictionStep(tour) ? t('Show answer') : t('Check answer')
 }

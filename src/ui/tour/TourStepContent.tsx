@@ -1,6 +1,7 @@
 import { ArrowRight, Check, X } from 'lucide-react'
 import { use } from 'react'
 import { useShallow } from 'zustand/react/shallow'
+import { formatDecisionAnswer } from '#content/decisions/answer-text.ts'
 import {
   describeElectionForecast,
   formatElectionWinnersHeading,
@@ -24,10 +25,18 @@ import { formatServerName } from '../components/format.ts'
 import { FamiliarTermsContext } from '../components/GlossaryText.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useTour } from '../hooks/use-tour.ts'
+import { lazyComponent } from '../lazy/lazy-component.tsx'
 import { LazyGoalTask } from './goal/lazy.ts'
 import { ShuffleSeedContext } from './lesson-answers.ts'
 import { TourMarkupText } from './TourMarkupText.tsx'
 import { useFamiliarTerms } from './use-familiar-terms.ts'
+
+const DecisionFeedback = lazyComponent(() =>
+  import('./DecisionFeedback.tsx').then((module) => module.DecisionFeedback),
+)
+const MajorityPicker = lazyComponent(() =>
+  import('./MajorityPicker.tsx').then((module) => module.MajorityPicker),
+)
 
 const NO_SERVER_LABEL = tInContext('no server', 'None')
 
@@ -83,7 +92,9 @@ function QuestionForm({ question }: { question: TourQuestion }) {
   const isPrediction = useTour(isPredictionStep)
   return (
     <div className="question">
-      {isPrediction && !showsElectionResults && <p className="question-label">{t('Make a prediction')}</p>}
+      {isPrediction && !showsElectionResults && question.kind !== 'decide' && (
+        <p className="question-label">{t('Make a prediction')}</p>
+      )}
       {!showsElectionResults && <h2>{question.text}</h2>}
       {question.kind === 'choice' && <ChoiceOptions question={question} />}
       {question.kind === 'servers' && !isAnswerRevealed && (
@@ -91,9 +102,15 @@ function QuestionForm({ question }: { question: TourQuestion }) {
       )}
       {question.kind === 'winners' && !isAnswerRevealed && <ServerOptions isSingle={false} />}
       {question.kind === 'number' && <NumberField isAnswerRevealed={isAnswerRevealed} />}
+      {question.kind === 'majorities' && <MajorityPicker question={question} />}
       {showsElectionResults && <ElectionResults />}
       {question.kind === 'goal' && <LazyGoalTask question={question} Reply={Reply} />}
-      {isAnswerRevealed && <Feedback question={question} />}
+      {isAnswerRevealed &&
+        (question.kind === 'decide' ? (
+          <DecisionFeedback question={question} Feedback={Feedback} />
+        ) : (
+          <Feedback question={question} />
+        ))}
     </div>
   )
 }
@@ -185,6 +202,7 @@ function Feedback({ question }: { question: TourQuestion }) {
 
 function formatAnswer(question: TourQuestion, answer: readonly number[]): string {
   if (question.kind === 'choice') return question.options[answer[0] ?? 0]?.text ?? ''
+  if (question.kind === 'decide') return formatDecisionAnswer(question.decision, answer[0] ?? 0)
   if (question.kind === 'number') return `${answer[0]}`
   return answer.includes(NO_SERVER_ANSWER) ? NO_SERVER_LABEL : formatList(answer.map(formatServerName))
 }

@@ -4,6 +4,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { MAX_TOUR_STEPS, type TourStep } from '#core/scenario/tour-step.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
+import { moveStepToDecision } from '../../decisions/decision-step.ts'
 import type { Lesson, LessonScene, LessonStepDetails } from '../lesson.ts'
 import { createSlug, type MarkdownDocument, type Section } from './document.ts'
 import { MarkdownError } from './error.ts'
@@ -11,6 +12,7 @@ import { frontMatterSyntax, RECAP_ID, stepFieldsSyntax } from './fields.ts'
 import { listSolutionItems } from './goal.ts'
 import { asksQuestion, readQuestion, splitStepText } from './questions.ts'
 import { DEFAULT_SCENE, mergeScripts, readScene } from './scene.ts'
+import { timeSyntax } from './values.ts'
 
 const MINUTES_PER_STEP = 0.6
 
@@ -85,19 +87,33 @@ function readStep(section: Section, scenario: Scenario): { step: TourStep; detai
   const { id, title, group, line, notes } = section
   const fields = stepFieldsSyntax.read(section.fields)
   const last = scenario.stops.at(-1)
-  const previous = last && fields.at === undefined ? findStepEnd(scenario, last) : last
+  const decided = last?.question?.kind === 'decide' ? last.question.until : null
+  const previous = last && fields.at === undefined ? (decided ?? findStepEnd(scenario, last)) : last
   const at = fields.at ?? previous?.at ?? micros(0)
+  const skip = fields.skip ?? (fields.at === undefined ? (previous?.skip ?? null) : null)
   const hasQuestion = asksQuestion(section)
   const { text, questionText } = splitStepText(section, hasQuestion)
-  const step: TourStep = {
+  const step = moveStepToDecision(scenario, {
     at,
-    skip: fields.skip ?? (fields.at === undefined ? (previous?.skip ?? null) : null),
+    skip,
     text,
     targets: fields.highlight ?? [],
     shows: fields.focus ?? [],
-    question: hasQuestion ? readQuestion({ ...section, fields, text: questionText, scenario, at }) : null,
+    question: hasQuestion
+      ? readQuestion({ ...section, fields, text: questionText, scenario, at, skip })
+      : null,
     notes,
-  }
+  })
+  if (decided !== null && step.at < decided.at)
+    throw new MarkdownError(
+      line,
+      t(
+        /* id: stepBeforeDecision */ 'The previous step’s decision comes at {time}, so this step cannot be earlier.',
+        {
+          time: `${timeSyntax.write(decided.at)}`,
+        },
+      ),
+    )
   const checked = validateScenario(addStep(scenario, step))
   if (!checked.ok) throw new MarkdownError(line, checked.sentence)
   const { expect: claims = {}, rules = [], teaches = [], predict: isPrediction = false } = fields

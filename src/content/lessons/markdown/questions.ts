@@ -3,8 +3,15 @@
 import type { Micros, ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { TourQuestion } from '#core/scenario/tour-step.ts'
+import {
+  DECISION_KINDS,
+  type DecisionKind,
+  MAJORITY_SUBJECTS,
+  type MajoritiesQuestion,
+  type TourQuestion,
+} from '#core/scenario/tour-step.ts'
 import type { Intervention } from '#core/simulation/script.ts'
+import { buildDecisionQuestion } from '../../decisions/decision-step.ts'
 import type { Section, SectionText } from './document.ts'
 import { MarkdownError } from './error.ts'
 import { GOAL_FIELD_SYNTAXES, type GoalFields, readGoal, writeGoalFields } from './goal.ts'
@@ -28,6 +35,11 @@ export interface QuestionFields extends GoalFields {
   readonly until?: Micros
   readonly button?: string
   readonly click?: ServerId
+  /** The server in whose place the learner decides. */
+  readonly be?: ServerId
+  readonly decide?: DecisionKind
+  readonly sender?: ServerId
+  readonly majorities?: MajoritiesQuestion['subject']
 }
 
 const answerSyntax: Syntax<readonly ServerId[] | number> = {
@@ -45,6 +57,10 @@ export const QUESTION_FIELD_SYNTAXES: FieldSyntaxes<QuestionFields> = {
   button: textSyntax,
   click: serverSyntax,
   ...GOAL_FIELD_SYNTAXES,
+  be: serverSyntax,
+  decide: choiceSyntax(DECISION_KINDS),
+  sender: serverSyntax,
+  majorities: choiceSyntax(MAJORITY_SUBJECTS),
 }
 
 /** A step as it is written, and the run that it shows. */
@@ -54,6 +70,7 @@ export interface QuestionSource extends Pick<Section, 'line' | 'options' | 'hint
   readonly text: string
   readonly scenario: Scenario
   readonly at: Micros
+  readonly skip: number | null
 }
 
 type WrittenQuestion = { readonly fields?: QuestionFields } & Partial<
@@ -121,6 +138,32 @@ const QUESTION_SYNTAXES: { [Kind in TourQuestion['kind']]: QuestionSyntax<TourQu
       return { kind: 'what if', text, act: whatIf, until, reply }
     },
     write: ({ act, until, reply }) => ({ fields: { whatIf: act, until }, reply }),
+  },
+  decide: {
+    read({ fields: { be, decide, sender = null }, text, reply, line, scenario, at, skip }) {
+      if (be === undefined && decide === undefined) return null
+      if (be === undefined || decide === undefined)
+        throw new MarkdownError(
+          line,
+          t('The field “{name}” is missing.', { name: be === undefined ? 'be' : 'decide' }),
+        )
+      const question = buildDecisionQuestion(
+        scenario,
+        { at, skip },
+        { server: be, decision: decide, sender, text, reply },
+      )
+      if (typeof question === 'string') throw new MarkdownError(line, question)
+      return question
+    },
+    write: ({ server, decision, sender, reply }) => ({
+      fields: { be: server, decide: decision, sender },
+      reply,
+    }),
+  },
+  majorities: {
+    read: ({ fields: { majorities: subject }, text, reply }) =>
+      subject === undefined ? null : { kind: 'majorities', text, subject, reply },
+    write: ({ subject, reply }) => ({ fields: { majorities: subject }, reply }),
   },
   do: {
     read: ({ fields: { button, click = null }, text }) =>

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
+import { formatDecisionAnswer } from '#content/decisions/answer-text.ts'
 import {
   describeElectionForecast,
   describeElectionWinners,
@@ -79,6 +80,8 @@ function listAnswerParagraphs(question: Exclude<TourQuestion, { kind: 'do' }>): 
         `**${formatList(question.right.map(formatServerName)) || tInContext('no servers', 'None of them')}**`,
         question.reply,
       ]
+    case 'decide':
+      return [`**${formatDecisionAnswer(question.decision, question.right)}**`, question.reply]
     case 'number':
       return [`**${question.right}**`, question.reply]
     default:

@@ -8,7 +8,8 @@ import { Button } from '../../components/Button.tsx'
 import { useElementSize, useMediaQuery } from '../../hooks/browser.ts'
 import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
-import { useTour } from '../../hooks/use-tour.ts'
+import { useShowsDecisionBoard, useTour } from '../../hooks/use-tour.ts'
+import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { useHighlightTargets } from '../caption/highlights.ts'
 import { usePlaybackMoment } from '../scene/use-moment.ts'
 import { useLogInteractions } from './cell-navigation.ts'
@@ -34,8 +35,17 @@ interface Props {
 /**
  * Shows the current run's logs and state machines. It fills its container, which must give it a height, or
  * else set a `min-height` on `.logs`. That can depend on the number of servers, which is in `--logs-rows`.
+ * While the user is a server in a tour, it shows only what that server knows.
  */
-export function LogMatrix({ minFontSize, comparison }: Props) {
+export function LogMatrix(props: Props) {
+  return useShowsDecisionBoard() ? <DecisionBoard /> : <RunLogs {...props} />
+}
+
+const DecisionBoard = lazyComponent(() =>
+  import('../decision/DecisionBoard.tsx').then((module) => module.DecisionBoard),
+)
+
+function RunLogs({ minFontSize, comparison }: Props) {
   const run = useRun()
   const box = useRef<HTMLElement>(null)
   const size = useElementSize(box, { width: 560, height: 320 })

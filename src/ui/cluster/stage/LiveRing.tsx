@@ -7,21 +7,24 @@ import type { Run } from '#engine/client/run/run.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
 import { applyStageToolToServer, applyStageToolToSite } from '#services/selection/selection.ts'
 import {
-  chooseTourAnswer,
   getOpenGoal,
   isServerChoiceQuestion,
   isTourAwaitingServerClick,
+  pickServerInTour,
 } from '#services/tour/questions.ts'
 import { getTourStore, isAtTourStep } from '#services/tour/tour.ts'
 import { reducedMotionQuery } from '../../hooks/browser.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useTour } from '../../hooks/use-tour.ts'
+import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { useHighlightTargets } from '../caption/highlights.ts'
 import { openAndScrollToStateTab } from '../panels/show-panel.ts'
 import { usePlaybackMoment } from '../scene/use-moment.ts'
 import { LinkHighlight, MessageOutlines } from './drawing/Highlights.tsx'
 import { RingDrawing, type RingInteraction } from './drawing/RingDrawing.tsx'
 import { buildRingScene, type RingOptions, type RingScene } from './scene/ring-scene.ts'
+
+const StepMarks = lazyComponent(() => import('./drawing/StepMarks.tsx').then((module) => module.StepMarks))
 
 /** Configures a stage that is shown next to another for comparison. */
 export interface SideBySideStageOptions {
@@ -51,6 +54,8 @@ export function LiveRing({ options, isLesson, sideBySide = null, hoveredLink = n
   // Side-by-side stages have no caption, so nothing is highlighted.
   const highlights = sideBySide === null ? targets : NO_TARGETS
   const interaction = useRingInteraction(highlights, isLesson, !isLesson && sideBySide?.isEditable !== false)
+  const question = useTour(({ entries, index }) => entries[index]?.step.question)
+  const ownServer = question?.kind === 'decide' ? question.server : null
   const selected: MessageId[] = selection?.kind === 'message' ? [selection.message] : []
   const highlighted = highlights.flatMap((target) => (target.kind === 'message' ? [target.message] : []))
   const focus = [...selected, ...highlighted]
@@ -63,7 +68,7 @@ export function LiveRing({ options, isLesson, sideBySide = null, hoveredLink = n
       focus,
       reducedMotion,
       minReadableTime,
-      selected: selection?.kind === 'server' ? selection.server : null,
+      selected: selection?.kind === 'server' ? selection.server : ownServer,
     })
   useLayoutEffect(() => {
     if (sceneRef !== undefined) sceneRef.current = scene
@@ -91,6 +96,7 @@ export function LiveRing({ options, isLesson, sideBySide = null, hoveredLink = n
     <RingDrawing scene={scene} interaction={interaction} underlay={underlay}>
       <MessageOutlines messages={scene.messages} names={highlighted} className="message-highlight" />
       <MessageOutlines messages={scene.messages} names={selected} className="message-selected" />
+      {(ownServer !== null || question?.kind === 'majorities') && <StepMarks layout={layout} />}
       {sideBySide?.marks?.(scene)}
     </RingDrawing>
   )
@@ -128,7 +134,7 @@ function useRingInteraction(
       selectedSite,
       onPickServer: (id) =>
         (isLesson && getOpenGoal(getTourStore(run).getState()) === null) || isAwaitingServerAnswer(run)
-          ? chooseTourAnswer(run, id)
+          ? pickServerInTour(run, id)
           : applyStageToolToServer(run, id),
       onPickClient: () => openAndScrollToStateTab('clients'),
       onPickSite: canPickSites ? (site) => applyStageToolToSite(run, site) : undefined,

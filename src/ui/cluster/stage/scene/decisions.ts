@@ -29,6 +29,7 @@ export function placeDecisions(
   frame: Frame,
   recent: readonly RecentFact[],
   space: LabelSpace,
+  selected: number | null,
 ): SceneDecision[] {
   const withoutCards = space.copy()
   const decided = new Set<ServerId>()
@@ -48,7 +49,7 @@ export function placeDecisions(
     const { server } = fact
     decided.add(server)
     const isAnotherGrant = isGrant(fact) && placed.some(({ label }) => label.color === 'granted')
-    if (isAnotherGrant || isOver(fact, frame) || isRepeat(item, recent)) continue
+    if (isAnotherGrant || isOver(fact, frame) || (server !== selected && isRepeat(item, recent))) continue
     const card = keepReplyClear(withoutCards, fact)
       .find([server], cards, 'note')
       .find(({ box }) => space.isFree(box))

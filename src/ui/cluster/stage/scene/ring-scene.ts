@@ -52,7 +52,7 @@ export interface RingOptions {
   readonly showsLogs?: boolean
   /** The messages that get their labels first, such as the selected one. */
   readonly focus?: readonly MessageId[]
-  /** The selected server. If its log is being repaired, that exchange is the subject. */
+  /** The selected server. Its decisions are drawn even if they repeat another's, and if its log is being repaired, that exchange is the subject. */
   readonly selected?: number | null
   /** The size of the status chips, which lie over the top right corner. Labels keep out from under them. */
   readonly chips?: Size | null
@@ -127,7 +127,7 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
   const space = still.space.copy()
   // A card stands in for the motion of a fired timer.
   const decided = reducedMotion ? recent : recent.filter(({ fact }) => !isForcedTimeout(fact))
-  const decisions = placeDecisions(frame, decided, space)
+  const decisions = placeDecisions(frame, decided, space, selected)
   const messages = placeMessages(moment, {
     space,
     wall: still.wall,

@@ -1,0 +1,21 @@
+/**
+ * What a server does with a message, as one number, which is the form in which lessons save and grade answers. For
+ * `commit`, it is the new commitIndex. The other kinds use the constants and functions below.
+ */
+export type DecisionAnswer = number
+
+/** The answers to a RequestVote. */
+export const VOTE_ANSWERS = { refuse: 0, grant: 1 } as const
+/** The answers to an AppendEntries that erase nothing. See also `acceptAndErase`. */
+export const APPEND_ANSWERS = { reject: 0, accept: 1 } as const
+/** What a candidate or leader can do with a reply. */
+export const REPLY_ANSWERS = { ignore: 0, use: 1, stepDown: 2 } as const
+/** What a follower that installs a snapshot can do with the entries after it. */
+export const SNAPSHOT_ANSWERS = { discard: 0, keep: 1 } as const
+
+/** Returns the answer that accepts an AppendEntries and erases the entries from index `first` on. */
+export const acceptAndErase = (first: number): DecisionAnswer => APPEND_ANSWERS.accept + first
+
+/** Returns the first index that an answer to an AppendEntries erases, or `null` if it erases nothing. */
+export const getFirstErasedIndex = (answer: DecisionAnswer): number | null =>
+  answer > APPEND_ANSWERS.accept ? answer - APPEND_ANSWERS.accept : null

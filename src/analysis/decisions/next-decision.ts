@@ -1,0 +1,98 @@
+import { isServer, micros, millis, type ServerId } from '#core/base/ids.ts'
+import type { PeerMessage } from '#core/raft/model/messages.ts'
+import type { RuleReporter } from '#core/raft/model/rules.ts'
+import { copyServer } from '#core/raft/model/server.ts'
+import type { DecisionKind, DecisionQuestion, TourStep } from '#core/scenario/tour-step.ts'
+import type { SimulationEventTrigger } from '#core/simulation/event-context.ts'
+import { type Host, simulationTimeToHostClock } from '#core/simulation/host.ts'
+import type { InFlightMessage } from '#core/simulation/network.ts'
+import { hasRunAllEventsBefore } from '#core/simulation/position.ts'
+import type { MessageId, SimulationConfig } from '#core/simulation/script.ts'
+import { World } from '#core/simulation/world.ts'
+import { type Decision, decide } from './decision.ts'
+
+type StepPosition = Pick<TourStep, 'at' | 'skip'>
+
+/** Which decision to look for. */
+export interface DecisionQuery {
+  readonly server: ServerId
+  readonly decision: DecisionKind
+  /** The server that sends the message, or `null` for any. */
+  readonly sender: ServerId | null
+}
+
+/** A decision, and where it is in its run. */
+export interface DecisionInRun extends Decision {
+  readonly messageId: MessageId
+  /** Where to stop: the message is about to arrive, and nothing else happens to the server until it does. */
+  readonly before: StepPosition
+  readonly until: DecisionQuestion['until']
+}
+
+/** How far ahead a decision is looked for, in milliseconds of simulated time. */
+export const DECISION_SEARCH_MS = 2000
+/** Bounds the work, because this runs on the page and a link can hold any scenario. */
+const MAX_EVENTS = 100_000
+/** The part of its way that the message still has to go, so that it is not hidden by the server. */
+const REMAINING_WAY = 0.25
+
+const NO_REPORTER: RuleReporter = { report() {}, markBroken() {} }
+
+/** Simulates a scenario, and finds the first matching decision after `start`. Returns `null` if none comes soon. */
+export function findNextDecision(
+  setup: SimulationConfig,
+  start: StepPosition,
+  query: DecisionQuery,
+): DecisionInRun | null {
+  const world = new World(setup)
+  const advance = () => world.events < MAX_EVENTS && world.advance()
+  while (!hasRunAllEventsBefore(world, { kind: 'time', ...start }) && advance());
+  const position = () => ({ at: world.now, skip: world.eventsNow })
+  let earliest: StepPosition = { at: start.at, skip: start.skip }
+  let trigger: SimulationEventTrigger | null = null
+  let found: DecisionInRun | null = null
+  world.observer = {
+    event(_index, _at, _cause, next) {
+      trigger = next
+      if (next.kind === 'Act') earliest = position()
+    },
+    step(id) {
+      if (id !== query.server) return NO_REPORTER
+      const flight = trigger?.kind === 'Arrival' ? trigger.flight : null
+      const decision = flight && decideOnArrival(world, flight, query)
+      if (decision) {
+        const before = chooseStop(flight, earliest, position())
+        found = { ...decision, messageId: flight.name, before, until: position() }
+      }
+      earliest = position()
+      return NO_REPORTER
+    },
+    fact() {},
+    sent() {},
+    ended() {},
+    redirected() {},
+  }
+  while (found === null && world.nextAt() <= start.at + millis(DECISION_SEARCH_MS) && advance());
+  return found
+}
+
+function decideOnArrival(world: World, { message }: InFlightMessage, query: DecisionQuery): Decision | null {
+  if (!isServer(message.from) || message.from !== (query.sender ?? message.from)) return null
+  const { server, clock } = world.hostOf(query.server) as Host
+  return decide(query.decision, {
+    server: copyServer(server),
+    message: message as PeerMessage,
+    settings: world.settings,
+    now: simulationTimeToHostClock(clock, world.now),
+  })
+}
+
+function chooseStop(
+  { sentAt }: InFlightMessage,
+  earliest: StepPosition,
+  until: DecisionQuestion['until'],
+): StepPosition {
+  const at = micros(until.at - Math.floor(REMAINING_WAY * (until.at - sentAt)))
+  if (at === until.at) return { at, skip: until.skip - 1 }
+  return at > earliest.at ? { at, skip: null } : earliest
+}

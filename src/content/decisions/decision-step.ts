@@ -1,0 +1,58 @@
+import { isDecidedByBrokenRule } from '#analysis/decisions/decision.ts'
+import {
+  DECISION_SEARCH_MS,
+  type DecisionQuery,
+  findNextDecision,
+} from '#analysis/decisions/next-decision.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { DecisionQuestion, TourStep } from '#core/scenario/tour-step.ts'
+import type { SimulationConfig } from '#core/simulation/script.ts'
+
+/**
+ * Builds the question about the first message after `start` that calls for a decision, with the Raft core's answer.
+ * Returns a sentence for the author if there is no such message, or if the scenario's server would answer it wrongly.
+ */
+export function buildDecisionQuestion(
+  setup: SimulationConfig,
+  start: Pick<TourStep, 'at' | 'skip'>,
+  { text, reply, ...query }: DecisionQuery & Pick<DecisionQuestion, 'text' | 'reply'>,
+): DecisionQuestion | string {
+  const { server, decision } = query
+  const values = { server: formatNodeName(server), decision, limit: DECISION_SEARCH_MS }
+  const found = findNextDecision(setup, start, query)
+  if (found === null)
+    return t(
+      /* id: noDecisionAhead */ 'No message that calls for the decision “{decision}” reaches {server} within {limit} ms of this step.',
+      values,
+    )
+  if (isDecidedByBrokenRule(found))
+    return t(
+      /* id: decisionRuleBroken */ 'This scenario breaks the rule that {server} needs here, so its decision would not be Raft’s.',
+      values,
+    )
+  const { until, answer: right, message } = found
+  return { kind: 'decide', text, server, sender: message.from, decision, right, until, reply }
+}
+
+/**
+ * Moves a step that asks for a decision forward to its message, which it highlights unless it has other targets. It
+ * also shows the logs' pane, in which the user answers. Returns any other step as it is.
+ */
+export function moveStepToDecision(setup: SimulationConfig, step: TourStep): TourStep {
+  const { question, shows, targets } = step
+  const found = question?.kind === 'decide' ? findNextDecision(setup, step, question) : null
+  if (found === null) return step
+  const { to, from } = found.message
+  const exchange: TourStep['targets'] = [
+    { kind: 'server', server: to },
+    { kind: 'server', server: from },
+    { kind: 'message', message: found.messageId },
+  ]
+  return {
+    ...step,
+    ...found.before,
+    shows: shows.includes('logs') ? shows : [...shows, 'logs'],
+    targets: targets.length > 0 ? targets : exchange,
+  }
+}

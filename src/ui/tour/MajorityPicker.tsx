@@ -1,0 +1,75 @@
+import { Play } from 'lucide-react'
+import { splitPicks } from '#analysis/decisions/majority-picks.ts'
+import { buildSharedVoterTour } from '#content/decisions/shared-voter-tour.ts'
+import { formatList } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { MajoritiesQuestion } from '#core/scenario/tour-step.ts'
+import { chooseTourAnswer, clearMajorityPicks } from '#services/tour/questions.ts'
+import { startTourDetour } from '#services/tour/tour.ts'
+import { formatServerName } from '../components/format.ts'
+import { useRun, useRunState } from '../hooks/run-context.ts'
+import { useTour } from '../hooks/use-tour.ts'
+import './majority-picker.css'
+
+const GROUP_NAMES: Readonly<Record<MajoritiesQuestion['subject'], readonly [string, string]>> = {
+  any: [t('One majority'), t('Another majority')],
+  entry: [t('Stores the entry'), t('Elects the next leader')],
+}
+
+/** The legend of the two majorities that the user picks on the ring. Its buttons pick servers too. */
+export function MajorityPicker({ question: { subject } }: { readonly question: MajoritiesQuestion }) {
+  const run = useRun()
+  const count = useRunState(({ scenario }) => scenario.servers)
+  const picks = useTour((tour) => tour.chosenAnswers)
+  const isComplete = useTour((tour) => tour.isAnswerRevealed)
+  const { size, first, second, shared } = splitPicks(picks, count)
+  const current = first.length < size ? first : second
+  const follow = () =>
+    startTourDetour(run, buildSharedVoterTour({ servers: count, holders: first, voters: second }))
+  return (
+    <>
+      <ul className="majority-legend">
+        {[first, second].map((group, i) => (
+          <li key={i} aria-current={!isComplete && group === current}>
+            <b>{GROUP_NAMES[subject][i]}</b>
+            <span>{group.map(formatServerName).join(' ')}</span>
+            {!isComplete && group === current && (
+              <em>
+                {t('Pick {count, plural, one {# server} other {# servers}}', { count: size - group.length })}
+              </em>
+            )}
+          </li>
+        ))}
+        {isComplete && (
+          <li className="visually-hidden">
+            {t('In both: {servers}', { servers: formatList(shared.map(formatServerName)) })}
+          </li>
+        )}
+      </ul>
+      <div className="question-options">
+        {!isComplete &&
+          Array.from({ length: count }, (_, i) => (
+            <button
+              key={i}
+              type="button"
+              className="question-option"
+              aria-pressed={current.includes(i + 1)}
+              onClick={() => chooseTourAnswer(run, i + 1)}
+            >
+              {formatServerName(i + 1)}
+            </button>
+          ))}
+        {isComplete && subject === 'entry' && count >= 3 && (
+          <button type="button" className="question-option" onClick={follow}>
+            <Play aria-hidden="true" /> {t('Follow {server}', { server: formatServerName(shared[0] ?? 1) })}
+          </button>
+        )}
+        {isComplete && (
+          <button type="button" className="question-option" onClick={() => clearMajorityPicks(run)}>
+            {t('Pick again')}
+          </button>
+        )}
+      </div>
+    </>
+  )
+}
