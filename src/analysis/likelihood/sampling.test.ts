@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { type Micros, micros } from '#core/base/ids.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import {
   buildPutCommand,
   buildScenarioViewState,
@@ -40,7 +41,7 @@ const write = (server: number, key: string, value: string) =>
  * Figure 8 (d), staged with partitions. The library drops single messages instead, which are other messages in a
  * sampled future.
  */
-const figure8 = {
+const figure8: Scenario = {
   ...fromLibrary('figure-8-overwritten'),
   view: buildScenarioViewState(475),
   script: [
@@ -77,7 +78,7 @@ interface SampledCurve {
   readonly trialCount: number
 }
 
-function sampleCurve(setup: typeof figure8, outcome: MonteCarloOutcomeKind): SampledCurve {
+function sampleCurve(setup: Scenario, outcome: MonteCarloOutcomeKind): SampledCurve {
   const plan = createMonteCarloSamplingPlan(setup, outcome, setup.view.at)
   const futures = new MonteCarloSampler(setup, outcome, plan.horizon)
   const curve = new ProbabilityCurveEstimator(plan)

@@ -1,5 +1,5 @@
 /** The variables of a server that a close-up can draw (Figure 2, §6, Thesis §6.3). */
-export const CLOSE_UP_VARIABLES = [
+const CLOSE_UP_VARIABLES = [
   'currentTerm',
   'votedFor',
   'commitIndex',

@@ -1,7 +1,7 @@
 // Shorthand for writing built-in scenarios and tests. Times are in milliseconds, and servers are numbered
 // from 1.
 
-import { clientId, millis, type NodeId, type ServerId, serverId, term } from '../base/ids.ts'
+import { millis, type NodeId, type ServerId, serverId, term } from '../base/ids.ts'
 import type { KeyValueCommand } from '../raft/model/commands.ts'
 import type { InitialServerState, Intervention, ScriptItem } from '../simulation/script.ts'
 import type { Settings } from '../simulation/settings.ts'
@@ -135,13 +135,6 @@ export const clientRequest = (server: number, command: KeyValueCommand): Interve
   kind: 'Command',
   server: serverId(server),
   command,
-})
-
-/** Builds an intervention that makes client C1 time out on request number `serial` and retry it. */
-export const forceClientTimeout = (serial: number): Intervention => ({
-  kind: 'ClientTimeOut',
-  client: clientId(11),
-  serial,
 })
 
 /**

@@ -139,10 +139,3 @@ export const highlightEntry = (index: number, ...on: readonly number[]): readonl
   on.length === 0
     ? [{ kind: 'entry', server: null, index: logIndex(index) }]
     : on.map((id) => ({ kind: 'entry', server: serverId(id), index: logIndex(index) }))
-
-/**
- * Builds the target that highlights the nth message between two nodes. Clients C1 and C2 are nodes 11 and 12.
- */
-export const highlightMessage = (from: number, to: number, n: number): readonly HighlightTarget[] => [
-  { kind: 'message', message: { from, to, n, copy: 0 } },
-]

@@ -102,7 +102,7 @@ const OPTIONAL_FIELDS: Partial<Record<Intervention['kind'], Record<string, Synta
 }
 
 /** Returns the name of a kind of intervention in a lesson: `time-out` for `TimeOut`. */
-export const formatInterventionKind = (kind: Intervention['kind']): string =>
+const formatInterventionKind = (kind: Intervention['kind']): string =>
   kind.replace(/(?<!^)[A-Z]/g, '-$&').toLowerCase()
 
 const KINDS_BY_NAME = new Map(

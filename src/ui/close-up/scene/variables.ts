@@ -45,7 +45,7 @@ const VALUES = {
 export type BoxedVariable = keyof typeof VALUES
 
 /** A column of boxes. */
-export interface VariableColumn {
+interface VariableColumn {
   readonly name: BoxedVariable
   /** `disk` shows the value that is written, and `memory` one that a crash wipes out. */
   readonly source?: 'disk' | 'memory'
