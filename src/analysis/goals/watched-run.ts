@@ -8,6 +8,7 @@ import type { InFlightMessage } from '#core/simulation/network.ts'
 import { hasRunAllEventsBefore } from '#core/simulation/position.ts'
 import type { SimulationConfig } from '#core/simulation/script.ts'
 import { World } from '#core/simulation/world.ts'
+import { listViolations } from '../queries/safety.ts'
 
 /** The entry of a write that a client was told had succeeded, and the term of the server that said so. */
 interface AcknowledgedWrite {
@@ -56,7 +57,7 @@ export class WatchedRun {
     this.latestFacts = []
     if (!this.world.advance()) return false
     const fatal = this.checker.afterEvent(this.world)
-    for (const { kind } of [...(fatal === null ? [] : [fatal]), ...this.checker.notes])
+    for (const { kind } of [...(fatal === null ? [] : [fatal]), ...listViolations(this.checker.notes)])
       this.violations.add(kind)
     if (fatal !== null || this.world.halted !== null) this.hasEnded = true
     this.noteLeaders()
