@@ -192,7 +192,7 @@ test('a lesson and its buttons fit on a phone screen', async ({ newIsolatedPage 
 test('a log entry’s label never overlaps its term at any viewport width', async ({ page }) => {
   for (const [id, at] of [
     ['not-all-at-once', 5],
-    ['carried-out-twice', 4],
+    ['carried-out-twice', 5],
   ] as const) {
     await openLesson(page, id, at)
     const cells = page.locator('.logs-cell')
