@@ -30,9 +30,9 @@ test.for([
   ['Paxos', 'replicated-state-machine'],
   ['Raft vs Paxos', 'replicated-state-machine'],
   ['difference between Raft and Paxos', 'replicated-state-machine'],
-  ['Figure 9', 'which-can-win'],
-  ['5.4.3', 'which-can-win'],
-  ['safety proof', 'which-can-win'],
+  ['Figure 9', 'leader-completeness'],
+  ['5.4.3', 'leader-completeness'],
+  ['safety proof', 'leader-completeness'],
   ['votedFor', 'what-must-be-on-disk'],
   ['learner', 'new-empty-server'],
   ['ReadIndex', 'may-the-leader-answer-alone'],
@@ -53,6 +53,15 @@ test.for([
 ] as const)('"%s" finds the library scenario %s', ([query, scenario]) =>
   expect(searchScenarioLibrary(query).map(({ id }) => id)).toContain(scenario),
 )
+
+test.for([
+  ['nextIndex', 'append-entries', 'next-and-match'],
+  ['Figure 8', 'is-a-majority-enough', 'stage-a'],
+] as const)('the first result for "%s" is %s, at the step %s', ([query, lesson, step]) => {
+  const found = searchCourse(query)[0] ?? expect.fail()
+  expect(found.lesson.id).toBe(lesson)
+  expect(found.lesson.scenes.flatMap(({ steps }) => steps)[found.step - 1]?.id).toBe(step)
+})
 
 test('a lesson that mentions a subject in passing does not hide the scenarios about it', () => {
   expect(findLessons('batching')).not.toEqual([])
@@ -102,8 +111,8 @@ describe('in Chinese', () => {
     ['AppendEntries', 'append-entries'],
     ['AppendEntries消息', 'append-entries'],
     ['Raft 和 Paxos 的区别', 'replicated-state-machine'],
-    ['图 9', 'which-can-win'],
-    ['安全性证明', 'which-can-win'],
+    ['图 9', 'leader-completeness'],
+    ['安全性证明', 'leader-completeness'],
     ['选主', 'who-decides-who-leads'],
     ['日志同步', 'append-entries'],
     ['一致性算法', 'raft-in-ten-minutes'],

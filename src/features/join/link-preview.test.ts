@@ -14,10 +14,10 @@ const loadValidPreview = async (fragment: string): Promise<LinkPreview> => {
 test('previews a lesson step', async () => {
   expect(await loadValidPreview('#/learn/is-a-majority-enough/5')).toMatchObject({
     title: 'Is a majority enough?',
-    step: { at: 5, of: 8 },
+    step: { at: 5, of: 9 },
     start: '#/learn/is-a-majority-enough',
   })
-  expect((await loadValidPreview('#/learn/is-a-majority-enough/99')).step).toEqual({ at: 8, of: 8 })
+  expect((await loadValidPreview('#/learn/is-a-majority-enough/99')).step).toEqual({ at: 9, of: 9 })
 })
 
 test('previews a step of a library scenario', async () => {

@@ -27,8 +27,8 @@ test.for([
 })
 
 test('a lesson has a notice only for a step that it lacks', async () => {
-  expect(await loadNotice('#/learn/is-a-majority-enough/8')).toBe('')
-  expect(await loadNotice('#/learn/is-a-majority-enough/100')).toBe(describeMissingStep(100, 8))
+  expect(await loadNotice('#/learn/is-a-majority-enough/9')).toBe('')
+  expect(await loadNotice('#/learn/is-a-majority-enough/100')).toBe(describeMissingStep(100, 9))
 })
 
 test('a lecture has one notice for all its scenarios from older engines', async () => {
