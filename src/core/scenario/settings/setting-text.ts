@@ -85,7 +85,7 @@ export const SETTING_TEXT: Readonly<
   checkQuorum: {
     label: 'CheckQuorum',
     about: t(
-      'A leader steps down if it does not hear from a majority. A server that has recently heard from a leader refuses to vote.',
+      'A leader steps down if it does not hear from a majority. This also turns on leader stickiness: a server that has recently heard from a leader refuses to vote.',
     ),
   },
   snapshotAt: {
