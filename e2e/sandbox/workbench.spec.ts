@@ -183,7 +183,7 @@ test.describe('the command palette', () => {
     await runCommand(page, 'Log repair (Figure 7)')
     await expect(serverButton(page, 7)).toBeVisible()
     await runCommand(page, sourceText('faqRandomTimeouts'))
-    await expect(page).toHaveURL(/#\/learn\/two-ask-at-once\/6/)
+    await expect(page).toHaveURL(/#\/learn\/two-ask-at-once\/7/)
   })
 
   test('defines terms, and says when nothing matches', async ({ page }) => {

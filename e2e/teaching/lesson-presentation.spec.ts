@@ -94,7 +94,7 @@ test('a reload keeps the step and presentation mode, and a key press ends a blan
 })
 
 test('dropping a message takes two clicks, and one key returns to the lesson', async ({ page }) => {
-  await presentLesson(page, 'who-decides-who-leads', 3)
+  await presentLesson(page, 'who-decides-who-leads', 2)
   const before = await readStepText(page)
   await pointAtMessage(page, 4, 5)
   await page.mouse.down()
@@ -103,7 +103,7 @@ test('dropping a message takes two clicks, and one key returns to the lesson', a
   await expect(tourBar(page)).toContainText(sourceText('leftTour'))
   // Playback resumes to show the consequences.
   await expect(serverButton(page, 4, 'leader')).toBeVisible()
-  await expect(heading(page)).toHaveText(/3 \/ \d+$/)
+  await expect(heading(page)).toHaveText(/2 \/ \d+$/)
   await page.keyboard.press('PageDown')
   await expect(serverButton(page, 4, 'candidate')).toBeVisible()
   expect(await readStepText(page)).toBe(before)
@@ -112,7 +112,7 @@ test('dropping a message takes two clicks, and one key returns to the lesson', a
 test('two clicks compare runs with and without a message, and one key returns to the lesson', async ({
   page,
 }) => {
-  await presentLesson(page, 'who-decides-who-leads', 3)
+  await presentLesson(page, 'who-decides-who-leads', 2)
   const before = await readStepText(page)
   await pointAtMessage(page, 4, 5)
   await page.mouse.down()
@@ -123,7 +123,7 @@ test('two clicks compare runs with and without a message, and one key returns to
   // Playback starts automatically.
   await expect(whatIf.getByRole('button', { name: /^S4, leader, term/ })).toBeVisible()
   await page.keyboard.press('PageDown')
-  await expect(heading(page)).toHaveText(/3 \/ \d+$/)
+  await expect(heading(page)).toHaveText(/2 \/ \d+$/)
   await waitForStepText(page)
   expect(await readStepText(page)).toBe(before)
 })
@@ -179,7 +179,7 @@ test('typing a number jumps to that step, regardless of focus and earlier experi
 })
 
 test('the dialog that breaks a rule opens within the viewport', async ({ page }) => {
-  await presentLesson(page, 'who-decides-who-leads', 3)
+  await presentLesson(page, 'who-decides-who-leads', 2)
   await page.keyboard.press('r')
   const rules = dialogByTitle(page, 'Break a rule')
   await expect(rules.getByRole('heading', { name: 'Break a rule', exact: true })).toBeInViewport()

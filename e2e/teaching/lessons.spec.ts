@@ -68,7 +68,7 @@ test.describe('at Auto speed', () => {
   test.use({ autoRate: 1 })
 
   test('a screen reader hears the key events while a lesson plays to its next step', async ({ page }) => {
-    await openLesson(page, 'two-ask-at-once')
+    await openLesson(page, 'who-decides-who-leads', 5)
     await page.keyboard.press('ArrowRight')
     await expect(page.locator('main:has(.step-text[data-animating]) > [aria-live=polite]')).toHaveText(/S\d/)
   })
@@ -153,7 +153,7 @@ test('a search result links to the step that answers it', async ({ page }) => {
   await page.goto('/#/learn')
   await page.getByRole('searchbox').fill('timeouts random')
   await page.getByRole('link', { name: sourceText('faqRandomTimeouts') }).click()
-  await expect(stepPanel(page)).toContainText(getStepText('two-ask-at-once', 6))
+  await expect(stepPanel(page)).toContainText(getStepText('two-ask-at-once', 7))
 })
 
 test('a challenge gives hints, is played on the picture and is then marked as solved', async ({ page }) => {

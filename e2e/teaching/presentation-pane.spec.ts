@@ -71,7 +71,7 @@ for (const servers of [3, 5, 9])
   })
 
 test('a lesson step without logs makes room for a dialog, and the keys keep working', async ({ page }) => {
-  await page.goto('/#/learn/who-decides-who-leads/3')
+  await page.goto('/#/learn/who-decides-who-leads/2')
   await page.getByRole('button', { name: 'Present' }).click()
   await choosePresentationTool(page, 'Ask about this moment')
   await expectServersBeside(page, dialogByTitle(page, 'Ask about this moment'), 5)

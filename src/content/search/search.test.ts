@@ -63,6 +63,14 @@ test.for([
   expect(found.lesson.scenes.flatMap(({ steps }) => steps)[found.step - 1]?.id).toBe(step)
 })
 
+test.for([
+  ['when is votedFor reset', 'candidate-yields'],
+  ['when is the election timer reset', 'when-to-reset'],
+] as const)('"%s" leads first to the step %s', ([query, stepId]) => {
+  const { lesson, step } = searchCourse(query)[0] ?? expect.fail()
+  expect(lesson.scenes.flatMap(({ steps }) => steps)[step - 1]?.id).toBe(stepId)
+})
+
 test('a lesson that mentions a subject in passing does not hide the scenarios about it', () => {
   expect(findLessons('batching')).not.toEqual([])
   expect(searchScenarioLibrary('batching')[0]?.chapter).toBe('Performance')
