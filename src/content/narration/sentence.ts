@@ -1,6 +1,8 @@
 import { formatNodeName, type LogIndex, type NodeId } from '#core/base/ids.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { type MessageValues, t, tParts } from '#core/i18n/translate.ts'
+import type { ClientCommand } from '#core/raft/model/commands.ts'
+import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import type { FactImportance } from '#core/simulation/notable-events.ts'
 import { formatCitation } from './paper-sections.ts'
 
@@ -80,3 +82,9 @@ export const formatEntryRange = (first: LogIndex, last: LogIndex): string =>
 
 /** Formats microseconds as milliseconds rounded to one decimal, such as `212.4 ms`. */
 export const describeDuration = (time: number): string => `${(Math.round(time / 100) / 10).toFixed(1)} ms`
+
+/** Quotes a command that is a phrase, such as “add S4”, which would otherwise run into the sentence around it. */
+export function formatCommandInSentence(command: ClientCommand): string {
+  const text = formatCommandAsInLog(command)
+  return 'key' in command ? text : t('“{command}”', { command: text })
+}

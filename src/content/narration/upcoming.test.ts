@@ -89,6 +89,21 @@ test.for(cases)('%#: $1', ([event, sentence]) => {
   expect(formatEventSentenceAsText(describeUpcomingEvent(event))).toBe(sentence)
 })
 
+test('quotes a command that is a phrase', () => {
+  const request: Message = {
+    kind: 'ClientRequest',
+    from: clientId(11),
+    to: s5,
+    leader: null,
+    serial: 1,
+    session: null,
+    firstOpen: 1,
+    command: { kind: 'ChangeMembers', add: [s2], remove: [s3] },
+  }
+  const sentence = describeUpcomingEvent({ kind: 'Arrival', flight: flight(request) })
+  expect(formatEventSentenceAsText(sentence)).toMatch(/“.*S2.*S3”/)
+})
+
 test('names the server that an event will happen to', () => {
   expect(describeUpcomingEvent({ kind: 'Arrival', flight: flight(append()) }).subject).toBe('S5')
   expect(describeUpcomingEvent({ kind: 'Heartbeat', server: s3, to: [s2] }).subject).toBe('S3')

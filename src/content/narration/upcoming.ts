@@ -1,7 +1,6 @@
 import { unreachable } from '#core/base/assert.ts'
 import { type ClientId, formatNodeName, type NodeId, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import type { ClientReply, Message } from '#core/raft/model/messages.ts'
 import type { ClientOperation } from '#core/simulation/clients.ts'
 import type { InFlightMessage } from '#core/simulation/network.ts'
@@ -9,6 +8,7 @@ import type { Intervention } from '#core/simulation/script.ts'
 import { describeIntervention } from './interventions.ts'
 import {
   type EventSentence,
+  formatCommandInSentence,
   formatEntryRange,
   formatNodeList,
   type SentencePart,
@@ -176,7 +176,7 @@ function describeMessage(message: Message): string {
         ? t('{sender}’s ReadIndex refusal', { sender })
         : t('{sender}’s ReadIndex reply with index {index}', { sender, index: message.readIndex })
     case 'ClientRequest':
-      return t('{sender}’s command {command}', { sender, command: formatCommandAsInLog(message.command) })
+      return t('{sender}’s command {command}', { sender, command: formatCommandInSentence(message.command) })
     case 'ClientReply':
       return describeClientReply(message)
     default:

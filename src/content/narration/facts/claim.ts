@@ -5,7 +5,7 @@ import { formatNodeName, type LogIndex, type Micros, type NodeId } from '#core/b
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClientCommand, CommandResult } from '#core/raft/model/commands.ts'
-import { formatCommandAsInLog, formatCommandResult } from '#core/raft/model/format-command.ts'
+import { formatCommandResult } from '#core/raft/model/format-command.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
 import type { MissingCommittedEntries } from '#core/simulation/facts.ts'
@@ -14,6 +14,7 @@ import { describeLostWrite } from '../forced-configuration.ts'
 import { describeMessageKind } from '../messages.ts'
 import {
   describeDuration,
+  formatCommandInSentence,
   formatEntryRange,
   formatNodeList,
   formatPartitionGroups,
@@ -60,12 +61,6 @@ export function formatClaimParts({ message, values }: Claim): SentencePart[] {
 
 /** Translates a claim to text without emphasis. */
 export const formatClaim = (sentence: Claim): string => formatSentenceParts(formatClaimParts(sentence))
-
-/** Quotes a command that is a phrase, such as “add S4”, which would otherwise run into the sentence around it. */
-function formatCommandInSentence(command: ClientCommand): string {
-  const text = formatCommandAsInLog(command)
-  return 'key' in command ? text : t('“{command}”', { command: text })
-}
 
 /** How each placeholder that is not a plain number is printed. Durations are in microseconds. */
 const VALUE_FORMATS = {
