@@ -1,7 +1,9 @@
 import { Check, Minus, X } from 'lucide-react'
+import { useStore } from 'zustand'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { gradeLesson, type LessonAnswers, listGradedQuestions } from '#services/lessons/grading.ts'
+import { courseProgressStore } from '#services/persistence/progress.ts'
 import { experimentUrlFragment } from '#services/routing/routes.ts'
 import { jumpToTourStep } from '#services/tour/tour.ts'
 import { Button } from '../components/Button.tsx'
@@ -27,6 +29,8 @@ export function LessonSummary({ lesson, answers, onRetry }: Props) {
   const run = useRun()
   const { score, total, questions } = gradeLesson(lesson, answers)
   const steps = listGradedQuestions(lesson).map(({ stepIndex }) => stepIndex)
+  // A lesson stays done when it is retaken, or when a revision replaces its questions.
+  const isDone = useStore(courseProgressStore, ({ done }) => done.includes(lesson.id))
   const { recap, experiment } = lesson
   const retry = () => {
     onRetry?.()
@@ -35,8 +39,12 @@ export function LessonSummary({ lesson, answers, onRetry }: Props) {
   return (
     <div className="lesson-summary">
       {total > 0 && <h2>{t('Your score: {score} of {total}', { score, total })}</h2>}
-      {onRetry !== undefined && questions.some(({ isAnswered }) => !isAnswered) && (
-        <p>{t('To complete this lesson, answer every question without revealing the answer first.')}</p>
+      {onRetry !== undefined && !isDone && questions.some(({ isAnswered }) => !isAnswered) && (
+        <p>
+          {t(
+            /* id: lessonIncomplete */ 'To complete this lesson, answer every question without revealing the answer first.',
+          )}
+        </p>
       )}
       {total > 0 && (
         <ol className="lesson-results" aria-label={t('Results')}>
