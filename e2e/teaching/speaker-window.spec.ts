@@ -11,6 +11,7 @@ import {
   tourBar,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
+import { findQuestionStep, listLessonSteps } from '../support/lessons.ts'
 import { openSpeakerWindow } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -32,7 +33,7 @@ test('the speaker sees who can win before the audience does', async ({ page }) =
   await expectNoAxeViolations(speaker, 'the speaker window')
   const predicted = await answer.getByRole('listitem').allTextContents()
 
-  await speaker.getByRole('button', { name: 'Show the answer', exact: true }).click()
+  await speaker.getByRole('button', { name: 'Show answer', exact: true }).click()
   await expect(tourBar(page).getByRole('listitem')).toHaveCount(4)
   for (const result of await tourBar(page).getByRole('listitem').allTextContents())
     expect(predicted).toContain(result.replace(/^S\d/, '$& '))
@@ -77,4 +78,71 @@ test('the speaker window shows the logs, and its commands act on the audience wi
   await expect(page.getByRole('dialog')).toBeVisible()
   await speaker.getByRole('button', { name: 'Close the dialog on the projector' }).click()
   await expect(page.getByRole('dialog')).toBeHidden()
+})
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
+
+test('a goal can be played from the speaker window, or shown with the clicker, and its buttons stay in place', async ({
+  page,
+}) => {
+  const step = listLessonSteps('raft-in-ten-minutes').findIndex(
+    ({ question }) => question?.kind === 'goal' && question.goal.splitVote,
+  )
+  await page.goto(`/#/learn/raft-in-ten-minutes/${step + 1}`)
+  const speaker = await presentWithSpeakerWindow(page)
+  const expectPhase = async (phase: string) => {
+    for (const window of [page, speaker])
+      await expect(window.locator('.goal-bar')).toHaveAttribute('data-phase', phase, { timeout: 45_000 })
+  }
+  const locatePlayButtons = () =>
+    Promise.all([page, speaker].map((window) => window.locator('.goal-play').boundingBox()))
+  await expectPhase('ready')
+  const places = await locatePlayButtons()
+  await serverButton(speaker, 2).click()
+  await expect(serverButton(page, 2, 'candidate')).toBeVisible()
+  await expect(page.locator('.goal-status')).toHaveText(sourceText('goalPaused'))
+  expect(await locatePlayButtons()).toEqual(places)
+  await serverButton(speaker, 3).click()
+  await expectPhase('reached')
+
+  await button(speaker, 'Try another way').click()
+  await expectPhase('ready')
+  await speaker.keyboard.press('PageDown')
+  await expectPhase('shown')
+  await expect(serverButton(page, 3, 'candidate')).toBeVisible()
+  await speaker.keyboard.press('PageDown')
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(`${step + 2} /`)
+})
+
+test('the speaker enters the class’s decision, shows its harm and returns with the clicker', async ({
+  page,
+}) => {
+  await page.goto(`/#/learn/raft-in-ten-minutes/${findQuestionStep('raft-in-ten-minutes', 'decide')}`)
+  const speaker = await presentWithSpeakerWindow(page)
+  await expect(speaker.getByRole('region', { name: 'Answer' })).toContainText('Reject')
+  await button(speaker, /^Accept/).click()
+  await expect(button(page, /^Accept/)).toHaveAttribute('aria-pressed', 'true')
+  await expectNoAxeViolations(speaker, 'a decision in the speaker window')
+  await button(speaker, 'Check answer').click()
+  await button(speaker, 'Watch this mistake').click()
+  await expect(button(page, 'Back to the lesson')).toBeVisible()
+  await speaker.keyboard.press('PageUp')
+  await expect(button(page, 'Watch this mistake')).toBeVisible()
+})
+
+test('majorities can be picked in the speaker window, completed with the clicker and picked again', async ({
+  page,
+}) => {
+  await page.goto(`/#/learn/leader-completeness/${findQuestionStep('leader-completeness', 'majorities')}`)
+  const speaker = await presentWithSpeakerWindow(page)
+  const firstMajority = page.locator('.majority-legend li').first()
+  await serverButton(speaker, 4).click()
+  await expect(firstMajority).toContainText('S4')
+  await speaker.keyboard.press('PageDown')
+  await expect(button(page, /^Follow S/)).toBeVisible()
+  await button(speaker, 'Pick again').click()
+  await expect(firstMajority).not.toContainText('S4')
+  await speaker.keyboard.press('PageDown')
+  await button(speaker, /^Follow S/).click()
+  await expect(button(page, 'Back to the lesson')).toBeVisible()
 })

@@ -17,6 +17,7 @@ import type { TourPart } from '#services/tour/tour.ts'
 import { formatServerName } from '#ui/components/format.ts'
 import { tRich } from '#ui/components/rich-message.ts'
 import { FeatureSlot } from '#ui/extensions/registry.ts'
+import { formatSolution } from '#ui/tour/goal/goal-actions.ts'
 import { TourMarkupText } from '#ui/tour/TourMarkupText.tsx'
 import { TourSources } from '#ui/tour/TourSources.tsx'
 import { HandoutFigure } from './HandoutFigure.tsx'
@@ -265,6 +266,8 @@ function formatCorrectAnswer(question: TourQuestion, electionForecasts: readonly
       return formatServers(electionForecasts.filter(({ wins }) => wins).map(({ server }) => server))
     case 'decide':
       return formatDecisionAnswer(question.decision, question.right)
+    case 'goal':
+      return formatSolution(question)
     case 'number':
       return `${question.right}`
     default:

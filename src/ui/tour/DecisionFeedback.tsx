@@ -5,9 +5,9 @@ import { buildDemonstrationTour } from '#content/algorithm/demonstrations/demons
 import { explainDecision } from '#content/decisions/explanation.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import { UNSAFE_RAFT_VARIANTS, type UnsafeRaftVariant } from '#core/scenario/settings/unsafe-variants.ts'
 import type { DecisionQuestion } from '#core/scenario/tour-step.ts'
-import type { Run } from '#engine/client/run/run.ts'
 import { startTourDetour } from '#services/tour/tour.ts'
 import { useDecision } from '../cluster/decision/use-decision.ts'
 import { Button } from '../components/Button.tsx'
@@ -27,26 +27,33 @@ interface Props {
 export function DecisionFeedback({ question, Feedback }: Props) {
   const run = useRun()
   const decision = useDecision()
-  const chosen = useTour((tour) => tour.chosenAnswers[0])
   if (decision === null) return <Feedback question={question} />
-  const mistake = chosen === undefined ? null : findMistake(decision, chosen)
-  const variant = UNSAFE_RAFT_VARIANTS.find(({ key }) => key === mistake)
   const reply = joinSentences(explainDecision(decision), question.reply)
   return (
     <>
       <Feedback question={{ ...question, right: decision.answer, reply }} />
-      {variant !== undefined && (
-        <Button ref={scrollIntoView} className="question-detour" onClick={() => showHarm(run, variant)}>
-          <Play aria-hidden="true" /> {t('Watch this mistake do harm')}
-        </Button>
-      )}
+      <HarmButton onSelect={(scenario) => startTourDetour(run, scenario)} />
     </>
+  )
+}
+
+/** Offers a run in which the user's wrong decision does harm. Renders nothing if none is known. */
+export function HarmButton({ onSelect }: { readonly onSelect: (tour: Scenario) => void }) {
+  const decision = useDecision()
+  const chosen = useTour((tour) => (tour.isAnswerRevealed ? tour.chosenAnswers[0] : undefined))
+  const mistake = decision === null || chosen === undefined ? null : findMistake(decision, chosen)
+  const variant = UNSAFE_RAFT_VARIANTS.find(({ key }) => key === mistake)
+  if (variant === undefined) return null
+  return (
+    <Button ref={scrollIntoView} className="question-detour" onClick={() => onSelect(buildHarmTour(variant))}>
+      <Play aria-hidden="true" /> {t('Watch this mistake do harm')}
+    </Button>
   )
 }
 
 const scrollIntoView = (element: Element | null): void => element?.scrollIntoView({ block: 'nearest' })
 
-function showHarm(run: Run, variant: UnsafeRaftVariant): void {
+function buildHarmTour(variant: UnsafeRaftVariant): Scenario {
   const scenario = buildDemonstrationTour(variant)
-  startTourDetour(run, { ...scenario, stops: scenario.stops.map((step) => ({ ...step, shows: ['logs'] })) })
+  return { ...scenario, stops: scenario.stops.map((step) => ({ ...step, shows: ['logs'] })) }
 }

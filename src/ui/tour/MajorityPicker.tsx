@@ -3,6 +3,7 @@ import { splitPicks } from '#analysis/decisions/majority-picks.ts'
 import { buildSharedVoterTour } from '#content/decisions/shared-voter-tour.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import type { MajoritiesQuestion } from '#core/scenario/tour-step.ts'
 import { chooseTourAnswer, clearMajorityPicks } from '#services/tour/questions.ts'
 import { startTourDetour } from '#services/tour/tour.ts'
@@ -16,16 +17,25 @@ const GROUP_NAMES: Readonly<Record<MajoritiesQuestion['subject'], readonly [stri
   entry: [t('Stores the entry'), t('Elects the next leader')],
 }
 
+interface Props {
+  readonly question: MajoritiesQuestion
+  /** Plays the run of the shared server. By default, it is a detour of the current tour. */
+  readonly onFollow?: (tour: Scenario) => void
+}
+
 /** The legend of the two majorities that the user picks on the ring. Its buttons pick servers too. */
-export function MajorityPicker({ question: { subject } }: { readonly question: MajoritiesQuestion }) {
+export function MajorityPicker({ question: { subject }, onFollow }: Props) {
   const run = useRun()
   const count = useRunState(({ scenario }) => scenario.servers)
   const picks = useTour((tour) => tour.chosenAnswers)
   const isComplete = useTour((tour) => tour.isAnswerRevealed)
   const { size, first, second, shared } = splitPicks(picks, count)
   const current = first.length < size ? first : second
-  const follow = () =>
-    startTourDetour(run, buildSharedVoterTour({ servers: count, holders: first, voters: second }))
+  const follow = () => {
+    const tour = buildSharedVoterTour({ servers: count, holders: first, voters: second })
+    if (onFollow) onFollow(tour)
+    else startTourDetour(run, tour)
+  }
   return (
     <>
       <ul className="majority-legend">

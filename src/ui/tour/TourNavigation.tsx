@@ -105,7 +105,8 @@ export function useNextButtonLabel(): string {
   return useTour((tour) => getNextLabel(tour, isAtStep))
 }
 
-function getNextLabel(tour: Tour, isAtStep: boolean): string {
+/** Returns the label that `useNextButtonLabel` has for a tour in this state. */
+export function getNextLabel(tour: Tour, isAtStep: boolean): string {
   const { entries, index, isAnimating, isAnswerRevealed, chosenAnswers } = tour
   const question = entries[index]?.step.question ?? null
   if (isAnimating) return t('Skip ahead')
@@ -115,5 +116,6 @@ function getNextLabel(tour: Tour, isAtStep: boolean): string {
   if (question.kind === 'what if') return t('Compare runs')
   if (question.kind === 'goal') return question.isImpossible ? t('Give up') : t('Show me')
   if (question.kind === 'majorities') return t('Pick for me')
-  return chosenAnswers.length === 0 || isPredictionStep(tour) ? t('Show answer') : t('Check answer')
+  const isGuess = isPredictionStep(tour) && question.kind !== 'decide'
+  return chosenAnswers.length === 0 || isGuess ? t('Show answer') : t('Check answer')
 }

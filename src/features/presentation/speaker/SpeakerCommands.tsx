@@ -21,8 +21,8 @@ export const runsInSpeakerWindow = (id: UiCommandId): boolean =>
 /** A button for every command that works in the audience window, and for every action on a server. */
 export function SpeakerCommands({
   commands,
-  experiment,
-}: Pick<PresentationStatus, 'commands' | 'experiment'>) {
+  hasServerActions,
+}: Pick<PresentationStatus, 'commands'> & { readonly hasServerActions: boolean }) {
   const run = useRun()
   const [query, setQuery] = useState('')
   const matches = matchSorter(commands, query, { keys: ['label', 'keywords'], sorter: (items) => items }).map(
@@ -39,7 +39,7 @@ export function SpeakerCommands({
         value={query}
         onChange={({ target }) => setQuery(target.value)}
       />
-      {query === '' && experiment === null && <ServerActions />}
+      {query === '' && hasServerActions && <ServerActions />}
       {groups.map((group) => (
         <CommandGroup
           key={group ?? ''}

@@ -12,6 +12,7 @@ import type { Position } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '#ui/components/format.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useDeepValue } from '#ui/hooks/use-deep.ts'
+import { formatSolution } from '#ui/tour/goal/goal-actions.ts'
 import { TourMarkupText } from '#ui/tour/TourMarkupText.tsx'
 import type { PresentationStatus } from './channel.ts'
 
@@ -82,6 +83,8 @@ function listAnswerParagraphs(question: Exclude<TourQuestion, { kind: 'do' }>): 
       ]
     case 'decide':
       return [`**${formatDecisionAnswer(question.decision, question.right)}**`, question.reply]
+    case 'goal':
+      return [formatSolution(question) && `**${formatSolution(question)}**`, question.reply]
     case 'number':
       return [`**${question.right}**`, question.reply]
     default:

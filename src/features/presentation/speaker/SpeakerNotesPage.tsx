@@ -1,14 +1,11 @@
-import { dequal } from 'dequal'
 import { ChevronLeft, ChevronRight, ListTree, MonitorOff } from 'lucide-react'
 import { Suspense, useEffect, useState } from 'react'
 import { activeCatalog, t, tInContext } from '#core/i18n/translate.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import { presentedTourStore } from '#services/tour/outline.ts'
 import { openDialog } from '#services/ui-state/ui-store.ts'
-import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
 import { LogMatrix } from '#ui/cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
 import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
@@ -22,12 +19,9 @@ import { useDeepValue } from '#ui/hooks/use-deep.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
 import { useClicker } from '../control/use-clicker.ts'
-import {
-  openSpeakerWindowChannel,
-  type PresentationStatus,
-  type PresenterCommand,
-  type SpeakerWindowChannel,
-} from './channel.ts'
+import type { PresentationStatus, PresenterCommand, SpeakerWindowChannel } from './channel.ts'
+import { mirrorPresentation } from './mirror.ts'
+import { SpeakerActions } from './SpeakerActions.tsx'
 import { runsInSpeakerWindow, SpeakerCommands } from './SpeakerCommands.tsx'
 import { SpeakerNotes } from './SpeakerNotes.tsx'
 import './speaker.css'
@@ -83,7 +77,7 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
               <PanelErrorBoundary name={t('The log view')}>
                 <LogMatrix />
               </PanelErrorBoundary>
-              <ActionBar hasDetails={false} />
+              <SpeakerActions goalClock={status.goalClock} send={channel.send} />
             </WithServerNames>
           </main>
         )}
@@ -92,7 +86,10 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
             <SpeakerClock />
             <SpeakerNotes status={status} />
           </aside>
-          <SpeakerCommands commands={status.commands} experiment={status.experiment} />
+          <SpeakerCommands
+            commands={status.commands}
+            hasServerActions={status.experiment === null && status.goalClock === null}
+          />
         </div>
         <SpeakerControls status={status} send={channel.send} />
         <ToastRegion />
@@ -148,7 +145,7 @@ function SpeakerControls({
   status: PresentationStatus
   send: (command: PresenterCommand) => void
 }) {
-  const { stepNumber, stepCount, isBlank, isSuspended, isAnswerRevealed, question, hasDialog } = status
+  const { stepNumber, stepCount, isBlank, isSuspended, nextLabel, hasDialog } = status
   const parts = useDeepValue(status.outline)
   useEffect(() => {
     const goToStep = (step: number) => send({ kind: 'goToStep', stepNumber: step })
@@ -165,15 +162,13 @@ function SpeakerControls({
       { id: 'dialog.outline', enabled: () => stepCount > 0, run: () => openDialog('outline') },
     ],
   })
-  const hasOpenQuestion = question !== null && question.kind !== 'do' && !isAnswerRevealed && !isSuspended
   return (
     <footer className="speaker-controls">
       <CommandButton command="presentation.back">
         <ChevronLeft aria-hidden="true" /> {tInContext('previous step', 'Back')}
       </CommandButton>
       <CommandButton command="presentation.next" variant="primary" className="speaker-next">
-        {isSuspended ? t('Back to the tour') : hasOpenQuestion ? t('Show the answer') : t('Next')}{' '}
-        <ChevronRight aria-hidden="true" />
+        {isSuspended ? t('Back to the tour') : nextLabel} <ChevronRight aria-hidden="true" />
       </CommandButton>
       <CommandButton command="presentation.blank" aria-pressed={isBlank}>
         <MonitorOff aria-hidden="true" /> {t('Blank the screen')}
@@ -192,49 +187,3 @@ function SpeakerControls({
     </footer>
   )
 }
-
-/**
- * Keeps `run` in sync with the audience window of presentation `id`, and forwards local edits to that window.
- * Returns the channel; closing it stops the mirroring.
- */
-function mirrorPresentation(
-  run: Run,
-  id: string,
-  onStatus: (status: PresentationStatus) => void,
-): SpeakerWindowChannel<PresenterCommand> {
-  const channel = openSpeakerWindowChannel('audience', id, (status) => {
-    if (status === 'ping') return channel.send({ kind: 'hello' })
-    applyStatus(run, status)
-    onStatus(status)
-  })
-  const unsubscribe = run.state.subscribe(({ steps }, before) => {
-    const step = steps.at(-1)
-    if (step !== undefined && steps.length > before.steps.length) channel.send({ kind: 'edit', step })
-  })
-  channel.send({ kind: 'hello' })
-  return {
-    send: channel.send,
-    close() {
-      unsubscribe()
-      channel.close()
-    },
-  }
-}
-
-function applyStatus(run: Run, { scenario, position }: PresentationStatus): void {
-  const isSame =
-    scenario === null ||
-    dequal(pickSimulationConfig(scenario), pickSimulationConfig(run.state.getState().scenario))
-  if (isSame) return void run.player.seek(position)
-  const { at, skip } = position
-  void run.open({ ...scenario, view: { ...scenario.view, at, skip, selection: null } })
-}
-
-/** Returns the parts of a scenario that determine its history. */
-const pickSimulationConfig = ({ seed, servers, settings, initial, script }: Scenario) => ({
-  seed,
-  servers,
-  settings,
-  initial,
-  script,
-})

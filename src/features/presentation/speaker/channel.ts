@@ -1,10 +1,18 @@
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { TourQuestion } from '#core/scenario/tour-step.ts'
+import type { TourQuestion, TourStep } from '#core/scenario/tour-step.ts'
 import type { EditOperation } from '#engine/client/run/edit-history.ts'
 import type { Position } from '#engine/protocol/protocol.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import type { TourOutlinePart } from '#services/tour/outline.ts'
+import type { Tour } from '#services/tour/tour.ts'
 import type { UiCommandState } from '#ui/extensions/command-table.ts'
+import type { GoalClock, GoalClockCommand } from '#ui/tour/goal/goal-clock.ts'
+
+/** The audience's tour step, and how far the class is with it. */
+export interface MirroredStep
+  extends Pick<Tour, 'chosenAnswers' | 'isAnswerRevealed' | 'isAnimating' | 'attempt'> {
+  readonly step: TourStep
+}
 
 /**
  * The presentation's current state, sent from the audience (projector) window to the speaker-notes window.
@@ -27,6 +35,12 @@ export interface PresentationStatus {
   /** The position that the current tour step shows, or `null` without a tour. */
   readonly stepPosition: Position | null
   readonly isAnswerRevealed: boolean
+  /** What the picture needs of the current step, or `null` while there is none or the presenter has left the tour. */
+  readonly current: MirroredStep | null
+  /** Set at a goal that can be attempted. */
+  readonly goalClock: Omit<GoalClock, 'execute'> | null
+  /** What Next does at the current step, such as "Show me". */
+  readonly nextLabel: string
   readonly notes: string
   /**
    * A preview of the next tour step: its text, or the title of the section that it starts. Empty at the last
@@ -50,6 +64,11 @@ export type PresenterCommand =
   | { readonly kind: 'command'; readonly id: UiCommandId }
   | { readonly kind: 'closeDialog' }
   | { readonly kind: 'goToStep'; readonly stepNumber: number }
+  | { readonly kind: 'goalClock'; readonly command: GoalClockCommand }
+  /** An answer that was entered on the speaker window's picture. */
+  | ({ readonly kind: 'answer' } & Pick<Tour, 'chosenAnswers' | 'isAnswerRevealed'>)
+  /** Plays a scenario's tour, after which the presentation returns to the current step. */
+  | { readonly kind: 'detour'; readonly scenario: Scenario }
   /** A scenario edit made in the speaker window, to be repeated in the audience window. */
   | { readonly kind: 'edit'; readonly step: EditOperation }
 

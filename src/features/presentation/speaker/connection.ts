@@ -1,5 +1,6 @@
 import { dequal } from 'dequal'
 import { useEffect, useState } from 'react'
+import { t } from '#core/i18n/translate.ts'
 import { translateStepText } from '#core/scenario/stored-text.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { replayEditOperation } from '#services/actions/edit.ts'
@@ -12,14 +13,19 @@ import {
   getCurrentTourPart,
   getTourStepPosition,
   getTourStore,
+  isAtTourStep,
+  isLiveGoalStep,
   isTourSuspended,
+  startTourDetour,
+  type Tour,
 } from '#services/tour/tour.ts'
 import { activeComparison, closeDialog, isScreenBlank, uiStore } from '#services/ui-state/ui-store.ts'
 import { executeUiCommand, listUiCommandStates } from '#ui/extensions/command-table.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
+import { getNextLabel } from '#ui/tour/TourNavigation.tsx'
 import { getMainTour, goToPresentationStep, useOfferPresentedTour } from '../control/navigation.ts'
 import { useClicker } from '../control/use-clicker.ts'
-import { openSpeakerWindowChannel, type PresentationStatus } from './channel.ts'
+import { openSpeakerWindowChannel, type PresentationStatus, type PresenterCommand } from './channel.ts'
 
 /**
  * Lets the speaker-notes window, the outline and a clicker control the current run. Returns whether that window
@@ -87,10 +93,7 @@ function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
     if (command.kind === 'hello') {
       lastSent = null
       onConnect()
-    } else if (command.kind === 'command') executeUiCommand(run, command.id)
-    else if (command.kind === 'closeDialog') closeDialog()
-    else if (command.kind === 'goToStep') goToPresentationStep(run, command.stepNumber)
-    else replayEditOperation(run, command.step)
+    } else executeCommand(run, command)
     publish()
   })
   // Reconnect to a speaker window that was opened before this page reloaded.
@@ -102,6 +105,44 @@ function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
   }
 }
 
+function executeCommand(run: Run, command: Exclude<PresenterCommand, { kind: 'hello' }>): void {
+  const tour = getTourStore(run)
+  switch (command.kind) {
+    case 'command':
+      return void executeUiCommand(run, command.id)
+    case 'closeDialog':
+      return closeDialog()
+    case 'goToStep':
+      return goToPresentationStep(run, command.stepNumber)
+    case 'goalClock':
+      // The goal bar has loaded this module already.
+      return void import('#services/goals/goal-player.ts').then(({ getGoalPlayer }) =>
+        getGoalPlayer(run)[command.command](),
+      )
+    case 'answer': {
+      const { chosenAnswers, isAnswerRevealed } = command
+      const { entries, index } = tour.getState()
+      // Only majorities can be picked again.
+      if (!tour.getState().isAnswerRevealed || entries[index]?.step.question?.kind === 'majorities')
+        tour.setState({ chosenAnswers, isAnswerRevealed })
+      return
+    }
+    case 'detour':
+      return startTourDetour(run, command.scenario)
+    case 'edit':
+      return replayEditOperation(run, command.step)
+  }
+}
+
+function getMirroredStep(tour: Tour): PresentationStatus['current'] {
+  const { entries, index, chosenAnswers, isAnswerRevealed, isAnimating, attempt } = tour
+  const step = entries[index]?.step
+  if (step === undefined) return null
+  // A task is done with Next, which a tour of one step cannot do.
+  const question = step.question?.kind === 'do' ? null : step.question
+  return { step: { ...step, question }, chosenAnswers, isAnswerRevealed, isAnimating, attempt }
+}
+
 function getStatus(run: Run, position: PresentationStatus['position']): Omit<PresentationStatus, 'scenario'> {
   const tour = getTourStore(run).getState()
   const { entries, index, isAnswerRevealed, detourFrom } = tour
@@ -111,6 +152,8 @@ function getStatus(run: Run, position: PresentationStatus['position']): Omit<Pre
   const part = getCurrentTourPart(tour)
   const next = entries[index + 1] ?? detourFrom?.entries[detourFrom.index]
   const main = getMainTour(tour)
+  const { playing, undoable } = run.state.getState()
+  const isSuspended = isTourSuspended(run, tour) || activeComparison() !== null
   const status = {
     position,
     title: part.title,
@@ -122,6 +165,9 @@ function getStatus(run: Run, position: PresentationStatus['position']): Omit<Pre
     question,
     stepPosition: step === undefined ? null : getTourStepPosition(step),
     isAnswerRevealed,
+    current: isSuspended ? null : getMirroredStep(tour),
+    goalClock: isLiveGoalStep(tour) && !isSuspended ? { playing, moveCount: undoable.length } : null,
+    nextLabel: getNextLabel(tour, isAtTourStep(run, tour)),
     notes: [part.notes, notes].filter(Boolean).join('\n\n'),
     next:
       next === undefined
@@ -129,7 +175,7 @@ function getStatus(run: Run, position: PresentationStatus['position']): Omit<Pre
         : next.part === part
           ? translateStepText(next.step.text)
           : `**${next.part.title}**`,
-    isSuspended: isTourSuspended(run, tour) || activeComparison() !== null,
+    isSuspended,
     isBlank: isScreenBlank(),
     hasDialog: uiStore.getState().dialog !== null,
     commands: listUiCommandStates(run),
@@ -142,6 +188,9 @@ function getStatus(run: Run, position: PresentationStatus['position']): Omit<Pre
     stepNumber: 0,
     text: slide.about,
     question: null,
+    current: null,
+    goalClock: null,
+    nextLabel: t('Start'),
     next: `**${part.title}**`,
   }
 }

@@ -1,5 +1,5 @@
 import { Check, ChevronDown, Pause, Play, RotateCcw } from 'lucide-react'
-import { useEffect, useLayoutEffect } from 'react'
+import { useLayoutEffect } from 'react'
 import { MESSAGE_CONTROLS } from '#analysis/goals/attempt.ts'
 import { allowsKind } from '#analysis/goals/controls.ts'
 import { formatMessageTitle } from '#content/narration/messages.ts'
@@ -10,7 +10,6 @@ import { type GoalQuestion, groupMovesByClick } from '#core/scenario/goal.ts'
 import type { InFlightMessage } from '#core/simulation/network.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { getLinkCut, setLinkCut } from '#services/actions/cluster.ts'
-import { getGoalPlayer } from '#services/goals/goal-player.ts'
 import { setSelection, toggleStageTool } from '#services/selection/selection.ts'
 import { getOpenGoal } from '#services/tour/questions.ts'
 import type { GoalAttempt } from '#services/tour/tour.ts'
@@ -31,6 +30,7 @@ import {
   listGoalInstructions,
   listGoalServerActions,
 } from './goal-actions.ts'
+import { useGoalClock } from './goal-clock.ts'
 import '../../cluster/actions/action-bar.css'
 import './goal.css'
 
@@ -39,8 +39,7 @@ const TYPICAL_MOVE_COUNT = 6
 
 /** The action bar of a goal step: what to do next, the allowed actions, Play and Reset. */
 export function GoalBar() {
-  const run = useRun()
-  useEffect(() => void getGoalPlayer(run), [run])
+  useGoalClock()
   const question = useTour(({ entries, index }) => entries[index]?.step.question)
   const phase = useTour(({ attempt }) => attempt?.phase)
   const isOpen = useTour(getOpenGoal) !== null
@@ -68,11 +67,10 @@ export function GoalBar() {
 const picksMessages = ({ allow }: GoalQuestion) => allow.some((control) => MESSAGE_CONTROLS.includes(control))
 
 function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAttempt['phase'] }) {
-  const playing = useRunState((state) => state.playing)
+  const { playing, moveCount } = useGoalClock()
   const isChoosing = useRunState(({ selection }) => selection !== null)
   const hasTool = useRunState(({ tool }) => tool !== 'select')
   const hasEnded = useRunState(({ frame }) => frame?.end != null)
-  const moveCount = useRunState(({ undoable }) => undoable.length)
   const instruction = joinSentences(...listGoalInstructions(question, picksMessages(question)))
   const expectedMoveCount = question.isImpossible
     ? TYPICAL_MOVE_COUNT
@@ -147,11 +145,10 @@ function GoalControls({ question, frame }: ControlsProps) {
 
 function GoalButtons({ question, frame }: ControlsProps) {
   const run = useRun()
-  const playing = useRunState((state) => state.playing)
+  const { playing, execute } = useGoalClock()
   const { allow, buttons } = question
   const heals = allowsKind(question, 'Heal') && !buttons.some(({ kind }) => kind === 'Heal')
   const hasEnded = frame.end !== null
-  const player = getGoalPlayer(run)
   return (
     <div className="action-row goal-actions" role="toolbar" aria-label={t('Actions')}>
       {[...buttons, ...(heals ? [{ kind: 'Heal' } as const] : [])]
@@ -164,11 +161,7 @@ function GoalButtons({ question, frame }: ControlsProps) {
       )}
       {picksMessages(question) && <MessageMenu flights={frame.inFlightMessages} />}
       <span className="goal-clock">
-        <Button
-          className="goal-play"
-          disabled={hasEnded}
-          onClick={() => (playing ? player.pause() : player.play())}
-        >
+        <Button className="goal-play" disabled={hasEnded} onClick={() => execute(playing ? 'pause' : 'play')}>
           {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
           <span>{playing ? t('Pause') : t('Play')}</span>
         </Button>
@@ -185,14 +178,10 @@ const renderAction = ({ label, disabledReason, onSelect }: GoalAction, i: number
 )
 
 function ResetButton({ label, isPrimary = false }: { label: string; isPrimary?: boolean }) {
-  const run = useRun()
+  const { execute } = useGoalClock()
   const isAtStart = useTour(({ attempt }) => attempt?.phase === 'ready')
   return (
-    <Button
-      variant={isPrimary ? 'primary' : 'quiet'}
-      disabled={isAtStart}
-      onClick={() => getGoalPlayer(run).reset()}
-    >
+    <Button variant={isPrimary ? 'primary' : 'quiet'} disabled={isAtStart} onClick={() => execute('reset')}>
       <RotateCcw aria-hidden="true" />
       <span>{label}</span>
     </Button>

@@ -4,7 +4,7 @@ import { formatPartitionGroups } from '#content/narration/sentence.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
-import { GOAL_KEY, type GoalControl, type GoalQuestion } from '#core/scenario/goal.ts'
+import { GOAL_KEY, type GoalControl, type GoalQuestion, groupMovesByClick } from '#core/scenario/goal.ts'
 import type { Intervention } from '#core/simulation/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -105,6 +105,14 @@ function whyMoveHasNoEffect({ servers, cuts }: Frame, act: Intervention): string
   if (act.kind === 'Crash' && target.state === 'down') return t('{server} is down.', { server })
   return act.kind === 'Restart' && target.state !== 'down' ? t('{server} is not down.', { server }) : null
 }
+
+/** Words a goal's solution on one line, one move after another. It is empty if the goal is impossible. */
+export const formatSolution = ({ solution, isImpossible }: GoalQuestion): string =>
+  isImpossible
+    ? ''
+    : groupMovesByClick(solution)
+        .map(({ acts: [act] }) => formatMove(act))
+        .join(' → ')
 
 /** Words an intervention as something to do, such as "Crash S1". */
 export function formatMove(act: Intervention): string {

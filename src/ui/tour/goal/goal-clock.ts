@@ -1,0 +1,29 @@
+import { createContext, use, useEffect } from 'react'
+import { getGoalPlayer } from '#services/goals/goal-player.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+
+/** What the buttons of a goal can tell its player to do. */
+export type GoalClockCommand = 'play' | 'pause' | 'reset'
+
+/** The state and the controls of an attempt at a goal. */
+export interface GoalClock {
+  readonly playing: boolean
+  readonly moveCount: number
+  readonly execute: (command: GoalClockCommand) => void
+}
+
+/** Set where the run only mirrors an attempt that another window plays. */
+export const RemoteGoalClockContext = createContext<GoalClock | null>(null)
+
+/** Returns the clock of the current goal. Unless it is remote, the run's goal player takes over from then on. */
+export function useGoalClock(): GoalClock {
+  const run = useRun()
+  const remote = use(RemoteGoalClockContext)
+  const isRemote = remote !== null
+  useEffect(() => {
+    if (!isRemote) getGoalPlayer(run)
+  }, [run, isRemote])
+  const playing = useRunState((state) => state.playing)
+  const moveCount = useRunState(({ undoable }) => undoable.length)
+  return remote ?? { playing, moveCount, execute: (command) => getGoalPlayer(run)[command]() }
+}
