@@ -43,13 +43,12 @@ test.describe('on the first screen', () => {
       await expect(stepPanel(page)).toContainText(toShownText(text.split('\n')[0] ?? ''))
       await runClockUntilVisible(page, page.locator('.step-text:not([data-animating])'))
       if (question?.kind === 'goal') await playGoal(page, question)
-      if (question?.kind === 'choice') {
-        await stepPanel(page)
-          .getByRole('button', { name: question.options[0]?.text ?? '' })
+      if (question?.kind === 'decide') {
+        await page
+          .getByRole('region', { name: 'Your decision' })
+          .getByRole('button', { name: 'Reject' })
           .click()
-        await stepPanel(page)
-          .getByRole('button', { name: /answer$/ })
-          .click()
+        await stepPanel(page).getByRole('button', { name: 'Check answer' }).click()
       }
     }
     await stepPanel(page).getByRole('link', { name: 'Figure 8' }).click()

@@ -43,6 +43,7 @@ function Cards({ decision }: { readonly decision: Decision }) {
     <>
       <div
         className="decision-cards"
+        data-roomy={isRoomy(board) || undefined}
         style={{ '--columns': Math.max(1, board.indexes.length) } as CSSProperties}
       >
         <div className="decision-card incoming">
@@ -87,9 +88,12 @@ function Cards({ decision }: { readonly decision: Decision }) {
   )
 }
 
+/** Whether the entries are few enough to be spelled out, even on a phone. */
+const isRoomy = ({ indexes }: Board): boolean => indexes.length <= 5
+
 const HINTS: Partial<Record<Decision['kind'], string>> = {
-  append: t('To erase entries, select the first of them.'),
-  commit: t('Or select the entry to move it to.'),
+  append: t('To erase from an entry on, click it in your log.'),
+  commit: t('Or click an entry in your log to commit up to it.'),
 }
 
 function getMessageRowLabel({ kind }: Decision): string {
@@ -128,15 +132,26 @@ interface EntryProps {
   readonly choice?: { readonly label: string; readonly isChosen: boolean; readonly toggle: () => void } | null
 }
 
-function Entry({ entry: { index, term, look }, board, isErased = false, choice = null }: EntryProps) {
+function Entry({
+  entry: { index, term, command, look },
+  board,
+  isErased = false,
+  choice = null,
+}: EntryProps) {
   const column = getColumn(board, index)
+  const termText = isRoomy(board) ? t('term {term}', { term: term ?? 0 }) : `${term}`
   const shared = {
     className: `decision-entry ${term === null ? 'unknown' : look}${isErased ? ' erased' : ''}`,
     style: {
       gridColumn: look === 'snapshot' ? `2 / ${column + 1}` : column,
       ...(term !== null && { '--term': termColor(term) }),
     },
-    children: term !== null && (look === 'probe' ? `${term}?` : term),
+    children: term !== null && (
+      <>
+        {look === 'probe' ? `${termText}?` : termText}
+        {isRoomy(board) && command !== undefined && <small>{command}</small>}
+      </>
+    ),
   }
   const name =
     term === null ? t('index {index}', { index }) : t('index {index}, term {term}', { index, term })
@@ -241,7 +256,7 @@ function Options({ decision: { kind, server, answer: right } }: { decision: Deci
         data-outcome={isOutcome ? '' : undefined}
         data-wrong={isWrong ? '' : undefined}
         disabled={isRevealed}
-        onClick={() => chooseTourAnswer(run, option)}
+        onClick={() => chooseTourAnswer(run, answer)}
       >
         {isCorrect && <Check role="img" aria-label={t('Correct answer:')} />}
         {isOutcome && <ArrowRight role="img" aria-label={t('Answer:')} />}

@@ -1,7 +1,8 @@
 import type { Decision } from '#analysis/decisions/decision.ts'
 import { formatNodeName, logIndex, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { termAt } from '#core/raft/model/log.ts'
+import { formatEntryPayload } from '#core/raft/model/format-command.ts'
+import { entryAt, termAt } from '#core/raft/model/log.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
 
 /** A variable or an argument, under its name in Figure 2. */
@@ -12,6 +13,8 @@ export interface BoardEntry {
   readonly index: number
   /** `null` for an entry that the message implies without giving its term. */
   readonly term: number | null
+  /** Set where the decision is about keeping or erasing it. */
+  readonly command?: string
   /** A `probe` is only described by the message. A `snapshot` stands for every entry up to its index. */
   readonly look: 'stored' | 'committed' | 'probe' | 'snapshot'
 }
@@ -90,7 +93,15 @@ function describeMessage({ kind, message, server }: Decision): {
         Object.entries({ prevLogIndex, prevLogTerm, ...(kind === 'commit' && { leaderCommit }) }),
         [
           { index: prevLogIndex, term: prevLogTerm, look: 'probe' },
-          ...message.entries.map(({ index, term }) => ({ index, term, look: 'stored' }) as const),
+          ...message.entries.map(
+            ({ index, term, command }) =>
+              ({
+                index,
+                term,
+                look: 'stored',
+                ...(kind === 'append' && { command: formatEntryPayload(command) }),
+              }) as const,
+          ),
         ],
       )
     }
@@ -117,10 +128,12 @@ function describeMessage({ kind, message, server }: Decision): {
   }
 }
 
-const listOwnEntries = ({ server: { log, commitIndex } }: Decision): BoardEntry[] =>
+const listOwnEntries = ({ kind, server: { log, commitIndex } }: Decision): BoardEntry[] =>
   range(Math.max(1, log.base), log.length).map((index) => ({
     index,
     term: termAt(log, logIndex(index)),
+    ...(kind === 'append' &&
+      index > log.base && { command: formatEntryPayload(entryAt(log, logIndex(index)).command) }),
     look: index === log.base ? 'snapshot' : index <= commitIndex ? 'committed' : 'stored',
   }))
 
