@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import { forecastElections } from '#analysis/ask/elections.ts'
 import type { StepPosition } from '#analysis/goals/attempt.ts'
 import { findGoalProblems, type GoalProblem } from '#analysis/goals/check-goal.ts'
@@ -5,6 +6,7 @@ import { runAndCheckConditions, type UnmetConditions } from '#analysis/goals/con
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { TourStep } from '#core/scenario/tour-step.ts'
+import { buildDecisionQuestion } from '../decisions/decision-step.ts'
 import { describeIntervention } from '../narration/interventions.ts'
 import { describeDuration } from '../narration/sentence.ts'
 import type { Lesson, LessonStepAssertions } from './lesson.ts'
@@ -16,7 +18,7 @@ export interface LessonProblem {
 }
 
 /**
- * Simulates a lesson, and returns its false claims and the goals that cannot be played as written.
+ * Simulates a lesson, and returns its false claims, and the goals and decisions that cannot be played as written.
  * @param randomAttempts How many random attempts each impossible goal must withstand.
  */
 export const findLessonProblems = ({ scenes }: Lesson, randomAttempts?: number): LessonProblem[] =>
@@ -27,14 +29,24 @@ export const findLessonProblems = ({ scenes }: Lesson, randomAttempts?: number):
       const unmet = [findFalseClaims(scenario, step, claims), findFalseWhatIfClaims(scenario, step, claims)]
       const problems =
         question?.kind === 'goal' ? findGoalProblems(scenario, step, question, randomAttempts) : []
-      return [...unmet.flatMap(describeFalseClaims), ...problems.map(describeGoalProblem)].map(
-        (sentence) => ({
-          stepId,
-          sentence,
-        }),
-      )
+      return [
+        ...unmet.flatMap(describeFalseClaims),
+        ...problems.map(describeGoalProblem),
+        ...findDecisionProblems(scenario, step),
+      ].map((sentence) => ({
+        stepId,
+        sentence,
+      }))
     }),
   )
+
+/** A decision is found when its step is read, but the solution of a later step's goal can still change the run. */
+function findDecisionProblems(scenario: Scenario, step: TourStep): string[] {
+  if (step.question?.kind !== 'decide') return []
+  const found = buildDecisionQuestion(scenario, step, step.question)
+  if (typeof found === 'string') return [found]
+  return dequal(found, step.question) ? [] : [t('A later step’s solution changes this decision.')]
+}
 
 function findFalseClaims(
   scenario: Scenario,
