@@ -155,13 +155,14 @@ export function getCorrectAnswerServers({
 
 /**
  * Returns the step whose text is on screen. While playback moves to the next step, that is the next one, unless the
- * step before it asked a question or set a task: the viewer should see the outcome before reading about it.
+ * step before it asked a question: the viewer should see the outcome before reading about it.
  */
 export function getNarratedStep({ entries, index, isAnimating }: Tour): TourStep | undefined {
   const [previous, current] = [entries[index - 1]?.step, entries[index]?.step]
   if (!isAnimating || previous === undefined || current === undefined) return current
-  // A comparison has shown its outcome already, and a step back in time starts another story.
+  // A comparison or a goal has shown its outcome already, and a step back in time starts another story.
+  const kind = previous.question?.kind
   const awaitsOutcome =
-    previous.question !== null && previous.question.kind !== 'what if' && previous.at <= current.at
+    kind !== undefined && kind !== 'what if' && kind !== 'goal' && previous.at <= current.at
   return awaitsOutcome || current.text === '' ? previous : current
 }

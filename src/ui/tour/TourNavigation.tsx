@@ -55,7 +55,11 @@ export function TourNavigation({
     (tour) => hasUnrevealedAnswer(tour) || tour.entries[tour.index]?.step.question?.kind === 'do',
   )
   // The picture is then the thing to click.
-  const isTrying = useTour(getOpenGoal) !== null
+  const isTrying = useTour(
+    (tour) =>
+      getOpenGoal(tour) !== null ||
+      (isAwaitingAnswer(tour) && tour.entries[tour.index]?.step.question?.kind === 'decide'),
+  )
   const isBlocked = useTour(isAwaitingAnswer) && requiresAnswer && isAtStep
   const isOver = stepIndex === count - 1 && !isAnimating && !(isAtStep && hasTask)
   return (

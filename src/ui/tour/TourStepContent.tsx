@@ -169,8 +169,13 @@ function Feedback({ question }: { question: TourQuestion }) {
   if (question.kind === 'goal') return null
   if (correct === null) return explain(chosen) === '' ? null : <Reply text={explain(chosen)} />
   const isPrediction = isPredictionStep(tour)
-  if (isPrediction && isCorrectAnswer(chosen, correct))
-    return <Reply lead={t(/* id: predictionHeld */ 'As you predicted.')} text={explain(correct)} />
+  if (isPrediction && isCorrectAnswer(chosen, correct)) {
+    const lead =
+      question.kind === 'decide'
+        ? t('That is what Raft does.')
+        : t(/* id: predictionHeld */ 'As you predicted.')
+    return <Reply lead={lead} text={explain(correct)} />
+  }
   if (isCorrectAnswer(chosen, correct))
     return <Reply verdict="correct" lead={t(/* id: answerCorrect */ 'Correct.')} text={explain(correct)} />
   const mistake =

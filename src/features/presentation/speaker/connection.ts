@@ -22,6 +22,7 @@ import {
 import { activeComparison, closeDialog, isScreenBlank, uiStore } from '#services/ui-state/ui-store.ts'
 import { executeUiCommand, listUiCommandStates } from '#ui/extensions/command-table.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
+import { mayNeedReset } from '#ui/tour/goal/attempt-moves.ts'
 import { getNextLabel } from '#ui/tour/TourNavigation.tsx'
 import { getMainTour, goToPresentationStep, useOfferPresentedTour } from '../control/navigation.ts'
 import { useClicker } from '../control/use-clicker.ts'
@@ -166,7 +167,10 @@ function getStatus(run: Run, position: PresentationStatus['position']): Omit<Pre
     stepPosition: step === undefined ? null : getTourStepPosition(step),
     isAnswerRevealed,
     current: isSuspended ? null : getMirroredStep(tour),
-    goalClock: isLiveGoalStep(tour) && !isSuspended ? { playing, moveCount: undoable.length } : null,
+    goalClock:
+      isLiveGoalStep(tour) && !isSuspended
+        ? { playing, suggestsReset: mayNeedReset(tour, undoable.length) }
+        : null,
     nextLabel: getNextLabel(tour, isAtTourStep(run, tour)),
     notes: [part.notes, notes].filter(Boolean).join('\n\n'),
     next:

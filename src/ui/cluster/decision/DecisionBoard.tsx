@@ -92,7 +92,7 @@ function Cards({ decision }: { readonly decision: Decision }) {
 const isRoomy = ({ indexes }: Board): boolean => indexes.length <= 5
 
 const HINTS: Partial<Record<Decision['kind'], string>> = {
-  append: t('To erase from an entry on, click it in your log.'),
+  append: t('Click one of your entries to erase from there.'),
   commit: t('Or click an entry in your log to commit up to it.'),
 }
 

@@ -157,6 +157,20 @@ test('only the allowed actions are offered, and the cluster reacts to each', asy
   expect(getStatus()).toBe(sourceText('goalReached'))
 })
 
+test('a move out of order reminds the user of Reset, and a click on a server sends its only command', async () => {
+  const write = clientRequest(3, buildPutCommand('x', '1'))
+  const { clickServer } = await renderGoal(
+    buildGoal({
+      goal: { writesAcknowledged: 1, down: [1] },
+      allow: [],
+      buttons: [crashServer(1), write],
+      solution: buildMoves(crashServer(1), 100, write),
+    }),
+  )
+  await clickServer(3)
+  expect([run.state.getState().frame?.committed, getStatus()]).toEqual([1, sourceText('goalNotYet')])
+})
+
 test('a run that a violation has stopped asks for a reset', async () => {
   const { click, clickServer } = await renderGoal(
     { ...TWO_LEADERS, goal: { termAtLeast: 9 } },

@@ -6,7 +6,7 @@ import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { type GoalQuestion, groupMovesByClick } from '#core/scenario/goal.ts'
+import type { GoalQuestion } from '#core/scenario/goal.ts'
 import type { InFlightMessage } from '#core/simulation/network.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { getLinkCut, setLinkCut } from '#services/actions/cluster.ts'
@@ -33,9 +33,6 @@ import {
 import { useGoalClock } from './goal-clock.ts'
 import '../../cluster/actions/action-bar.css'
 import './goal.css'
-
-/** After this many moves without success, the user is reminded of Reset, unless the solution takes more. */
-const TYPICAL_MOVE_COUNT = 6
 
 /** The action bar of a goal step: what to do next, the allowed actions, Play and Reset. */
 export function GoalBar() {
@@ -67,14 +64,11 @@ export function GoalBar() {
 const picksMessages = ({ allow }: GoalQuestion) => allow.some((control) => MESSAGE_CONTROLS.includes(control))
 
 function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAttempt['phase'] }) {
-  const { playing, moveCount } = useGoalClock()
+  const { playing, suggestsReset } = useGoalClock()
   const isChoosing = useRunState(({ selection }) => selection !== null)
   const hasTool = useRunState(({ tool }) => tool !== 'select')
   const hasEnded = useRunState(({ frame }) => frame?.end != null)
   const instruction = joinSentences(...listGoalInstructions(question, picksMessages(question)))
-  const expectedMoveCount = question.isImpossible
-    ? TYPICAL_MOVE_COUNT
-    : groupMovesByClick(question.solution).length || TYPICAL_MOVE_COUNT
   function describe(): string {
     if (phase === 'reached') return t(/* id: goalReached */ 'You did it!')
     if (phase === 'showing')
@@ -82,10 +76,10 @@ function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAt
     if (phase === 'shown') return ''
     if (isChoosing) return t('Choose an action.')
     if (hasTool) return ''
-    if (phase === 'ready' || playing) return instruction
+    if (phase === 'ready') return instruction || t('Make your move with a button here.')
+    if (playing) return instruction
     if (hasEnded) return t(/* id: goalRunEnded */ 'The run has stopped. Reset to try again.')
-    if (moveCount >= expectedMoveCount)
-      return t(/* id: goalNotYet */ 'Not there yet. Keep going, or reset to start over.')
+    if (suggestsReset) return t(/* id: goalNotYet */ 'Not there yet. Keep going, or reset to start over.')
     return t(/* id: goalPaused */ 'Time is paused. Make your next move, or press Play.')
   }
   return (

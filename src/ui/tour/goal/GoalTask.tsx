@@ -2,12 +2,13 @@ import { dequal } from 'dequal'
 import { Lightbulb } from 'lucide-react'
 import { type ComponentType, use, useEffect, useEffectEvent } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import { type GoalQuestion, groupMovesByClick, listScriptUpTo } from '#core/scenario/goal.ts'
+import { type GoalQuestion, groupMovesByClick } from '#core/scenario/goal.ts'
 import { getGoalPlayer } from '#services/goals/goal-player.ts'
 import type { Tour } from '#services/tour/tour.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 import { useTour } from '../../hooks/use-tour.ts'
+import { listAttemptMoves } from './attempt-moves.ts'
 import { formatMove } from './goal-actions.ts'
 import { GoalReachedContext } from './goal-reached.ts'
 import './goal.css'
@@ -71,18 +72,11 @@ export function GoalTask({ question, Reply }: GoalTaskProps) {
 }
 
 /** Whether the user has reached the goal with other moves than those that the next step shows. */
-function willContinueDifferently(
-  { attempt, entries, index, opened, scenes }: Tour,
-  { solution }: GoalQuestion,
-): boolean {
-  const [entry, next] = [entries[index], entries[index + 1]]
-  if (attempt?.phase !== 'reached' || opened === null || entry === undefined || next?.scene !== entry.scene)
-    return false
-  const moves = opened.scenario.script.slice(
-    listScriptUpTo(scenes[entry.scene]?.script ?? [], entry.step).length,
-  )
+function willContinueDifferently(tour: Tour, { solution }: GoalQuestion): boolean {
+  const { attempt, entries, index } = tour
+  if (attempt?.phase !== 'reached' || entries[index + 1]?.scene !== entries[index]?.scene) return false
   return !dequal(
-    moves.map(({ act }) => act),
+    listAttemptMoves(tour),
     solution.map(({ act }) => act),
   )
 }

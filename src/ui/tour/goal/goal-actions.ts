@@ -67,7 +67,7 @@ export function listGoalServerActions(
   const { allow, buttons } = question
   if (!hasServerControls(question))
     return buttons
-      .filter((act) => act.kind !== 'Command' && 'server' in act && act.server === server.id)
+      .filter((act) => 'server' in act && act.server === server.id)
       .map((act) => createGoalButton(run, frame, act))
       .filter(({ disabledReason }) => disabledReason === null)
   const isAllowed: Readonly<Record<string, boolean>> = {

@@ -1,6 +1,8 @@
 import { createContext, use, useEffect } from 'react'
 import { getGoalPlayer } from '#services/goals/goal-player.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { useTour } from '../../hooks/use-tour.ts'
+import { mayNeedReset } from './attempt-moves.ts'
 
 /** What the buttons of a goal can tell its player to do. */
 export type GoalClockCommand = 'play' | 'pause' | 'reset'
@@ -8,7 +10,8 @@ export type GoalClockCommand = 'play' | 'pause' | 'reset'
 /** The state and the controls of an attempt at a goal. */
 export interface GoalClock {
   readonly playing: boolean
-  readonly moveCount: number
+  /** Whether the attempt may be at a dead end. */
+  readonly suggestsReset: boolean
   readonly execute: (command: GoalClockCommand) => void
 }
 
@@ -25,5 +28,6 @@ export function useGoalClock(): GoalClock {
   }, [run, isRemote])
   const playing = useRunState((state) => state.playing)
   const moveCount = useRunState(({ undoable }) => undoable.length)
-  return remote ?? { playing, moveCount, execute: (command) => getGoalPlayer(run)[command]() }
+  const suggestsReset = useTour((tour) => mayNeedReset(tour, moveCount))
+  return remote ?? { playing, suggestsReset, execute: (command) => getGoalPlayer(run)[command]() }
 }

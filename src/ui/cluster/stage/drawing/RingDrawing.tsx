@@ -104,7 +104,13 @@ function Labels({ scene: { layout, servers, clients, sides, decisions } }: { rea
       ))}
       <g className="ring-notes" {...DECORATIVE}>
         {servers.map(({ disc, status, statusOpacity }) => (
-          <g key={disc.id} className="server-role" data-status-of={disc.id} opacity={statusOpacity}>
+          <g
+            key={disc.id}
+            className="server-role"
+            data-status-of={disc.id}
+            data-down={disc.state === 'down' || undefined}
+            opacity={statusOpacity}
+          >
             <PlacedLabelGlyph placed={status} layout={layout} />
           </g>
         ))}

@@ -1,0 +1,29 @@
+import { groupMovesByClick, listScriptUpTo } from '#core/scenario/goal.ts'
+import type { Intervention } from '#core/simulation/script.ts'
+import type { Tour } from '#services/tour/tour.ts'
+
+/** Lists what the user has done toward the current goal, in order. */
+export function listAttemptMoves({ entries, index, opened, scenes }: Tour): Intervention[] {
+  const entry = entries[index]
+  if (opened === null || entry === undefined) return []
+  const start = listScriptUpTo(scenes[entry.scene]?.script ?? [], entry.step).length
+  return opened.scenario.script.slice(start).map(({ act }) => act)
+}
+
+/** Stands in for the length of a solution that is not known. */
+const TYPICAL_MOVE_COUNT = 6
+
+/**
+ * Whether to remind the user of Reset, because they may be at a dead end: they have made as many moves as the solution
+ * or, at some point, another kind of move.
+ */
+export function mayNeedReset(tour: Tour, clickCount: number): boolean {
+  const question = tour.entries[tour.index]?.step.question
+  if (question?.kind !== 'goal') return false
+  const solution = question.isImpossible ? [] : question.solution
+  if (solution.length === 0) return clickCount >= TYPICAL_MOVE_COUNT
+  return (
+    clickCount >= groupMovesByClick(solution).length ||
+    listAttemptMoves(tour).some(({ kind }, i) => kind !== solution[i]?.act.kind)
+  )
+}
