@@ -65,6 +65,9 @@ const TracePage = lazyComponent(() =>
 const LectureRoute = lazyComponent(() =>
   import('#features/lecture/LectureRoute.tsx').then((module) => module.LectureRoute),
 )
+const LessonEditorRoute = lazyComponent(() =>
+  import('#features/lesson-editor/LessonEditorRoute.tsx').then((module) => module.LessonEditorRoute),
+)
 const HomeworkRoute = lazyComponent(() =>
   import('#features/homework/HomeworkRoute.tsx').then((module) => module.HomeworkRoute),
 )
@@ -139,6 +142,8 @@ function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number)
     case 'lectures':
     case 'talk':
       return <LectureRoute key={key} route={route} />
+    case 'lessonEditor':
+      return <LessonEditorRoute key={key} route={route} />
     case 'homework':
     case 'assignment':
     case 'grading':

@@ -6,13 +6,14 @@ import { importLectureFile } from '#features/lecture/import-lecture.ts'
 import { isTraceFile, TRACE_FILE_DETECTION_BYTES } from '#features/trace/state/is-trace-file.ts'
 import { checkTraceFiles } from '#features/trace/state/trace-check.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
+import { addOwnLesson } from '#services/lessons/own-lessons.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
 import { navigate } from '#services/routing/navigation.ts'
-import { TRACE_CHECKER_URL_FRAGMENT } from '#services/routing/routes.ts'
+import { lessonEditorUrlFragment, TRACE_CHECKER_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { notifyChunkLoadError, showToast } from '#services/ui-state/ui-store.ts'
 
 /**
- * Opens a scenario, lecture, experiment or trace file. A trace is merged with `others`. On failure, shows a toast and
+ * Opens a scenario, lesson, lecture, experiment or trace file. A trace is merged with `others`. On failure, shows a toast and
  * resolves to false.
  */
 export async function openUserFile(run: Run, file: File, ...others: File[]): Promise<boolean> {
@@ -20,7 +21,8 @@ export async function openUserFile(run: Run, file: File, ...others: File[]): Pro
     .slice(0, TRACE_FILE_DETECTION_BYTES)
     .text()
     .catch(() => '')
-  if (isTraceFile(file.name, prefix)) {
+  const isLesson = isLessonFile(file.name, prefix)
+  if (!isLesson && isTraceFile(file.name, prefix)) {
     checkTraceFiles(file, ...others)
     navigate(TRACE_CHECKER_URL_FRAGMENT)
     return true
@@ -40,6 +42,11 @@ export async function openUserFile(run: Run, file: File, ...others: File[]): Pro
     return false
   }
   const text = await file.text().catch(() => null)
+  if (text !== null && isLesson) {
+    // The editor shows any mistake with its line.
+    navigate(lessonEditorUrlFragment(addOwnLesson(text.replace(/\r\n?/g, '\n'))))
+    return true
+  }
   if (text !== null && isLectureFile(text)) {
     return importLectureFile(text)
   }
@@ -57,6 +64,10 @@ async function openExperiment(text: string): Promise<boolean> {
   const experiments = await import('#features/experiments/state/persistence.ts').catch(notifyChunkLoadError)
   return experiments?.openExperimentFile(text) ?? false
 }
+
+/** Whether a file is Markdown by its name, or starts with front matter that has a title. */
+const isLessonFile = (name: string, prefix: string): boolean =>
+  /\.(md|markdown)$/i.test(name) || (prefix.startsWith('---') && /^title:/m.test(prefix))
 
 /** Whether a file has the fields of an experiment. Scenarios and lectures have neither of them. */
 const isExperimentFile = (text: string): boolean => /"(metric|vary)"\s*:/.test(text)

@@ -9,6 +9,7 @@ import { hasRunAllEventsBefore } from '#core/simulation/position.ts'
 import type { SimulationConfig } from '#core/simulation/script.ts'
 import { World } from '#core/simulation/world.ts'
 import { listViolations } from '../queries/safety.ts'
+import { spendEvent } from './event-budget.ts'
 
 /** The entry of a write that a client was told had succeeded, and the term of the server that said so. */
 interface AcknowledgedWrite {
@@ -54,6 +55,7 @@ export class WatchedRun {
 
   /** Executes the next event. False if there is none. */
   advance(): boolean {
+    spendEvent()
     this.latestFacts = []
     if (!this.world.advance()) return false
     const fatal = this.checker.afterEvent(this.world)

@@ -43,6 +43,8 @@ export interface Lesson {
   readonly keywords?: readonly string[]
   /** The ID of a built-in experiment that measures what the lesson shows. It is linked from the recap. */
   readonly experiment?: string
+  /** The ID under which this browser has saved the lesson's text, if the user wrote it. */
+  readonly savedId?: string
   /** The reports that an outage is modeled on, the main one first. */
   readonly sources?: readonly LessonSource[]
 }

@@ -4,9 +4,10 @@ import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/question-text.ts'
 import { t } from '#core/i18n/translate.ts'
+import { MAX_FRAGMENT_LENGTH } from '#core/scenario/encoding/url-fragment.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
-import { navigate, toAbsoluteUrl } from '#services/routing/navigation.ts'
-import { assignmentUrlFragment, gradingUrlFragment } from '#services/routing/routes.ts'
+import { navigate, replaceUrlFragment, toAbsoluteUrl } from '#services/routing/navigation.ts'
+import { assignmentUrlFragment, gradingUrlFragment, HOMEWORK_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { copyTextToClipboard } from '#services/sharing/share.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -20,6 +21,7 @@ import {
   resolveAssignment,
 } from './model/assignment.ts'
 import { listQuestionIds } from './model/result-file.ts'
+import { listOwnLessonChoices, withOwnLesson } from './own-lesson-choices.ts'
 import { EMPTY_DRAFT, loadDraft, saveDraft } from './storage.ts'
 
 const LESSON_CHOICES = COURSE_LESSONS.map((lesson) => ({
@@ -37,9 +39,10 @@ const CHALLENGE_CHOICES = COURSE_CHALLENGES.map(({ id, title, question }) => ({
 }))
 const PRACTICE_COUNTS = Array.from({ length: MAX_PRACTICE_COUNT + 1 }, (_, count) => count)
 
-/** The page on which a teacher picks an assignment's items and gets its link. */
-export function AssignmentEditor() {
-  const [draft, setDraft] = useState(loadDraft)
+/** The page on which a teacher picks an assignment's items and gets its link. `addedLesson` is the ID of a saved lesson to include. */
+export function AssignmentEditor({ addedLesson }: { addedLesson: string | null }) {
+  const [draft, setDraft] = useState(() => withOwnLesson(loadDraft(), addedLesson))
+  const [ownChoices] = useState(() => listOwnLessonChoices(draft))
   const wasSaved = useRef(true)
   const edit = (change: Partial<AssignmentDefinition>) => {
     const next = { ...draft, version: PRACTICE_GENERATOR_VERSION, ...change }
@@ -49,6 +52,12 @@ export function AssignmentEditor() {
     wasSaved.current = isSaved
     setDraft(next)
   }
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only the lesson that the link adds is not saved yet
+  useEffect(() => {
+    if (addedLesson === null) return
+    edit({})
+    replaceUrlFragment(HOMEWORK_URL_FRAGMENT)
+  }, [addedLesson])
   const countOf = (kind: PracticeKind) => draft.practice.find((set) => set.kind === kind)?.count ?? 0
   const setCount = (changed: PracticeKind, count: number) => {
     const sets = PRACTICE_KINDS.map((kind) => ({ kind, count: kind === changed ? count : countOf(kind) }))
@@ -72,6 +81,14 @@ export function AssignmentEditor() {
               onChange={(event) => edit({ title: event.target.value })}
             />
           </label>
+          {ownChoices.length > 0 && (
+            <Checklist
+              legend={t('Your lessons')}
+              choices={ownChoices}
+              chosen={draft.ownLessons ?? []}
+              onChange={(ownLessons) => edit({ ownLessons })}
+            />
+          )}
           <Checklist
             legend={t('Lessons')}
             choices={LESSON_CHOICES}
@@ -154,9 +171,11 @@ function LinkPanel({ draft, onClear }: { draft: AssignmentDefinition; onClear: (
   const missing =
     assignment.title === ''
       ? t('Enter a title to get a link.')
-      : points === 0
+      : points === 0 && assignment.lessons.length === 0
         ? t('Choose at least one item to get a link.')
-        : null
+        : (encoded?.source.length ?? 0) > MAX_FRAGMENT_LENGTH
+          ? t('This assignment is too long for a link. Include fewer of your own lessons.')
+          : null
   const source = missing === null && encoded?.draft === draft ? encoded.source : null
   const url = source === null ? '' : toAbsoluteUrl(assignmentUrlFragment(source))
   const copy = async () => {

@@ -69,6 +69,13 @@ export function GradingPage({ assignment }: { assignment: Assignment }) {
         text={t('Drop the result files to grade them')}
         onFile={(...dropped) => void add(dropped)}
       />
+      {assignment.isRevised && (
+        <p className="homework-notice" role="note">
+          {t(
+            /* id: assignmentRevisedForTeacher */ 'The lessons have been revised since this assignment was made, so it may no longer be graded as it was. Result files for earlier questions are listed but not counted. Ask those students to open the link again and save a new file.',
+          )}
+        </p>
+      )}
       <p className="learn-about">
         {t(
           'Drop your students’ result files anywhere on this page. Scores are recomputed from the answers, and nothing is uploaded or stored. This is homework, not a secure exam: edited answers cannot be detected.',

@@ -26,7 +26,7 @@ export function HomeworkRoute({ route }: { route: RouteOfKind<'homework' | 'assi
   const isItemUnknown =
     item !== null && assignment !== null && typeof assignment !== 'string' && !hasPage(assignment, item)
   useNotice(isItemUnknown ? t('This link names a lesson or topic that is not part of the assignment.') : '')
-  if (route.kind === 'homework') return <AssignmentEditor />
+  if (route.kind === 'homework') return <AssignmentEditor addedLesson={route.lesson} />
   if (source === null) return <AssignmentLinkForm />
   if (assignment === null) return <div aria-busy="true" />
   if (typeof assignment === 'string')

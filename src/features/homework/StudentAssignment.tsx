@@ -41,18 +41,27 @@ export function StudentAssignment(props: Props) {
   if (student !== null) return <StudentWork {...props} student={student} onSwitch={switchTo} />
   return (
     <CourseLayout title={assignment.title}>
-      <NotAnExamNotice />
+      <Notices assignment={assignment} />
       <NameForm assignment={assignment} onSubmit={switchTo} />
     </CourseLayout>
   )
 }
 
-const NotAnExamNotice = () => (
-  <p className="learn-about">
-    {t(
-      /* id: homeworkNotice */ 'This is homework, not a secure exam. Only your first answer to each question counts, and revealing the answer earns no points. Your answers stay in this browser until you save a result file and hand it in.',
+const Notices = ({ assignment }: { assignment: Assignment }) => (
+  <>
+    {assignment.isRevised && (
+      <p className="homework-notice" role="note">
+        {t(
+          /* id: assignmentRevisedForStudent */ 'The lessons have been revised since this assignment was made, so its questions and points may differ. Answers to questions that have changed no longer count. Check your progress, and save a new result file.',
+        )}
+      </p>
     )}
-  </p>
+    <p className="learn-about">
+      {t(
+        /* id: homeworkNotice */ 'This is homework, not a secure exam. Only your first answer to each question counts, and revealing the answer earns no points. Your answers stay in this browser until you save a result file and hand it in.',
+      )}
+    </p>
+  </>
 )
 
 function StudentWork({
@@ -124,7 +133,7 @@ function Overview({
   }
   return (
     <CourseLayout title={assignment.title}>
-      <NotAnExamNotice />
+      <Notices assignment={assignment} />
       <div className="homework homework-narrow">
         <section className="homework-panel" aria-label={t('Your progress')}>
           <b>

@@ -32,7 +32,7 @@ function readJson(key: string): unknown {
 export function loadDraft(): AssignmentDefinition {
   const draft = readJson(DRAFT_KEY)
   if (!isAssignmentDefinition(draft)) return EMPTY_DRAFT
-  const { lessons, challenges } = resolveAssignment(draft)
+  const { lessons, challenges } = resolveAssignment({ ...draft, ownLessons: [] })
   // A draft that was saved without a version must keep giving the link that was sent.
   return {
     version: 1,

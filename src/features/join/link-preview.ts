@@ -67,9 +67,9 @@ const describeLesson = ({ title, chapter, description, thumbnail }: Lesson) => (
   title,
   paragraphs:
     chapter === null
-      ? [description]
+      ? [description || RAFT_INTRODUCTION]
       : [RAFT_INTRODUCTION, t('This lesson answers one question about Raft, step by step.')],
-  thumbnail,
+  thumbnail: thumbnail || 'L1 f1 f1',
 })
 
 const describeLecture = (lecture: Lecture) => ({

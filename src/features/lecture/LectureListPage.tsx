@@ -20,6 +20,7 @@ import {
   HOMEWORK_URL_FRAGMENT,
   lectureEditorUrlFragment,
   lecturePlaybackUrlFragment,
+  lessonEditorUrlFragment,
 } from '#services/routing/routes.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { ClusterThumbnail } from '#ui/course/ClusterThumbnail.tsx'
@@ -70,6 +71,13 @@ export function LectureListPage() {
         </section>
       )}
       <LectureStorageWarning />
+      <h2>{t('Your lessons')}</h2>
+      <p className="learn-about">
+        {t('A lesson is one Markdown file. Present yours, send it as a link, or assign it as homework.')}
+      </p>
+      <div className="lectures-actions">
+        <Button onClick={() => navigate(lessonEditorUrlFragment())}>{t('Write or open a lesson')}</Button>
+      </div>
       <h2>{t('Homework')}</h2>
       <p className="learn-about">
         {t('Send your students an assignment link, then grade the result files that they hand in.')}

@@ -1,6 +1,8 @@
-import { MessageSquarePlus } from 'lucide-react'
+import { Download, MessageSquarePlus } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
 import { previewTourFromStep } from '#services/tour/tour.ts'
+import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { formatMillisWithoutUnit } from '#ui/components/format.ts'
@@ -17,6 +19,11 @@ export function TourEditorDialog() {
   const shown = useTour((tour) => tour.entries[tour.index]?.step)
   const isPointing = useRunState(({ tool }) => tool === 'point')
   const open = shown !== undefined && steps[index] === shown ? index : -1
+  const saveAsLesson = () =>
+    import('./save-as-lesson.ts').then(
+      ({ saveTourAsLesson }) => saveTourAsLesson(run.state.getState().scenario),
+      notifyChunkLoadError,
+    )
   // Hide while the user picks targets, because the dialog would cover the stage and the logs.
   if (isPointing) return null
   return (
@@ -25,9 +32,16 @@ export function TourEditorDialog() {
       shape="side"
       initialFocus={focusedElementInList}
       footer={
-        <CommandButton command="tour.addStep">
-          <MessageSquarePlus aria-hidden="true" /> {t('Add a tour step here')}
-        </CommandButton>
+        <>
+          <CommandButton command="tour.addStep">
+            <MessageSquarePlus aria-hidden="true" /> {t('Add a tour step here')}
+          </CommandButton>
+          {steps.length > 0 && (
+            <Button variant="quiet" singleClick onClick={saveAsLesson}>
+              <Download aria-hidden="true" /> {t('Save as a lesson')}
+            </Button>
+          )}
+        </>
       }
     >
       {steps.length === 0 && (

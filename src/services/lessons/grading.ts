@@ -40,11 +40,15 @@ export function listGradedQuestions(lesson: Lesson): readonly GradedQuestion[] {
   const steps = lesson.scenes.flatMap(({ scenario, steps }, scene) =>
     scenario.stops.map(({ at, question }, i) => ({ scene, at, question, ...steps[i] })),
   )
-  return steps.flatMap(({ scene, at, question, claims, isPrediction }, stepIndex) => {
+  const keys = new Set<string>()
+  return steps.flatMap(({ id, scene, at, question, claims, isPrediction }, stepIndex) => {
     const correct = question === null ? null : findCorrectAnswer(question, claims?.winners)
     if (question === null || correct === null || isPrediction) return []
     const optionCount = question.kind === 'choice' ? question.options.length : 0
-    const key = [lesson.id, scene, at, question.kind, optionCount, ...correct].join()
+    const position = [lesson.id, scene, at, question.kind, optionCount, ...correct].join()
+    // Several questions can be asked at one moment.
+    const key = keys.has(position) ? `${position},${id}` : position
+    keys.add(key)
     return [{ id: `q${new Hasher().string(key).value().toString(36)}`, stepIndex, question, correct }]
   })
 }

@@ -42,3 +42,15 @@ export function resolveLessonStep(
     notice: t('There is no step “{stepId}”, so this link opens the first step.', { stepId }),
   }
 }
+
+/** Whether a lesson's ID holds the whole lesson, as in the link to one that a user wrote. */
+export const isEncodedLesson = (id: string): boolean => /^m\d+\./.test(id)
+
+/**
+ * Resolves to the built-in or encoded lesson with this ID, or to an error message. Rejects if the parser, which only
+ * an encoded lesson needs, cannot be downloaded.
+ */
+export async function loadLesson(id: string): Promise<Lesson | string> {
+  if (isEncodedLesson(id)) return (await import('./lesson-links.ts')).decodeLessonLink(id)
+  return findLesson(id) ?? t(/* id: noSuchLesson */ 'There is no lesson at this address.')
+}

@@ -4,6 +4,10 @@ import { lessonUrlFragment, parseRoute, qrLandingUrlFragment } from './routes.ts
 test.for([
   ['', { kind: 'cluster', link: null }],
   ['#/', { kind: 'cluster', link: null }],
+  ['#/write', { kind: 'lessonEditor', source: null }],
+  ['#/write/scenario.figure-8', { kind: 'lessonEditor', source: 'scenario.figure-8' }],
+  ['#/homework/a-1', { kind: 'homework', lesson: 'a-1' }],
+  ['#/learn/m1.aB-/2', { kind: 'lesson', id: 'm1.aB-', stepNumber: 2 }],
   ['#/lectures', { kind: 'lectures', id: null }],
   ['#/lectures/a-1', { kind: 'lectures', id: 'a-1' }],
   ['#/talk/l1.abc/0', { kind: 'talk', source: 'l1.abc', stepNumber: 0 }],
@@ -107,6 +111,7 @@ test.for([
   '#/scenario/figure-8/3',
   '#w1.aB-_9_',
   '#w1.a-~w1.b-',
+  '#/learn/m1.aB-',
   '#/lectures/a-1',
   '#/talk/l1.aB-',
   '#/talk/l1.aB-/12',

@@ -21,8 +21,10 @@ export type Route =
   | { readonly kind: 'course'; readonly part: 'lessons' | 'outages' | 'exercises' }
   /** A generated practice question. Parts that the URL leaves out are null. */
   | { readonly kind: 'practice'; readonly topic: string | null; readonly seed: number | null }
-  /** A link can give `stepId` instead of a number, so that it survives edits to the lesson. */
+  /** `id` may be a whole encoded lesson (`m1.…`). A link can give `stepId` instead of a number, so that it survives edits to the lesson. */
   | { readonly kind: 'lesson'; readonly id: string; readonly stepNumber: number; readonly stepId?: string }
+  /** The editor of a saved lesson or of a copy of another, or the list of saved lessons if `source` is null. */
+  | { readonly kind: 'lessonEditor'; readonly source: string | null }
   /** The editor of a saved lecture, or the list of lectures if `id` is null. */
   | { readonly kind: 'lectures'; readonly id: string | null }
   /** A lecture being presented, given by its ID or as a whole encoded lecture. */
@@ -31,8 +33,8 @@ export type Route =
   /** The page for editing Raft logs. `logs` holds the encoded logs; null opens the default example. */
   | { readonly kind: 'board'; readonly logs: string | null }
   | { readonly kind: 'trace' }
-  /** The editor in which a teacher creates an assignment. */
-  | { readonly kind: 'homework' }
+  /** The editor in which a teacher creates an assignment. `lesson` is the ID of a saved lesson to add to it. */
+  | { readonly kind: 'homework'; readonly lesson: string | null }
   /** A student's view of the encoded assignment `source`. `item` is a lesson's ID or a kind of practice. */
   | {
       readonly kind: 'assignment'
@@ -69,13 +71,14 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
     }),
   ],
   [
-    /^#\/learn\/([\w-]+)(?:\/(\d{1,9}))?$/,
+    /^#\/learn\/([\w.-]+)(?:\/(\d{1,9}))?$/,
     (id = '', stepNumber) => ({ kind: 'lesson', id, stepNumber: parseStepNumber(stepNumber) }),
   ],
   [
-    /^#\/learn\/([\w-]+)\/([A-Za-z][\w-]*)$/,
+    /^#\/learn\/([\w.-]+)\/([A-Za-z][\w-]*)$/,
     (id = '', stepId = '') => ({ kind: 'lesson', id, stepNumber: 1, stepId }),
   ],
+  [/^#\/write(?:\/([\w.-]+))?$/, (source) => ({ kind: 'lessonEditor', source: source ?? null })],
   [/^#\/lectures(?:\/([\w-]+))?$/, (id) => ({ kind: 'lectures', id: id ?? null })],
   [
     /^#\/talk\/([\w.-]+)(?:\/(\d{1,9}))?$/,
@@ -84,7 +87,7 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
   [/^#\/speaker\/([\w-]+)$/, (presentationId = '') => ({ kind: 'speaker', presentationId })],
   [/^#\/board(?:\/(.*))?$/, (logs) => ({ kind: 'board', logs: logs || null })],
   [/^#\/experiments(?:\/(.*))?$/s, (source) => ({ kind: 'experiments', source: source || null })],
-  [/^#\/homework$/, () => ({ kind: 'homework' })],
+  [/^#\/homework(?:\/([\w-]+))?$/, (lesson) => ({ kind: 'homework', lesson: lesson ?? null })],
   [
     /^#\/assignment\/([^/]*)(?:\/([\w-]+)(?:\/(\d{1,9}))?)?$/,
     (source = '', item, stepNumber) => ({
@@ -199,7 +202,7 @@ export const SITE_SECTIONS: readonly SiteSection[] = [
   {
     label: t('Teach'),
     fragment: LECTURES_URL_FRAGMENT,
-    routes: ['lectures', 'talk', 'homework', 'grading'],
+    routes: ['lectures', 'talk', 'lessonEditor', 'homework', 'grading'],
     keywords: [t('lectures'), t('slides')],
   },
   {
@@ -236,6 +239,13 @@ export const scenarioUrlFragment = (id: string, stepNumber = 1): string =>
 /** Returns the URL fragment of a lesson at a step (1-based). */
 export const lessonUrlFragment = (id: string, stepNumber = 1): string =>
   withStepNumber(`${COURSE_URL_FRAGMENT}/${id}`, stepNumber)
+
+/** Returns the URL fragment of the lesson editor with a saved lesson or a copy of another, or of the list of saved lessons. */
+export const lessonEditorUrlFragment = (source?: string): string =>
+  source === undefined ? '#/write' : `#/write/${source}`
+
+/** Returns the URL fragment that adds a saved lesson to the assignment being written. */
+export const homeworkUrlFragment = (lessonId: string): string => `${HOMEWORK_URL_FRAGMENT}/${lessonId}`
 
 /** Returns the URL fragment of a practice question. */
 export const practiceUrlFragment = (topic: string, seed: number): string =>

@@ -55,9 +55,9 @@ const importLectureParts = () => import('../lectures/lecture-parts.ts')
 export async function loadRouteContent(route: Route): Promise<RouteContent | string> {
   if (route.kind === 'unknown') return UNKNOWN_ADDRESS_MESSAGE
   if (route.kind === 'lesson') {
-    const { findLesson, lessonToTourPart, resolveLessonStep } = await import('../lessons/lesson-parts.ts')
-    const lesson = findLesson(route.id)
-    if (lesson === undefined) return t(/* id: noSuchLesson */ 'There is no lesson at this address.')
+    const { loadLesson, lessonToTourPart, resolveLessonStep } = await import('../lessons/lesson-parts.ts')
+    const lesson = await loadLesson(route.id)
+    if (typeof lesson === 'string') return lesson
     const part = lessonToTourPart(lesson)
     const start = lessonUrlFragment(route.id)
     const { stepNumber, notice } = resolveLessonStep(lesson, route)

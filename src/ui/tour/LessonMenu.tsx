@@ -1,10 +1,12 @@
 import { ChevronDown, Ellipsis } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
 import { currentUrlFragment, navigate } from '#services/routing/navigation.ts'
-import { handoutUrlFragment } from '#services/routing/routes.ts'
+import { handoutUrlFragment, lessonEditorUrlFragment } from '#services/routing/routes.ts'
+import { getCurrentTourPart } from '#services/tour/tour.ts'
 import { CommandMenuItem, DropdownMenu, Menu } from '../components/DropdownMenu.tsx'
 import { DebuggerMenuItem } from '../debugger/DebuggerPane.tsx'
 import { useIsSmallScreen } from '../hooks/browser.ts'
+import { useTour } from '../hooks/use-tour.ts'
 
 interface Props {
   /** Whether the step shows a cluster rather than an experiment. */
@@ -18,6 +20,7 @@ interface Props {
 /** The menu with everything that a lesson offers besides its steps. */
 export function LessonMenu({ hasCluster, allowsSolutions, open }: Props) {
   const isSmallScreen = useIsSmallScreen()
+  const lessonId = useTour((tour) => getCurrentTourPart(tour).lesson?.id)
   const trigger = (
     <button type="button" className="button quiet lesson-menu" aria-label={t('More')}>
       {!isSmallScreen && t('More')}
@@ -44,6 +47,11 @@ export function LessonMenu({ hasCluster, allowsSolutions, open }: Props) {
       {allowsSolutions && (
         <Menu.Item className="menu-item" onClick={() => navigate(handoutUrlFragment(currentUrlFragment()))}>
           {t('Print as a handout')}
+        </Menu.Item>
+      )}
+      {allowsSolutions && lessonId !== undefined && (
+        <Menu.Item className="menu-item" onClick={() => navigate(lessonEditorUrlFragment(lessonId))}>
+          {t('Edit a copy')}
         </Menu.Item>
       )}
     </DropdownMenu>

@@ -48,7 +48,7 @@ const sourceSyntax = objectSyntax<LessonSource>(
 
 /** What a lesson's front matter can say. */
 export type FrontMatterFields = Pick<Lesson, 'title'> &
-  Partial<Omit<Lesson, 'scenes' | 'recap' | 'chapter'>> & {
+  Partial<Omit<Lesson, 'scenes' | 'recap' | 'chapter' | 'savedId'>> & {
     readonly chapter?: NonNullable<Lesson['chapter']>
   }
 

@@ -51,6 +51,4 @@ function formatStep(step: TourStep, details: LessonStepDetails) {
 }
 
 const omitEmpty = (fields: Readonly<Record<string, YamlData>>) =>
-  Object.fromEntries(
-    Object.entries(fields).filter(([name, value]) => value !== '' && !(name === 'order' && value === '0')),
-  )
+  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== '' && value !== '0'))

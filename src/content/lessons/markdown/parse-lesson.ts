@@ -12,6 +12,7 @@ import { frontMatterSyntax, RECAP_ID, stepFieldsSyntax } from './fields.ts'
 import { listSolutionItems } from './goal.ts'
 import { asksQuestion, readQuestion, splitStepText } from './questions.ts'
 import { DEFAULT_SCENE, mergeScripts, readScene } from './scene.ts'
+import { readMap } from './syntax.ts'
 import { timeSyntax } from './values.ts'
 
 const MINUTES_PER_STEP = 0.6
@@ -115,7 +116,11 @@ function readStep(section: Section, scenario: Scenario): { step: TourStep; detai
       ),
     )
   const checked = validateScenario(addStep(scenario, step))
-  if (!checked.ok) throw new MarkdownError(line, checked.sentence)
+  if (!checked.ok) {
+    const isHighlightWrong = validateScenario({ ...scenario, stops: [{ ...step, targets: [] }] }).ok
+    const highlight = isHighlightWrong ? readMap(section.fields).get('highlight') : undefined
+    throw new MarkdownError(highlight?.line ?? line, checked.sentence)
+  }
   const { expect: claims = {}, rules = [], teaches = [], predict: isPrediction = false } = fields
   const details = { id, title, section: group, claims, rules, teaches, isPrediction }
   return { step, details: { ...details, ...(fields.omit && { omits: fields.omit }) } }

@@ -44,7 +44,7 @@ export function parseYaml(text: string, firstLine: number): YamlNode {
 }
 
 /** Formats a value as one line of YAML. */
-const formatYamlLine = (data: YamlData): string =>
+export const formatYamlLine = (data: YamlData): string =>
   stringify(data, {
     schema: 'failsafe',
     collectionStyle: 'flow',

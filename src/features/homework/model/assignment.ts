@@ -2,6 +2,8 @@ import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS, type PracticeKind } from '#
 import { COURSE_CHALLENGES, type CourseChallenge } from '#content/challenges/challenges.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
+import { MAX_LESSON_FILE_LENGTH, parseLessonFile } from '#content/lessons/markdown/lesson-file.ts'
+import { Hasher } from '#core/base/hash.ts'
 import { sanitizeDisplayName } from '#core/base/visible.ts'
 import { ByteReader, ByteWriter, DecodeError } from '#core/scenario/encoding/bytes.ts'
 import {
@@ -13,6 +15,8 @@ import {
   textCodec,
 } from '#core/scenario/encoding/codec.ts'
 import { crc32, decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
+import { listGradedQuestions } from '#services/lessons/grading.ts'
+import { findLesson } from '#services/lessons/lesson-parts.ts'
 
 /** The maximum length of an assignment's title or a student's name, in UTF-16 code units. */
 export const MAX_NAME_LENGTH = 80
@@ -25,6 +29,8 @@ export interface AssignmentDefinition {
   readonly lessons: readonly string[]
   readonly practice: readonly { readonly kind: PracticeKind; readonly count: number }[]
   readonly challenges: readonly string[]
+  /** The teacher's own lessons, as Markdown. */
+  readonly ownLessons?: readonly string[]
   /** The version of the practice generator, and of the rules for students’ names. Defaults to the latest. */
   readonly version?: number
 }
@@ -38,19 +44,24 @@ export interface Assignment {
   readonly practice: AssignmentDefinition['practice']
   readonly challenges: readonly CourseChallenge[]
   readonly version: number
+  /** Whether the lessons' questions may have changed since the assignment's link was made. */
+  readonly isRevised?: boolean
 }
 
 /** Why an assignment link cannot be opened. */
 export type AssignmentLinkProblem = 'truncated' | 'damaged' | 'otherVersion'
 
 const LINK_PREFIX = 'h'
+/** Starts the ID that one of the teacher's own lessons has within an assignment. */
+const OWN_LESSON_PREFIX = 'own-'
 const MAX_ITEMS = 200
 
 /** Validates and encodes text of up to `MAX_NAME_LENGTH` characters. */
 export const shortTextCodec = textCodec(MAX_NAME_LENGTH)
 
 const versionCodec = integerCodec<number>(1, PRACTICE_GENERATOR_VERSION)
-const choicesCodec = objectCodec<Omit<AssignmentDefinition, 'version'>>({
+const ownLessonsCodec = arrayCodec(textCodec(MAX_LESSON_FILE_LENGTH), MAX_ITEMS)
+const choicesCodec = objectCodec<Omit<AssignmentDefinition, 'version' | 'ownLessons'>>({
   title: shortTextCodec,
   lessons: arrayCodec(shortTextCodec, MAX_ITEMS),
   practice: arrayCodec(
@@ -63,34 +74,66 @@ const choicesCodec = objectCodec<Omit<AssignmentDefinition, 'version'>>({
 /** Whether untrusted data has the shape of an assignment definition. */
 export function isAssignmentDefinition(value: unknown): value is AssignmentDefinition {
   if (!isJsonObject(value)) return false
-  const { version = PRACTICE_GENERATOR_VERSION, ...choices } = value
-  return versionCodec.validate(version) === null && choicesCodec.validate(choices) === null
+  const { version = PRACTICE_GENERATOR_VERSION, ownLessons = [], ...choices } = value
+  return (
+    versionCodec.validate(version) === null &&
+    ownLessonsCodec.validate(ownLessons) === null &&
+    choicesCodec.validate(choices) === null
+  )
 }
 
-function toBytes({
-  version = PRACTICE_GENERATOR_VERSION,
-  ...choices
-}: AssignmentDefinition): Uint8Array<ArrayBuffer> {
+/**
+ * Encodes a definition. Later versions of the format added fields at the end, and leave them out where they can, so
+ * that the IDs of existing assignments do not change.
+ * @param questions The lessons' checksum, which a link has but an ID does not.
+ */
+function toBytes(
+  { version = PRACTICE_GENERATOR_VERSION, ownLessons = [], ...choices }: AssignmentDefinition,
+  questions?: string,
+): Uint8Array<ArrayBuffer> {
   const writer = new ByteWriter()
   choicesCodec.write(writer, { ...choices, title: sanitizeDisplayName(choices.title) })
-  // Links of version 1 end here, and their IDs must not change.
-  if (version > 1) versionCodec.write(writer, version)
+  const hasOwnLessonsField = ownLessons.length > 0 || questions !== undefined
+  if (version > 1 || hasOwnLessonsField) versionCodec.write(writer, version)
+  if (hasOwnLessonsField) ownLessonsCodec.write(writer, ownLessons)
+  if (questions !== undefined) shortTextCodec.write(writer, questions)
   return writer.toBytes()
 }
 
-/** Looks up a definition's lessons and challenges, in course order. Unknown and repeated items are left out. */
+/** Looks up a definition's lessons and challenges, in course order. Unknown, invalid and repeated items are left out. */
 export const resolveAssignment = (definition: AssignmentDefinition): Assignment => ({
   id: crc32(toBytes(definition)).toString(36),
   title: sanitizeDisplayName(definition.title),
-  lessons: COURSE_LESSONS.filter(({ id }) => definition.lessons.includes(id)),
+  lessons: [
+    ...COURSE_LESSONS.filter((lesson) => definition.lessons.some((id) => findLesson(id) === lesson)),
+    ...(definition.ownLessons ?? []).flatMap((text, i) => {
+      const parsed = parseLessonFile(text)
+      return parsed.ok ? [{ ...parsed.lesson, id: `${OWN_LESSON_PREFIX}${i + 1}` }] : []
+    }),
+  ],
   practice: PRACTICE_KINDS.flatMap((kind) => definition.practice.find((set) => set.kind === kind) ?? []),
   challenges: COURSE_CHALLENGES.filter(({ id }) => definition.challenges.includes(id)),
   version: definition.version ?? PRACTICE_GENERATOR_VERSION,
 })
 
+/** Returns a checksum of the lessons' graded questions, which does not depend on their wording. */
+const hashLessonQuestions = ({ lessons }: Assignment): string =>
+  new Hasher()
+    .string(
+      lessons
+        .flatMap(listGradedQuestions)
+        .map(({ id }) => id)
+        .join(),
+    )
+    .value()
+    .toString(36)
+
 /** Encodes an assignment as URL-safe text such as `h1.…`. */
-export const encodeAssignmentLink = async (definition: AssignmentDefinition): Promise<string> =>
-  (await encodeUrlFragment(LINK_PREFIX, toBytes(definition))).slice(1)
+export async function encodeAssignmentLink(definition: AssignmentDefinition): Promise<string> {
+  const assignment = resolveAssignment(definition)
+  const questions = assignment.lessons.length > 0 ? hashLessonQuestions(assignment) : undefined
+  return (await encodeUrlFragment(LINK_PREFIX, toBytes(definition, questions))).slice(1)
+}
 
 /** Reverses `encodeAssignmentLink`. Problems are returned, not thrown. */
 export async function decodeAssignmentLink(encoded: string): Promise<Assignment | AssignmentLinkProblem> {
@@ -103,14 +146,19 @@ export async function decodeAssignmentLink(encoded: string): Promise<Assignment 
     const choices = choicesCodec.read(reader) as object
     const version = reader.atEnd ? 1 : (versionCodec.read(reader) as number)
     if (version > PRACTICE_GENERATOR_VERSION) return 'otherVersion'
-    const definition: unknown = { ...choices, version }
+    const ownLessons = reader.atEnd ? [] : (ownLessonsCodec.read(reader) as string[])
+    const questions = reader.atEnd ? null : shortTextCodec.read(reader)
+    const definition: unknown = { ...choices, version, ownLessons }
     if (!isAssignmentDefinition(definition)) return 'damaged'
     const assignment = resolveAssignment(definition)
     const isComplete =
       reader.atEnd &&
-      assignment.lessons.length === definition.lessons.length &&
+      definition.lessons.every(findLesson) &&
+      assignment.lessons.filter(({ id }) => id.startsWith(OWN_LESSON_PREFIX)).length === ownLessons.length &&
       assignment.challenges.length === definition.challenges.length
-    return isComplete ? assignment : 'otherVersion'
+    // A link without the checksum is older than the current lessons.
+    const isRevised = assignment.lessons.length > 0 && questions !== hashLessonQuestions(assignment)
+    return isComplete ? { ...assignment, ...(isRevised && { isRevised }) } : 'otherVersion'
   } catch (error) {
     if (error instanceof DecodeError) return 'damaged'
     throw error

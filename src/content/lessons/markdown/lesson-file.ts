@@ -1,0 +1,113 @@
+import { EventBudgetError, withEventBudget } from '#analysis/goals/event-budget.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { Lesson, LessonStepDetails } from '../lesson.ts'
+import { parseMarkdownDocument } from './document.ts'
+import { MarkdownError } from './error.ts'
+import { formatLesson } from './format-lesson.ts'
+import { readLesson } from './parse-lesson.ts'
+
+/** The size limit of a lesson that a user wrote, in UTF-16 code units. */
+export const MAX_LESSON_FILE_LENGTH = 60_000
+
+/** How many events reading a user's lesson may simulate, and checking it may simulate again. */
+export const MAX_LESSON_EVENTS = 300_000
+
+/** Says that a lesson exceeds `MAX_LESSON_EVENTS`. */
+export const describeLongLesson = (): string =>
+  t(
+    /* id: lessonSimulatesTooMuch */ 'This lesson takes too long to simulate, so it was not checked. Use earlier times, shorter waits or fewer commands.',
+  )
+
+/** A mistake in a lesson file: its 1-based line, and a sentence for the author. */
+export interface LessonMistake {
+  readonly line: number
+  readonly sentence: string
+}
+
+/** A lesson with the line of each of its steps by ID, or the first mistake in its file. */
+export type LessonFileResult =
+  | { readonly ok: true; readonly lesson: Lesson; readonly lines: ReadonlyMap<string, number> }
+  | ({ readonly ok: false } & LessonMistake)
+
+/** Parses an untrusted lesson file. The lesson belongs to no chapter of the course. Mistakes are returned, not thrown. */
+export function parseLessonFile(text: string): LessonFileResult {
+  if (text.length > MAX_LESSON_FILE_LENGTH) {
+    const sentence = t('A lesson can have at most {limit} characters.', { limit: MAX_LESSON_FILE_LENGTH })
+    return { ok: false, line: text.slice(0, MAX_LESSON_FILE_LENGTH).split('\n').length, sentence }
+  }
+  try {
+    const document = parseMarkdownDocument(text)
+    const lines = new Map(document.sections.map(({ id, line }) => [id, line]))
+    const lesson = withEventBudget(MAX_LESSON_EVENTS, () => readLesson(document))
+    return { ok: true, lesson: { ...lesson, chapter: null }, lines }
+  } catch (error) {
+    if (error instanceof MarkdownError) return { ok: false, line: error.line, sentence: error.message }
+    if (error instanceof EventBudgetError) return { ok: false, line: 1, sentence: describeLongLesson() }
+    // Thousands of nested quotes or brackets overflow the parsers' stack.
+    if (error instanceof RangeError)
+      return { ok: false, line: 1, sentence: t('This file could not be read.') }
+    throw error
+  }
+}
+
+/** Formats a mistake with its line. */
+export const describeLessonMistake = ({ line, sentence }: LessonMistake): string =>
+  t(/* id: lessonMistake */ 'Line {line}: {sentence}', { line, sentence })
+
+/** Formats a lesson as a file for someone else to edit, without the fields that only the course uses. */
+export function formatLessonCopy({
+  title,
+  description,
+  misconception,
+  sources,
+  scenes,
+  recap,
+}: Lesson): string {
+  return formatLesson({
+    ...BLANK_LESSON,
+    title,
+    description,
+    misconception,
+    ...(sources && { sources }),
+    scenes,
+    recap,
+  })
+}
+
+/**
+ * Formats a scenario and its tour as a lesson file.
+ * @param details The IDs, titles and claims of the steps, if they have any. Otherwise, the steps are numbered.
+ */
+export function formatTourAsLesson(
+  title: string,
+  scenario: Scenario,
+  details: readonly LessonStepDetails[] = [],
+): string {
+  const steps = scenario.stops.map(
+    (_, i) =>
+      details[i] ?? {
+        id: `step-${i + 1}`,
+        title: t('Step {number}', { number: i + 1 }),
+        section: '',
+        claims: {},
+        rules: [],
+        teaches: [],
+        isPrediction: false,
+      },
+  )
+  return formatLesson({ ...BLANK_LESSON, title, scenes: [{ scenario: { ...scenario, name: '' }, steps }] })
+}
+
+const BLANK_LESSON: Lesson = {
+  id: '',
+  title: '',
+  description: '',
+  chapter: null,
+  order: 0,
+  minutes: 0,
+  thumbnail: '',
+  misconception: '',
+  scenes: [],
+  recap: [],
+}
