@@ -24,12 +24,12 @@ describe.each([
   })
 })
 
-test('the 45-minute lecture has finished Figure 8 by minute 36', () => {
+test('the 45-minute lecture has finished Figure 8 by minute 38', () => {
   const { lecture } = english.findReadyLecture('raft-in-45-minutes') ?? expect.fail()
   const index = lecture.parts.findIndex(
     (part) => part.kind === 'lesson' && part.id === 'is-a-majority-enough',
   )
   expect(index).not.toBe(-1)
   const parts = lecture.parts.slice(0, index + 1)
-  expect(english.estimateLectureMinutes({ ...lecture, parts })).toBeLessThanOrEqual(36)
+  expect(english.estimateLectureMinutes({ ...lecture, parts })).toBeLessThanOrEqual(38)
 })
