@@ -1,10 +1,12 @@
 import { allowsKind } from '#analysis/goals/controls.ts'
 import { describeIntervention } from '#content/narration/interventions.ts'
-import { formatPartitionGroups } from '#content/narration/sentence.ts'
+import { formatNodeList, formatPartitionGroups } from '#content/narration/sentence.ts'
+import { describeSettingsChange } from '#content/narration/settings.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import { GOAL_KEY, type GoalControl, type GoalQuestion, groupMovesByClick } from '#core/scenario/goal.ts'
+import { translateStoredName } from '#core/scenario/stored-text.ts'
 import type { Intervention } from '#core/simulation/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -114,29 +116,56 @@ export const formatSolution = ({ solution, isImpossible }: GoalQuestion): string
         .map(({ acts: [act] }) => formatMove(act))
         .join(' → ')
 
-/** Words an intervention as something to do, such as "Crash S1". */
+/** Words an intervention as something to do, such as "Crash S1". Rare kinds are worded as events instead. */
 export function formatMove(act: Intervention): string {
-  const server = 'server' in act && act.server !== null ? formatNodeName(act.server) : null
-  if (act.kind === 'Heal') return t('Heal the network')
-  if (act.kind === 'Partition')
-    return t('Split off {servers}', {
-      servers: formatPartitionGroups(act.groups.slice(0, Math.max(1, act.groups.length - 1))),
-    })
-  if (act.kind === 'Command' && act.command.kind === 'Get') {
+  switch (act.kind) {
+    case 'Heal':
+      return t('Heal the network')
+    case 'Partition':
+      return t('Split off {servers}', {
+        servers: formatPartitionGroups(act.groups.slice(0, Math.max(1, act.groups.length - 1))),
+      })
+    case 'Command':
+      return formatCommandMove(act)
+    case 'Change':
+      return t('Try {settings}', { settings: describeSettingsChange(act.settings) })
+    case 'ChangeMembers':
+      return act.remove.length === 0
+        ? t('Add {server}', { server: formatNodeList(act.add) })
+        : describeIntervention(act)
+    case 'CrashSite':
+      return t('Crash {server}', { server: translateStoredName(act.site) })
+    case 'DisconnectSite':
+      return t('Isolate {server}', { server: translateStoredName(act.site) })
+    default:
+      return formatServerMove(act) ?? describeIntervention(act)
+  }
+}
+
+function formatCommandMove(act: Extract<Intervention, { kind: 'Command' }>): string {
+  const server = act.server === null ? null : formatNodeName(act.server)
+  if (act.command.kind === 'Get') {
     const { key } = act.command
     return server === null ? t('Read {key}', { key }) : t('Read {key} from {server}', { key, server })
   }
-  if (act.kind === 'Command') {
-    const command = formatCommandAsInLog(act.command)
-    return server === null
-      ? t('Send {command}', { command })
-      : t('Send {command} to {server}', { command, server })
-  }
-  if (server === null) return describeIntervention(act)
+  const command = formatCommandAsInLog(act.command)
+  return server === null
+    ? t('Send {command}', { command })
+    : t('Send {command} to {server}', { command, server })
+}
+
+function formatServerMove(act: Intervention): string | null {
+  if (!('server' in act) || act.server === null) return null
+  const server = formatNodeName(act.server)
   if (act.kind === 'Crash') return t('Crash {server}', { server })
   if (act.kind === 'Restart') return t('Restart {server}', { server })
+  if (act.kind === 'RestartWithoutTail')
+    return t('Restart {server} without its last {count, plural, one {entry} other {# entries}}', {
+      server,
+      count: act.count,
+    })
   if (act.kind === 'Pause') return t('Pause {server}', { server })
   if (act.kind === 'Resume') return t('Resume {server}', { server })
   if (act.kind === 'TimeOut') return t('Time out {server}', { server })
-  return act.kind === 'Isolate' ? t('Isolate {server}', { server }) : describeIntervention(act)
+  return act.kind === 'Isolate' ? t('Isolate {server}', { server }) : null
 }
