@@ -7,6 +7,7 @@ import { advanceWorldTo } from '#core/simulation/position.ts'
 import { World } from '#core/simulation/world.ts'
 import { findLessonProblems } from '../check-lesson.ts'
 import { RAFT_FAQ } from '../faq.ts'
+import type { Lesson } from '../lesson.ts'
 import { COURSE_LESSONS } from './course.ts'
 
 const hasEntry = (world: World, id: number, index: number): boolean =>
@@ -48,6 +49,20 @@ test('every FAQ entry refers to an existing step', () => {
       .length ?? 0
   expect(RAFT_FAQ.filter(({ lesson, step }) => step > countSteps(lesson))).toEqual([])
   expect(RAFT_FAQ.length).toBeGreaterThanOrEqual(25)
+})
+
+const listSteps = ({ scenes }: Lesson) =>
+  scenes.flatMap(({ scenario, steps }) => scenario.stops.map((step, i) => ({ ...step, ...steps[i] })))
+const isPlayed = ({ question }: TourStep) => question?.kind === 'goal' || question?.kind === 'decide'
+
+test('every lesson has a goal to reach or a server to be', () => {
+  expect(COURSE_LESSONS.filter((lesson) => !listSteps(lesson).some(isPlayed)).map(({ id }) => id)).toEqual([])
+})
+
+test('at least a third of all steps, recaps included, ask the learner to act or predict', () => {
+  const steps = COURSE_LESSONS.flatMap(listSteps)
+  const activeSteps = steps.filter((step) => isPlayed(step) || step.isPrediction)
+  expect(activeSteps.length / (steps.length + COURSE_LESSONS.length)).toBeGreaterThanOrEqual(1 / 3)
 })
 
 describe.each(COURSE_LESSONS.map((lesson) => [lesson.title, lesson] as const))('%s', (_, lesson) => {
