@@ -19,6 +19,7 @@ import {
   waitForCluster,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
+import { getFaqEntry } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 const busyCluster = (servers: number) => scenarioLinkAt(scenarioWithServers(servers, { clientRate: 20 }), 700)
@@ -182,8 +183,9 @@ test.describe('the command palette', () => {
     ).toBeFocused()
     await runCommand(page, 'Log repair (Figure 7)')
     await expect(serverButton(page, 7)).toBeVisible()
-    await runCommand(page, sourceText('faqRandomTimeouts'))
-    await expect(page).toHaveURL(/#\/learn\/two-ask-at-once\/7/)
+    const { text, lesson, step } = getFaqEntry('timeouts random')
+    await runCommand(page, text)
+    await expect(page).toHaveURL(new RegExp(`#/learn/${lesson}/${step}$`))
   })
 
   test('defines terms, and says when nothing matches', async ({ page }) => {

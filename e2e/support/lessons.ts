@@ -1,6 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { dequal } from 'dequal'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import { type FaqEntry, RAFT_FAQ } from '#content/lessons/faq.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
@@ -43,6 +44,13 @@ export function getTourText(id: string, number: number): string {
   const step = SCENARIO_LIBRARY.find((entry) => entry.id === id)?.scenario.stops[number - 1]
   if (step === undefined) throw new Error(`${id} has no step ${number}`)
   return toShownText(step.text)
+}
+
+/** Returns the first common question with these words, and the step that answers it. Throws if there is none. */
+export function getFaqEntry(words: string): FaqEntry {
+  const entry = RAFT_FAQ.find(({ text }) => text.includes(words))
+  if (entry === undefined) throw new Error(`no question has the words “${words}”`)
+  return entry
 }
 
 /** Returns the 1-based number of a lesson's first step with a question of this kind, or 0. */

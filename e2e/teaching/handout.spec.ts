@@ -31,9 +31,10 @@ test('lessons and scenarios can be printed as handouts', async ({ page }) => {
       worksheet.locator('ol > li:not(.handout-new-page)', { hasText: withoutMarkup(step.text) }),
     ).toHaveCount(0)
   const pages = (await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type \/Page\b/g) ?? []
-  // The questions, the steps and the solutions each start a page, and a page holds at least two steps.
+  // The questions, the steps and the solutions each start a page. A page holds at least two steps, or one question.
+  const askingSteps = steps.filter(({ question }) => question !== null)
   expect(pages.length).toBeGreaterThanOrEqual(3)
-  expect(pages.length).toBeLessThanOrEqual(Math.ceil(steps.length / 2) + questions.length + 2)
+  expect(pages.length).toBeLessThanOrEqual(Math.ceil(steps.length / 2) + askingSteps.length + 2)
   await page.getByRole('button', { name: 'Back' }).click()
   await expect(page).toHaveURL(/two-leaders\/2$/)
 

@@ -9,6 +9,7 @@ import { expectNoAxeViolations } from '../support/axe.ts'
 import {
   chooseLessonOption,
   findQuestionStep,
+  getFaqEntry,
   getLesson,
   getStepText,
   listLessonSteps,
@@ -151,8 +152,9 @@ test('a step’s text waits until its state has been simulated', async ({ page }
 test('a search result links to the step that answers it', async ({ page }) => {
   await page.goto('/#/learn')
   await page.getByRole('searchbox').fill('timeouts random')
-  await page.getByRole('link', { name: sourceText('faqRandomTimeouts') }).click()
-  await expect(stepPanel(page)).toContainText(getStepText('two-ask-at-once', 7))
+  const { text, lesson, step } = getFaqEntry('timeouts random')
+  await page.getByRole('link', { name: text }).click()
+  await expect(stepPanel(page)).toContainText(getStepText(lesson, step))
 })
 
 test('a challenge gives hints, is played on the picture and is then marked as solved', async ({ page }) => {
