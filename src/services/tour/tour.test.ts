@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -11,6 +11,7 @@ import {
 } from '#engine/client/run/testing/animation-frames.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { addIntervention, redoEdit, renameScenario, undoEdit } from '../actions/edit.ts'
+import { findLesson } from '../lessons/lesson-parts.ts'
 import { setToast, startPresenting, stopPresenting, uiStore } from '../ui-state/ui-store.ts'
 import { revealAnswerOrAdvanceTour } from './questions.ts'
 import {
@@ -291,6 +292,18 @@ test('a tour moves forward and backward across scenes', async () => {
   goToAdjacentTourStep(run, -1)
   await settle()
   expect(run.state.getState().frame?.servers[0]?.state).toBe('up')
+})
+
+test('a new scene that opens with a task plays only its lead-in', async () => {
+  const scenes = findLesson('is-a-majority-enough')?.scenes.map(({ scenario }) => scenario) ?? []
+  const steps = scenes.flatMap(({ stops }) => stops)
+  const index = steps.findIndex(({ question }) => question?.kind === 'goal')
+  void startTour(run, [{ title: 'Figure 8', notes: '', fragment: null, scenes }], index - 1)
+  await settle()
+  const opened = vi.spyOn(run, 'open')
+  goToAdjacentTourStep(run, 1)
+  await settle()
+  expect(opened.mock.calls[0]?.[0].view.at).toBe((steps[index]?.at ?? 0) - millis(100))
 })
 
 test('a violation tour steps through the causes in the same run', async () => {

@@ -162,6 +162,8 @@ function createScenarioTour(
 
 /** The longest that a tour plays from one step to the next, in milliseconds. A longer way is sped up. */
 const MAX_STEP_ANIMATION_MS = 30_000
+/** How much of a new scene is played before a goal or a decision: enough for an election or a commit. */
+const TASK_LEAD_IN_MICROS = 100_000
 
 /**
  * Starts a tour through the given parts at step `index` (0-based across all parts, clamped). Resolves when
@@ -360,12 +362,15 @@ function openScene(
 
 /**
  * Opens the scenario of a tour step at the current playback time. If the old and new scenarios diverge before
- * that time, opens it just before they diverge.
+ * that time, opens it just before they diverge. A task describes one moment, so only its lead-in is played.
  */
 function transitionToScene(run: Run, entry: TourEntry): Promise<void> {
   const { scenario } = run.state.getState()
   const next = getTourStore(run).getState().scenes[entry.scene] ?? scenario
-  const at = Math.min(Math.floor(run.player.now), lastCommonTime(scenario, next)) as Micros
+  const kind = entry.step.question?.kind
+  const earliest = kind === 'goal' || kind === 'decide' ? entry.step.at - TASK_LEAD_IN_MICROS : 0
+  const commonTime = Math.min(Math.floor(run.player.now), lastCommonTime(scenario, next))
+  const at = Math.max(commonTime, earliest) as Micros
   return openScene(run, entry, { at, skip: null })
 }
 
