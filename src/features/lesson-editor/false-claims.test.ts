@@ -22,3 +22,15 @@ test.for([
     { sentence: expect.stringMatching(sourcePattern('lessonSimulatesTooMuch')) },
   ]),
 )
+
+test.for([
+  ['a field without its quote', 'Text.\nat: 500 ms'],
+  ['an insecure link', 'Text.\nSee [the lab](http://example.org/lab).'],
+  ['a link to a script', 'Text.\nSee [this](javascript:alert).'],
+  [
+    'a solution with an unknown server',
+    '> goal: {down: [S1]}\n> solution: [crash S9]\n> allow: [crash]\n\n### Go.',
+  ],
+])('%s is reported on its own line', ([, body]) =>
+  expect(listMistakes(`---\ntitle: A\n---\n\n## Step\n${body}\n`)).toMatchObject([{ line: 7 }]),
+)

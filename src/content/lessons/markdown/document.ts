@@ -48,6 +48,9 @@ type Block = MarkedToken & { readonly line: number }
 const marked = new Marked({ gfm: true })
 const FRONT_MATTER = /^---[ \t]*\n(.*?)^---[ \t]*$/ms
 const EXPLICIT_ID = /\s*\{#([^{}]*)\}$/
+const UNSUPPORTED_SCHEME = /^(?!https:)[a-z][\w+.-]*:/i
+/** One of the most common fields of a step, written as text. */
+const UNQUOTED_FIELD = /^(?:at|focus|highlight|expect|predict|goal|allow|solution|decide): /m
 const COMMENT = /^<!--((?:(?!-->).)*)-->\s*$/s
 
 /**
@@ -111,19 +114,36 @@ function listBlocks(text: string, firstLine: number): Block[] {
     const block = { ...token, line } as Block
     line += countLines(token.raw)
     if (token.type === 'space' || token.type === 'hr') return []
-    if (token.type !== 'html' || !COMMENT.test(token.raw.trim())) rejectEmbeddedContent(block)
+    if (token.type !== 'html' || !COMMENT.test(token.raw.trim())) rejectUnsupportedContent(block)
     return [block]
   })
 }
 
-function rejectEmbeddedContent(block: Block): void {
-  marked.walkTokens([block as Token], ({ type, raw }) => {
-    if (type !== 'html' && type !== 'image') return
-    throw new MarkdownError(
-      block.line + countLines(block.raw.slice(0, Math.max(0, block.raw.indexOf(raw)))),
-      t(/* id: noHtmlOrImages */ 'A lesson cannot contain HTML or images. Remove this, or write it as text.'),
-    )
+function rejectUnsupportedContent(block: Block): void {
+  marked.walkTokens([block as Token], (token) => {
+    const mistake = describeUnsupportedToken(token as MarkedToken)
+    if (mistake === null) return
+    const offset = Math.max(0, block.raw.indexOf(token.raw))
+    throw new MarkdownError(block.line + countLines(block.raw.slice(0, offset)), mistake)
   })
+  const field = block.type === 'paragraph' ? UNQUOTED_FIELD.exec(block.raw) : null
+  if (field !== null)
+    throw new MarkdownError(
+      block.line + countLines(block.raw.slice(0, field.index)),
+      t(/* id: fieldOutsideQuote */ 'Start this line with “> ”, and put it right below the step’s title.'),
+    )
+}
+
+function describeUnsupportedToken(token: MarkedToken): string | null {
+  if (token.type === 'html' || token.type === 'image')
+    return t(
+      /* id: noHtmlOrImages */ 'A lesson cannot contain HTML or images. Remove this, or write it as text.',
+    )
+  if (token.type === 'link' && token.raw.startsWith('[') && UNSUPPORTED_SCHEME.test(token.href))
+    return t(
+      /* id: unsupportedLink */ 'A link must start with “https://”, or with “#/” for a page of Whitewater.',
+    )
+  return null
 }
 
 function readHeading({ text, line }: Block & Tokens.Heading, earlier: readonly Section[]) {

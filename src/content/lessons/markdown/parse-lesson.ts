@@ -83,6 +83,12 @@ const addStep = (scenario: Scenario, step: TourStep): Scenario => ({
 const findStepEnd = (scenario: Scenario, step: TourStep) =>
   step.question?.kind === 'goal' ? findSolutionEnd(scenario, step, step.question) : step
 
+/** Names the field that makes a step invalid, or returns `null` if it is neither of the two that name servers most. */
+function findInvalidField(scenario: Scenario, step: TourStep): 'solution' | 'highlight' | null {
+  if (!validateScenario({ ...addStep(scenario, step), stops: [] }).ok) return 'solution'
+  return validateScenario({ ...scenario, stops: [{ ...step, targets: [] }] }).ok ? 'highlight' : null
+}
+
 /** Reads the step that follows those in `scenario`. */
 function readStep(section: Section, scenario: Scenario): { step: TourStep; details: LessonStepDetails } {
   const { id, title, group, line, notes } = section
@@ -117,9 +123,8 @@ function readStep(section: Section, scenario: Scenario): { step: TourStep; detai
     )
   const checked = validateScenario(addStep(scenario, step))
   if (!checked.ok) {
-    const isHighlightWrong = validateScenario({ ...scenario, stops: [{ ...step, targets: [] }] }).ok
-    const highlight = isHighlightWrong ? readMap(section.fields).get('highlight') : undefined
-    throw new MarkdownError(highlight?.line ?? line, checked.sentence)
+    const field = readMap(section.fields).get(findInvalidField(scenario, step) ?? '')
+    throw new MarkdownError(field?.line ?? line, checked.sentence)
   }
   const { expect: claims = {}, rules = [], teaches = [], predict: isPrediction = false } = fields
   const details = { id, title, section: group, claims, rules, teaches, isPrediction }
