@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
+import { GLOSSARY, type GlossaryEntry } from '#content/narration/glossary.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   chooseClusterOption,
@@ -193,7 +194,8 @@ test.describe('the command palette', () => {
     await page.keyboard.press('Control+k')
     await expect(palette(page).getByRole('combobox')).toBeFocused()
     await page.keyboard.type('matchindex')
-    await expect(palette(page).getByRole('option').first()).toContainText(sourceText('matchIndexDefinition'))
+    const { definition } = GLOSSARY.find(({ word }) => word === 'matchIndex') as GlossaryEntry
+    await expect(palette(page).getByRole('option').first()).toContainText(definition)
     await expectNoAxeViolations(page, 'results', '[role=dialog]')
     await page.keyboard.type(' xyzzy')
     await expect(palette(page)).toContainText(sourceText('noMatches', { query: 'matchindex xyzzy' }))

@@ -320,7 +320,7 @@ test.each(byTestSize({ quick: [1], full: [1, 2] }))(
     expect(shown).toContainEqual(
       expect.stringMatching(/same, but it comes ([\d.]+ ms) earlier.* same, but it comes \1 later/),
     )
-    expect(shown.filter((text) => /entr(y|ies)|is (still )?in term/.test(text))).toEqual([])
+    expect(shown.filter((text) => /entr(y|ies)|is (\w+ )?in term/.test(text))).toEqual([])
   },
 )
 
