@@ -26,6 +26,8 @@ import { copyInstrumentedBuild, PAGE_ERRORS_STORAGE_KEY } from './site.ts'
 const SCREENSHOTS = 'node_modules/.cache/whitewater/browsers'
 const LEADER = '[aria-label*=", leader, term"]'
 const SERVERS = '.server[aria-label]'
+/** A step may show a close-up or a decision in place of the ring. All are drawn from the simulation. */
+const PICTURE = `${SERVERS}, .close-up .logs-drawing, .decision`
 const engine = inject('engine')
 let driver: WebDriver
 let folder: string
@@ -202,7 +204,7 @@ test.for(COURSE_LESSONS)('simulates every step of the lesson $id', async ({ id, 
   // A worker can die after its first response, so one step is not enough. Going backward skips the questions.
   for (let step = steps; step >= 1; step--) {
     await expect.poll(() => driver.getCurrentUrl()).toMatch(new RegExp(`/${step === 1 ? id : step}$`))
-    await expectShown(SERVERS)
+    await expectShown(PICTURE)
     await expect.poll(() => find('[aria-label="Current step"]').getText()).toMatch(/\w/)
     expect(await read('.failure')).toEqual([])
     if (step > 1) await press(Key.ARROW_LEFT)
@@ -265,7 +267,7 @@ test('runs an experiment and opens one of its runs', async () => {
 
 test('exports a video with every frame', async () => {
   await open(`${site}#/scenario/figure-8/3`)
-  await expectShown(SERVERS)
+  await expectShown(PICTURE)
   // Keeps the file in the page instead of downloading it.
   await driver.executeScript(`
     HTMLAnchorElement.prototype.click = () => {}

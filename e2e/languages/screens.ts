@@ -57,9 +57,10 @@ export class ScreenWalker {
     await this.visit(message)
   }
 
-  /** Clicks a button that opens another window, and visits that window. */
+  /** Chooses a menu item that opens another window, and visits that window. */
   async popup(message: string): Promise<void> {
-    const [popup] = await Promise.all([this.page.waitForEvent('popup'), this.click(message)])
+    const item = this.page.getByRole('menuitem', { name: this.text(message) })
+    const [popup] = await Promise.all([this.page.waitForEvent('popup'), item.click()])
     await expect(popup.locator('.server').first()).toBeVisible()
     await new ScreenWalker(popup, this.messages, this.onScreen).visit('other window')
   }
@@ -172,7 +173,7 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
     await walker.open('unsafe', await scenarioLinkAt(scenarioWithServers(3, { countMinority: true }), 1))
     await walker.command('Find a violation')
     await walker.page.getByRole('button', { name: walker.text('Start'), exact: true }).click()
-    const tour = walker.page.getByRole('region', { name: walker.text('Tour') })
+    const tour = walker.page.getByRole('region', { name: walker.text('Current step') })
     await expect(tour).toBeVisible({ timeout: 60_000 })
     await walker.visit('first step')
     // Not a click, because a phone has no room for the steps' buttons.
@@ -187,6 +188,7 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
     await walker.page.getByRole('searchbox').fill('PreVote')
     await walker.visit('search results')
     await walker.open('last step', `#/learn/${LESSON_ID}/${listLessonSteps(LESSON_ID).length}`)
+    await walker.click('Show answer')
     await walker.click('Finish lesson')
     // One step for each kind of question.
     const questionSteps = new Map(

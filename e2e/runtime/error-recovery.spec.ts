@@ -93,7 +93,7 @@ test.describe('a simulation worker failure', () => {
 
   test('is reported in a lesson, which can be restarted', async ({ page }) => {
     await blockWorkerScript(page)
-    await page.goto('/#/learn/is-a-majority-enough')
+    await page.goto('/#/learn/two-leaders')
     const panel = failurePanel(page)
     await expect(panel).toBeVisible()
     await clearWorkerFaults(page)

@@ -22,6 +22,7 @@ import {
   setSlowdown,
   waitForCluster,
 } from '../support/app.ts'
+import { listLessonSteps } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 const TRUNCATED_ERROR = sourceText('linkIncomplete')
@@ -179,10 +180,11 @@ test('the event history exports as text and as a Mermaid diagram', async ({ page
 
 test('a link opens despite appended text, and a wrong one says so', async ({ page }) => {
   const steps = page.locator('.lesson-count')
+  const count = listLessonSteps('is-a-majority-enough').length
   await page.goto('/#/learn/is-a-majority-enough/2）。?utm_source=chat')
-  await expect(steps).toHaveText('2 / 8')
+  await expect(steps).toHaveText(`2 / ${count}`)
   await page.goto('/#/learn/is-a-majority-enough/100')
-  await expect(page.getByRole('status').getByText(describeMissingStep(100, 8))).toBeVisible()
+  await expect(page.getByRole('status').getByText(describeMissingStep(100, count))).toBeVisible()
   await page.goto('/#/lern/two-leaders')
   await expect(page.getByText(UNKNOWN_ADDRESS_MESSAGE)).toBeVisible()
   await page.getByRole('button', { name: 'Open the simulator' }).click()

@@ -71,6 +71,13 @@ export async function chooseLessonOption(page: Page, name: string): Promise<void
 export const waitForTourStep = (page: Page): Promise<void> =>
   expect(page.locator('.step-text[data-animating]')).toHaveCount(0, { timeout: 45_000 })
 
+/** Picks a new commitIndex on the board of a decision, whose server has committed nothing yet. */
+function chooseCommitIndex(page: Page, index: number): Promise<void> {
+  const board = page.getByRole('region', { name: 'Your decision' })
+  const name = index === 0 ? /^Leave commitIndex/ : new RegExp(`^index ${index},`)
+  return board.getByRole('button', { name }).click()
+}
+
 /** Enters an answer to the question on screen and checks it. */
 export async function submitAnswer(
   page: Page,
@@ -80,6 +87,7 @@ export async function submitAnswer(
   const click = (name = '') => stepPanel(page).getByRole('button', { name, exact: true }).click()
   for (const value of answer) {
     if (question.kind === 'number') await stepPanel(page).getByLabel('Your answer').fill(`${value}`)
+    else if (question.kind === 'decide') await chooseCommitIndex(page, value)
     else if (question.kind === 'choice') await click(question.options[value]?.text)
     else await click(value === NO_SERVER_ANSWER ? 'None' : `S${value}`)
   }

@@ -43,7 +43,7 @@ test('a breakpoint that is set in present mode pauses the presentation', async (
 })
 
 test('in a lesson, the pane closes for a question and returns with the answer', async ({ page }) => {
-  await page.goto('/#/learn/whose-log-is-right/4')
+  await page.goto('/#/learn/whose-log-is-right/7')
   const stop = page.getByRole('region', { name: 'Current step' })
   await expect(stop.locator('.step-text')).toBeVisible()
   await chooseLessonOption(page, name)
@@ -56,15 +56,15 @@ test('in a lesson, the pane closes for a question and returns with the answer', 
   await stop.getByRole('button', { name: 'Return to this step' }).click()
   await expect(stop).not.toContainText(sourceText('movedFromStep'))
 
-  await stop.getByRole('button', { name: 'Step 5' }).click()
-  await expect(stop).toContainText(getStepText('whose-log-is-right', 5))
+  await stop.getByRole('button', { name: 'Step 2' }).click()
+  await expect(stop).toContainText(getStepText('whose-log-is-right', 2))
   await page.keyboard.press('d')
   await expect(page.getByText(sourceText('panelHidesAnswer'))).toBeVisible()
   await expect(pane(page)).toBeHidden()
   await stop.getByRole('button', { name: 'Show answer' }).click()
   await expect(pane(page)).toBeVisible()
   await page.keyboard.press('y')
-  await expect(pane(page).getByRole('listitem').first()).toContainText('S7')
+  await expect(pane(page).getByRole('listitem').first()).toContainText('S1')
 })
 
 test('an embed starts with the requested panel, which the reader can switch and close', async ({ page }) => {

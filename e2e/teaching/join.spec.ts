@@ -12,7 +12,13 @@ import {
   tourBar,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { chooseLessonOption, getLesson, getStepText, getTourText } from '../support/lessons.ts'
+import {
+  chooseLessonOption,
+  getLesson,
+  getStepText,
+  getTourText,
+  listLessonSteps,
+} from '../support/lessons.ts'
 import { scanQrCode } from '../support/qr-code.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -32,10 +38,11 @@ async function readQrUrl(page: Page): Promise<string> {
 test('a phone joins a lesson at the presented step', async ({ page, newIsolatedPage }) => {
   await page.setViewportSize(PROJECTOR)
   const { title } = getLesson('is-a-majority-enough')
+  const count = listLessonSteps('is-a-majority-enough').length
   await page.goto('/#/learn/is-a-majority-enough/5')
-  await expect(page.getByText('5 / 8')).toBeVisible()
+  await expect(page.getByText(`5 / ${count}`)).toBeVisible()
   await chooseLessonOption(page, 'Show a QR code')
-  await expect(dialogByTitle(page, title)).toContainText('Step 5 of 8')
+  await expect(dialogByTitle(page, title)).toContainText(`Step 5 of ${count}`)
   const url = await readQrUrl(page)
   await expect(dialogByTitle(page, title)).toContainText(url.replace('http://', ''))
 
@@ -44,8 +51,8 @@ test('a phone joins a lesson at the presented step', async ({ page, newIsolatedP
   await expect(phone.getByRole('heading', { name: title })).toBeVisible()
   await expect(phone.getByText(sourceText('raftIntroduction'))).toBeVisible()
   await expect(phone).toHaveTitle(`${title} — Whitewater`)
-  await phone.getByRole('link', { name: 'Join at step 5 of 8' }).click()
-  await expect(phone.getByText('5 / 8')).toBeVisible()
+  await phone.getByRole('link', { name: `Join at step 5 of ${count}` }).click()
+  await expect(phone.getByText(`5 / ${count}`)).toBeVisible()
   await expect(phone.getByRole('region', { name: 'Current step' })).toContainText(
     getStepText('is-a-majority-enough', 5),
   )
@@ -53,9 +60,9 @@ test('a phone joins a lesson at the presented step', async ({ page, newIsolatedP
   // The first clicker press only closes the QR code.
   await page.keyboard.press('PageUp')
   await expect(qrCode(page)).toBeHidden()
-  await expect(page.getByText('5 / 8')).toBeVisible()
+  await expect(page.getByText(`5 / ${count}`)).toBeVisible()
   await page.keyboard.press('PageUp')
-  await expect(page.getByText('4 / 8')).toBeVisible()
+  await expect(page.getByText(`4 / ${count}`)).toBeVisible()
 })
 
 test('a phone joins a presented library scenario', async ({ page, newIsolatedPage }) => {

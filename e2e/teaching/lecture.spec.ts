@@ -90,7 +90,10 @@ test('a lecture of three lessons and two saved scenarios can be created and pres
   }
   const stepCount = Number((await heading(page).textContent())?.split('/')[1])
   const expectStep = (step: number) => expect(heading(page)).toContainText(`${step} / ${stepCount}`)
+  // The first press answers the opening question.
   await press()
+  await press()
+  await expectStep(2)
   await waitForStepText(page)
 
   await test.step('experiment live and return to the step', async () => {

@@ -165,7 +165,7 @@ test('clicking a server answers a question about servers', async ({ page }) => {
 })
 
 test('typing a number jumps to that step, regardless of focus and earlier experiments', async ({ page }) => {
-  await presentLesson(page, 'is-a-majority-enough', 5)
+  await presentLesson(page, 'two-leaders', 3)
   await page.keyboard.press('x')
   await serverButton(page, 3).click()
   await expect(tourBar(page)).toContainText(sourceText('leftTour'))

@@ -22,7 +22,8 @@ async function finishLesson(page: Page): Promise<void> {
 test('a wrong answer is marked and explained, survives a reload, and counts toward the score', async ({
   page,
 }) => {
-  const [first, ...others] = questions
+  const first = questions.find(({ question }) => question.kind === 'choice')
+  const others = questions.filter((graded) => graded !== first)
   if (first?.question.kind !== 'choice') throw new Error('expected a multiple-choice question')
   const { question } = first
   const wrong = question.right === 0 ? 1 : 0
@@ -62,12 +63,13 @@ test('showing the answers does not complete a lesson, and “Try again” reopen
   await button(page, 'Try again').click()
   await expect(page).toHaveURL(new RegExp(`${lesson.id}$`))
   await button(page, `Step ${(questions[0]?.stepIndex ?? 0) + 1}`).click()
-  await expect(page.locator('.question-option').first()).toBeEnabled()
+  await expect(page.locator('.question-option').last()).toBeEnabled()
   await page.getByRole('button', { name: 'All lessons' }).click()
   await expect(card(page)).toContainText(`${lesson.minutes} min`)
 })
 
 test('a step’s rules are marked on a laptop, on a phone and in present mode', async ({ page }) => {
+  const lesson = getLesson('when-is-a-command-safe')
   const rules = lesson.scenes.flatMap(({ steps }) => steps.map((step) => step.rules))
   const index = listLessonSteps(lesson.id).findIndex(({ question }, i) => !question && rules[i]?.length)
   const texts = (rules[index] ?? []).map((id) => RULE_TEXT[id].text)
