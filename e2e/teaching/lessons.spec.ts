@@ -223,7 +223,12 @@ function findOverlappingCells(cells: Element[]): string[] {
 test('the rules that an answer reveals do not resize the ring', async ({ page }) => {
   const [found] = COURSE_LESSONS.flatMap((lesson) => {
     const rules = lesson.scenes.flatMap(({ steps }) => steps.map((step) => step.rules))
-    const graded = listGradedQuestions(lesson).find(({ stepIndex }) => rules[stepIndex]?.length)
+    const graded = listGradedQuestions(lesson).find(
+      ({ stepIndex, question }) =>
+        question.kind === 'choice' &&
+        rules[stepIndex]?.length &&
+        listLessonSteps(lesson.id)[stepIndex]?.shows.includes('logs'),
+    )
     return graded === undefined ? [] : { id: lesson.id, graded }
   })
   if (found === undefined) throw new Error('No question teaches a rule.')
