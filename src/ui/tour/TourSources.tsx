@@ -30,7 +30,8 @@ export function TourSources({ sources = [], isBrief = false }: Props) {
             {isBrief ? publisher : title}
           </a>
         )
-        const values = { kind: KIND_LABELS[kind], link, publisher, date: formatDate(date) }
+        const name = <span translate="no">{publisher}</span>
+        const values = { kind: KIND_LABELS[kind], link, publisher: name, date: formatDate(date) }
         return (
           <li key={url}>
             {isBrief
