@@ -20,7 +20,7 @@ import { expect, test } from '../support/test.ts'
 
 test('a caption describes the displayed state, not the state at the time of its event', async ({ page }) => {
   await page.goto('/#/learn/when-is-a-command-safe/5')
-  await expect(serverButton(page, 1, 'leader')).toBeVisible()
+  await expect(page.locator('.close-up .logs-drawing')).toBeVisible()
   await page.getByRole('button', { name: 'Open in simulator' }).click()
   const now = page.getByRole('region', { name: 'Now' })
   await expect(now).toContainText(sourceText('commandSucceeded', { client: 'C1', command: 'x←5' }))
