@@ -13,7 +13,6 @@ import {
   readTimeMs,
   scenarioLinkAt,
   scenarioWithServers,
-  serverButton,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
