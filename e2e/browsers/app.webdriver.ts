@@ -232,10 +232,12 @@ test('presents a lesson, and Escape closes the QR code before it leaves present 
 
 test('underlines and explains glossary terms', async () => {
   await open(`${site}#/learn/two-leaders/3`)
-  await expectShown('.glossary-term')
-  expect(await find('.glossary-term').getCssValue('text-decoration-line')).toBe('underline')
+  // Familiar words are underlined only on hover.
+  const term = '.glossary-term:not([data-familiar])'
+  await expectShown(term)
+  expect(await find(term).getCssValue('text-decoration-line')).toBe('underline')
   await expectGone('.glossary-card')
-  await find('.glossary-term').click()
+  await find(term).click()
   await expectShown('.glossary-card')
   await press(Key.ESCAPE)
   await expectGone('.glossary-card')
