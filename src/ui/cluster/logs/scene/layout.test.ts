@@ -136,14 +136,13 @@ function findCovered({ messages, rows, check, followed }: LogsScene): string[] {
 describe('between two frames, no entry jumps or vanishes', () => {
   /** In CSS pixels at 40 frames per second. It is less than a column, but allows for a quick scroll. */
   const MAX_STEP = 40
-  const ids = ['figure-7', 'unwritten']
+  const ids = ['figure-7', 'figure-8', 'unwritten']
   test.for(
     byTestSize({
       quick: ids,
       full: [
         ...ids,
         'minority-leader',
-        'figure-8',
         'figure-8-overwritten',
         'old-tail',
         'long-absent',
@@ -188,7 +187,7 @@ function locateEntries({ rows, erasures }: LogsScene) {
   return new Map(all.map((one) => [`S${one.server}[${one.index}] of term ${one.term}`, one]))
 }
 
-test.for(['figure-7', 'minority-leader'].map(libraryRun))(
+test.for(['figure-7', 'figure-8', 'minority-leader'].map(libraryRun))(
   'scrubbing back through $name equals playing it',
   (run) => {
     const stepMs = 1730
