@@ -45,11 +45,9 @@ test.describe('on the first screen', () => {
       await runClockUntilVisible(page, page.locator('.step-text:not([data-animating])'))
       if (question?.kind === 'goal') await playGoal(page, question)
       if (question?.kind === 'decide') {
-        await page
-          .getByRole('region', { name: 'Your decision' })
-          .getByRole('button', { name: 'Reject' })
-          .click()
-        await stepPanel(page).getByRole('button', { name: 'Check answer' }).click()
+        const board = page.getByRole('region', { name: 'Your decision' })
+        await expect(board).not.toContainText(/AppendEntries|prevLog|currentTerm/)
+        await board.getByRole('button', { name: 'Reject' }).click()
       }
     }
     await stepPanel(page).getByRole('link', { name: 'Figure 8' }).click()

@@ -76,8 +76,12 @@ export interface LessonScene {
   readonly steps: readonly LessonStepDetails[]
 }
 
-/** The details that a step can leave out of the picture. `warnings` are those about broken rules and violations. */
-export const OMITTABLE_DETAILS = ['crown', 'terms', 'timers', 'warnings'] as const
+/**
+ * The details that a step can leave out of the picture. `commitment` is what the logs say about it, `names` are the
+ * names from Figure 2, and `warnings` are those about broken rules and violations.
+ */
+export const OMITTABLE_DETAILS = ['crown', 'terms', 'timers', 'commitment', 'names', 'warnings'] as const
+export type OmittableDetail = (typeof OMITTABLE_DETAILS)[number]
 
 /** The parts of a lesson's step that a scenario's tour does not store. */
 export interface LessonStepDetails {
@@ -95,7 +99,7 @@ export interface LessonStepDetails {
   /** Whether the step's question comes before its answer has been taught, so that it is not graded. */
   readonly isPrediction: boolean
   /** What the picture leaves out, because the lesson has not explained it yet. */
-  readonly omits?: readonly (typeof OMITTABLE_DETAILS)[number][]
+  readonly omits?: readonly OmittableDetail[]
 }
 
 /** What a lesson's step claims about its run. `findLessonProblems` checks it. */

@@ -138,11 +138,14 @@ class GoalPlayer {
 
   private async showSolution(current: GoalStep): Promise<void> {
     const { scene, step, question } = current
-    const scenario = this.open(current, 'showing', question.solution)
-    if (question.solution.length > 0) {
-      const end = findSolutionEnd(scene, step, question)
-      await this.run.player.playTo({ kind: 'time', ...end }, { maxMs: 2 * MAX_PLAY_MS })
+    // With nothing to show, the user's own attempt is the evidence.
+    if (question.solution.length === 0) {
+      pausePlayback(this.run)
+      return this.setAttempt({ phase: 'shown' })
     }
+    const scenario = this.open(current, 'showing', question.solution)
+    const end = findSolutionEnd(scene, step, question)
+    await this.run.player.playTo({ kind: 'time', ...end }, { maxMs: 2 * MAX_PLAY_MS })
     if (this.scenario === scenario) this.setAttempt({ phase: 'shown' })
   }
 

@@ -55,8 +55,8 @@ export function clearTourAnswer(run: Run): void {
   if (!tour.getState().isAnswerRevealed) tour.setState({ chosenAnswers: [] })
 }
 
-/** Shows an answer that was submitted earlier at the current tour step, together with the solution. */
-export function restoreTourAnswer(run: Run, chosenAnswers: readonly number[]): void {
+/** Answers the current tour question and reveals the solution. It also brings back an earlier answer. */
+export function submitTourAnswer(run: Run, chosenAnswers: readonly number[]): void {
   getTourStore(run).setState({ chosenAnswers })
   void revealAnswer(run)
 }

@@ -62,7 +62,7 @@ export function PresentationMain({ hasLogs, algorithm, children }: Props) {
             {closeUp.logs ? (
               <LazyCloseUp id={closeUp.logs} minFontSize={minFontSize} />
             ) : (
-              <LogMatrix minFontSize={minFontSize} />
+              <LogMatrix minFontSize={minFontSize} hasAudience />
             )}
           </PanelErrorBoundary>
         </div>

@@ -1,6 +1,6 @@
 import { createContext, useEffect, useLayoutEffect, useMemo } from 'react'
 import { type LessonAnswers, listGradedQuestions } from '#services/lessons/grading.ts'
-import { restoreTourAnswer } from '#services/tour/questions.ts'
+import { submitTourAnswer } from '#services/tour/questions.ts'
 import { getCurrentTourPart, getTourStore } from '#services/tour/tour.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { useRun } from '../hooks/run-context.ts'
@@ -31,7 +31,7 @@ export function useLessonAnswers(
   const isOpen = useTour((tour) => !tour.isAnswerRevealed && !tour.isAnimating && !tour.isSeeking)
   const hasAudience = useUiState(() => isPresenting())
   useLayoutEffect(() => {
-    if (isOpen && !hasAudience && saved !== undefined) restoreTourAnswer(run, saved)
+    if (isOpen && !hasAudience && saved !== undefined) submitTourAnswer(run, saved)
   }, [run, isOpen, hasAudience, saved])
   useEffect(() => {
     if (id === undefined || saved !== undefined) return

@@ -75,7 +75,7 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
                 <ClusterStage />
               </div>
               <PanelErrorBoundary name={t('The log view')}>
-                <LogMatrix />
+                <LogMatrix hasAudience />
               </PanelErrorBoundary>
               <SpeakerActions goalClock={status.goalClock} send={channel.send} />
             </WithServerNames>

@@ -11,34 +11,44 @@ import type { Decision } from '#analysis/decisions/decision.ts'
 import { DECISION_OPTIONS, formatDecisionAnswer } from '#content/decisions/answer-text.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
-import { chooseTourAnswer } from '#services/tour/questions.ts'
-import { isPredictionStep } from '#services/tour/step-details.ts'
+import { chooseTourAnswer, submitTourAnswer } from '#services/tour/questions.ts'
+import { getOmittedDetails, isPredictionStep } from '#services/tour/step-details.ts'
 import { termColor } from '../../components/format.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { useTour } from '../../hooks/use-tour.ts'
 import { ROLE_NAMES } from '../selectors/roles.ts'
-import { type Board, type BoardEntry, type BoardField, buildBoard } from './board.ts'
+import { type Board, type BoardEntry, type BoardField, buildBoard, omitNames } from './board.ts'
 import { useDecision } from './use-decision.ts'
 import './decision.css'
 
+interface BoardProps {
+  readonly hasAudience: boolean
+}
+
 /** Shows a message above the state of the server that receives it, and lets the user answer in its place. */
-export function DecisionBoard() {
+export function DecisionBoard({ hasAudience }: BoardProps) {
   const decision = useDecision()
   return (
     <section className="logs decision" aria-label={t('Your decision')}>
       {decision === null ? (
         <p>{t('The message for this step no longer arrives.')}</p>
       ) : (
-        <Cards decision={decision} />
+        <Cards decision={decision} hasAudience={hasAudience} />
       )}
     </section>
   )
 }
 
-function Cards({ decision }: { readonly decision: Decision }) {
-  const board = useMemo(() => buildBoard(decision), [decision])
+function Cards({ decision, hasAudience }: BoardProps & { readonly decision: Decision }) {
+  const isPlain = useTour(getOmittedDetails).includes('names')
+  const board = useMemo(() => {
+    const full = buildBoard(decision)
+    return isPlain ? omitNames(full, decision) : full
+  }, [decision, isPlain])
   const { server, kind } = decision
-  const hint = HINTS[kind]
+  // Erasing for a request without entries is a classic mistake, but it would only distract a beginner.
+  const offersErasing = !isPlain || board.messageEntries.some(({ look }) => look !== 'probe')
+  const hint = offersErasing ? HINTS[kind] : undefined
   return (
     <>
       <div
@@ -67,7 +77,7 @@ function Cards({ decision }: { readonly decision: Decision }) {
           </div>
         )}
         <div className="decision-card">
-          {kind !== 'reply' && <OwnLog decision={decision} board={board} />}
+          {kind !== 'reply' && <OwnLog decision={decision} board={board} offersErasing={offersErasing} />}
           {board.followers.length > 0 && (
             <p className="decision-note">{t('Confirmed by each follower (matchIndex):')}</p>
           )}
@@ -81,7 +91,7 @@ function Cards({ decision }: { readonly decision: Decision }) {
         </div>
       </div>
       <div className="decision-options">
-        <Options decision={decision} />
+        <Options decision={decision} hasAudience={hasAudience} offersErasing={offersErasing} />
         {hint !== undefined && <p>{hint}</p>}
       </div>
     </>
@@ -97,8 +107,7 @@ const HINTS: Partial<Record<Decision['kind'], string>> = {
 }
 
 function getMessageRowLabel({ kind }: Decision): string {
-  if (kind === 'vote') return tInContext('the candidate’s', 'its log')
-  return kind === 'snapshot' ? t('snapshot') : t('entries')
+  return kind === 'snapshot' ? t('snapshot') : tInContext('the sender’s', 'its log')
 }
 
 const Heading = ({ fields, children }: { fields: readonly BoardField[]; children: ReactNode }) => (
@@ -168,8 +177,13 @@ function Entry({
   )
 }
 
+interface AnswerProps {
+  readonly decision: Decision
+  readonly offersErasing: boolean
+}
+
 /** The server's log, as the chosen answer would leave it. */
-function OwnLog({ decision, board }: { decision: Decision; board: Board }) {
+function OwnLog({ decision, board, offersErasing }: AnswerProps & { readonly board: Board }) {
   const run = useRun()
   const chosen = useTour((tour) => tour.chosenAnswers[0])
   const { kind, server } = decision
@@ -185,7 +199,7 @@ function OwnLog({ decision, board }: { decision: Decision; board: Board }) {
       const shown = look === 'snapshot' ? look : isCommitted ? 'committed' : 'stored'
       return { entry: { ...entry, look: shown } as const, choice: offer(index, server.commitIndex) }
     }
-    if (kind !== 'append' || look === 'snapshot')
+    if (kind !== 'append' || look === 'snapshot' || !offersErasing)
       return { entry, isErased: kind === 'snapshot' && chosen === SNAPSHOT_ANSWERS.discard }
     return {
       entry,
@@ -231,11 +245,25 @@ function FollowerRow({ id, matchIndex, claimed, board }: Board['followers'][numb
   )
 }
 
-function Options({ decision: { kind, server, answer: right } }: { decision: Decision }) {
+function Options({
+  decision: { kind, server, answer: right },
+  offersErasing,
+  hasAudience,
+}: AnswerProps & BoardProps) {
   const run = useRun()
   const chosen = useTour((tour) => tour.chosenAnswers[0])
   const isRevealed = useTour((tour) => tour.isAnswerRevealed)
   const isPrediction = useTour(isPredictionStep)
+  const formatAnswer = (answer: DecisionAnswer) => {
+    if (kind === 'commit') return t('Leave commitIndex at {index}', { index: answer })
+    const isPlainAccept = kind === 'append' && answer === APPEND_ANSWERS.accept && !offersErasing
+    return isPlainAccept
+      ? tInContext('an AppendEntries request', 'Accept')
+      : formatDecisionAnswer(kind, answer)
+  }
+  // A prediction is not graded, so it needs no confirmation.
+  const select = (answer: DecisionAnswer) =>
+    isPrediction && !hasAudience ? submitTourAnswer(run, [answer]) : chooseTourAnswer(run, answer)
   const options = kind === 'commit' ? [server.commitIndex] : DECISION_OPTIONS[kind]
   return options.map((option, position) => {
     // The button that accepts a request also stands for the entries that have been selected for erasing.
@@ -256,14 +284,12 @@ function Options({ decision: { kind, server, answer: right } }: { decision: Deci
         data-outcome={isOutcome ? '' : undefined}
         data-wrong={isWrong ? '' : undefined}
         disabled={isRevealed}
-        onClick={() => chooseTourAnswer(run, answer)}
+        onClick={() => select(answer)}
       >
         {isCorrect && <Check role="img" aria-label={t('Correct answer:')} />}
         {isOutcome && <ArrowRight role="img" aria-label={t('Answer:')} />}
         {isWrong && <X role="img" aria-label={t('Incorrect answer:')} />}
-        {kind === 'commit'
-          ? t('Leave commitIndex at {index}', { index: answer })
-          : formatDecisionAnswer(kind, answer)}
+        {formatAnswer(answer)}
       </button>
     )
   })

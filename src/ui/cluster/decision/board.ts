@@ -36,6 +36,14 @@ export interface Board {
   readonly indexes: readonly number[]
 }
 
+/** Leaves only the entries, for a lesson that has not introduced the names of Figure 2. */
+export const omitNames = (board: Board, { message }: Decision): Board => ({
+  ...board,
+  title: t('Message from {sender}', { sender: formatNodeName(message.from) }),
+  messageFields: [],
+  ownFields: [],
+})
+
 /** Selects the fields and entries that bear on a decision. */
 export function buildBoard(decision: Decision): Board {
   const { kind, server, message } = decision

@@ -4,6 +4,7 @@ import { t } from '#core/i18n/translate.ts'
 import { isTooFastToFollow } from '#engine/client/run/fleeting.ts'
 import type { LogWindow } from '#engine/protocol/protocol.ts'
 import { hasUnrevealedAnswer } from '#services/tour/questions.ts'
+import { getOmittedDetails } from '#services/tour/step-details.ts'
 import { Button } from '../../components/Button.tsx'
 import { useElementSize, useMediaQuery } from '../../hooks/browser.ts'
 import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
@@ -23,6 +24,8 @@ import './log-matrix.css'
 interface Props {
   /** The smallest font size in CSS pixels, for present mode. */
   readonly minFontSize?: number | undefined
+  /** Whether a lecturer enters answers for a class, which then sees them before the solution. */
+  readonly hasAudience?: boolean
   /** Set if these are the logs of one of two runs that are shown side by side. */
   readonly comparison?: LogsComparison & {
     /** The accessible name of this run's logs. */
@@ -38,7 +41,11 @@ interface Props {
  * While the user is a server in a tour, it shows only what that server knows.
  */
 export function LogMatrix(props: Props) {
-  return useShowsDecisionBoard() ? <DecisionBoard /> : <RunLogs {...props} />
+  return useShowsDecisionBoard() ? (
+    <DecisionBoard hasAudience={props.hasAudience ?? false} />
+  ) : (
+    <RunLogs {...props} />
+  )
 }
 
 const DecisionBoard = lazyComponent(() =>
@@ -63,6 +70,7 @@ function RunLogs({ minFontSize, comparison }: Props) {
     selected: useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : null)),
     highlights: useHighlightTargets(),
     hasOpenQuestion: useTour(hasUnrevealedAnswer),
+    omitted: useTour(getOmittedDetails),
     hasIndexMarkers: useIsDebuggerOpen(),
     reducedMotion: useMediaQuery('(prefers-reduced-motion: reduce)'),
     isTooFastToFollow: useRunState(isTooFastToFollow),

@@ -101,7 +101,7 @@ const TWO_LEADERS = buildGoal({
 test('time waits between the moves, any solution counts, and the next step shows the lesson’s own', async () => {
   const { scene, onReached, perform, clickServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
   await clickServer(4)
-  expect([run.player.now, getStatus()]).toEqual([millis(300), sourceText('goalPaused')])
+  expect([run.player.now, getStatus()]).toEqual([millis(300), sourceText('goalFrozen')])
   await clickServer(5)
   expect([listLeaders(), getStatus()]).toEqual([[4, 5], sourceText('goalReached')])
   expect(onReached).toHaveBeenCalledWith(run.state.getState().scenario.script)
@@ -189,4 +189,28 @@ test('the first move counts, although it is made at the time of the step', async
   )
   await clickServer(1)
   expect([run.player.now, getStatus()]).toEqual([millis(300), sourceText('goalReached')])
+})
+
+test('when every button needs a server that is down, the attempt is called a dead end', async () => {
+  const write = clientRequest(3, buildPutCommand('x', '1'))
+  const { click } = await renderGoal(
+    buildGoal({
+      goal: { writesAcknowledged: 2, down: [3] },
+      allow: [],
+      buttons: [write, crashServer(3)],
+      solution: buildMoves(write, 100, write, 100, crashServer(3)),
+    }),
+  )
+  await click('Send x←1 to S3')
+  expect(getStatus()).toBe(sourceText('goalPaused'))
+  await click('Crash S3')
+  expect(getStatus()).toBe(sourceText('goalDeadEnd'))
+})
+
+test('giving up on an impossible goal leaves the attempt on screen', async () => {
+  const { perform, clickServer } = await renderGoal({ ...TWO_LEADERS, solution: [], isImpossible: true })
+  await clickServer(1)
+  await perform(() => revealAnswerOrAdvanceTour(run))
+  expect(screen.getByText(TWO_LEADERS.reply)).toBeDefined()
+  expect(run.state.getState().scenario.script.map(({ act }) => act)).toEqual([expireElectionTimer(1)])
 })

@@ -26,6 +26,7 @@ import {
   actsOnServerClick,
   createGoalButton,
   type GoalAction,
+  hasNoMoveLeft,
   hasServerControls,
   listGoalInstructions,
   listGoalServerActions,
@@ -63,11 +64,16 @@ export function GoalBar() {
 
 const picksMessages = ({ allow }: GoalQuestion) => allow.some((control) => MESSAGE_CONTROLS.includes(control))
 
+/** Whether all moves of the solution come at one moment, so that pressing Play would spoil it. */
+const needsSimultaneousMoves = ({ solution }: GoalQuestion): boolean =>
+  solution.length > 1 && solution.every(({ wait }) => wait === 0)
+
 function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAttempt['phase'] }) {
   const { playing, suggestsReset } = useGoalClock()
   const isChoosing = useRunState(({ selection }) => selection !== null)
   const hasTool = useRunState(({ tool }) => tool !== 'select')
   const hasEnded = useRunState(({ frame }) => frame?.end != null)
+  const isStuck = useRunState(({ frame }) => frame !== null && hasNoMoveLeft(question, frame))
   const instruction = joinSentences(...listGoalInstructions(question, picksMessages(question)))
   function describe(): string {
     if (phase === 'reached') return t(/* id: goalReached */ 'You did it!')
@@ -79,8 +85,11 @@ function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAt
     if (phase === 'ready') return instruction || t('Make your move with a button here.')
     if (playing) return instruction
     if (hasEnded) return t(/* id: goalRunEnded */ 'The run has stopped. Reset to try again.')
+    if (isStuck) return t(/* id: goalDeadEnd */ 'That is a dead end. Reset to try again.')
     if (suggestsReset) return t(/* id: goalNotYet */ 'Not there yet. Keep going, or reset to start over.')
-    return t(/* id: goalPaused */ 'Time is paused. Make your next move, or press Play.')
+    return needsSimultaneousMoves(question)
+      ? t(/* id: goalFrozen */ 'Time stands still. Make your next move.')
+      : t(/* id: goalPaused */ 'Time is paused. Make your next move, or press Play.')
   }
   return (
     <p className="goal-status" role="status">
@@ -159,7 +168,10 @@ function GoalButtons({ question, frame }: ControlsProps) {
           {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
           <span>{playing ? t('Pause') : t('Play')}</span>
         </Button>
-        <ResetButton label={t('Reset')} isPrimary={hasEnded && !playing} />
+        <ResetButton
+          label={t('Reset')}
+          isPrimary={(hasEnded || hasNoMoveLeft(question, frame)) && !playing}
+        />
       </span>
     </div>
   )

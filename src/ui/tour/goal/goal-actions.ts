@@ -108,6 +108,14 @@ function whyMoveHasNoEffect({ servers, cuts }: Frame, act: Intervention): string
   return act.kind === 'Restart' && target.state !== 'down' ? t('{server} is not down.', { server }) : null
 }
 
+/** Whether the user has only buttons, and each of them needs a server that is down. */
+export const hasNoMoveLeft = ({ allow, buttons }: GoalQuestion, { servers }: Frame): boolean =>
+  allow.length === 0 &&
+  buttons.every(
+    (act) =>
+      'server' in act && !act.kind.startsWith('Restart') && servers[(act.server ?? 0) - 1]?.state === 'down',
+  )
+
 /** Words a goal's solution on one line, one move after another. It is empty if the goal is impossible. */
 export const formatSolution = ({ solution, isImpossible }: GoalQuestion): string =>
   isImpossible
@@ -134,9 +142,9 @@ export function formatMove(act: Intervention): string {
         ? t('Add {server}', { server: formatNodeList(act.add) })
         : describeIntervention(act)
     case 'CrashSite':
-      return t('Crash {server}', { server: translateStoredName(act.site) })
+      return t('Crash {site}', { site: translateStoredName(act.site) })
     case 'DisconnectSite':
-      return t('Isolate {server}', { server: translateStoredName(act.site) })
+      return t('Disconnect {site}', { site: translateStoredName(act.site) })
     default:
       return formatServerMove(act) ?? describeIntervention(act)
   }

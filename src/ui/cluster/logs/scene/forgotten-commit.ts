@@ -5,6 +5,7 @@ import type { LogEntry } from '#core/raft/model/log.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { sumFocus } from './copy-counts.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
+import { omits } from './options.ts'
 import { keepInside, type Shape, textShape } from './shapes.ts'
 import { buildColumnBand, nameEntry } from './tallies.ts'
 
@@ -20,7 +21,7 @@ export interface ForgottenCommit {
 export function buildForgottenCommit(layout: LogsLayout): ForgottenCommit | null {
   const { frame, columns, options, fontSize, tallyY: y } = layout
   const { committed: index, servers, violation } = frame
-  if (options.hasOpenQuestion) return null
+  if (options.hasOpenQuestion || omits(options, 'commitment')) return null
   if (violation !== null || index < Math.max(1, columns.first) || index > columns.last) return null
   if (servers.some(({ unknown }) => unknown?.includes('commit') || unknown?.includes('log'))) return null
   if (servers.some(({ state, commitIndex }) => state !== 'down' && commitIndex >= index)) return null

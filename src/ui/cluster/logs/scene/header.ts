@@ -8,6 +8,7 @@ import type { InFlightMessage } from '#core/simulation/network.ts'
 import { type Box, estimateLabelWidth, lerp, smoothstep, truncateLabel } from '../../scene/geometry.ts'
 import { columnOpacity } from './columns.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
+import { omits } from './options.ts'
 import { dotPath, trianglePath } from './row-marks.ts'
 import type { LogRow } from './rows.ts'
 import {
@@ -60,8 +61,8 @@ export function buildTitles(layout: LogsLayout, rows: readonly LogRow[]): Shape[
 }
 
 function buildKey(layout: LogsLayout, rows: readonly LogRow[], { x: left, y }: Point): Shape[] {
-  const { frame, markedLeader } = layout
-  if (frame.servers.every(({ lastIndex }) => lastIndex === 0)) return []
+  const { frame, markedLeader, options } = layout
+  if (omits(options, 'commitment') || frame.servers.every(({ lastIndex }) => lastIndex === 0)) return []
   const size = Math.max(layout.minFontSize, 0.9 * layout.fontSize)
   const term = Math.max(...frame.servers.map(({ lastTerm }) => lastTerm))
   const swatch =
@@ -102,7 +103,7 @@ function buildKey(layout: LogsLayout, rows: readonly LogRow[], { x: left, y }: P
   const note = textShape(t('number and color: term'), anchor, { fontSize: size, style: 'note' })
   return [
     ...placed.slice(0, count).flatMap(({ shapes }) => shapes),
-    ...(rightOf(note.box) + size <= end ? [note] : []),
+    ...(rightOf(note.box) + size <= end && !omits(options, 'terms') ? [note] : []),
   ]
 }
 

@@ -1,3 +1,4 @@
+import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import type { HighlightTarget } from '#core/scenario/tour-step.ts'
 import type { Run } from '#engine/client/run/run.ts'
 
@@ -21,6 +22,8 @@ export interface LogsSceneOptions {
   readonly isTooFastToFollow?: boolean
   /** Leaves out the note on what no server knows, because a lesson may be asking about it. */
   readonly hasOpenQuestion?: boolean
+  /** What a lesson has not explained yet. */
+  readonly omitted?: readonly OmittableDetail[]
   /** The length of the longest log at the start of the scenario. The columns narrow if that makes it fit. */
   readonly initialLength?: number
   /** How many columns the user has scrolled out on the left, or `null` to follow the action. */
@@ -30,6 +33,10 @@ export interface LogsSceneOptions {
   /** Set if these are the logs of one of two runs that are shown side by side. */
   readonly comparison?: LogsComparison | undefined
 }
+
+/** Whether the picture leaves out a detail. */
+export const omits = ({ omitted = [] }: LogsSceneOptions, detail: OmittableDetail): boolean =>
+  omitted.includes(detail)
 
 /** How the logs of one run relate to those of the run beside it. */
 export interface LogsComparison {

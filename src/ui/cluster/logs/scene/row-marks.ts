@@ -9,6 +9,7 @@ import { columnOpacity, columnX } from './columns.ts'
 import type { ConsistencyCheck } from './consistency-check.ts'
 import { type Erasure, PUSH_PHASE } from './erasures.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
+import { omits } from './options.ts'
 import {
   centerOf,
   clamp,
@@ -49,7 +50,9 @@ export function buildSurvivalNote(layout: LogsLayout, { id, state, lastIndex }: 
   const cell = cellBox(layout, rowOf(layout, id), lastIndex)
   const anchor = { x: rightOf(cell) + 0.8 * fontSize, y: centerOf(cell).y, align: 'left' } as const
   return [
-    ...(hadCommitted ? [t('still on disk; the server forgets what is committed')] : []),
+    ...(hadCommitted && !omits(layout.options, 'commitment')
+      ? [t('still on disk; the server forgets what is committed')]
+      : []),
     t('still on disk'),
   ]
     .map((text) => textShape(text, anchor, { fontSize, style: 'note', opacity }))
@@ -120,7 +123,8 @@ function labelErasure({ timing, fontSize, options }: LogsLayout, erasure: Erasur
 
 /** Builds the leader's nextIndex for the followed row, and its markers for the other rows if they are wanted. */
 export function buildIndexMarkers(layout: LogsLayout): Shape[] {
-  const { frame, markedLeader, repairs } = layout
+  const { frame, markedLeader, repairs, options } = layout
+  if (omits(options, 'names')) return []
   const [followed] = repairs
   const followedPeer = frame.servers[(followed?.leader ?? 0) - 1]?.peers.find(
     ({ id }) => id === followed?.server,

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
+import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { buildRunScene, libraryRun, playRun, watchScenes } from '../testing/logs-runs.ts'
-import { buildLogsScene } from './logs-scene.ts'
+import { buildLogsScene, listShapeGroups } from './logs-scene.ts'
 
 test('a joint configuration names the servers of each of its two majorities (§6)', () => {
   const names = watchScenes(libraryRun('replace-two-joint'), ({ tallies }) => {
@@ -53,3 +54,36 @@ test.for([
     expect(hidden).toBeGreaterThan(0)
   },
 )
+
+test('side by side on a phone, each tally follows the name of its entry', () => {
+  const run = libraryRun('minority-leader')
+  const labels = new Set<string>()
+  for (const moment of playRun(run, 200)) {
+    const { tallies } = buildRunScene(run, moment, { width: 390, height: 230 })
+    if (tallies.length < 2) continue
+    for (const { shapes } of tallies) {
+      const label = shapes.find((shape) => shape.kind === 'text')
+      const tally = shapes.find((shape) => shape.kind === 'tally')
+      expect(label?.box.x).toBeLessThan(tally?.box.x ?? 0)
+      labels.add(label?.text ?? '')
+    }
+  }
+  expect(labels.size).toBeGreaterThan(1)
+  expect([...labels].filter((label) => !/←|#\d/.test(label))).toEqual([])
+})
+
+test('a lesson can leave out commitment and the names of Figure 2', () => {
+  const run = libraryRun('minority-leader')
+  const countMentions = (omitted: readonly OmittableDetail[]) => {
+    const counts = { commitment: 0, names: 0 }
+    for (const moment of playRun(run, 300))
+      for (const { shapes } of listShapeGroups(buildRunScene(run, moment, { omitted })))
+        for (const { text } of shapes.filter((shape) => shape.kind === 'text')) {
+          counts.commitment += Number(text.includes('committed'))
+          counts.names += Number(text.includes('nextIndex'))
+        }
+    return counts
+  }
+  expect(Math.min(...Object.values(countMentions([])))).toBeGreaterThan(0)
+  expect(countMentions(['commitment', 'names'])).toEqual({ commitment: 0, names: 0 })
+})

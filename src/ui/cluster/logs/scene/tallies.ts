@@ -10,6 +10,7 @@ import { getLastIndexOnDisk } from '../../selectors/storage.ts'
 import { columnOpacity } from './columns.ts'
 import { type CopyCount, listCopyCounts, sumFocus } from './copy-counts.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
+import { omits } from './options.ts'
 import { dotPath } from './row-marks.ts'
 import { type Anchor, boxAt, centerOf, clamp, formatEntryLabel, type Shape, textShape } from './shapes.ts'
 
@@ -18,13 +19,17 @@ export interface PlacedCopyCount extends CopyCount {
   readonly shapes: readonly Shape[]
 }
 
+/** Side by side, a label that does not name its entry could belong to either tally. */
+const DETAILS_THAT_NAME_ENTRIES = [0, 2]
+
 /** Builds the tallies of all leaders, side by side. Their labels shorten, and the oldest leaders' go, to fit. */
 export function buildTallies(layout: LogsLayout): PlacedCopyCount[] {
   const { columns, options } = layout
+  if (omits(options, 'commitment')) return []
   const counts = listCopyCounts(layout)
   const room = options.width - 2 * columns.margin
   for (let shown = counts; shown.length > 0; shown = shown.slice(0, -1))
-    for (const detail of [0, 1, 2]) {
+    for (const detail of shown.length > 1 ? DETAILS_THAT_NAME_ENTRIES : [0, 1, 2]) {
       const groups = shown.map((count) => measureGroup(layout, count, detail))
       if (groups.reduce((total, { width }) => total + width, 0) <= room) return placeGroups(layout, groups)
     }
@@ -157,8 +162,9 @@ function placeGroups(layout: LogsLayout, groups: readonly TallyGroup[]): PlacedC
       const { count, width, labelWidth } = group
       const middle = centerOf(cellBox(layout, rowOf(layout, count.leader), count.index)).x
       const tallyStart = middle - (width - labelWidth - GAP_EM * fontSize) / 2
-      // Near the left edge, the label follows the tallies, so that they can stay under their column.
-      const isLabelFirst = tallyStart - LABEL_ROOM_EM * fontSize >= start || remaining > end - tallyStart
+      // Near the left edge, a single label follows its tallies, so that they can stay under their column.
+      const isLabelFirst =
+        groups.length > 1 || tallyStart - LABEL_ROOM_EM * fontSize >= start || remaining > end - tallyStart
       const x = clamp(isLabelFirst ? tallyStart - labelWidth : tallyStart, start, end - remaining)
       start = x + width
       remaining -= width
