@@ -31,10 +31,13 @@ export function buildTallies(layout: LogsLayout): PlacedCopyCount[] {
   for (let shown = counts; shown.length > 0; shown = shown.slice(0, -1))
     for (const detail of shown.length > 1 ? DETAILS_THAT_NAME_ENTRIES : [0, 1, 2]) {
       const groups = shown.map((count) => measureGroup(layout, count, detail))
-      if (groups.reduce((total, { width }) => total + width, 0) <= room) return placeGroups(layout, groups)
+      if (measureGroups(layout, groups) <= room) return placeGroups(layout, groups)
     }
   return []
 }
+
+const measureGroups = ({ fontSize }: LogsLayout, groups: readonly TallyGroup[]): number =>
+  groups.reduce((total, { width }) => total + width, (groups.length - 1) * GROUP_GAP_EM * fontSize)
 
 /** Names an entry at the start of a sentence: as its cell does, or else by its index. */
 export function nameEntry(
@@ -118,6 +121,8 @@ interface TallyGroup {
 
 /** The space after a label and after each tally, in ems. */
 const GAP_EM = 0.6
+/** The further space between two groups, in ems. */
+const GROUP_GAP_EM = 1.5
 /** The room that a long label needs, in ems. */
 const LABEL_ROOM_EM = 20
 
@@ -155,7 +160,7 @@ function placeGroups(layout: LogsLayout, groups: readonly TallyGroup[]): PlacedC
   const { columns, options, fontSize } = layout
   const end = options.width - columns.margin
   let start = columns.margin
-  let remaining = groups.reduce((total, { width }) => total + width, 0)
+  let remaining = measureGroups(layout, groups)
   return groups
     .toSorted((a, b) => a.count.index - b.count.index || a.count.leader - b.count.leader)
     .map((group) => {
@@ -166,8 +171,8 @@ function placeGroups(layout: LogsLayout, groups: readonly TallyGroup[]): PlacedC
       const isLabelFirst =
         groups.length > 1 || tallyStart - LABEL_ROOM_EM * fontSize >= start || remaining > end - tallyStart
       const x = clamp(isLabelFirst ? tallyStart - labelWidth : tallyStart, start, end - remaining)
-      start = x + width
-      remaining -= width
+      start = x + width + GROUP_GAP_EM * fontSize
+      remaining -= width + GROUP_GAP_EM * fontSize
       return {
         ...count,
         shapes: [
