@@ -60,7 +60,7 @@ test('a lecture of three lessons and two saved scenarios can be created and pres
   const choose = (name: string) => add.getByRole('button', { name }).click()
   for (const id of ['who-decides-who-leads', 'two-ask-at-once', 'when-is-a-command-safe'])
     await choose(getLesson(id).title)
-  await choose('Your scenarios')
+  await choose('Your own')
   await choose('A leader in the minority')
   await choose('The leader crashes')
   const parts = page.getByRole('list', { name: 'Parts' }).getByRole('listitem')

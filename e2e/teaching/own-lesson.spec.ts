@@ -45,3 +45,30 @@ test('a teacher opens a Markdown lesson, corrects it, shares it and assigns it',
   await expect(student).toHaveURL(/\/own-1$/)
   await student.close()
 })
+
+test('a teacher adds their own lesson to a lecture, whose link plays it in another browser', async ({
+  page,
+  context,
+  browser,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await page.goto('/#/write/new')
+  await page.getByRole('textbox').fill(LESSON_TEMPLATE.replace(/^title: .*/m, 'title: Week 1'))
+  await page.goto('/#/lectures')
+  await page.getByRole('button', { name: 'New lecture' }).click()
+  await page.getByRole('button', { name: 'Your own' }).click()
+  await page.getByRole('region', { name: 'Add a part' }).getByRole('button', { name: 'Week 1' }).click()
+  await page.reload()
+  await expect(page.getByRole('list', { name: 'Parts' })).toContainText('Week 1')
+  await page.getByRole('button', { name: 'Copy link' }).click()
+  const readLink = () => page.evaluate(() => navigator.clipboard.readText())
+  await expect.poll(readLink).toContain('#/talk/')
+
+  const student = await browser.newPage()
+  await student.goto(`${await readLink()}/2`)
+  await expect(student.getByRole('button', { name: 'All three' })).toBeVisible()
+  await student.getByRole('button', { name: 'More' }).click()
+  await student.getByRole('menuitem', { name: 'Edit a copy' }).click()
+  await expect(student.getByRole('textbox')).toHaveValue(/title: Week 1/)
+  await student.close()
+})

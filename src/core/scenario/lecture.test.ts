@@ -66,7 +66,8 @@ describe('a lecture file', () => {
   it.each([
     ['{', 'This file is not a lecture: it is not valid JSON.'],
     ['[]', 'This file is not a lecture.'],
-    ['{"whitewaterLecture":3}', 'newer version'],
+    ['{"whitewaterLecture":4}', 'newer version'],
+    ['{"whitewaterLecture":3,"parts":[{"kind":"markdown","text":7}]}', 'Part 1: text'],
     ['{"whitewaterLecture":1,"parts":7}', 'parts must be a list.'],
     [
       '{"whitewaterLecture":1,"parts":[{"kind":"lesson","id":"<b>"}]}',

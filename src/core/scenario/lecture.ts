@@ -22,6 +22,7 @@ import {
   type UrlFragmentDecodeFailure,
 } from './encoding/url-fragment.ts'
 import { MAX_SCENARIO_FILE_LENGTH, scenarioFromJson, serializeScenario } from './file.ts'
+import { MAX_LESSON_FILE_LENGTH, removeSpeakerNotes } from './lesson-text.ts'
 import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from './scenario.ts'
 import { decodeScenarioBytes, encodeScenarioBytes } from './scenario-codec.ts'
 import { validateScenario } from './validate.ts'
@@ -39,6 +40,8 @@ export type LecturePart =
   | { readonly kind: 'lesson'; readonly id: string; readonly notes: string }
   | { readonly kind: 'library'; readonly id: string; readonly notes: string }
   | { readonly kind: 'own'; readonly scenario: Scenario; readonly notes: string }
+  /** A copy of a lesson that the user wrote. It may have mistakes, because it is parsed only when it is shown. */
+  | { readonly kind: 'markdown'; readonly text: string; readonly notes: string }
   | {
       readonly kind: 'experiment'
       /** What follows `#/experiments/` in its link: a built-in experiment's ID, or an encoded experiment. */
@@ -62,6 +65,10 @@ const notes: Codec<string> = {
   ...visibleTextCodec(MAX_LECTURE_NOTES_LENGTH),
   write: () => undefined,
   read: () => '',
+}
+const lessonText: Codec<string> = {
+  ...textCodec(MAX_LESSON_FILE_LENGTH),
+  write: (writer, text) => void writer.text(removeSpeakerNotes(text)),
 }
 const id = stringCodec(
   (value) => /^[\w-]{1,60}$/.test(value),
@@ -102,6 +109,7 @@ const LECTURE_FIELD_CODECS: FieldCodecs<Lecture> = {
       library: [2, { id, notes }],
       own: [3, { scenario, notes }],
       experiment: [4, { source, title: visibleTextCodec(MAX_SCENARIO_NAME_LENGTH), notes }],
+      markdown: [5, { text: lessonText, notes }],
     }),
     MAX_LECTURE_PARTS,
   ),
@@ -126,16 +134,21 @@ const VERSION_FIELD = 'whitewaterLecture'
 /** Whether a file's text starts like a lecture file. Does not validate it. */
 export const isLectureFile = (text: string): boolean => text.slice(0, 200).includes(`"${VERSION_FIELD}"`)
 
-/** The lecture file format's version. Increment it when older versions of the app cannot read new files. */
-const FILE_VERSION = 2
+/** The version of the file format that added each kind of part. A file has the lowest version that can hold it. */
+const FILE_VERSIONS: Readonly<Record<LecturePart['kind'], number>> = {
+  lesson: 1,
+  library: 1,
+  own: 1,
+  experiment: 2,
+  markdown: 3,
+}
 
 /** Formats a lecture as a JSON file, including the speaker notes. */
 export function serializeLecture({ name, about, parts }: Lecture): string {
   const written = parts.map((part) =>
     part.kind === 'own' ? { ...part, scenario: JSON.parse(serializeScenario(part.scenario)) } : part,
   )
-  // Version 2 added experiments. A lecture without any stays readable by older versions of the app.
-  const version = parts.some(({ kind }) => kind === 'experiment') ? FILE_VERSION : 1
+  const version = Math.max(1, ...parts.map(({ kind }) => FILE_VERSIONS[kind]))
   return `${JSON.stringify({ [VERSION_FIELD]: version, name, about, parts: written }, null, 1)}\n`
 }
 
@@ -151,7 +164,7 @@ export function parseLectureFile(text: string): LectureValidationResult {
   if (!isJsonObject(json) || typeof json[VERSION_FIELD] !== 'number')
     return failure(t('This file is not a lecture.'))
   const { [VERSION_FIELD]: version, ...fields } = json
-  if (version > FILE_VERSION)
+  if (version > Math.max(...Object.values(FILE_VERSIONS)))
     return failure(t('This file is from a newer version of Whitewater. Reload the page to update.'))
   const lecture = { name: '', about: '', parts: [], ...fields }
   const parts =

@@ -2,8 +2,8 @@
 
 import { parseLessonFile } from '#content/lessons/markdown/lesson-file.ts'
 import { t } from '#core/i18n/translate.ts'
+import { removeSpeakerNotes } from '#core/scenario/lesson-text.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
-import { removeSpeakerNotes } from '#services/lessons/lesson-links.ts'
 import { listOwnLessons, loadOwnLesson, peekLessonTitle } from '#services/lessons/own-lessons.ts'
 import { sanitizeNameInput } from '#services/persistence/names.ts'
 import type { AssignmentDefinition } from './model/assignment.ts'

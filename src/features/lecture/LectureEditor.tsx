@@ -3,6 +3,7 @@ import { useEffect, useId, useState } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import {
+  decodeLectureLink,
   encodeLectureLink,
   type Lecture,
   type LecturePart,
@@ -11,7 +12,11 @@ import {
 } from '#core/scenario/lecture.ts'
 import { fitsShareUrlLimit } from '#core/scenario/link.ts'
 import { MAX_SCENARIO_NAME_LENGTH } from '#core/scenario/scenario.ts'
-import { describeLectureLength, resolveLecturePart } from '#services/lectures/lecture-parts.ts'
+import {
+  describeLectureLength,
+  getLecturePartKey,
+  resolveLecturePart,
+} from '#services/lectures/lecture-parts.ts'
 import type { SavedLecture } from '#services/lectures/lecture-repository.ts'
 import {
   downloadLecture,
@@ -90,7 +95,7 @@ export function LectureEditor({ id }: { id: string }) {
           <ol className="lecture-entries" aria-label={t('Parts')}>
             {lecture.parts.map((part, i) => (
               <PartRow
-                key={`${i} ${part.kind === 'own' ? part.scenario.name : part.kind === 'experiment' ? part.source : part.id}`}
+                key={`${i} ${getLecturePartKey(part)}`}
                 lectureId={id}
                 index={i}
                 part={part}
@@ -271,10 +276,12 @@ const CopyLinkButton = ({ lecture }: { lecture: Lecture }) => (
  * long.
  */
 async function copyLectureLink(lecture: Lecture): Promise<void> {
-  const link = encodeLectureLink(lecture).then((text) => toAbsoluteUrl(lecturePlaybackUrlFragment(text)))
-  if (!fitsShareUrlLimit(await link)) {
+  const encoded = encodeLectureLink(lecture)
+  const link = encoded.then((text) => toAbsoluteUrl(lecturePlaybackUrlFragment(text)))
+  // Lessons that repeat each other can fit in a link and still expand beyond what a link may hold.
+  if (!fitsShareUrlLimit(await link) || !(await decodeLectureLink(await encoded)).ok) {
     showToast(
-      t('This lecture is too long for a link because it contains large custom scenarios. Send it as a file.'),
+      t('This lecture is too long for a link because of your own lessons or scenarios. Send it as a file.'),
       'bad',
       {
         label: t('Save to file'),

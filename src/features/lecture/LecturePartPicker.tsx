@@ -8,8 +8,9 @@ import type { LecturePart } from '#core/scenario/lecture.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getScenarioForExport } from '#engine/client/run/view-state.ts'
-import { resolveLecturePart } from '#services/lectures/lecture-parts.ts'
+import { getLecturePartKey, resolveLecturePart } from '#services/lectures/lecture-parts.ts'
 import { addLecturePart } from '#services/lectures/lectures.ts'
+import { listOwnLessons } from '#services/lessons/own-lessons.ts'
 import { parseEditJournal } from '#services/persistence/journal.ts'
 import { SCENARIO_LIBRARY_GROUPS } from '#services/persistence/library.ts'
 import { listSavedScenariosExceptOpen } from '#services/persistence/open-scenario.ts'
@@ -29,13 +30,14 @@ const SOURCES = [
   { id: 'lessons', label: t('Lessons') },
   { id: 'scenarios', label: t('Scenarios') },
   { id: 'experiments', label: t('Experiments') },
-  { id: 'own', label: t('Your scenarios') },
+  { id: 'own', label: t('Your own') },
 ] as const
 type Source = (typeof SOURCES)[number]['id']
 
-/** Lists the lessons, library scenarios, experiments and saved scenarios that can be added to a lecture. */
+/** Lists the lessons, library scenarios, experiments and the user's own lessons and scenarios that can be added to a lecture. */
 export function LecturePartPicker({ lectureId, parts }: Props) {
   const [source, setSource] = useState<Source>('lessons')
+  const ownLessons = source === 'own' ? listOwnLessonParts() : []
   return (
     <section className="lecture-add" aria-label={t('Add a part')}>
       <h2>{t('Add a part')}</h2>
@@ -46,19 +48,25 @@ export function LecturePartPicker({ lectureId, parts }: Props) {
           </button>
         ))}
       </fieldset>
-      {source === 'own' ? (
-        <UserScenarioList lectureId={lectureId} />
-      ) : (
-        <ul>
-          {BUILT_IN_PARTS[source].map((part) => (
-            <PartOption
-              key={getBuiltInKey(part)}
-              part={part}
-              isIncluded={parts.some((item) => getBuiltInKey(item) === getBuiltInKey(part))}
-              onAdd={() => addLecturePart(lectureId, part)}
-            />
-          ))}
-        </ul>
+      <ul>
+        {(source === 'own' ? ownLessons : BUILT_IN_PARTS[source]).map((part) => (
+          <PartOption
+            key={getLecturePartKey(part)}
+            part={part}
+            isIncluded={parts.some((item) => getLecturePartKey(item) === getLecturePartKey(part))}
+            onAdd={() => addLecturePart(lectureId, part)}
+          />
+        ))}
+      </ul>
+      {source === 'own' && (
+        <>
+          <p className="lecture-hint">
+            {t(
+              'Your lessons are listed here unless they have a mistake. The lecture keeps a copy, so add a lesson again after you edit it.',
+            )}
+          </p>
+          <UserScenarioList lectureId={lectureId} />
+        </>
       )}
       {source === 'experiments' && <ExperimentLinkForm lectureId={lectureId} />}
     </section>
@@ -77,8 +85,12 @@ const EXPERIMENTS = BUILT_IN_EXPERIMENTS.map(
 )
 const BUILT_IN_PARTS = { lessons: LESSONS, scenarios: SCENARIOS, experiments: EXPERIMENTS }
 
-const getBuiltInKey = (part: LecturePart): string | null =>
-  part.kind === 'own' ? null : `${part.kind} ${part.kind === 'experiment' ? part.source : part.id}`
+const listOwnLessonParts = (): LecturePart[] =>
+  [...new Set(listOwnLessons().map(({ text }) => text))].map((text) => ({
+    kind: 'markdown',
+    text,
+    notes: '',
+  }))
 
 /** Adds the experiment whose link the user pastes. */
 function ExperimentLinkForm({ lectureId }: { lectureId: string }) {

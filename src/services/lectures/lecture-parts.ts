@@ -4,6 +4,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { Lecture, LecturePart } from '#core/scenario/lecture.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
+import { readEmbeddedLesson } from '../lessons/embedded-lessons.ts'
 import { findLesson, lessonToTourPart } from '../lessons/lesson-parts.ts'
 import { findLibraryEntry } from '../persistence/library.ts'
 import { formatScenarioTitle } from '../persistence/names.ts'
@@ -21,16 +22,23 @@ const MINUTES_PER_EXPERIMENT = 3
 
 /**
  * Looks up the scenarios of a lecture part and estimates its duration. Returns `null` for an unknown lesson,
- * library or experiment id.
+ * library or experiment id, and for a lesson's text that has a mistake.
  */
 export function resolveLecturePart(part: LecturePart): ResolvedLecturePart | null {
   const { notes } = part
   if (part.kind === 'experiment') return resolveExperimentPart(part)
-  if (part.kind === 'lesson') {
-    const lesson = findLesson(part.id)
+  if (part.kind === 'lesson' || part.kind === 'markdown') {
+    const lesson = part.kind === 'lesson' ? findLesson(part.id) : readEmbeddedLesson(part.text)
     if (lesson === undefined) return null
     const tourPart = lessonToTourPart(lesson)
-    return { ...tourPart, title: lesson.title, notes, minutes: estimatePresentationMinutes(tourPart.scenes) }
+    const fragment = part.kind === 'lesson' ? tourPart.fragment : null
+    return {
+      ...tourPart,
+      title: lesson.title,
+      notes,
+      fragment,
+      minutes: estimatePresentationMinutes(tourPart.scenes),
+    }
   }
   const scenario = part.kind === 'library' ? findLibraryEntry(part.id)?.scenario : part.scenario
   if (scenario === undefined) return null
@@ -60,7 +68,14 @@ function resolveExperimentPart({
   }
 }
 
-/** Returns the playable parts of a lecture, skipping those with an unknown id. */
+/** Returns a string that is equal for parts that show the same thing. A user's scenario is known only by its name. */
+export function getLecturePartKey(part: LecturePart): string {
+  if (part.kind === 'own') return `own ${part.scenario.name}`
+  if (part.kind === 'markdown') return `markdown ${part.text}`
+  return `${part.kind} ${part.kind === 'experiment' ? part.source : part.id}`
+}
+
+/** Returns the playable parts of a lecture, skipping those that `resolveLecturePart` cannot look up. */
 export const resolveLectureParts = ({ parts }: Lecture): readonly ResolvedLecturePart[] =>
   parts.map(resolveLecturePart).filter((part) => part !== null)
 

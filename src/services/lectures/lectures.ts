@@ -170,7 +170,7 @@ export function addLecturePart(id: string, part: LecturePart, index = partsOf(id
     serializeLecture({ name: '', about: '', parts }).length >
     MAX_SCENARIO_FILE_LENGTH - RESERVED_TEXT_LENGTH
   )
-    showToast(t('This scenario is too large for the lecture.'), 'bad')
+    showToast(t('This part is too large for the lecture.'), 'bad')
   else updateLecture(id, { parts })
 }
 

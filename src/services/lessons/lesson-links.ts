@@ -5,12 +5,10 @@ import { describeLessonMistake, parseLessonFile } from '#content/lessons/markdow
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
+import { removeSpeakerNotes } from '#core/scenario/lesson-text.ts'
 import { listOwnLessons } from './own-lessons.ts'
 
 const LINK_PREFIX = 'm'
-
-/** Removes a lesson's speaker notes, which links never contain. */
-export const removeSpeakerNotes = (text: string): string => text.replace(/^ {0,3}<!--.*?-->/gms, '')
 
 /**
  * Encodes a lesson file as URL-safe text, without its speaker notes. Resolves to `null` if the link would be too long

@@ -46,11 +46,15 @@ export function resolveLessonStep(
 /** Whether a lesson's ID holds the whole lesson, as in the link to one that a user wrote. */
 export const isEncodedLesson = (id: string): boolean => /^m\d+\./.test(id)
 
+/** The lessons that `readEmbeddedLesson` has read, by their text. One that has a mistake is `undefined`. */
+export const embeddedLessons = new Map<string, Lesson | undefined>()
+
 /**
- * Resolves to the built-in or encoded lesson with this ID, or to an error message. Rejects if the parser, which only
+ * Resolves to the built-in, embedded or encoded lesson with this ID, or to an error message. Rejects if the parser, which only
  * an encoded lesson needs, cannot be downloaded.
  */
 export async function loadLesson(id: string): Promise<Lesson | string> {
   if (isEncodedLesson(id)) return (await import('./lesson-links.ts')).decodeLessonLink(id)
-  return findLesson(id) ?? t(/* id: noSuchLesson */ 'There is no lesson at this address.')
+  const embedded = [...embeddedLessons.values()].find((lesson) => lesson?.id === id)
+  return embedded ?? findLesson(id) ?? t(/* id: noSuchLesson */ 'There is no lesson at this address.')
 }

@@ -1,14 +1,12 @@
 import { EventBudgetError, withEventBudget } from '#analysis/goals/event-budget.ts'
 import { t } from '#core/i18n/translate.ts'
+import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Lesson, LessonStepDetails } from '../lesson.ts'
 import { parseMarkdownDocument } from './document.ts'
 import { MarkdownError } from './error.ts'
 import { formatLesson } from './format-lesson.ts'
 import { readLesson } from './parse-lesson.ts'
-
-/** The size limit of a lesson that a user wrote, in UTF-16 code units. */
-export const MAX_LESSON_FILE_LENGTH = 60_000
 
 /** How many events reading a user's lesson may simulate, and checking it may simulate again. */
 export const MAX_LESSON_EVENTS = 300_000

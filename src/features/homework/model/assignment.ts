@@ -2,7 +2,7 @@ import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS, type PracticeKind } from '#
 import { COURSE_CHALLENGES, type CourseChallenge } from '#content/challenges/challenges.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
-import { MAX_LESSON_FILE_LENGTH, parseLessonFile } from '#content/lessons/markdown/lesson-file.ts'
+import { parseLessonFile } from '#content/lessons/markdown/lesson-file.ts'
 import { Hasher } from '#core/base/hash.ts'
 import { sanitizeDisplayName } from '#core/base/visible.ts'
 import { ByteReader, ByteWriter, DecodeError } from '#core/scenario/encoding/bytes.ts'
@@ -15,6 +15,7 @@ import {
   textCodec,
 } from '#core/scenario/encoding/codec.ts'
 import { crc32, decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
+import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { findLesson } from '#services/lessons/lesson-parts.ts'
 
