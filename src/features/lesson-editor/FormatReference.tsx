@@ -4,7 +4,7 @@ import { t } from '#core/i18n/translate.ts'
 const EXAMPLES: readonly (readonly [purpose: string, example: string])[] = [
   [
     t('Set up the cluster for the steps that follow'),
-    '```scenario\nservers: 5\nbreak: [vote-twice]\nsettings: {preVote: true}\nscript:\n  - 10 ms: time-out S1\n  - 80 ms: put x 1 to S1\n  - 90 ms: partition S1 S2 | S3 S4 S5\n  - 120 ms: crash S1\n  - 300 ms: heal\n```',
+    '```scenario\nservers: 5\nbreak: [vote-twice]\nsettings: {preVote: true}\nscript:\n  - 10 ms: time-out S1\n  - 80 ms: put x 1 to S1\n  - 90 ms: partition S1 S2 | S3 S4 S5\n  - 120 ms: crash S1\n  - 300 ms: heal\n  - 400 ms: cut S2 S3\n  - 500 ms: restore S2 S3\n```',
   ],
   [
     t('Stop at a moment, and point at something'),

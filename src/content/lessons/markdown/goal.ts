@@ -49,7 +49,7 @@ const controlSyntax: Syntax<GoalControl | Intervention> = {
   write: (control) => (typeof control === 'string' ? control : interventionSyntax.write(control)),
 }
 
-/** Actions with waits between them. `cut-link S1 S2` and `mend-link S1 S2` act on both directions, as a click does. */
+/** Actions with waits between them. `cut-link S1 S2` and `restore-link S1 S2` act on both directions, as a click does. */
 const movesSyntax: Syntax<readonly GoalMove[]> = {
   read(node) {
     const moves: GoalMove[] = []
@@ -60,7 +60,7 @@ const movesSyntax: Syntax<readonly GoalMove[]> = {
         wait = micros(wait + timeSyntax.read({ ...item, value: text.slice('wait '.length) }))
         continue
       }
-      const isLink = /^(cut|mend)-link /.test(text)
+      const isLink = /^(cut|restore|mend)-link /.test(text)
       const act = interventionSyntax.read(isLink ? { ...item, value: text.replace('-link', '') } : item)
       moves.push({ wait, act })
       wait = micros(0)

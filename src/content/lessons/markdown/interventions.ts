@@ -101,9 +101,9 @@ const OPTIONAL_FIELDS: Partial<Record<Intervention['kind'], Record<string, Synta
   SetVariable: { peer: serverSyntax },
 }
 
-/** Returns the name of a kind of intervention in a lesson: `time-out` for `TimeOut`. */
+/** Returns the name of a kind of intervention in a lesson: `time-out` for `TimeOut`, and the UI's word for `Mend`. */
 const formatInterventionKind = (kind: Intervention['kind']): string =>
-  kind.replace(/(?<!^)[A-Z]/g, '-$&').toLowerCase()
+  kind === 'Mend' ? 'restore' : kind.replace(/(?<!^)[A-Z]/g, '-$&').toLowerCase()
 
 const KINDS_BY_NAME = new Map(
   (Object.keys(INTERVENTION_SCHEMAS) as Intervention['kind'][]).map((kind) => [
@@ -159,8 +159,10 @@ export const interventionSyntax: Syntax<Intervention> = {
   },
 }
 
+/** Also reads `mend`, the former name of `restore`, because links and assignments hold a lesson's text. */
 const findKind = (line: number, name: string) =>
-  KINDS_BY_NAME.get(name) ?? unknownName(line, name, [...KINDS_BY_NAME.keys(), ...COMMAND_VERBS])
+  KINDS_BY_NAME.get(name === 'mend' ? 'restore' : name) ??
+  unknownName(line, name, [...KINDS_BY_NAME.keys(), ...COMMAND_VERBS])
 
 function readWords(node: YamlNode, text: string): unknown {
   const word = (value = '') => ({ line: node.line, value })

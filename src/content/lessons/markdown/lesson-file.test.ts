@@ -119,6 +119,15 @@ test.for<[from: string, to: string, line: number, id: string]>([
   }),
 )
 
+test.for(['restore', 'mend'])('%s-link restores both directions, and is written as restore-link', (name) => {
+  const goal = `> at: 90 ms\n> goal: {leader: S1}\n> solution: [${name}-link S1 S2]`
+  const lesson = parse(EXAMPLE.replace('> at: 90 ms', goal))
+  expect(lesson.scenes[0]?.scenario.stops[0]?.question).toMatchObject({
+    solution: [{ act: { kind: 'Mend', from: 1, to: 2 } }, { act: { kind: 'Mend', from: 2, to: 1 } }],
+  })
+  expect(formatLessonCopy(lesson)).toContain('[restore-link S1 S2]')
+})
+
 test('a source cannot link to a script', () => {
   const source = '{kind: Analysis, title: a, publisher: b, date: 2020-01, url: "javascript:alert(1)"}'
   expect(parseLessonFile(EXAMPLE.replace('Example', `Example\nsources: [${source}]`))).toMatchObject({
@@ -215,7 +224,7 @@ test('every kind of intervention can be written and read back', () => {
     `crash S1; restart S1; restart-without S1 vote; restart-without-tail S1 2; pause S1; resume S1;
     time-out S1; heartbeat S1; retry S1 S2; transfer S1 S2; set-clock S1 500; set-disk S1 none; stall-disk S1 5 ms;
     {change-members: {add: [S4], remove: []}}; add-learner S4; promote-learner S4; {force-configuration: [S1, S2]};
-    partition S1 S2 | S3; isolate S1; cut S1 S2; mend S1 S2; heal; cas x 1 2 to S1 once; client-time-out C1 2;
+    partition S1 S2 | S3; isolate S1; cut S1 S2; restore S1 S2; heal; cas x 1 2 to S1 once; client-time-out C1 2;
     drop C1>S2#1; delay S1>S2#4.1 0.5 ms; expedite S1>S2#4 1 ms; duplicate S1>S2#4; deliver S1>S2#4;
     {change: {loss: 5%}}; set-link S1 S2 none; {set-sites: {sites: [{name: US East, servers: [S1]}], latencies: [[1 ms]]}};
     {move-server: {server: S1, site: US East}}; set-site-latency A B 5 ms; crash-site US East; restart-site A;

@@ -145,7 +145,7 @@ export function readScene(node: YamlNode, named: Map<string, Scenario>): Scenari
     from === undefined
       ? DEFAULT_SCENE
       : (named.get(from) ?? unknownName(lineOf('from'), from, [...named.keys()]))
-  // Listing the broken rules again mends those that are left out.
+  // Listing the broken rules again restores those that are left out.
   const switches = [...SETTING_BY_MISTAKE].flatMap(([name, key]) =>
     fields.break === undefined ? [] : [[key, fields.break.includes(name)]],
   )
