@@ -1,4 +1,4 @@
-import type { Section } from '#content/lessons/markdown/document.ts'
+import type { Section } from '#content/lessons/markdown/section.ts'
 import { listSyntax, objectSyntax, textSyntax } from '#content/lessons/markdown/syntax.ts'
 
 const fieldsSyntax = objectSyntax<{ also?: readonly string[] }>({ also: listSyntax(textSyntax) })

@@ -1,10 +1,11 @@
 // Pairs the text of each Markdown file with that of its translation, by section ID, to add it to a catalog.
 
-import type { MarkdownDocument, Section } from '#content/lessons/markdown/document.ts'
+import type { MarkdownDocument } from '#content/lessons/markdown/document.ts'
 import { MarkdownError } from '#content/lessons/markdown/error.ts'
 import { RECAP_ID } from '#content/lessons/markdown/fields.ts'
 import { listRecapItems } from '#content/lessons/markdown/parse-lesson.ts'
 import { asksQuestion, splitStepText } from '#content/lessons/markdown/questions.ts'
+import type { Section } from '#content/lessons/markdown/section.ts'
 import { readItems, readMap, textSyntax, unknownName } from '#content/lessons/markdown/syntax.ts'
 import type { YamlNode } from '#content/lessons/markdown/yaml.ts'
 import { getStepContext } from '#content/lessons/translate-lesson.ts'

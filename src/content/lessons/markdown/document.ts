@@ -5,6 +5,8 @@ import { Marked, type MarkedToken, type Token, type Tokens } from 'marked'
 import { t } from '#core/i18n/translate.ts'
 import { UNSPACED_CHARACTER } from '../../narration/terms.ts'
 import { MarkdownError } from './error.ts'
+import { STEP_FIELD_NAMES } from './fields.ts'
+import type { Section, SectionText } from './section.ts'
 import { formatYamlFields, parseYaml, type YamlData, type YamlNode } from './yaml.ts'
 
 /** A parsed Markdown file. */
@@ -13,44 +15,14 @@ export interface MarkdownDocument {
   readonly sections: readonly Section[]
 }
 
-/** The text of a section. */
-export interface SectionText {
-  /** The paragraphs and plain lists before the prompt. */
-  readonly paragraphs: readonly string[]
-  /** The `###` heading, which asks a question or sets a task, or `null`. */
-  readonly prompt: string | null
-  /** The items of a task list. The first line of an item is its text, and the rest is its reply. */
-  readonly options: readonly { readonly text: string; readonly reply: string; readonly isChecked: boolean }[]
-  /** The items of a plain list after the prompt. */
-  readonly hints: readonly string[]
-  /** The paragraphs after the prompt or the options. */
-  readonly reply: string
-  /** The contents of HTML comments. */
-  readonly notes: string
-}
-
-/** What a `##` heading starts. */
-export interface Section extends SectionText {
-  /** The 1-based line of the heading. */
-  readonly line: number
-  /** The heading's `{#id}`, or else one made from its title. Unique in the file. */
-  readonly id: string
-  readonly title: string
-  /** The latest `#` heading before the section, or an empty string. */
-  readonly group: string
-  /** The `scenario` blocks since the previous section. */
-  readonly scenarios: readonly YamlNode[]
-  readonly fields: YamlNode
-}
-
 type Block = MarkedToken & { readonly line: number }
 
 const marked = new Marked({ gfm: true })
 const FRONT_MATTER = /^---[ \t]*\n(.*?)^---[ \t]*$/ms
 const EXPLICIT_ID = /\s*\{#([^{}]*)\}$/
 const UNSUPPORTED_SCHEME = /^(?!https:)[a-z][\w+.-]*:/i
-/** One of the most common fields of a step, written as text. */
-const UNQUOTED_FIELD = /^(?:at|focus|highlight|expect|predict|goal|allow|solution|decide): /m
+/** A field of a step, written as text. */
+const UNQUOTED_FIELD = new RegExp(`^(${STEP_FIELD_NAMES.join('|')}): `, 'm')
 const COMMENT = /^<!--((?:(?!-->).)*)-->\s*$/s
 
 /**
@@ -217,14 +189,17 @@ const readInline = (text: string): string =>
     .join('\n')
     .trim()
     .replace(UNSPACED_LINE_BREAK, '')
-    .replace(/\\([\n\\<>#[`~=|.-])|\n/g, (_, escaped = ' ') => escaped)
+    .replace(/\\([\n\\<>#[`~=|.:-])|\n/g, (_, escaped = ' ') => escaped)
 
 const LIST_ITEM = /^(?:-|\d+\.) /
 
 /** Escapes whatever `parseMarkdownDocument` would take for structure, except for a paragraph that is a plain list. */
 function escapeText(text: string): string {
   const escapeLine = (line: string) =>
-    line.trim().replace(/\\|<(?=\S)|(?<=!)\[|^[>#[~=|-]|^`(?=``)|(?<=^\d+)\.(?= )/g, '\\$&')
+    line
+      .trim()
+      .replace(/\\|<(?=\S)|(?<=!)\[|^[>#[~=|-]|^`(?=``)|(?<=^\d+)\.(?= )/g, '\\$&')
+      .replace(UNQUOTED_FIELD, '$1\\: ')
   const escapeItem = (line: string) =>
     `${LIST_ITEM.exec(line)?.[0]}${escapeLine(line.replace(LIST_ITEM, ''))}`
   return text

@@ -18,6 +18,7 @@ import { QUESTION_FIELD_SYNTAXES, type QuestionFields } from './questions.ts'
 import {
   booleanSyntax,
   choiceSyntax,
+  type FieldSyntaxes,
   integerSyntax,
   listSyntax,
   objectSyntax,
@@ -84,8 +85,7 @@ export interface StepFields extends QuestionFields {
   readonly expect?: LessonStepAssertions
 }
 
-/** A step's fields. */
-export const stepFieldsSyntax = objectSyntax<StepFields>({
+const STEP_FIELD_SYNTAXES: FieldSyntaxes<StepFields> = {
   at: timeSyntax,
   skip: integerSyntax,
   focus: focusSyntax,
@@ -96,4 +96,10 @@ export const stepFieldsSyntax = objectSyntax<StepFields>({
   predict: booleanSyntax,
   ...QUESTION_FIELD_SYNTAXES,
   expect: claimsSyntax,
-})
+}
+
+/** A step's fields. */
+export const stepFieldsSyntax = objectSyntax(STEP_FIELD_SYNTAXES)
+
+/** The names of a step's fields. */
+export const STEP_FIELD_NAMES = Object.keys(STEP_FIELD_SYNTAXES)

@@ -102,6 +102,7 @@ test.for<[from: string, to: string, line: number, id: string]>([
   ['at: 90 ms', 'at: 90', 13, 'unexpectedValue'],
   ['[S1]', '[S1', 14, 'invalidYaml'],
   ['[S1]', '[S7]', 14, 'noSuchServer'],
+  ['wrapped.', 'whatIf: crash S1', 17, 'fieldOutsideQuote'],
   ['wrapped.', '<img src=x onerror=alert(1)>', 17, 'noHtmlOrImages'],
   ['wrapped.', '![](https://example.com/a.png)', 17, 'noHtmlOrImages'],
   ['<!-- A note. -->', '<script>alert(1)</script>', 19, 'noHtmlOrImages'],
@@ -201,6 +202,7 @@ describe('a copy', () => {
       '- one\n- two\n\nand 1. three',
       '```scenario',
       '1. First',
+      'answer: not a field',
       '<!-- not a note -->',
     ]
     const stops = texts.map(

@@ -12,10 +12,10 @@ import {
 } from '#core/scenario/tour-step.ts'
 import type { Intervention } from '#core/simulation/script.ts'
 import { buildDecisionQuestion } from '../../decisions/decision-step.ts'
-import type { Section, SectionText } from './document.ts'
 import { MarkdownError } from './error.ts'
 import { GOAL_FIELD_SYNTAXES, type GoalFields, readGoal, writeGoalFields } from './goal.ts'
 import { interventionSyntax } from './interventions.ts'
+import type { Section, SectionText } from './section.ts'
 import {
   choiceSyntax,
   type FieldSyntaxes,

@@ -1,0 +1,31 @@
+import type { YamlNode } from './yaml.ts'
+
+/** The text of a section. */
+export interface SectionText {
+  /** The paragraphs and plain lists before the prompt. */
+  readonly paragraphs: readonly string[]
+  /** The `###` heading, which asks a question or sets a task, or `null`. */
+  readonly prompt: string | null
+  /** The items of a task list. The first line of an item is its text, and the rest is its reply. */
+  readonly options: readonly { readonly text: string; readonly reply: string; readonly isChecked: boolean }[]
+  /** The items of a plain list after the prompt. */
+  readonly hints: readonly string[]
+  /** The paragraphs after the prompt or the options. */
+  readonly reply: string
+  /** The contents of HTML comments. */
+  readonly notes: string
+}
+
+/** What a `##` heading starts. */
+export interface Section extends SectionText {
+  /** The 1-based line of the heading. */
+  readonly line: number
+  /** The heading's `{#id}`, or else one made from its title. Unique in the file. */
+  readonly id: string
+  readonly title: string
+  /** The latest `#` heading before the section, or an empty string. */
+  readonly group: string
+  /** The `scenario` blocks since the previous section. */
+  readonly scenarios: readonly YamlNode[]
+  readonly fields: YamlNode
+}
