@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
@@ -52,10 +52,10 @@ export function AssignmentEditor({ addedLesson }: { addedLesson: string | null }
     wasSaved.current = isSaved
     setDraft(next)
   }
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only the lesson that the link adds is not saved yet
+  const saveAddedLesson = useEffectEvent(() => edit({}))
   useEffect(() => {
     if (addedLesson === null) return
-    edit({})
+    saveAddedLesson()
     replaceUrlFragment(HOMEWORK_URL_FRAGMENT)
   }, [addedLesson])
   const countOf = (kind: PracticeKind) => draft.practice.find((set) => set.kind === kind)?.count ?? 0
