@@ -189,6 +189,15 @@ test.describe('the command palette', () => {
     await expect(page).toHaveURL(new RegExp(`#/learn/${lesson}/${step}$`))
   })
 
+  test('opens the step that teaches a term', async ({ page }) => {
+    await openApp(page, await busyCluster(3))
+    await page.keyboard.press('Control+k')
+    await palette(page).getByRole('combobox').fill('nextIndex')
+    await expect(palette(page).locator('[data-category=Lesson]').first()).toBeVisible()
+    await page.keyboard.press('Enter')
+    await expect(page).toHaveURL(/#\/learn\/append-entries/)
+  })
+
   test('defines terms, and says when nothing matches', async ({ page }) => {
     await openApp(page, await busyCluster(3))
     await page.keyboard.press('Control+k')

@@ -40,9 +40,12 @@ export function PaletteDialog() {
       ),
     [items, query, searchCourse, tour],
   )
-  const choose = ({ run, label }: PaletteItem) => {
-    // A glossary entry already shows its definition, so choosing it lists everything else about the term.
-    if (run === undefined) return setQuery(label)
+  const findInLessons = (text: string) =>
+    keepResultsInPresentation(withLessonMatches([], searchCourse(text)), tour, text)[0]
+  const choose = (item: PaletteItem) => {
+    // A glossary term that no step names word for word opens the closest match, or else lists what there is.
+    const run = item.run ?? findInLessons(item.label)?.run
+    if (run === undefined) return setQuery(item.label)
     closeDialog()
     run()
   }

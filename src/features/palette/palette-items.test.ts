@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import { searchCourse } from '#content/search/search.ts'
 import { SETTING_DEFINITIONS } from '#core/scenario/settings/all-definitions.ts'
 import { UNSAFE_RAFT_VARIANTS } from '#core/scenario/settings/unsafe-variants.ts'
 import { Run } from '#engine/client/run/run.ts'
@@ -36,6 +37,21 @@ test('a mistake is found by its description and by the text of its rules', () =>
   for (const { requirement, about, rules } of UNSAFE_RAFT_VARIANTS)
     for (const query of [about, ...rules.map((rule) => RULE_TEXT[rule].text)])
       expect(searchPaletteItems(mistakes, query).map(({ label }) => label)).toContain(requirement)
+})
+
+test.for(['nextIndex', 'matchIndex'])('%s opens a moment at which the two differ', (term) => {
+  const [first] = searchPaletteItems(items, term)
+  expect(first).toMatchObject({ category: 'Glossary', run: expect.any(Function) })
+  const lesson = COURSE_LESSONS.find(({ id }) => id === first?.opens?.id)
+  const steps = lesson?.scenes.flatMap(({ steps }) => steps)
+  expect(steps?.[(first?.opens?.step ?? 0) - 1]?.id).toBe('next-and-match')
+})
+
+test('every glossary term has a step, or is found in the text of one', () => {
+  const withoutStep = items.filter(({ category, opens }) => category === 'Glossary' && !opens)
+  expect(withoutStep.map(({ label }) => label).filter((label) => searchCourse(label).length === 0)).toEqual(
+    [],
+  )
 })
 
 test('hyphens make no difference', () => {

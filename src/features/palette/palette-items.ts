@@ -5,6 +5,7 @@ import type { Lesson } from '#content/lessons/lesson.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { GLOSSARY } from '#content/narration/glossary.ts'
 import type { CourseSearchResult } from '#content/search/search.ts'
+import { findStepsThatTeachTerms } from '#content/search/term-steps.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { activeCatalog, msg, t } from '#core/i18n/translate.ts'
 import type { SettingKey } from '#core/scenario/settings/definition.ts'
@@ -66,7 +67,7 @@ export interface PaletteItem {
   readonly shortcut?: string | undefined
   /** The lesson or library scenario that the item opens, and the step (1-based). */
   readonly opens?: { readonly kind: 'lesson' | 'library'; readonly id: string; readonly step: number }
-  /** Performs the item's action. Glossary entries have none. */
+  /** Performs the item's action. A glossary entry has none if there is no step that it could open. */
   readonly run?: () => void
 }
 
@@ -129,14 +130,7 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
       }),
     ),
     ...listLessonItems(lessons),
-    ...GLOSSARY.map(
-      ({ word, forms, definition }): PaletteItem => ({
-        category: 'Glossary',
-        label: word,
-        detail: definition,
-        keywords: forms,
-      }),
-    ),
+    ...listGlossaryItems(lessons),
     ...(offers('tool.crash') ? [...listServerItems(run), ...listPlaceItems(run)] : []),
   ]
   return withEnglishKeywords(items)
@@ -298,6 +292,21 @@ function listLessonItems(lessons: readonly Lesson[]): PaletteItem[] {
       ),
     ],
   )
+}
+
+function listGlossaryItems(lessons: readonly Lesson[]): PaletteItem[] {
+  const steps = findStepsThatTeachTerms(lessons)
+  return GLOSSARY.map((entry) => {
+    const { word, forms, definition } = entry
+    const taught = steps.get(entry)
+    return {
+      category: 'Glossary',
+      label: word,
+      detail: definition,
+      keywords: forms,
+      ...(taught && openLesson(taught.id, taught.step)),
+    }
+  })
 }
 
 const dropHyphens = (text = ''): string => text.replaceAll('-', '')

@@ -35,6 +35,7 @@ export function keepResultsInPresentation(
   const canNavigate = currentRoute().kind !== 'speaker'
   const redirected = results
     .map((item) => (tour === null ? item : redirect(item, tour)))
+    .map((item) => (canNavigate || item.category !== 'Glossary' ? item : withoutAction(item)))
     .filter((item) => canNavigate || (item.opens === undefined && item.category !== 'Page'))
     .filter((item, i, all) => !isInside(item) || all.findIndex((other) => isSame(item, other)) === i)
   const firstOutside = redirected.findIndex(
@@ -48,6 +49,8 @@ export function keepResultsInPresentation(
     ...rest.filter((item) => !isInside(item)),
   ]
 }
+
+const withoutAction = ({ opens: _, run: __, ...item }: PaletteItem): PaletteItem => item
 
 const isInside = ({ category }: PaletteItem): boolean => category === 'In this presentation'
 

@@ -1,0 +1,39 @@
+import type { Lesson } from '../lessons/lesson.ts'
+import { type GlossaryEntry, splitAtGlossaryTerms } from '../narration/glossary.ts'
+
+/** A step of a lesson. `step` is 1-based, and counted across all of its scenes. */
+export interface LessonStepAddress {
+  readonly id: string
+  readonly step: number
+}
+
+/**
+ * Finds the step that teaches each glossary term: the first one that lists it under `teaches`, or else the first that
+ * has it in bold, as a definition does, or else the first that mentions it. Terms that no step mentions are left out.
+ */
+export function findStepsThatTeachTerms(lessons: readonly Lesson[]): Map<GlossaryEntry, LessonStepAddress> {
+  const steps = lessons.flatMap(({ id, scenes }) =>
+    scenes
+      .flatMap(({ scenario, steps }) =>
+        scenario.stops.map(({ text }, i) => ({ text, teaches: steps[i]?.teaches ?? [] })),
+      )
+      .map((step, i) => ({ ...step, address: { id, step: i + 1 } })),
+  )
+  const candidates = [
+    ...steps.map(({ address, teaches }) => ({ address, terms: teaches.flatMap(findWholeTerm) })),
+    ...steps.map(({ address, text }) => ({ address, terms: listBoldPhrases(text).flatMap(findWholeTerm) })),
+    ...steps.map(({ address, text }) => ({ address, terms: listTerms(text) })),
+  ]
+  const found = new Map<GlossaryEntry, LessonStepAddress>()
+  for (const { address, terms } of candidates)
+    for (const term of terms) if (!found.has(term)) found.set(term, address)
+  return found
+}
+
+const listBoldPhrases = (text: string): string[] => text.split('**').filter((_, i) => i % 2 === 1)
+
+const listTerms = (text: string): GlossaryEntry[] =>
+  splitAtGlossaryTerms(text).flatMap(({ entry }) => entry ?? [])
+
+const findWholeTerm = (phrase: string): GlossaryEntry[] =>
+  splitAtGlossaryTerms(phrase).flatMap(({ text, entry }) => (text === phrase && entry) || [])
