@@ -1,3 +1,4 @@
+import type { TourStep } from '#core/scenario/tour-step.ts'
 import type { Lesson } from '../lessons/lesson.ts'
 import { type GlossaryEntry, splitAtGlossaryTerms } from '../narration/glossary.ts'
 
@@ -15,7 +16,7 @@ export function findStepsThatTeachTerms(lessons: readonly Lesson[]): Map<Glossar
   const steps = lessons.flatMap(({ id, scenes }) =>
     scenes
       .flatMap(({ scenario, steps }) =>
-        scenario.stops.map(({ text }, i) => ({ text, teaches: steps[i]?.teaches ?? [] })),
+        scenario.stops.map((step, i) => ({ text: joinStepText(step), teaches: steps[i]?.teaches ?? [] })),
       )
       .map((step, i) => ({ ...step, address: { id, step: i + 1 } })),
   )
@@ -28,6 +29,12 @@ export function findStepsThatTeachTerms(lessons: readonly Lesson[]): Map<Glossar
   for (const { address, terms } of candidates)
     for (const term of terms) if (!found.has(term)) found.set(term, address)
   return found
+}
+
+/** Some terms are defined only in the reply to a question. */
+function joinStepText({ text, question }: TourStep): string {
+  const parts = question === null ? [] : question.kind === 'choice' ? question.options : [question]
+  return [text, ...parts.map((part) => ('reply' in part ? part.reply : ''))].join('\n')
 }
 
 const listBoldPhrases = (text: string): string[] => text.split('**').filter((_, i) => i % 2 === 1)
