@@ -5,7 +5,7 @@ import {
   partitionNetwork,
   scriptItemAtMs,
 } from '#core/scenario/script-builders.ts'
-import { findLessonProblems } from '../lessons/check-lesson.ts'
+import { findLessonProblems } from '../lessons/markdown/check-lesson.ts'
 import { COURSE_CHALLENGES } from './challenges.ts'
 import { solvesChallenge } from './replay.ts'
 import { CHALLENGE_SOLUTIONS } from './testing/solutions.ts'

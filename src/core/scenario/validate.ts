@@ -8,7 +8,12 @@ import {
   type ScriptItem,
 } from '../simulation/script.ts'
 import type { SiteLayout } from '../simulation/topology.ts'
-import { formatValidationIssue, validateFields, withErrorLocation } from './encoding/codec.ts'
+import {
+  formatValidationIssue,
+  type ValidationIssue,
+  validateFields,
+  withErrorLocation,
+} from './encoding/codec.ts'
 import { interventionCodec } from './intervention-codec.ts'
 import { countScenarioServers, type Scenario } from './scenario.ts'
 import { SCENARIO_FIELD_CODECS } from './scenario-codec.ts'
@@ -33,37 +38,64 @@ export function validateScenario(value: unknown): ScenarioValidationResult {
  * they do.
  */
 export function findScenarioInconsistency(scenario: Scenario): string | null {
-  const { servers, initial, script, view, stops } = scenario
-  const problem = checkInitialState(initial, servers) ?? checkScript(script, servers)
-  if (problem !== null) return problem
-  const selected = checkServersExist(
-    SCENARIO_FIELD_CODECS.view.referencedServers(view),
-    countScenarioServers(scenario),
-  )
-  if (selected !== null) return withErrorLocation('view.selection', selected)
-  const highlighted = checkServersExist(
-    SCENARIO_FIELD_CODECS.stops.referencedServers(stops),
-    countScenarioServers(scenario),
-  )
-  return highlighted === null ? null : withErrorLocation('stops', highlighted)
+  const found = locateInconsistency(scenario)
+  if (found === null) return null
+  return found.location === undefined ? found.sentence : withErrorLocation(found.location, found.sentence)
 }
 
-function checkInitialState(initial: readonly InitialServerState[] | null, servers: number): string | null {
-  if (initial === null) return null
-  if (initial.length !== servers)
-    return t(
+/**
+ * Returns what `validateScenario` would report, or `null`, with its place as a path instead of in the words of a
+ * scenario file. It is for formats that have other names for the fields.
+ */
+export function findScenarioIssue(scenario: Scenario): ValidationIssue | null {
+  const issue = validateFields(scenario, SCENARIO_FIELD_CODECS, Object.keys(SCENARIO_FIELD_CODECS))
+  if (issue !== null) return issue
+  const found = locateInconsistency(scenario)
+  return found && { path: found.path, describe: () => found.sentence }
+}
+
+interface Inconsistency {
+  readonly path: ValidationIssue['path']
+  /** Names the place in a scenario file, unless the sentence does. */
+  readonly location?: string
+  readonly sentence: string
+}
+
+function locateInconsistency(scenario: Scenario): Inconsistency | null {
+  const { servers, initial, script, view, stops } = scenario
+  const problem = (initial && checkInitialState(initial, servers)) ?? checkScript(script, servers)
+  if (problem !== null) return problem
+  const count = countScenarioServers(scenario)
+  const selected = checkServersExist(SCENARIO_FIELD_CODECS.view.referencedServers(view), count)
+  if (selected !== null) return { path: ['view'], location: 'view.selection', sentence: selected }
+  const highlighted = checkServersExist(SCENARIO_FIELD_CODECS.stops.referencedServers(stops), count)
+  return highlighted === null ? null : { path: ['stops'], location: 'stops', sentence: highlighted }
+}
+
+function checkInitialState(initial: readonly InitialServerState[], servers: number): Inconsistency | null {
+  if (initial.length !== servers) {
+    const sentence = t(
       'The "initial" field describes {count, plural, one {# server} other {# servers}}, but the cluster has {servers}.',
       { count: initial.length, servers },
     )
+    return { path: ['initial'], sentence }
+  }
   for (const [i, server] of initial.entries()) {
-    const problem = checkInitialServer(server, servers)
-    if (problem !== null)
-      return withErrorLocation(t('Initial state of {server}', { server: `S${i + 1}` }), problem)
+    const sentence = checkInitialServer(server, servers)
+    if (sentence !== null)
+      return {
+        path: ['initial', i],
+        location: t('Initial state of {server}', { server: `S${i + 1}` }),
+        sentence,
+      }
   }
   const names = initial.map(({ name }, i) => name ?? `S${i + 1}`)
   const duplicate = names.find((name, i) => names.indexOf(name) !== i)
-  if (duplicate !== undefined) return t('{server} is listed twice.', { server: duplicate })
-  return checkLatestTerm(initial) ?? checkLogMatching(initial) ?? checkVolatileState(initial)
+  const sentence =
+    duplicate === undefined
+      ? (checkLatestTerm(initial) ?? checkLogMatching(initial) ?? checkVolatileState(initial))
+      : t('{server} is listed twice.', { server: duplicate })
+  return sentence === null ? null : { path: ['initial'], sentence }
 }
 
 /** Checks the initial leader and commit indexes. Returns an error message or `null`. */
@@ -158,7 +190,7 @@ function checkLogMatching(initial: readonly InitialServerState[]): string | null
   return null
 }
 
-function checkScript(script: readonly ScriptItem[], servers: number): string | null {
+function checkScript(script: readonly ScriptItem[], servers: number): Inconsistency | null {
   let last = 0
   let known = servers
   const sites = script.flatMap(({ act }) =>
@@ -171,7 +203,12 @@ function checkScript(script: readonly ScriptItem[], servers: number): string | n
       at < last
         ? t('This line’s time is earlier than the previous line’s.')
         : (checkIntervention(act, known) ?? checkSiteNames(act, sites))
-    if (problem !== null) return withErrorLocation(t('Script line {number}', { number: i + 1 }), problem)
+    if (problem !== null)
+      return {
+        path: ['script', i],
+        location: t('Script line {number}', { number: i + 1 }),
+        sentence: problem,
+      }
     last = at
   }
   return null

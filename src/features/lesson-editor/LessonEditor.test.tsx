@@ -20,13 +20,13 @@ const getField = () => screen.getByRole<HTMLTextAreaElement>('textbox')
 const type = (value: string) => fireEvent.change(getField(), { target: { value } })
 const listSavedTexts = () => listOwnLessons().map(({ text }) => text)
 
-test('the template has no mistakes, and a false claim is reported at its step', () => {
+test('the template has no mistakes, and a false claim is reported on its line', () => {
   const check = (text: string) => {
     const parsed = parseLessonFile(text)
-    return parsed.ok ? listFalseClaims(parsed.lesson, parsed.lines) : [parsed]
+    return parsed.ok ? listFalseClaims(parsed.lesson, parsed.sections) : [parsed]
   }
   expect(check(LESSON_TEMPLATE)).toEqual([])
-  const line = LESSON_TEMPLATE.split('\n').findIndex((text) => text.endsWith('{#question}')) + 1
+  const line = LESSON_TEMPLATE.split('\n').indexOf('> expect: {committed: 1}') + 1
   expect(check(LESSON_TEMPLATE.replace('committed: 1', 'committed: 2'))).toMatchObject([{ line }])
 })
 

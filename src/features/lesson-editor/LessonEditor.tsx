@@ -15,6 +15,7 @@ import { copyTextToClipboard } from '#services/sharing/share.ts'
 import { showToast, startPresenting } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
+import { listBrokenLinks } from './broken-links.ts'
 import { FormatReference } from './FormatReference.tsx'
 import { listFalseClaims } from './false-claims.ts'
 
@@ -27,7 +28,7 @@ const CHECK_DELAY_MS = 400
  */
 export function LessonEditor({ initial }: { initial: OwnLesson | string }) {
   const { text, save } = useSavedText(initial)
-  const { checkedText, lesson, lines, problems, link } = useCheckedLesson(text)
+  const { checkedText, lesson, sections, problems, link } = useCheckedLesson(text)
   const field = useRef<HTMLTextAreaElement>(null)
   const disabledReason =
     lesson === null
@@ -104,7 +105,7 @@ export function LessonEditor({ initial }: { initial: OwnLesson | string }) {
             <ol aria-label={t('Steps')}>
               {steps.map(({ id, title }, i) => (
                 <li key={id}>
-                  <button type="button" onClick={() => goToLine(lines.get(id) ?? 1)}>
+                  <button type="button" onClick={() => goToLine(sections?.get(id)?.line ?? 1)}>
                     {title}
                   </button>
                   <Button
@@ -179,8 +180,12 @@ function useCheckedLesson(text: string) {
   const result = useMemo(() => {
     const parsed = parseLessonFile(checkedText)
     return parsed.ok
-      ? { lesson: parsed.lesson, lines: parsed.lines, problems: listFalseClaims(parsed.lesson, parsed.lines) }
-      : { lesson: null, lines: new Map<string, number>(), problems: [parsed] }
+      ? {
+          lesson: parsed.lesson,
+          sections: parsed.sections,
+          problems: [...listFalseClaims(parsed.lesson, parsed.sections), ...listBrokenLinks(checkedText)],
+        }
+      : { lesson: null, sections: null, problems: [parsed] }
   }, [checkedText])
   return { checkedText, link, ...result }
 }

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { formatLessonCopy, parseLessonFile } from '#content/lessons/markdown/lesson-file.ts'
-import { sourcePattern } from '#tooling/testing/source-text.ts'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { listFalseClaims } from './false-claims.ts'
 import { LESSON_TEMPLATE } from './template.ts'
 
 function listMistakes(text: string) {
   const parsed = parseLessonFile(text)
-  return parsed.ok ? listFalseClaims(parsed.lesson, parsed.lines) : [parsed]
+  return parsed.ok ? listFalseClaims(parsed.lesson, parsed.sections) : [parsed]
 }
 
 test.for(COURSE_LESSONS)('a copy of $id is checked in full, and has no mistakes', (lesson) =>
@@ -33,4 +33,59 @@ test.for([
   ],
 ])('%s is reported on its own line', ([, body]) =>
   expect(listMistakes(`---\ntitle: A\n---\n\n## Step\n${body}\n`)).toMatchObject([{ line: 7 }]),
+)
+
+const LESSON = `---
+title: A
+---
+
+\`\`\`scenario
+servers: 3
+script:
+  - 100 ms: put x 1 to S1
+  - 10 ms: time-out S1
+\`\`\`
+
+## One
+> at: 200 ms
+> highlight: [S1]
+
+Text.
+`
+const [SERVERS, ACTION, FIELD] = ['servers: 3', 'time-out S1', 'highlight: [S1]']
+const noServer = sourceText('noSuchServer', { server: 'S5', servers: 3 })
+const outOfRange = (name: string, min: string, max: string) =>
+  sourceText('valueOutOfRange', { name, min, max })
+const differs = (claim: string, actual: string) => sourceText('claimDiffers', { claim, actual })
+const isFalse = (claim: string) => sourceText('claimDoesNotHold', { claim })
+
+test.for<[from: string, to: string, line: number, sentence: string]>([
+  [ACTION, 'crash S5', 9, noServer],
+  [ACTION, 'stall-disk S1 99 s', 9, outOfRange('stall-disk S1 99 s', '0 ms', '60000 ms')],
+  [SERVERS, 'servers: 12', 6, outOfRange('servers', '1', '9')],
+  [SERVERS, 'settings:\n  preVote: true\n  loss: 150%', 8, outOfRange('loss', '0%', '100%')],
+  [SERVERS, `${SERVERS}\nselect: S5`, 7, noServer],
+  [SERVERS, 'initial:\n  - {log: [1]}\n  - {log: [1], votedFor: S5}\n  - {log: [1]}', 8, noServer],
+  [SERVERS, 'from: first', 6, sourceText('noNamedScene', { from: 'first' })],
+  [FIELD, 'highlight: [S5]', 14, noServer],
+  [FIELD, 'highlight: [entry 0]', 14, outOfRange('highlight', '1', '1000000000')],
+  [FIELD, `${FIELD}\n> answer: [S5]`, 15, noServer],
+  [FIELD, 'whatIf: crash S5\n> until: 1 s', 14, noServer],
+  [FIELD, 'goal: {down: [S1]}\n> solution: [crash S5]', 15, noServer],
+  ['Text.', 'Te\u200bxt.', 12, sourceText('invisibleCharacter', { excerpt: 'Te\ufffdxt.' })],
+  [FIELD, 'expect: {leaders: [S2, S3]}', 14, differs('leaders: [S2, S3]', 'leaders: [S1]')],
+  [FIELD, 'expect: {leader: S2}', 14, differs('leader: S2', 'leader: [S1]')],
+  [FIELD, 'expect: {logs: {S1: 1 2, S5: 1}}', 14, differs('logs: {S1: 1 2, S5: 1}', 'logs: {S1: 1}')],
+  [FIELD, 'expect: {data: {S1: {y: 7}}}', 14, differs('data: {S1: {y: 7}}', 'data: {S1: {y: none}}')],
+  [FIELD, 'expect: {happened: [elected, crashed S1]}', 14, isFalse('happened: [crashed S1]')],
+  [FIELD, 'expect: {clientWaiting: 500 ms}', 14, isFalse('clientWaiting: 500 ms')],
+  [FIELD, 'expect: {not: {leader: S1}}', 14, isFalse('not: {leader: S1}')],
+  [
+    FIELD,
+    'whatIf: crash S1\n> until: 1 s\n> expect: {afterWhatIf: {down: []}}',
+    16,
+    differs('afterWhatIf: {down: []}', 'afterWhatIf: {down: [S1]}'),
+  ],
+])('a mistake is reported in the file’s own words: %s → %s', ([from, to, line, sentence]) =>
+  expect(listMistakes(LESSON.replace(from, to))).toMatchObject([{ line, sentence }]),
 )

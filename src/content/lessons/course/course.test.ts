@@ -5,9 +5,9 @@ import { CLOSE_UP_FIELDS } from '#core/scenario/close-up-fields.ts'
 import type { HighlightTarget, TourStep } from '#core/scenario/tour-step.ts'
 import { advanceWorldTo } from '#core/simulation/position.ts'
 import { World } from '#core/simulation/world.ts'
-import { findLessonProblems } from '../check-lesson.ts'
 import { RAFT_FAQ } from '../faq.ts'
 import type { Lesson } from '../lesson.ts'
+import { findLessonProblems } from '../markdown/check-lesson.ts'
 import { COURSE_LESSONS } from './course.ts'
 
 const hasEntry = (world: World, id: number, index: number): boolean =>

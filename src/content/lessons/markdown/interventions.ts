@@ -2,7 +2,6 @@
 // intervention needs no code here unless it has a new type of field.
 
 import type { ServerId } from '#core/base/ids.ts'
-import { formatValidationIssue } from '#core/scenario/encoding/codec.ts'
 import { interventionCodec } from '#core/scenario/intervention-codec.ts'
 import {
   INTERVENTION_SCHEMAS,
@@ -14,6 +13,7 @@ import { MarkdownError } from './error.ts'
 import {
   booleanSyntax,
   choiceSyntax,
+  describeIssue,
   expected,
   integerSyntax,
   listSyntax,
@@ -137,10 +137,17 @@ const ARGUMENT_PATTERN = /[\d.]+ m?s\b|\S+/g
  */
 export const interventionSyntax: Syntax<Intervention> = {
   read(node) {
-    const intervention = typeof node.value === 'string' ? readWords(node, node.value) : readFields(node)
+    const intervention = (
+      typeof node.value === 'string' ? readWords(node, node.value) : readFields(node)
+    ) as Intervention
     const issue = interventionCodec.validate(intervention)
-    if (issue !== null) throw new MarkdownError(node.line, formatValidationIssue(issue))
-    return intervention as Intervention
+    if (issue === null) return intervention
+    const field = listFields(intervention.kind).find(({ name }) => name === issue.path.join())
+    const name = typeof node.value === 'string' && issue.range !== undefined && { name: node.value }
+    throw new MarkdownError(
+      node.line,
+      describeIssue(issue, { ...name, syntax: field?.syntax as Syntax<number> | undefined }),
+    )
   },
   write(intervention) {
     if (intervention.kind === 'Command') {

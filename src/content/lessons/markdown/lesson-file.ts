@@ -7,6 +7,7 @@ import { parseMarkdownDocument } from './document.ts'
 import { MarkdownError } from './error.ts'
 import { formatLesson } from './format-lesson.ts'
 import { readLesson } from './parse-lesson.ts'
+import type { Section } from './section.ts'
 
 /** How many events reading a user's lesson may simulate, and checking it may simulate again. */
 export const MAX_LESSON_EVENTS = 300_000
@@ -23,9 +24,9 @@ export interface LessonMistake {
   readonly sentence: string
 }
 
-/** A lesson with the line of each of its steps by ID, or the first mistake in its file. */
+/** A lesson with where each of its steps is written, by ID, or the first mistake in its file. */
 export type LessonFileResult =
-  | { readonly ok: true; readonly lesson: Lesson; readonly lines: ReadonlyMap<string, number> }
+  | { readonly ok: true; readonly lesson: Lesson; readonly sections: ReadonlyMap<string, Section> }
   | ({ readonly ok: false } & LessonMistake)
 
 /** Parses an untrusted lesson file. The lesson belongs to no chapter of the course. Mistakes are returned, not thrown. */
@@ -36,9 +37,9 @@ export function parseLessonFile(text: string): LessonFileResult {
   }
   try {
     const document = parseMarkdownDocument(text)
-    const lines = new Map(document.sections.map(({ id, line }) => [id, line]))
+    const sections = new Map(document.sections.map((section) => [section.id, section]))
     const lesson = withEventBudget(MAX_LESSON_EVENTS, () => readLesson(document))
-    return { ok: true, lesson: { ...lesson, chapter: null }, lines }
+    return { ok: true, lesson: { ...lesson, chapter: null }, sections }
   } catch (error) {
     if (error instanceof MarkdownError) return { ok: false, line: error.line, sentence: error.message }
     if (error instanceof EventBudgetError) return { ok: false, line: 1, sentence: describeLongLesson() }

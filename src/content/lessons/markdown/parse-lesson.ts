@@ -3,9 +3,9 @@ import { micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { MAX_TOUR_STEPS, type TourStep } from '#core/scenario/tour-step.ts'
-import { validateScenario } from '#core/scenario/validate.ts'
 import { moveStepToDecision } from '../../decisions/decision-step.ts'
 import type { Lesson, LessonScene, LessonStepDetails } from '../lesson.ts'
+import { checkLastStep } from './check-step.ts'
 import { createSlug, type MarkdownDocument } from './document.ts'
 import { MarkdownError } from './error.ts'
 import { frontMatterSyntax, RECAP_ID, stepFieldsSyntax } from './fields.ts'
@@ -13,7 +13,6 @@ import { listSolutionItems } from './goal.ts'
 import { asksQuestion, readQuestion, splitStepText } from './questions.ts'
 import { DEFAULT_SCENE, mergeScripts, readScene } from './scene.ts'
 import type { Section } from './section.ts'
-import { readMap } from './syntax.ts'
 import { timeSyntax } from './values.ts'
 
 const MINUTES_PER_STEP = 0.6
@@ -84,12 +83,6 @@ const addStep = (scenario: Scenario, step: TourStep): Scenario => ({
 const findStepEnd = (scenario: Scenario, step: TourStep) =>
   step.question?.kind === 'goal' ? findSolutionEnd(scenario, step, step.question) : step
 
-/** Names the field that makes a step invalid, or returns `null` if it is neither of the two that name servers most. */
-function findInvalidField(scenario: Scenario, step: TourStep): 'solution' | 'highlight' | null {
-  if (!validateScenario({ ...addStep(scenario, step), stops: [] }).ok) return 'solution'
-  return validateScenario({ ...scenario, stops: [{ ...step, targets: [] }] }).ok ? 'highlight' : null
-}
-
 /** Reads the step that follows those in `scenario`. */
 function readStep(section: Section, scenario: Scenario): { step: TourStep; details: LessonStepDetails } {
   const { id, title, group, line, notes } = section
@@ -122,11 +115,7 @@ function readStep(section: Section, scenario: Scenario): { step: TourStep; detai
         },
       ),
     )
-  const checked = validateScenario(addStep(scenario, step))
-  if (!checked.ok) {
-    const field = readMap(section.fields).get(findInvalidField(scenario, step) ?? '')
-    throw new MarkdownError(field?.line ?? line, checked.sentence)
-  }
+  checkLastStep(addStep(scenario, step), step, section)
   const { expect: claims = {}, rules = [], teaches = [], predict: isPrediction = false } = fields
   const details = { id, title, section: group, claims, rules, teaches, isPrediction }
   return { step, details: { ...details, ...(fields.omit && { omits: fields.omit }) } }

@@ -2,11 +2,13 @@
 
 import { dequal } from 'dequal'
 import { type Micros, type ServerId, type Term, term } from '#core/base/ids.ts'
+import { sanitizeDisplayName } from '#core/base/visible.ts'
+import { t } from '#core/i18n/translate.ts'
 import { BREAKABLE_RULE_TRAITS } from '#core/raft/model/breakable-rules.ts'
 import { DEFAULT_SCENARIO, SCENARIO_FORMAT_DEFAULTS, type Scenario } from '#core/scenario/scenario.ts'
 import { buildInitialCommand, buildScenario } from '#core/scenario/script-builders.ts'
 import { diffSettings, type SettingKey } from '#core/scenario/settings/definition.ts'
-import { validateScenario } from '#core/scenario/validate.ts'
+import { findScenarioIssue } from '#core/scenario/validate.ts'
 import type { InitialServerState, ScriptItem } from '#core/simulation/script.ts'
 import type { Settings } from '#core/simulation/settings.ts'
 import { MarkdownError } from './error.ts'
@@ -14,6 +16,7 @@ import { interventionSyntax } from './interventions.ts'
 import {
   booleanSyntax,
   choiceSyntax,
+  describeIssue,
   expected,
   integerSyntax,
   listSyntax,
@@ -81,7 +84,8 @@ const initialFieldsSyntax = objectSyntax<Partial<InitialServerState>>({
 const initialStateSyntax: Syntax<InitialServerState> = {
   read(node) {
     const fields = initialFieldsSyntax.read(node)
-    return { currentTerm: fields.log?.at(-1)?.term ?? term(0), votedFor: null, log: [], ...fields }
+    const currentTerm = term(Math.max(0, ...(fields.log ?? []).map((entry) => entry.term)))
+    return { currentTerm, votedFor: null, log: [], ...fields }
   },
   write: initialFieldsSyntax.write,
 }
@@ -141,6 +145,11 @@ export function readScene(node: YamlNode, named: Map<string, Scenario>): Scenari
   const fields = sceneSyntax.read(node)
   const { from, until = Infinity, script = [], select } = fields
   const lineOf = (name: string) => readMap(node).get(name)?.line ?? node.line
+  if (from !== undefined && named.size === 0)
+    throw new MarkdownError(
+      lineOf('from'),
+      t(/* id: noNamedScene */ 'No earlier scenario has “id: {from}”.', { from }),
+    )
   const base =
     from === undefined
       ? DEFAULT_SCENE
@@ -149,36 +158,38 @@ export function readScene(node: YamlNode, named: Map<string, Scenario>): Scenari
   const switches = [...SETTING_BY_MISTAKE].flatMap(([name, key]) =>
     fields.break === undefined ? [] : [[key, fields.break.includes(name)]],
   )
-  const setup: Scenario = {
+  const scene: Scenario = {
     ...base,
     name: fields.name ?? base.name,
     seed: fields.seed ?? base.seed,
     servers: fields.servers ?? fields.initial?.length ?? base.servers,
     settings: { ...base.settings, ...Object.fromEntries(switches), ...fields.settings },
     initial: fields.initial ?? base.initial,
-    script: [],
-    view: DEFAULT_SCENE.view,
+    script: mergeScripts(
+      base.script.filter(({ at }) => at < until),
+      script,
+    ),
+    view: {
+      ...DEFAULT_SCENE.view,
+      selection: select === undefined ? null : { kind: 'server', server: select },
+    },
   }
-  const inherited = base.script.filter(({ at }) => at < until)
-  const withItems = (count: number) => ({ ...setup, script: mergeScripts(inherited, script.slice(0, count)) })
-  const selection = select === undefined ? null : { kind: 'server' as const, server: select }
-  const checked = validateScenario({ ...withItems(script.length), view: { ...setup.view, selection } })
-  if (checked.ok) {
-    if (fields.id !== undefined) named.set(fields.id, checked.scenario)
-    return checked.scenario
+  const issue = findScenarioIssue(scene)
+  if (issue === null) {
+    const valid = { ...scene, name: sanitizeDisplayName(scene.name) }
+    if (fields.id !== undefined) named.set(fields.id, valid)
+    return valid
   }
-  // Blame the first part of the block that makes the scenario invalid.
-  const itemLines = readItems(readMap(node).get('script') ?? { line: 0, value: '' }).map(({ line }) => line)
-  const bare = { ...DEFAULT_SCENE, servers: setup.servers }
-  const parts: (readonly [line: number, build: () => Scenario])[] = [
-    [lineOf('servers'), () => bare],
-    [lineOf('settings'), () => ({ ...bare, settings: setup.settings })],
-    [lineOf('initial'), () => ({ ...bare, initial: setup.initial })],
-    [node.line, () => withItems(0)],
-    ...itemLines.map((line, i) => [line, () => withItems(i + 1)] as const),
-  ]
-  const [line = lineOf('select')] = parts.find(([, build]) => !validateScenario(build()).ok) ?? []
-  throw new MarkdownError(line, checked.sentence)
+  const [name, index] = issue.path
+  const field = readMap(node).get(name === 'view' ? 'select' : `${name}`)
+  // The scene's script is sorted, and may include inherited items.
+  const written =
+    name === 'script' ? script.indexOf(scene.script[Number(index)] as ScriptItem) : Number(index)
+  const { line } = (field && readItems(field)[written]) ?? field ?? node
+  throw new MarkdownError(
+    line,
+    describeIssue(issue, issue.path.at(-1) === 'at' ? { name: 'script', syntax: timeSyntax } : {}),
+  )
 }
 
 /** Formats the contents of the scenes' `scenario` blocks. A scene that starts like an earlier one refers to it. */

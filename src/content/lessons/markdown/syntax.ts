@@ -2,6 +2,7 @@
 // and the formatter cannot disagree.
 
 import { t } from '#core/i18n/translate.ts'
+import type { ValidationIssue } from '#core/scenario/encoding/codec.ts'
 import { MarkdownError } from './error.ts'
 import type { YamlData, YamlNode } from './yaml.ts'
 
@@ -28,6 +29,30 @@ export function expected(node: YamlNode, example: string): never {
         })
       : t('This value does not fit here. Write something like “{example}”.', { example }),
   )
+}
+
+/** Says that a field's number is out of range, with the limits written as `syntax` writes them. */
+export const describeRange = (
+  name: string,
+  { min, max }: NonNullable<ValidationIssue['range']>,
+  syntax = integerSyntax,
+): string =>
+  t(/* id: valueOutOfRange */ 'The number in “{name}” must be from {min} to {max}.', {
+    name,
+    min: `${syntax.write(min)}`,
+    max: `${syntax.write(max)}`,
+  })
+
+/**
+ * Describes a problem that a codec has found, without its path.
+ * @param field What the lesson calls the field, by default the last name in the path, and how it writes its numbers.
+ */
+export function describeIssue(
+  { path, range, describe }: ValidationIssue,
+  field: { readonly name?: string; readonly syntax?: Syntax<number> | undefined } = {},
+): string {
+  const { name = path.findLast((part) => typeof part === 'string') ?? '', syntax } = field
+  return range === undefined ? describe(`“${name}”`) : describeRange(name, range, syntax)
 }
 
 /** The most choices that an error lists. Of more, it lists those that share the most with the unknown name. */

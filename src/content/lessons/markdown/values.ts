@@ -11,6 +11,7 @@ import { MarkdownError } from './error.ts'
 import {
   booleanSyntax,
   choiceSyntax,
+  describeRange,
   type FieldSyntaxes,
   integerSyntax,
   listSyntax,
@@ -87,10 +88,21 @@ const chanceSyntax: Syntax<number> = patternSyntax(
   (chance) => `${chance / PARTS_PER_MILLION_IN_PERCENT}%`,
 )
 
-const getSettingSyntax = (definition: SettingDefinition): Syntax<unknown> =>
-  definition.kind === 'choice'
-    ? choiceSyntax(definition.choices.map(({ value }) => value))
-    : { time: timeSyntax, count: integerSyntax, chance: chanceSyntax, switch: booleanSyntax }[definition.kind]
+function getSettingSyntax(definition: SettingDefinition): Syntax<unknown> {
+  if (definition.kind === 'choice') return choiceSyntax(definition.choices.map(({ value }) => value))
+  if (definition.kind === 'switch') return booleanSyntax
+  const syntax: Syntax<number> = { time: timeSyntax, count: integerSyntax, chance: chanceSyntax }[
+    definition.kind
+  ]
+  return {
+    ...syntax,
+    read(node) {
+      const value = syntax.read(node)
+      if (value >= definition.min && value <= definition.max) return value
+      throw new MarkdownError(node.line, describeRange(definition.key, definition, syntax))
+    },
+  }
+}
 
 /** Some of the simulation's settings, such as `{preVote: true, latencyMax: 20 ms, loss: 5%}`. */
 export const settingsSyntax: Syntax<Partial<Settings>> = objectSyntax(

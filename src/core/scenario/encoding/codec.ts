@@ -23,13 +23,16 @@ export const integerCodec = <T extends number>(min: number, max: number): Codec<
     const isValid = Number.isInteger(value) && (value as number) >= min && (value as number) <= max
     return isValid
       ? null
-      : createValidationIssue((field) =>
-          t(/* id: fieldOutOfRange */ '{field} must be a whole number from {min} to {max}.', {
-            field,
-            min,
-            max,
-          }),
-        )
+      : {
+          path: [],
+          range: { min, max },
+          describe: (field) =>
+            t(/* id: fieldOutOfRange */ '{field} must be a whole number from {min} to {max}.', {
+              field,
+              min,
+              max,
+            }),
+        }
   },
   write: (writer, value) => void writer.varint(value),
   read: (reader) => reader.varint(),
@@ -273,9 +276,11 @@ function throwNewerVersion(): never {
 }
 
 /** A problem in untrusted input. */
-interface ValidationIssue {
+export interface ValidationIssue {
   /** The path to the invalid field. */
   readonly path: readonly (string | number)[]
+  /** The values that a number may have, if that is the problem. Times are in µs. */
+  readonly range?: { readonly min: number; readonly max: number }
   /** Returns a sentence about the problem, given the field's name, such as "script must be a list." */
   readonly describe: (field: string) => string
 }
@@ -289,9 +294,9 @@ export const createValidationIssue = (describe: ValidationIssue['describe']): Va
 const NOT_AN_OBJECT = createValidationIssue((field) => t('{field} must be an object.', { field }))
 
 /** Prepends a field name or array index to an issue's path. */
-const nestIssue = (location: string | number, { path, describe }: ValidationIssue): ValidationIssue => ({
-  path: [location, ...path],
-  describe,
+const nestIssue = (location: string | number, issue: ValidationIssue): ValidationIssue => ({
+  ...issue,
+  path: [location, ...issue.path],
 })
 
 /** Prepares untrusted text for an error message, truncating it and replacing invisible characters. */

@@ -6,14 +6,20 @@ import { runAndCheckConditions, type UnmetConditions } from '#analysis/goals/con
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { TourStep } from '#core/scenario/tour-step.ts'
-import { buildDecisionQuestion } from '../decisions/decision-step.ts'
-import { describeIntervention } from '../narration/interventions.ts'
-import { describeDuration } from '../narration/sentence.ts'
-import type { Lesson, LessonStepAssertions } from './lesson.ts'
+import { buildDecisionQuestion } from '../../decisions/decision-step.ts'
+import { describeDuration } from '../../narration/sentence.ts'
+import type { Lesson, LessonStepAssertions } from '../lesson.ts'
+import { claimsSyntax } from './claims.ts'
+import type { StepFields } from './fields.ts'
+import { GOAL_FIELD_SYNTAXES } from './goal.ts'
+import { interventionSyntax } from './interventions.ts'
+import { formatYamlFields, formatYamlLine, type YamlData } from './yaml.ts'
 
 /** Something that a step says or asks for, and that its run does not bear out. */
 export interface LessonProblem {
   readonly stepId: string
+  /** The field of the step that is wrong. It may be one that the step lacks. */
+  readonly field: keyof StepFields
   readonly sentence: string
 }
 
@@ -26,17 +32,18 @@ export const findLessonProblems = ({ scenes }: Lesson, randomAttempts?: number):
     scenario.stops.flatMap((step, i) => {
       const { id: stepId = '', claims = {} } = steps[i] ?? {}
       const { question } = step
-      const unmet = [findFalseClaims(scenario, step, claims), findFalseWhatIfClaims(scenario, step, claims)]
+      const falseClaims = [
+        ...describeFalseClaims(findFalseClaims(scenario, step, claims)),
+        ...describeFalseClaims(findFalseWhatIfClaims(scenario, step, claims), 'afterWhatIf'),
+      ]
       const problems =
         question?.kind === 'goal' ? findGoalProblems(scenario, step, question, randomAttempts) : []
+      const problemIn = (field: LessonProblem['field'], sentence: string) => ({ stepId, field, sentence })
       return [
-        ...unmet.flatMap(describeFalseClaims),
-        ...problems.map(describeGoalProblem),
-        ...findDecisionProblems(scenario, step),
-      ].map((sentence) => ({
-        stepId,
-        sentence,
-      }))
+        ...falseClaims.map((sentence) => problemIn('expect', sentence)),
+        ...problems.map((problem) => problemIn(getGoalField(problem), describeGoalProblem(problem))),
+        ...findDecisionProblems(scenario, step).map((sentence) => problemIn('decide', sentence)),
+      ]
     }),
   )
 
@@ -76,14 +83,36 @@ function findFalseWhatIfClaims(scenario: Scenario, { at, question }: TourStep, c
   )
 }
 
-const describeFalseClaims = (unmet: UnmetConditions): string[] =>
-  Object.entries(unmet).map(([name, { claimed, actual }]) =>
-    t('The step expects “{name}” to be {claimed}, but it is {actual}.', {
-      name,
-      claimed: JSON.stringify(claimed),
-      actual: JSON.stringify(actual ?? null),
-    }),
-  )
+/** The conditions that hold if their value is one of several, which are then reported as a list. */
+const ONE_OF_CONDITIONS = ['leader', 'violation', 'readReturned']
+/** The conditions that are made of others, and so have no value in the run. */
+const COMBINED_CONDITIONS = ['all', 'any', 'not', 'inOrder']
+
+/** Describes claims as they are written in a lesson. `parent` is the claim that they are nested in. */
+const describeFalseClaims = (unmet: UnmetConditions, parent?: string): string[] =>
+  Object.entries(unmet).map(([name, { claimed, actual }]) => {
+    const write = (value: unknown): YamlData => Object(claimsSyntax.write({ [name]: value }))[name]
+    const format = (data: YamlData) =>
+      formatYamlFields(parent ? { [parent]: { [name]: data } } : { [name]: data }).join()
+    const missing = name === 'happened' ? (actual as { missing: unknown }).missing : null
+    const claim = format(write(missing ?? claimed))
+    // A negative wait means that no client is waiting.
+    if (missing !== null || COMBINED_CONDITIONS.includes(name) || (actual ?? -1) === -1)
+      return t(/* id: claimDoesNotHold */ 'The step expects “{claim}”, but that is not true of the run.', {
+        claim,
+      })
+    // JSON leaves out the values of servers that do not exist.
+    const found = JSON.parse(JSON.stringify(actual))
+    return t(/* id: claimDiffers */ 'The step expects “{claim}”, but the run has “{actual}”.', {
+      claim,
+      actual: format(ONE_OF_CONDITIONS.includes(name) ? found.map(write) : write(found)),
+    })
+  })
+
+function getGoalField(problem: GoalProblem): LessonProblem['field'] {
+  if ('solution' in problem) return problem.solution > 0 ? 'alsoSolvedBy' : 'solution'
+  return problem.kind === 'notImpossible' ? 'impossible' : 'goal'
+}
 
 function describeGoalProblem(problem: GoalProblem): string {
   const solution =
@@ -96,7 +125,7 @@ function describeGoalProblem(problem: GoalProblem): string {
     case 'notAllowed':
       return t('“{solution}” has a move that “allow” does not offer: {move}.', {
         solution,
-        move: describeIntervention(problem.act),
+        move: formatYamlLine(interventionSyntax.write(problem.act)),
       })
     case 'notReached':
       return t('“{solution}” does not reach the goal.', { solution })
@@ -111,9 +140,7 @@ function describeGoalProblem(problem: GoalProblem): string {
       })
     case 'notImpossible':
       return t('The goal is not impossible. These moves reach it: {moves}', {
-        moves: problem.moves
-          .map(({ wait, act }) => `+${describeDuration(wait)} ${describeIntervention(act)}`)
-          .join('; '),
+        moves: formatYamlLine(GOAL_FIELD_SYNTAXES.solution.write(problem.moves)),
       })
   }
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { findLessonProblems } from './check-lesson.ts'
-import { parseMarkdownDocument } from './markdown/document.ts'
-import { readLesson } from './markdown/parse-lesson.ts'
+import { parseMarkdownDocument } from './document.ts'
+import { readLesson } from './parse-lesson.ts'
 
 const withGoalAt = (time: string) => `---
 title: A vote

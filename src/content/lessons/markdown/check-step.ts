@@ -1,0 +1,75 @@
+// A lesson is validated as a scenario, whose fields have other names and units. This file says what is wrong with a
+// step in the words of the lesson's file.
+
+import { revealInvisibleChars } from '#core/base/visible.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { ValidationIssue } from '#core/scenario/encoding/codec.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import {
+  MAX_TOUR_STEP_NOTES_LENGTH,
+  MAX_TOUR_STEP_TEXT_LENGTH,
+  type TourStep,
+} from '#core/scenario/tour-step.ts'
+import { findScenarioIssue } from '#core/scenario/validate.ts'
+import { MarkdownError } from './error.ts'
+import type { Section } from './section.ts'
+import { describeIssue, readMap } from './syntax.ts'
+import { timeSyntax } from './values.ts'
+
+/** The fields that are written under another name than a `TourStep` has for them. */
+const FIELD_NAMES = new Map([
+  ['targets', 'highlight'],
+  ['shows', 'focus'],
+  ['right', 'answer'],
+  ['buttons', 'allow'],
+])
+
+/** The fields of questions whose servers must exist. */
+const SERVER_FIELDS = ['answer', 'whatIf', 'click', 'solution']
+
+const EXCERPT_LENGTH = 30
+
+/**
+ * Checks a scene that was valid before its last step was added.
+ * @param section Where that step is written.
+ * @throws MarkdownError With the line of the field that is wrong, or else of the step's title.
+ */
+export function checkLastStep(scene: Scenario, step: TourStep, section: Section): void {
+  const issue = findScenarioIssue(scene)
+  if (issue === null) return
+  const fields = readMap(section.fields)
+  const name = listSuspectFields(scene, step, issue).find((name) => fields.has(name))
+  const syntax = name === 'at' || name === 'until' ? timeSyntax : undefined
+  if (name !== undefined)
+    throw new MarkdownError(fields.get(name)?.line ?? section.line, describeIssue(issue, { name, syntax }))
+  const value = issue.path.reduce<unknown>((parent, key) => Object(parent)[key], scene)
+  const limit = issue.path.includes('notes') ? MAX_TOUR_STEP_NOTES_LENGTH : MAX_TOUR_STEP_TEXT_LENGTH
+  throw new MarkdownError(
+    section.line,
+    typeof value === 'string' ? describeInvalidText(value, limit) : describeIssue(issue),
+  )
+}
+
+function listSuspectFields(scene: Scenario, step: TourStep, { path }: ValidationIssue): readonly string[] {
+  if (path[0] === 'script') return ['solution']
+  if (path.length > 1) return path.map((part) => FIELD_NAMES.get(`${part}`) ?? `${part}`)
+  return findScenarioIssue({ ...scene, stops: [{ ...step, targets: [] }] }) === null
+    ? ['highlight']
+    : SERVER_FIELDS
+}
+
+function describeInvalidText(text: string, limit: number): string {
+  if (text.length > limit)
+    return t(
+      /* id: stepTextTooLong */ 'The text that starts with “{start}” has {length} characters. Shorten it to {limit}, or split the step.',
+      { start: revealInvisibleChars(text.slice(0, EXCERPT_LENGTH)), length: text.length, limit },
+    )
+  const revealed = revealInvisibleChars(text.replaceAll('\n', ' '))
+  const start = Math.max(0, revealed.indexOf('\ufffd') - EXCERPT_LENGTH / 2)
+  return t(
+    /* id: invisibleCharacter */ 'There is an invisible character in “{excerpt}”. Type that part again.',
+    {
+      excerpt: revealed.slice(start, start + EXCERPT_LENGTH),
+    },
+  )
+}

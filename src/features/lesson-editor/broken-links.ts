@@ -1,0 +1,49 @@
+import { findBuiltInExperiment } from '#content/experiments/built-in.ts'
+import { findReadyLecture } from '#content/lectures/ready-lectures.ts'
+import type { LessonMistake } from '#content/lessons/markdown/lesson-file.ts'
+import { t } from '#core/i18n/translate.ts'
+import { findLesson, resolveLessonStep } from '#services/lessons/lesson-parts.ts'
+import { findLibraryEntry } from '#services/persistence/library.ts'
+import { getScenarioLink, OPEN_SCENARIO_SOURCE, parseRoute } from '#services/routing/routes.ts'
+import { describeMissingStep } from '#services/sharing/link-notices.ts'
+
+/** The address of a link to a page of Whitewater. The first alternative skips code, which is shown as it is. */
+const PAGE_LINK = /`[^`]*`|\]\((#[^\s)]*)\)/g
+
+/** Lists the `#/…` links in a lesson's text that lead to a page or step that not every reader has. */
+export const listBrokenLinks = (text: string): LessonMistake[] =>
+  text.split('\n').flatMap((line, i) =>
+    [...line.matchAll(PAGE_LINK)].flatMap(([, address]) => {
+      // An address with a period holds a whole lesson or scenario, so it is not looked up.
+      if (address === undefined || address.includes('.')) return []
+      const sentence =
+        findLinkNotice(address) ??
+        t(
+          /* id: brokenLink */ 'There is no page at “{address}”. Open the page that you mean, and copy its address.',
+          { address },
+        )
+      return sentence === '' ? [] : [{ line: i + 1, sentence }]
+    }),
+  )
+
+/** Returns `null` if there is no such page, and otherwise the notice that it opens with, which is usually empty. */
+function findLinkNotice(address: string): string | null {
+  const route = parseRoute(address)
+  if (route.kind === 'handout') return findLinkNotice(route.source)
+  if (route.kind === 'lesson') {
+    const lesson = findLesson(route.id)
+    if (lesson === undefined) return null
+    const { stepNumber, notice } = resolveLessonStep(lesson, route)
+    return notice || describeMissingStep(stepNumber, lesson.scenes.flatMap(({ steps }) => steps).length)
+  }
+  const source = getScenarioLink(route)?.source
+  if (source !== undefined) {
+    if (source.kind !== 'library') return null
+    const steps = findLibraryEntry(source.id)?.scenario.stops
+    return steps === undefined ? null : describeMissingStep(source.stepNumber, steps.length)
+  }
+  if (route.kind === 'talk') return findReadyLecture(route.source) === undefined ? null : ''
+  if (route.kind === 'experiments' && route.source !== null && route.source !== OPEN_SCENARIO_SOURCE)
+    return findBuiltInExperiment(route.source) === undefined ? null : ''
+  return route.kind === 'unknown' ? null : ''
+}
