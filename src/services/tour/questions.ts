@@ -93,11 +93,16 @@ async function revealAnswer(run: Run): Promise<void> {
 }
 
 /**
- * Handles a tour's Next button: reveals the answer to an open question, or else moves to the next step.
- * Returns false if there is neither.
+ * Handles a tour's Next button: reveals the answer to an open question, skips to the end of a goal's solution, or else
+ * moves to the next step. Returns false if there is nothing to do.
  */
 export function revealAnswerOrAdvanceTour(run: Run): boolean {
   const tour = getTourStore(run).getState()
+  if (tour.attempt?.phase === 'showing') {
+    run.player.skipAnimatedSeek()
+    getTourStore(run).setState({ attempt: { ...tour.attempt, phase: 'shown' } })
+    return true
+  }
   if (!hasUnrevealedAnswer(tour) || !isAtOrSeekingTourStep(run, tour)) return goToAdjacentTourStep(run, 1)
   void revealAnswer(run)
   return true

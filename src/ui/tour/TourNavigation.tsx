@@ -113,7 +113,7 @@ export function useNextButtonLabel(): string {
 export function getNextLabel(tour: Tour, isAtStep: boolean): string {
   const { entries, index, isAnimating, isAnswerRevealed, chosenAnswers } = tour
   const question = entries[index]?.step.question ?? null
-  if (isAnimating) return t('Skip ahead')
+  if (isAnimating || tour.attempt?.phase === 'showing') return t('Skip ahead')
   if (!isAtStep || question === null) return t('Next')
   if (question.kind === 'do') return question.button
   if (isAnswerRevealed) return t('Next')

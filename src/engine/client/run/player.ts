@@ -244,6 +244,11 @@ export class Player {
     seek.plan = { ...target, speedup: Math.max(1, durationMs / maxMs) }
   }
 
+  /** Jumps to the position that `playTo` is playing toward, if there is one. */
+  skipAnimatedSeek(): void {
+    if (this.animatedSeek !== null) this.finishAnimatedSeek(this.animatedSeek)
+  }
+
   private finishAnimatedSeek({ position, playsOn, resolve }: AnimatedSeek): void {
     if (playsOn) return this.endAnimatedSeek()
     this.animatedSeek = null

@@ -127,6 +127,15 @@ test('Next plays the solution first, which does not count as reaching the goal',
   expect([getTour().attempt?.phase, run.player.now, listLeaders()]).toEqual(['ready', millis(300), [3]])
 })
 
+test('Next skips to the end of a solution that is playing, and shows the reply before it moves on', async () => {
+  const { perform } = await renderGoal(TWO_LEADERS, { voteTwice: true })
+  await act(async () => void revealAnswerOrAdvanceTour(run))
+  expect([getTour().attempt?.phase, screen.queryByText(TWO_LEADERS.reply)]).toEqual(['showing', null])
+  await perform(() => revealAnswerOrAdvanceTour(run))
+  expect([getTour().index, getTour().attempt?.phase, listLeaders()]).toEqual([0, 'shown', [1, 2]])
+  expect(screen.queryByText(TWO_LEADERS.reply)).not.toBeNull()
+})
+
 test('Play does not run the solution, a failed attempt says so, and Reset starts over', async () => {
   const { click, clickServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
   await click('Hint')
