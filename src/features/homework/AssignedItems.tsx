@@ -59,7 +59,8 @@ export function AssignedLesson({
 export function AssignedChallenge({
   route,
   ...props
-}: Pick<Props, 'route'> & Pick<ComponentProps<typeof ChallengePage>, 'challenge' | 'onSolved'>) {
+}: Pick<Props, 'route'> &
+  Pick<ComponentProps<typeof ChallengePage>, 'challenge' | 'attemptName' | 'onSolved'>) {
   const overview = assignmentUrlFragment(route.source)
   return (
     <ChallengePage

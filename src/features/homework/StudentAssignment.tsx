@@ -90,12 +90,21 @@ function StudentWork({
   if (lesson !== undefined) return <AssignedLesson {...shared} lesson={lesson} />
   const challenge = assignment.challenges.find(({ id }) => id === route.item)
   if (challenge !== undefined) {
+    const answerKey = getAnswerKey(assignment, student, challenge.id)
     const onSolved = (script: readonly ScriptItem[]) => {
       markCourseItemDone(challenge.id)
-      saveHomeworkAnswer(getAnswerKey(assignment, student, challenge.id), script)
+      saveHomeworkAnswer(answerKey, script)
       setSubmission(loadSubmission(assignment, student))
     }
-    return <AssignedChallenge key={challenge.id} route={route} challenge={challenge} onSolved={onSolved} />
+    return (
+      <AssignedChallenge
+        key={challenge.id}
+        route={route}
+        challenge={challenge}
+        attemptName={answerKey}
+        onSolved={onSolved}
+      />
+    )
   }
   const practice = assignment.practice.find(({ kind }) => kind === route.item)
   if (practice !== undefined) return <AssignedPractice {...shared} kind={practice.kind} />

@@ -4,16 +4,27 @@ import {
   findNextPause,
   findSolutionEnd,
   type GoalOutcome,
+  type StepPosition,
   withGoalMoves,
 } from '#analysis/goals/attempt.ts'
 import { micros } from '#core/base/ids.ts'
 import type { GoalMove, GoalQuestion } from '#core/scenario/goal.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { TourStep } from '#core/scenario/tour-step.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+import type { ScriptItem } from '#core/simulation/script.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { pausePlayback, setPlaying } from '../actions/playback.ts'
+import { safeSessionStorage } from '../persistence/tab-state.ts'
 import { resetStageTool, setSelection } from '../selection/selection.ts'
-import { ATTEMPT_SCENE, type GoalAttempt, getTourStore, isAtTourStep, isLiveGoalStep } from '../tour/tour.ts'
+import {
+  ATTEMPT_SCENE,
+  type GoalAttempt,
+  getCurrentTourPart,
+  getTourStore,
+  isAtTourStep,
+  isLiveGoalStep,
+} from '../tour/tour.ts'
 
 /** The longest that playback takes to get to the goal or to the next pause, in milliseconds. */
 const MAX_PLAY_MS = 12_000
@@ -82,7 +93,7 @@ class GoalPlayer {
     const tour = getTourStore(run).getState()
     const { scenario, frame, playing, selection, tool } = run.state.getState()
     if (tour.attempt === null) {
-      if (isAtTourStep(run, tour) && !tour.isSeeking) this.open(current, 'ready', [])
+      if (isAtTourStep(run, tour) && !tour.isSeeking) this.start(current)
       return
     }
     if (tour.attempt.phase !== 'ready' && tour.attempt.phase !== 'trying') return
@@ -102,14 +113,26 @@ class GoalPlayer {
     } else if (this.outcome.kind === 'reached' && frame.events >= this.outcome.events) {
       const { at } = findSolutionEnd(current.scene, current.step, current.question)
       this.setAttempt({ phase: 'reached', resumeAt: at })
+      this.saveScript(null)
       getTourStore(run).setState({ isAnswerRevealed: true })
     }
+  }
+
+  /** Begins an attempt. The first one continues from the last move of a saved attempt, if there is one. */
+  private start(current: GoalStep): void {
+    const { scene, step, question } = current
+    const script = this.scenario === null ? this.loadScript(scene) : []
+    const last = script.at(-1)
+    if (last === undefined) return void this.open(current, 'ready', [])
+    const scenario = this.openAt({ ...scene, script }, { at: last.at, skip: null }, 'trying')
+    this.outcome = findGoalOutcome(scenario, question.goal, findAttemptStart(scene, step))
   }
 
   private onMove({ scene, step, question }: GoalStep): void {
     const { scenario } = this.run.state.getState()
     this.scenario = scenario
     this.outcome = findGoalOutcome(scenario, question.goal, findAttemptStart(scene, step))
+    this.saveScript(scenario.script)
     this.proceed('move')
   }
 
@@ -151,8 +174,12 @@ class GoalPlayer {
 
   /** Opens the scene at the step, with `moves` in place of its future. */
   private open({ scene, step }: GoalStep, phase: GoalAttempt['phase'], moves: readonly GoalMove[]): Scenario {
-    const view = { ...scene.view, at: step.at, skip: step.skip, selection: null }
-    const scenario = { ...withGoalMoves(scene, step, moves), stops: [], view }
+    this.saveScript(null)
+    return this.openAt(withGoalMoves(scene, step, moves), step, phase)
+  }
+
+  private openAt(scene: Scenario, { at, skip }: StepPosition, phase: GoalAttempt['phase']): Scenario {
+    const scenario = { ...scene, stops: [], view: { ...scene.view, at, skip, selection: null } }
     this.scenario = scenario
     this.outcome = { kind: 'missed' }
     this.isHeld = false
@@ -164,6 +191,32 @@ class GoalPlayer {
     pausePlayback(this.run)
     void this.run.open(scenario)
     return scenario
+  }
+
+  /** Returns the script of the saved attempt, which is empty if there is none or it is damaged. */
+  private loadScript(scene: Scenario): readonly ScriptItem[] {
+    const key = this.getStorageKey()
+    if (key === null) return []
+    try {
+      const script: unknown = JSON.parse(safeSessionStorage.get(key) ?? '[]')
+      const checked = validateScenario({ ...scene, script, stops: [] })
+      return checked.ok ? checked.scenario.script : []
+    } catch {
+      return []
+    }
+  }
+
+  /** Keeps the attempt for a reload, or forgets it if `script` is `null`. */
+  private saveScript(script: readonly ScriptItem[] | null): void {
+    const key = this.getStorageKey()
+    if (key === null) return
+    if (script === null) safeSessionStorage.remove(key)
+    else safeSessionStorage.set(key, JSON.stringify(script))
+  }
+
+  private getStorageKey(): string | null {
+    const { attemptName } = getCurrentTourPart(getTourStore(this.run).getState())
+    return attemptName === undefined ? null : `whitewater.attempt.${attemptName}`
   }
 
   private getStep(): GoalStep | null {

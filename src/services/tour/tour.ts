@@ -77,6 +77,8 @@ export interface TourPart {
   readonly sources?: readonly LessonSource[]
   /** The lesson that the part plays, if it is one. */
   readonly lesson?: Lesson
+  /** If set, an unfinished attempt at the part's only goal is kept under this name for as long as the tab is open. */
+  readonly attemptName?: string
   /** The ID or encoding of an experiment that the part shows, in one step, in place of a cluster. */
   readonly experiment?: string
 }

@@ -22,7 +22,13 @@ import {
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { applyStageToolToServer } from '#services/selection/selection.ts'
 import { revealAnswerOrAdvanceTour } from '#services/tour/questions.ts'
-import { getTourStore, goToAdjacentTourStep, isAtTourStep, startTour } from '#services/tour/tour.ts'
+import {
+  getTourStore,
+  goToAdjacentTourStep,
+  isAtTourStep,
+  startTour,
+  type TourPart,
+} from '#services/tour/tour.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { RunContext } from '../../hooks/run-context.ts'
 import { GoalBar } from './GoalBar.tsx'
@@ -37,7 +43,7 @@ afterEach(() => {
 })
 
 /** Plays a lesson with a goal at 300 ms, when S3 leads, and a second step at which its solution has reached it. */
-async function renderGoal(question: GoalQuestion, settings = {}) {
+async function renderGoal(question: GoalQuestion, settings = {}, part: Partial<TourPart> = {}) {
   const step: TourStep = {
     at: millis(300),
     skip: null,
@@ -54,7 +60,9 @@ async function renderGoal(question: GoalQuestion, settings = {}) {
   const port = new InProcessSimulationWorker()
   run = new Run({ ...scene })
   run.state.setState({ playing: false, autoRate: 4 })
-  void startTour(run, [{ title: '', notes: '', fragment: null, scenes: [scene], lesson: {} as Lesson }])
+  void startTour(run, [
+    { title: '', notes: '', fragment: null, scenes: [scene], lesson: {} as Lesson, ...part },
+  ])
   run.player.start()
   run.start(() => port)
   const onReached = vi.fn()
@@ -147,6 +155,29 @@ test('Play does not run the solution, a failed attempt says so, and Reset starts
   await click('Reset')
   expect([run.player.now, run.state.getState().scenario.script]).toEqual([millis(300), []])
   expect(TWO_LEADERS.hints.map((hint) => screen.queryByText(hint) !== null)).toEqual([true, false])
+})
+
+test('a named attempt continues after a reload, until it is reset or reaches the goal', async () => {
+  const reload = (attemptName = 'ada') => {
+    cleanup()
+    run?.close()
+    return renderGoal(TWO_LEADERS, { voteTwice: true }, { attemptName })
+  }
+  const readAttempt = () => [getTour().attempt?.phase, run.state.getState().scenario.script.length]
+  await (await reload()).clickServer(4)
+  await reload('bob')
+  expect(readAttempt()).toEqual(['ready', 0])
+  const { clickServer } = await reload()
+  expect(readAttempt()).toEqual(['trying', 1])
+  await clickServer(5)
+  expect([listLeaders(), getStatus()]).toEqual([[4, 5], sourceText('goalReached')])
+
+  const again = await reload()
+  expect(readAttempt()).toEqual(['ready', 0])
+  await again.clickServer(4)
+  await again.click('Reset')
+  await reload()
+  expect(readAttempt()).toEqual(['ready', 0])
 })
 
 test('only the allowed actions are offered, and the cluster reacts to each', async () => {
