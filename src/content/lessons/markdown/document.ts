@@ -193,8 +193,8 @@ const readInline = (text: string): string =>
 
 const LIST_ITEM = /^(?:-|\d+\.) /
 
-/** Escapes whatever `parseMarkdownDocument` would take for structure, except for a paragraph that is a plain list. */
-function escapeText(text: string): string {
+/** Escapes whatever `parseMarkdownDocument` would take for structure, except for a plain list if `keepsLists` is set. */
+function escapeText(text: string, { keepsLists = true } = {}): string {
   const escapeLine = (line: string) =>
     line
       .trim()
@@ -206,12 +206,15 @@ function escapeText(text: string): string {
     .split(/\n\s*\n/)
     .map((paragraph) => paragraph.trim().split('\n'))
     .map((lines) =>
-      lines.every((line) => LIST_ITEM.test(line))
+      keepsLists && lines.every((line) => LIST_ITEM.test(line))
         ? lines.map(escapeItem).join('\n')
         : lines.map(escapeLine).join('\\\n'),
     )
     .join('\n\n')
 }
+
+/** Stands for an option without text, which Markdown would not read as one. */
+const BLANK_OPTION = '…'
 
 const escapeOneLine = (text: string): string => escapeText(text.replace(/\s*\n\s*/g, ' '))
 
@@ -237,15 +240,16 @@ export function formatSection(
     notes = '',
   } = section
   const formatOption = ({ text, reply, isChecked }: SectionText['options'][number]) =>
-    `- [${isChecked ? 'x' : ' '}] ${escapeOneLine(text)}${reply === '' ? '' : `\n  ${escapeOneLine(reply)}`}`
+    `- [${isChecked ? 'x' : ' '}] ${escapeOneLine(text) || BLANK_OPTION}${reply === '' ? '' : `\n  ${escapeOneLine(reply)}`}`
   const heading = `## ${escapeOneLine(title)} {#${id}}`
   return [
     [heading, ...formatYamlFields(fields).map((line) => `> ${line}`)].join('\n'),
-    ...paragraphs.map(escapeText),
+    ...paragraphs.map((paragraph) => escapeText(paragraph)),
     prompt === null ? '' : `### ${escapeOneLine(prompt)}`.trimEnd(),
     options.map(formatOption).join('\n'),
     hints.map((hint, i) => `${i + 1}. ${escapeOneLine(hint)}`).join('\n'),
-    escapeText(reply),
+    // A list here would be read as hints.
+    escapeText(reply, { keepsLists: false }),
     notes === '' ? '' : `<!-- ${notes.replaceAll('-->', '→')} -->`,
   ]
     .filter((part) => part !== '')

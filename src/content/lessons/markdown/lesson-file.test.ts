@@ -204,6 +204,7 @@ describe('a copy', () => {
       '1. First',
       'answer: not a field',
       '<!-- not a note -->',
+      'goal: not a field',
     ]
     const stops = texts.map(
       (text, i): TourStep => ({
@@ -213,11 +214,22 @@ describe('a copy', () => {
         targets: [],
         shows: [],
         notes: 'Two\n\nparagraphs.',
-        question: { kind: 'number', text: '# of <votes>?', right: 3, reply: text.replace(/^(-|1\.)/gm, 'x') },
+        question: { kind: 'number', text: '# of <votes>?', right: 3, reply: text },
       }),
     )
     const [scene] = parse(formatTourAsLesson('A: "title"', { ...DEFAULT_SCENARIO, stops })).scenes
     expect(scene?.scenario.stops).toEqual(stops)
+  })
+
+  test('of a tour keeps an option that was left blank', () => {
+    const options = ['Yes', ''].map((text) => ({ text, reply: 'Why' }))
+    const question = { kind: 'choice', text: 'Really?', options, right: 1 } as const
+    const step = { at: micros(0), skip: null, text: '', targets: [], shows: [], notes: '', question }
+    const [scene] = parse(formatTourAsLesson('Blank', { ...DEFAULT_SCENARIO, stops: [step] })).scenes
+    expect(scene?.scenario.stops[0]?.question).toMatchObject({
+      options: [options[0], { reply: 'Why' }],
+      right: 1,
+    })
   })
 })
 
