@@ -5,7 +5,12 @@ import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { useNotice } from '#ui/hooks/use-notice.ts'
 import { AssignmentEditor } from './AssignmentEditor.tsx'
 import { AssignmentLinkForm, GradingPage } from './GradingPage.tsx'
-import { type Assignment, type AssignmentLinkProblem, decodeAssignmentLink } from './model/assignment.ts'
+import {
+  type Assignment,
+  type AssignmentLinkProblem,
+  decodeAssignmentLink,
+  hasAssignedItem,
+} from './model/assignment.ts'
 import { StudentAssignment } from './StudentAssignment.tsx'
 import '#ui/components/field.css'
 import './homework.css'
@@ -24,7 +29,10 @@ export function HomeworkRoute({ route }: { route: RouteOfKind<'homework' | 'assi
   const assignment = useAssignment(source)
   const item = route.kind === 'assignment' ? route.item : null
   const isItemUnknown =
-    item !== null && assignment !== null && typeof assignment !== 'string' && !hasPage(assignment, item)
+    item !== null &&
+    assignment !== null &&
+    typeof assignment !== 'string' &&
+    !hasAssignedItem(assignment, item)
   useNotice(isItemUnknown ? t('This link names a lesson or topic that is not part of the assignment.') : '')
   if (route.kind === 'homework') return <AssignmentEditor addedLesson={route.lesson} />
   if (source === null) return <AssignmentLinkForm />
@@ -38,9 +46,6 @@ export function HomeworkRoute({ route }: { route: RouteOfKind<'homework' | 'assi
   if (route.kind === 'grading') return <GradingPage assignment={assignment} />
   return <StudentAssignment assignment={assignment} route={route} />
 }
-
-const hasPage = ({ lessons, practice }: Assignment, item: string): boolean =>
-  lessons.some(({ id }) => id === item) || practice.some(({ kind }) => kind === item)
 
 /** Decodes an assignment link. Returns `null` until that is done, or if there is no link. */
 function useAssignment(source: string | null): Assignment | AssignmentLinkProblem | null {

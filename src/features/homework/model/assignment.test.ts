@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest'
-import { type Assignment, decodeAssignmentLink, encodeAssignmentLink } from './assignment.ts'
+import {
+  type Assignment,
+  decodeAssignmentLink,
+  encodeAssignmentLink,
+  hasAssignedItem,
+  resolveAssignment,
+} from './assignment.ts'
 import { gradeFile, gradeSubmission } from './grading.ts'
 import { listQuestionIds } from './result-file.ts'
 
@@ -52,4 +58,16 @@ test('a teacher’s own lesson travels in the link and is graded, even with two 
     score: 1,
     total: 2,
   })
+})
+
+test('a link can name any assigned item, including a challenge and a lesson that has been replaced', () => {
+  const assignment = resolveAssignment({
+    title: '',
+    lessons: ['raft-in-three-minutes'],
+    practice: [{ kind: 'vote', count: 1 }],
+    challenges: ['elect-s4'],
+  })
+  const assigned = ['raft-in-three-minutes', 'raft-in-ten-minutes', 'vote', 'elect-s4']
+  const items = [...assigned, 'two-leaders', 'hands-off']
+  expect(items.filter((item) => hasAssignedItem(assignment, item))).toEqual(assigned)
 })

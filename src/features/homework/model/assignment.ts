@@ -117,6 +117,11 @@ export const resolveAssignment = (definition: AssignmentDefinition): Assignment 
   version: definition.version ?? PRACTICE_GENERATOR_VERSION,
 })
 
+/** Whether an assignment has this kind of practice, or a lesson or challenge that has or once had this ID. */
+export const hasAssignedItem = ({ lessons, practice, challenges }: Assignment, item: string): boolean =>
+  [...lessons, ...challenges].some(({ id, formerIds }) => id === item || formerIds?.includes(item)) ||
+  practice.some(({ kind }) => kind === item)
+
 /** Returns a checksum of the lessons' graded questions, which does not depend on their wording. */
 const hashLessonQuestions = ({ lessons }: Assignment): string =>
   new Hasher()
