@@ -12,7 +12,7 @@ import {
   serverButton,
   tourBar,
 } from '../support/app.ts'
-import { getLesson, waitForTourStep } from '../support/lessons.ts'
+import { findQuestionStep, getLesson, listLessonSteps, waitForTourStep } from '../support/lessons.ts'
 import { openSpeakerWindow } from '../support/presentation.ts'
 import { scanQrCode } from '../support/qr-code.ts'
 import { expect, test } from '../support/test.ts'
@@ -195,4 +195,34 @@ test('a ready lecture starts with one click, and its outline, search and clicker
   await page.getByRole('button', { name: 'Outline' }).click()
   await page.getByRole('button', { name: figure8, exact: true }).click()
   await expect(heading(page)).toContainText(figure8)
+})
+
+test('after a live crash, the clicker returns to an ordinary step or to the start of a goal', async ({
+  page,
+}) => {
+  const lesson = 'raft-in-ten-minutes'
+  const leader = clusterStage(page).getByRole('button', { name: /^S\d, leader/ })
+  const crashAt = async (step: number) => {
+    await page.keyboard.type(`${step}\n`)
+    await expect(heading(page)).toContainText(`${step} /`)
+    await waitForStepText(page)
+    const before = await readStepText(page)
+    await page.keyboard.press('x')
+    await leader.click()
+    await expect(leader).toBeHidden()
+    return before
+  }
+  await page.goto('/#/talk/raft-in-45-minutes/2')
+  await page.getByRole('button', { name: 'Present' }).click()
+  const ordinary = listLessonSteps(lesson).findIndex(({ question }) => question === null) + 1
+  for (const [step, key] of [
+    [ordinary, 'PageDown'],
+    [ordinary, 'PageUp'],
+    [findQuestionStep(lesson, 'goal'), 'PageUp'],
+  ] as const) {
+    const before = await crashAt(step)
+    await page.keyboard.press(key)
+    await expect(leader).toBeVisible()
+    await expect.poll(() => readStepText(page)).toBe(before)
+  }
 })

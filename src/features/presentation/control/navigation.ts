@@ -18,6 +18,7 @@ import {
   isAtOrSeekingTourStep,
   isTourSuspended,
   jumpToTourStep,
+  returnToTourStep,
   startTour,
   type Tour,
   type TourPartWithScenarios,
@@ -41,6 +42,8 @@ export function advancePresentation(run: Run): void {
 /** Handles the "Back" command. A lecture's title slide comes before its first step. */
 export function goBackInPresentation(run: Run): void {
   const tour = getTourStore(run).getState()
+  // Moves toward a goal are a live detour too.
+  if (tour.attempt?.phase === 'trying') return void returnToTourStep(run)
   const isAtStart =
     tour.index === 0 &&
     tour.detourFrom === null &&
