@@ -22,7 +22,7 @@ export interface TraceEvent {
   /** Whether lines of this server may be missing directly before this one. */
   readonly followsGap: boolean
   /** Whether the line was logged before the message was handled. */
-  readonly early: boolean
+  readonly isLoggedBeforeHandling: boolean
   /** The other server's index for `send` and `recv`. It is -1 for other events and for an unknown peer. */
   readonly peer: number
   readonly message: TraceMessage | null

@@ -6,7 +6,7 @@ export interface ParsedTraceLine<Message = TraceMessage | RawTraceMessage> {
   readonly at: number | null
   readonly state: RecordedServerState
   /** The line shows the state from before the message was handled. */
-  readonly early?: boolean
+  readonly isLoggedBeforeHandling?: boolean
   /** Lines of this server may be missing before this one. */
   readonly followsGap?: boolean
   /** The name of the cluster that the line belongs to. */

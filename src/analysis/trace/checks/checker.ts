@@ -1,12 +1,16 @@
 import type { TraceRun } from '../event.ts'
-import { RunHistory } from '../history/history.ts'
+import { TraceHistory } from '../history/history.ts'
 import type { TraceStep } from '../history/step.ts'
 import type { TraceFinding, TraceRuleId, TraceVerdict, UncheckedRules } from './finding.ts'
-import type { MissingEvidence, RuleViolation, StepEvidence, TraceRule } from './rules/rule.ts'
+import type { MissingEvidence, StepEvidence, StepWith } from './rules/evidence.ts'
+import { holds, type Judgment, unchecked } from './rules/judgment.ts'
+import type { TraceRule } from './rules/rule.ts'
 import { TRACE_RULES } from './rules/rules.ts'
 
+type AnyRule = TraceRule<StepEvidence, object>
+
 const RULES = Object.entries(TRACE_RULES).map(([id, rule]) => ({
-  ...(rule as TraceRule<StepEvidence, RuleViolation>),
+  ...(rule as AnyRule),
   id: id as TraceRuleId,
 }))
 /** Once a server has gone back to an earlier term, the other rules would mix up that term's two lives. */
@@ -35,58 +39,76 @@ export function* checkTraceIncrementally({
   readonly runs: readonly TraceRun[]
 }): Generator<void, TraceVerdict> {
   const findings: TraceFinding[][] = []
-  const unchecked = new Map<MissingEvidence, UncheckedRules>()
-  for (const [index, run] of runs.entries()) {
-    const history = new RunHistory(run)
+  const uncheckedSteps = new UncheckedSteps()
+  for (const [run, events] of runs.entries()) {
+    const history = new TraceHistory(events)
     const found: PlacedFinding[] = []
-    for (let start = 0; start < history.steps.length; start += STEPS_PER_SLICE) {
-      yield
-      for (const step of history.steps.slice(start, start + STEPS_PER_SLICE))
-        checkStep(step, history, index, found, unchecked)
+    for (const step of history.steps) {
+      if (step.place % STEPS_PER_SLICE === 0) yield
+      checkStep(step, { history, run, found, uncheckedSteps })
     }
     findings.push(removeExplained(found.sort((a, b) => a.place - b.place)))
   }
-  for (const { lines } of unchecked.values()) lines.sort((a, b) => a - b)
-  return { findings: findings.flat(), unchecked: [...unchecked.values()] }
+  return { findings: findings.flat(), unchecked: uncheckedSteps.list() }
 }
 
 /** A finding with its position in the causal order of its run. */
 type PlacedFinding = TraceFinding & { readonly place: number }
 
-/** Applies every rule to one step, and adds the results to `found` and `unchecked`. */
-function checkStep(
-  step: TraceStep,
-  history: RunHistory,
-  run: number,
-  found: PlacedFinding[],
-  unchecked: Map<MissingEvidence, UncheckedRules>,
-): void {
-  let counted: UncheckedRules[] | undefined
-  const suspend = (missing: MissingEvidence, rule?: TraceRuleId) => {
-    const item = unchecked.get(missing) ?? { missing, rules: [], lines: [], count: 0 }
-    unchecked.set(missing, item)
+/** The run that is being checked, and the results so far. */
+interface RunCheck {
+  readonly history: TraceHistory
+  readonly run: number
+  readonly found: PlacedFinding[]
+  readonly uncheckedSteps: UncheckedSteps
+}
+
+/** Applies every rule to one step, and records the results. */
+function checkStep(step: TraceStep, { history, run, found, uncheckedSteps }: RunCheck): void {
+  const { message } = step.event
+  if (message?.kind === 'Other' && !message.isKnown) uncheckedSteps.add(step, 'messageType')
+  for (const rule of RULES) {
+    const judgment = judge(rule, step, history)
+    if (judgment.kind === 'unchecked') uncheckedSteps.add(step, judgment.missing, rule.id)
+    if (judgment.kind !== 'violates') continue
+    const { at = step, server = at.node, isHarmless = false } = judgment
+    const severity = isHarmless ? 'warning' : rule.severity
+    const details = judgment.details as TraceFinding['details']
+    found.push({
+      rule: rule.id,
+      severity,
+      line: at.event.line,
+      node: server,
+      run,
+      details,
+      place: placeFinding(at, severity),
+    })
+  }
+}
+
+function judge(rule: AnyRule, step: TraceStep, history: TraceHistory): Judgment<object> {
+  if (!rule.when(step)) return holds()
+  const unknown = rule.needs.find((need) => step[need] === null)
+  if (unknown !== undefined) return unchecked(explainUnknown(unknown, step))
+  return rule.check(step as StepWith<StepEvidence>, history)
+}
+
+/** Collects the steps at which rules could not be checked, by the evidence that was missing. */
+class UncheckedSteps {
+  private readonly items = new Map<MissingEvidence, UncheckedRules>()
+  private readonly lastCounted = new Map<MissingEvidence, TraceStep>()
+
+  add(step: TraceStep, missing: MissingEvidence, rule?: TraceRuleId): void {
+    const item = this.items.get(missing) ?? { missing, rules: [], lines: [], count: 0 }
+    this.items.set(missing, item)
     if (rule !== undefined && !item.rules.includes(rule)) item.rules.push(rule)
-    if (counted?.includes(item)) return
-    counted = [...(counted ?? []), item]
+    if (this.lastCounted.get(missing) === step) return
+    this.lastCounted.set(missing, step)
     if (++item.count <= MAX_UNCHECKED_LINES) item.lines.push(step.event.line)
   }
-  const isUnknown = (need: StepEvidence) => step[need] === null
-  const { message } = step.event
-  if (message?.kind === 'Other' && !message.isKnown) suspend('messageType')
-  for (const rule of RULES) {
-    if (!rule.when(step)) continue
-    const need = rule.needs.find(isUnknown)
-    const result = need
-      ? explainUnknown(need, step)
-      : rule.check(step as Parameters<typeof rule.check>[0], history)
-    if (typeof result === 'string') suspend(result, rule.id)
-    else if (result) {
-      const { step: at = step, node = at.node, isHarmless } = result
-      const severity = isHarmless ? 'warning' : rule.severity
-      const details = { ...result, step: undefined } as TraceFinding['details']
-      const place = severity === 'consequence' ? findEndOfHandler(at) : at.place
-      found.push({ rule: rule.id, severity, line: at.event.line, node, run, details, place })
-    }
+
+  list(): UncheckedRules[] {
+    return [...this.items.values()].map((item) => ({ ...item, lines: item.lines.toSorted((a, b) => a - b) }))
   }
 }
 
@@ -103,7 +125,8 @@ function removeExplained(findings: readonly TraceFinding[]): TraceFinding[] {
 }
 
 /** A handler that applies entries writes their lines before its own, which shows the cause of a bad one. */
-function findEndOfHandler(step: TraceStep): number {
+function placeFinding(step: TraceStep, severity: TraceFinding['severity']): number {
+  if (severity !== 'consequence') return step.place
   let end = step
   while (end.next !== null && end.appliedIndex > (step.commit ?? 0)) end = end.next
   return end === step ? step.place : end.place + 0.5

@@ -1,4 +1,4 @@
-import type { MissingEvidence } from './rules/rule.ts'
+import type { MissingEvidence } from './rules/evidence.ts'
 import type { TRACE_RULES } from './rules/rules.ts'
 
 /** The name of a rule that traces are checked against. It appears as `rule` in the JSON report. */
@@ -7,8 +7,8 @@ export type TraceRuleId = keyof typeof TRACE_RULES
 /** The values that a rule reports about a violation. Servers are indexes into `ParsedTrace.names`. */
 export type TraceFindingDetails<Rule extends TraceRuleId> = Extract<
   ReturnType<(typeof TRACE_RULES)[Rule]['check']>,
-  object
->
+  { readonly kind: 'violates' }
+>['details']
 
 /** A departure from one of Raft's rules, attributed to a server and a line. */
 export interface TraceFinding<Rule extends TraceRuleId = TraceRuleId> {

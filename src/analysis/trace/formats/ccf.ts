@@ -32,7 +32,7 @@ export class CcfTraceReader implements TraceLineReader {
       event: kind,
       at: line.number('hts') ?? null,
       state: { term, role, commit, log, members: votersOf(event) },
-      early: true,
+      isLoggedBeforeHandling: true,
       peer: event.text('tonodeid', 'fromnodeid') ?? null,
       message: packet === undefined ? null : this.readMessage(packet, isComparable),
       reply: null,

@@ -265,6 +265,6 @@ export class EtcdLogReader implements TraceLineReader {
     })
     const state = server.log === null ? { ...given, members, log: null, commit: null } : { ...given, members }
     const unused = { at: null, peer: null, message: null, reply: null, id: null, index: null, command: null }
-    return { ...unused, node, event, state, followsGap, early: true }
+    return { ...unused, node, event, state, followsGap, isLoggedBeforeHandling: true }
   }
 }

@@ -14,17 +14,13 @@ export class EtcdStateTraceReader implements TraceLineReader {
     const state = event?.inside('state')
     const node = event?.text('nid')
     if (event === undefined || state === undefined || node === undefined)
-      return line.text('tag') === 'trace' || !line.has('level')
-        ? { why: t('The line has no server state.') }
-        : null
+      return isOrdinaryLogLine(line) ? null : { why: t('The line has no server state.') }
     const [term, commit] = [state.number('term'), state.number('commit')]
     const [role, vote] = [event.text('role'), state.text('vote')]
     const kind = eventKindOf(event.text('name') ?? '')
     const body = event.inside('msg')
     const message = body === undefined ? null : this.readMessage(body)
-    const other = body?.text(kind === 'send' ? 'to' : 'from')
-    // Self-addressed messages acknowledge completed disk writes.
-    const peer = other === undefined || other === node ? null : other
+    const peer = findPeer(node, kind, body)
     const acknowledged = kind === 'send' && message?.kind === 'AppendEntriesReply' ? message.match : 0
     const lastIndex = event.number('log')
     const log = this.logs.update({
@@ -37,7 +33,7 @@ export class EtcdStateTraceReader implements TraceLineReader {
     const seconds = line.number('ts')
     return {
       node,
-      event: peer === null && (kind === 'send' || kind === 'recv') ? 'state' : kind,
+      event: peer === null ? kindWithoutPeer(kind) : kind,
       at: seconds === undefined ? null : Math.round(seconds * 1e6),
       state: {
         term,
@@ -47,7 +43,7 @@ export class EtcdStateTraceReader implements TraceLineReader {
         vote: vote === '0' ? null : vote,
         members: votersOf(event.get('conf')),
       },
-      early: true,
+      isLoggedBeforeHandling: true,
       peer,
       // The entries are looked up again, because this line may be the first to show them in the leader's log.
       message: peer === null || body === undefined ? null : this.readMessage(body),
@@ -71,6 +67,20 @@ export class EtcdStateTraceReader implements TraceLineReader {
     })
   }
 }
+
+/** etcd's logger can write its other messages to the same file. */
+const isOrdinaryLogLine = (line: JsonFieldReader): boolean =>
+  line.has('level') && line.text('tag') !== 'trace'
+
+/** Returns the other server of a message. Self-addressed ones acknowledge completed disk writes and have none. */
+function findPeer(node: string, kind: TraceEventKind, body: JsonFieldReader | undefined): string | null {
+  const other = body?.text(kind === 'send' ? 'to' : 'from')
+  return other === undefined || other === node ? null : other
+}
+
+/** A message that involves no other server only shows the state. */
+const kindWithoutPeer = (kind: TraceEventKind): TraceEventKind =>
+  kind === 'send' || kind === 'recv' ? 'state' : kind
 
 function eventKindOf(name: string): TraceEventKind {
   if (name.startsWith('Send')) return 'send'

@@ -35,37 +35,51 @@ export class LogReconstructor {
       return null
     }
     const old = this.logs.get(node)
-    const leader = this.leaders.get(term)
-    const matched = Math.min(matchIndex, lastIndex, leader?.lastIndex ?? 0)
-    let ranges = old?.ranges ?? []
-    if (old !== undefined && lastIndex > old.lastIndex) {
-      // Without a leader, the first entries come from bootstrapping the cluster.
-      const isOwn = isLeader || (leader === undefined && old.lastIndex === 0 && term <= 1)
-      const kept = ranges.filter(({ from }) => from <= old.lastIndex)
-      if (!isOwn) ranges = leader?.ranges ?? []
-      else ranges = kept.at(-1)?.term === term ? kept : [...kept, { from: old.lastIndex + 1, term }]
-    } else if (
-      !isLeader &&
-      leader !== undefined &&
-      termAt(ranges, matched) !== termAt(leader.ranges, matched)
-    )
-      ranges = leader.ranges
-    const log = { ranges, lastIndex }
+    const log = { ranges: this.inferRanges(old, { node, lastIndex, term, isLeader, matchIndex }), lastIndex }
     this.logs.set(node, log)
     if (isLeader) this.leaders.set(term, log)
-    if (old?.ranges === ranges && old.lastIndex === lastIndex) return undefined
-    let same = Math.min(old?.lastIndex ?? 0, lastIndex)
-    const lowest = Math.max(0, lastIndex - MAX_LISTED_ENTRIES)
-    while (same > lowest && termAt(old?.ranges ?? [], same) !== termAt(ranges, same)) same--
-    if (old === undefined || same < lowest)
-      return { from: lastIndex + 1, previousTerm: termAt(ranges, lastIndex), entries: [], length: 0 }
-    return { from: same + 1, entries: listEntries(ranges, same, lastIndex - same), length: lastIndex - same }
+    if (old?.ranges === log.ranges && old.lastIndex === lastIndex) return undefined
+    return findChangedSuffix(old, log)
   }
 
   /** Returns `count` entries after index `prev` from the log of the term's leader, or `null` if too many. */
   entriesSent(term: number, prev: number, count: number): RecordedLogEntry[] | null {
     return count > MAX_LISTED_ENTRIES ? null : listEntries(this.leaders.get(term)?.ranges ?? [], prev, count)
   }
+
+  /** Returns the terms of a server's entries after a line. They are the same array if nothing suggests a change. */
+  private inferRanges(
+    old: TermRanges | undefined,
+    { lastIndex, term, isLeader, matchIndex }: LogSummary & { lastIndex: number; term: number },
+  ): TermRanges['ranges'] {
+    const leader = this.leaders.get(term)
+    if (old !== undefined && lastIndex > old.lastIndex) {
+      // Without a leader, the first entries come from bootstrapping the cluster.
+      const isBootstrap = leader === undefined && old.lastIndex === 0 && term <= 1
+      return isLeader || isBootstrap ? extendWithTerm(old, term) : (leader?.ranges ?? [])
+    }
+    const ranges = old?.ranges ?? []
+    if (isLeader || leader === undefined) return ranges
+    const matched = Math.min(matchIndex, lastIndex, leader.lastIndex)
+    return termAt(ranges, matched) === termAt(leader.ranges, matched) ? ranges : leader.ranges
+  }
+}
+
+/** Returns the ranges of a log after entries of `term` are appended to it. */
+function extendWithTerm({ ranges, lastIndex }: TermRanges, term: number): TermRanges['ranges'] {
+  const kept = ranges.filter(({ from }) => from <= lastIndex)
+  return kept.at(-1)?.term === term ? kept : [...kept, { from: lastIndex + 1, term }]
+}
+
+/** Lists the entries in which a log differs from `old`. Without `old`, or if they are too many, it gives only the end. */
+function findChangedSuffix(old: TermRanges | undefined, { ranges, lastIndex }: TermRanges): RecordedLog {
+  const onlyEnd = { from: lastIndex + 1, previousTerm: termAt(ranges, lastIndex), entries: [], length: 0 }
+  if (old === undefined) return onlyEnd
+  const lowest = Math.max(0, lastIndex - MAX_LISTED_ENTRIES)
+  let same = Math.min(old.lastIndex, lastIndex)
+  while (same > lowest && termAt(old.ranges, same) !== termAt(ranges, same)) same--
+  if (same < lowest) return onlyEnd
+  return { from: same + 1, entries: listEntries(ranges, same, lastIndex - same), length: lastIndex - same }
 }
 
 const termAt = (ranges: TermRanges['ranges'], index: number): number =>

@@ -2,6 +2,7 @@ import { t } from '#core/i18n/translate.ts'
 import { MAX_TRACE_SERVERS } from '../event.ts'
 import type {
   LineParseResult,
+  ParsedTraceLine,
   RawFieldValue,
   RawTraceMessage,
   RecordedEntryId,
@@ -44,20 +45,30 @@ export class NativeTraceReader implements TraceLineReader {
       return { why: t('The event "{event}" is unknown.', { event: name.slice(0, 40) }) }
     if (event === 'apply' && fields.number('index') === undefined)
       return { why: t('The line has no "index" field.') }
-    const hasMessage = event === 'send' || event === 'recv'
-    const reply = event === 'recv' ? fields.get('reply') : undefined
     return {
       node,
       event: event ?? 'state',
       at: fields.number('t', 'time') ?? null,
       run: fields.text('run'),
       state: this.readState(node, fields),
-      peer: hasMessage ? (fields.text('peer') ?? null) : null,
-      message: hasMessage ? this.readMessage(fields.text('type') ?? '', fields.get('msg', 'message')) : null,
-      reply: reply === undefined ? null : this.readMessage('', reply),
+      ...this.readExchange(event, fields),
       id: fields.text('id') ?? null,
       index: fields.number('index') ?? null,
       command: readCommand(fields.get('command')),
+    }
+  }
+
+  /** Reads the message of a `send` or `recv` line, with its peer and the reply. */
+  private readExchange(
+    event: TraceEventKind | undefined,
+    fields: JsonFieldReader,
+  ): Pick<ParsedTraceLine, 'peer' | 'message' | 'reply'> {
+    if (event !== 'send' && event !== 'recv') return { peer: null, message: null, reply: null }
+    const reply = event === 'recv' ? fields.get('reply') : undefined
+    return {
+      peer: fields.text('peer') ?? null,
+      message: this.readMessage(fields.text('type') ?? '', fields.get('msg', 'message')),
+      reply: reply === undefined ? null : this.readMessage('', reply),
     }
   }
 
@@ -131,13 +142,18 @@ export class NativeTraceReader implements TraceLineReader {
     for (const key of Object.keys(object).slice(0, MAX_OBJECT_FIELDS)) {
       const [name, value] = [prefix + key, (object as Record<string, unknown>)[key]]
       if (name.length > MAX_NAME_LENGTH || name === '__proto__') continue
-      if (typeof value === 'number' || typeof value === 'boolean' || value === null) fields[name] = value
-      else if (typeof value === 'string' && value.length <= MAX_NAME_LENGTH)
-        fields[name] = coerceToNumber(value) ?? value
-      else if (Array.isArray(value)) fields[name] = value.map(this.readEntry)
-      else if (typeof value === 'object' && depth < MAX_MESSAGE_DEPTH)
+      const plain = this.readFieldValue(value)
+      if (plain !== undefined) fields[name] = plain
+      else if (isNonArrayObject(value) && depth < MAX_MESSAGE_DEPTH)
         this.addFields(fields, value, `${name}.`, depth + 1)
     }
+  }
+
+  /** Returns `undefined` for a nested object or a payload. */
+  private readFieldValue(value: unknown): RawFieldValue | undefined {
+    if (typeof value === 'number' || typeof value === 'boolean' || value === null) return value
+    if (typeof value === 'string' && value.length <= MAX_NAME_LENGTH) return coerceToNumber(value) ?? value
+    return Array.isArray(value) ? value.map(this.readEntry) : undefined
   }
 }
 

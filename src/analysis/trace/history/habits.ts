@@ -1,10 +1,12 @@
 // Raft leaves implementations some choices. These functions infer which ones a program made, from a whole run.
 
-import { count, median, min } from 'd3'
+import { median, min } from 'd3'
 import { isLessUpToDate, lastEntryOf } from './logs.ts'
 import type { TraceStep } from './step.ts'
 
 const MIN_HEARTBEAT_SAMPLES = 3
+/** A leader that was heard from within this many heartbeat intervals counts as alive. */
+const LIVE_LEADER_HEARTBEATS = 1.5
 
 /** The choices of a program that change what its trace must look like. */
 export interface ProgramHabits {
@@ -40,7 +42,9 @@ export function inferHabits(steps: readonly TraceStep[]): ProgramHabits {
   )
   const repliesAtOnce =
     requests.length > 0 &&
-    requests.every(({ event, replyStep }) => !event.early && replyStep?.event.at === event.at)
+    requests.every(
+      ({ event, replyStep }) => !event.isLoggedBeforeHandling && replyStep?.event.at === event.at,
+    )
   const heartbeatMicros = measureHeartbeats(appends)
   return {
     hasExactReplyTerms: steps.every(hasExactReplyTerm),
@@ -56,30 +60,32 @@ export function inferHabits(steps: readonly TraceStep[]): ProgramHabits {
   }
 }
 
-function hasExactReplyTerm({ sent, term, answers }: TraceStep): boolean {
+function hasExactReplyTerm({ sent, term, requestStep }: TraceStep): boolean {
   if (!sent?.kind.endsWith('Reply') || sent.kind === 'PreVoteReply') return true
   return (
-    sent.term !== null && sent.term >= Math.min(answers?.messageTerm ?? 0, term ?? Number.POSITIVE_INFINITY)
+    sent.term !== null &&
+    sent.term >= Math.min(requestStep?.messageTerm ?? 0, term ?? Number.POSITIVE_INFINITY)
   )
 }
 
 /** Measures the pauses before requests that are empty or repeated, since new entries are sent at once. */
 function measureHeartbeats(appends: readonly TraceStep[]): number | null {
   const latest: TraceStep[] = []
-  const gaps = appends.map((step) => {
+  const pauses: number[] = []
+  for (const step of appends) {
     const last = latest[step.node]
     latest[step.node] = step
     const isHeartbeat = !step.entries?.length || !step.accepted
-    return (
-      (isHeartbeat && last?.messageTerm === step.messageTerm && step.event.at - last.event.at) || undefined
-    )
-  })
-  return count(gaps) < MIN_HEARTBEAT_SAMPLES ? null : (median(gaps) ?? null)
+    if (!isHeartbeat || last === undefined || last.messageTerm !== step.messageTerm) continue
+    const pause = step.event.at - last.event.at
+    if (Math.abs(pause) > 0) pauses.push(pause)
+  }
+  return pauses.length < MIN_HEARTBEAT_SAMPLES ? null : (median(pauses) ?? null)
 }
 
 /** Whether a step's server leads, or has reason to believe that another one does. */
-export const mayKnowLeader = ({ followsGap, role, leaderContact }: TraceStep): boolean =>
-  followsGap || role === 'leader' || (role !== 'candidate' && leaderContact !== null)
+export const mayKnowLeader = ({ followsGap, role, lastLeaderContact }: TraceStep): boolean =>
+  followsGap || role === 'leader' || (role !== 'candidate' && lastLeaderContact !== null)
 
 /**
  * The extension shows when a candidate is ignored that would otherwise get the vote. It is ruled out if one is
@@ -91,36 +97,39 @@ function inferIgnoresCandidates(
 ): ProgramHabits['ignoresCandidates'] {
   const requests = steps.filter(({ received }) => received?.kind === 'RequestVote')
   const ignored = requests.filter(({ ignoresTerm }) => ignoresTerm)
-  if (
-    ignored
-      .filter(mayKnowLeader)
-      .some(
-        ({ entryId, log, accepted }) =>
-          entryId && log && !accepted && !isLessUpToDate(entryId, lastEntryOf(log)),
-      )
-  )
-    return 'yes'
+  if (ignored.some((step) => mayKnowLeader(step) && refusesEligibleCandidate(step))) return 'yes'
   if (ignored.some((step) => step.replyStep !== null && !mayKnowLeader(step))) return 'no'
-  if (
-    steps.some(({ received }) => received?.kind === 'Other' && /timeout_?now|transfer/i.test(received.name))
-  )
-    return 'maybe'
-  const sinceLeader = min(requests, ({ term, oldTerm, oldRole, leaderContact, event }) => {
-    if (term === null || oldTerm === null || term <= oldTerm) return undefined
-    if (oldRole === 'leader') return 0
-    return leaderContact?.messageTerm === oldTerm ? event.at - leaderContact.event.at : undefined
-  })
-  return sinceLeader === undefined || sinceLeader > 1.5 * heartbeatMicros ? 'maybe' : 'no'
+  if (steps.some(receivesLeadershipTransfer)) return 'maybe'
+  const shortestSilence = min(requests, measureDeposedLeaderSilence)
+  if (shortestSilence === undefined) return 'maybe'
+  return shortestSilence > LIVE_LEADER_HEARTBEATS * heartbeatMicros ? 'maybe' : 'no'
+}
+
+function refusesEligibleCandidate({ entryId, log, accepted }: TraceStep): boolean {
+  if (entryId === null || log === null || accepted) return false
+  return !isLessUpToDate(entryId, lastEntryOf(log))
+}
+
+function receivesLeadershipTransfer({ received }: TraceStep): boolean {
+  return received?.kind === 'Other' && /timeout_?now|transfer/i.test(received.name)
+}
+
+/** If a step makes its server leave a leader's term, returns how many µs ago it last heard from that leader. */
+function measureDeposedLeaderSilence(step: TraceStep): number | undefined {
+  const { term, oldTerm, oldRole, lastLeaderContact, event } = step
+  if (term === null || oldTerm === null || term <= oldTerm) return undefined
+  if (oldRole === 'leader') return 0
+  return lastLeaderContact?.messageTerm === oldTerm ? event.at - lastLeaderContact.event.at : undefined
 }
 
 function findIgnoredReplyKinds(steps: readonly TraceStep[]): Set<string | undefined> {
   const oldestRequests = new Map<string, number>()
-  for (const { node, peer, sent, answers } of steps) {
+  for (const { node, peer, sent, requestStep } of steps) {
     if (!sent?.kind.endsWith('Reply')) continue
     const key = `${node} ${peer} ${sent.kind} ${sent.term}`
     oldestRequests.set(
       key,
-      Math.min(answers?.messageTerm ?? 0, oldestRequests.get(key) ?? Number.POSITIVE_INFINITY),
+      Math.min(requestStep?.messageTerm ?? 0, oldestRequests.get(key) ?? Number.POSITIVE_INFINITY),
     )
   }
   const isAwaited = ({ node, peer, role, term, received }: TraceStep) =>

@@ -65,5 +65,8 @@ export function lastCoveredIndex(request: TraceMessage | null): number {
 }
 
 /** Returns a reply's voteGranted or success, or `null` if it has none. */
-export const outcomeOf = (reply: TraceMessage | null): boolean | null =>
-  reply === null ? null : 'granted' in reply ? reply.granted : 'success' in reply ? reply.success : null
+export function outcomeOf(reply: TraceMessage | null): boolean | null {
+  if (reply === null) return null
+  if ('granted' in reply) return reply.granted
+  return 'success' in reply ? reply.success : null
+}

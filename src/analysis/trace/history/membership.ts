@@ -21,15 +21,19 @@ export function membershipSeemsToChange(events: readonly TraceEvent[]): boolean 
   const configurations = new Set(events.map(({ after }) => after.members))
   configurations.delete(null)
   if (configurations.size > 0) return new Set([...configurations].map(String)).size > 1
+  return events.some(hasConfigurationCommand) || hasLeaderThatSkipsServer(events)
+}
+
+function hasConfigurationCommand({ command, message }: TraceEvent): boolean {
+  if (command !== null && CONFIGURATION_COMMAND.test(command)) return true
+  if (message?.kind !== 'AppendEntries' || message.entries === null) return false
+  return message.entries.some((entry) => CONFIGURATION_COMMAND.test(entry.command ?? ''))
+}
+
+/** Whether a leader with committed entries sends no request to some server during its whole term. */
+function hasLeaderThatSkipsServer(events: readonly TraceEvent[]): boolean {
   const electorates = new Map<string, { readonly asked: Set<number>; hasWon: boolean }>()
-  const servers = new Set(events.map(({ node }) => node))
-  for (const { kind, node, peer, message, command, after } of events) {
-    if (command !== null && CONFIGURATION_COMMAND.test(command)) return true
-    if (
-      message?.kind === 'AppendEntries' &&
-      message.entries?.some((entry) => CONFIGURATION_COMMAND.test(entry.command ?? ''))
-    )
-      return true
+  for (const { kind, node, peer, message, after } of events) {
     if (kind !== 'send' || (message?.kind !== 'RequestVote' && message?.kind !== 'AppendEntries')) continue
     const key = `${node} ${message.term}`
     const electorate = electorates.get(key) ?? { asked: new Set([node]), hasWon: false }
@@ -37,5 +41,6 @@ export function membershipSeemsToChange(events: readonly TraceEvent[]): boolean 
     electorate.asked.add(peer)
     electorate.hasWon ||= (after.commit ?? 0) > 0 && message.kind === 'AppendEntries'
   }
+  const servers = new Set(events.map(({ node }) => node))
   return [...electorates.values()].some(({ asked, hasWon }) => hasWon && asked.size < servers.size)
 }

@@ -192,22 +192,7 @@ function findFields(
   const wanted = Object.entries(FIELD_PATTERNS[kind]) as [FieldMeaning, readonly RegExp[]][]
   const unused = new Set([...samples.keys()].filter((name) => !lookUp(mapping.fields, name)))
   for (const [meaning, patterns] of wanted) {
-    const equivalents = EQUIVALENT_MEANINGS.find((set) => set.includes(meaning)) ?? [meaning]
-    const isFlag = meaning === 'rejected' || equivalents.includes('success')
-    const fits = (value: FieldValue) =>
-      meaning === 'entries' ? Array.isArray(value) : typeof value === (isFlag ? 'boolean' : 'number')
-    const candidates = [...unused].filter(
-      (name) => isFlag || samples.get(name) === null || fits(samples.get(name)),
-    )
-    // A reply's only Boolean is its outcome, and a request's only list holds its entries.
-    const fitting = candidates.filter(
-      (name) => fits(samples.get(name)) && !/reject|denied|refuse|conflict|fail|done/i.test(name),
-    )
-    const isUnique = fitting.length === 1 && (equivalents.includes('success') || meaning === 'entries')
-    const name =
-      [...samples.keys()].find((key) => equivalents.includes(lookUp(mapping.fields, key) ?? 'ignore')) ??
-      patterns.flatMap((pattern) => candidates.filter((key) => pattern.test(normalizeName(key))))[0] ??
-      (isUnique ? fitting[0] : undefined)
+    const name = findMappedField(meaning, samples, mapping) ?? guessField(meaning, patterns, samples, unused)
     if (name === undefined) continue
     names[meaning] = name
     unused.delete(name)
@@ -216,6 +201,47 @@ function findFields(
   const needed = wanted.filter(([meaning]) => meaning !== 'rejected' && meaning !== 'matchIndex')
   if (needed.some(([meaning]) => !names[meaning] && !(names.rejected && meaning !== 'term')))
     for (const name of unused) fields.set(name, fields.get(name) ?? null)
+}
+
+const equivalentsOf = (meaning: FieldMeaning): readonly FieldMeaning[] =>
+  EQUIVALENT_MEANINGS.find((set) => set.includes(meaning)) ?? [meaning]
+
+/** Returns the field to which the user has given this meaning or an equivalent one. */
+function findMappedField(
+  meaning: FieldMeaning,
+  samples: MessageSchema['samples'],
+  mapping: TraceMapping,
+): string | undefined {
+  const equivalents = equivalentsOf(meaning)
+  return [...samples.keys()].find((name) => equivalents.includes(lookUp(mapping.fields, name) ?? 'ignore'))
+}
+
+/** Returns the unused field whose name, or else whose type of value, suggests this meaning. */
+function guessField(
+  meaning: FieldMeaning,
+  patterns: readonly RegExp[],
+  samples: MessageSchema['samples'],
+  unused: ReadonlySet<string>,
+): string | undefined {
+  const isOutcome = equivalentsOf(meaning).includes('success')
+  const isFlag = isOutcome || meaning === 'rejected'
+  const fits = (value: FieldValue) => {
+    if (meaning === 'entries') return Array.isArray(value)
+    return typeof value === (isFlag ? 'boolean' : 'number')
+  }
+  const candidates = [...unused].filter(
+    (name) => isFlag || samples.get(name) === null || fits(samples.get(name)),
+  )
+  const [byName] = patterns.flatMap((pattern) =>
+    candidates.filter((name) => pattern.test(normalizeName(name))),
+  )
+  if (byName !== undefined) return byName
+  // A reply's only Boolean is its outcome, and a request's only list holds its entries.
+  if (!isOutcome && meaning !== 'entries') return undefined
+  const fitting = candidates.filter(
+    (name) => fits(samples.get(name)) && !/reject|denied|refuse|conflict|fail|done/i.test(name),
+  )
+  return fitting.length === 1 ? fitting[0] : undefined
 }
 
 /** `omitsZeros` is true for encoders that leave out default values, as protobuf's JSON encoders do. */
@@ -291,16 +317,7 @@ export function inferRoles(
   lines: readonly NumberedTraceLine[],
   mapping: TraceMapping,
 ): Map<string, Role | null> {
-  const tallies = new Map<string, Record<'follower' | 'candidate' | 'leader', number>>()
-  for (const { state, event, message } of lines) {
-    if (typeof state.role !== 'string') continue
-    const tally = tallies.get(state.role) ?? { follower: 0, candidate: 0, leader: 0 }
-    tallies.set(state.role, tally)
-    const action = `${event} ${message?.kind ?? ''}`
-    if (action === 'start ' || action === 'recv AppendEntries') tally.follower++
-    if (action === 'timeout ' || action === 'send RequestVote') tally.candidate++
-    if (['propose ', 'send AppendEntries', 'recv AppendEntriesReply'].includes(action)) tally.leader++
-  }
+  const tallies = tallyRoleActions(lines)
   const roles = new Map(
     [...tallies.keys()].map((name) => [name, lookUp(mapping.roles, name) ?? parseRole(name)]),
   )
@@ -316,6 +333,21 @@ export function inferRoles(
   )
   if (last !== undefined && roles.size === 3 && missing.length === 1) roles.set(last[0], missing[0] ?? null)
   return roles
+}
+
+/** Counts, for each role name, the lines on which a server does what is typical of each role. */
+function tallyRoleActions(lines: readonly NumberedTraceLine[]) {
+  const tallies = new Map<string, Record<'follower' | 'candidate' | 'leader', number>>()
+  for (const { state, event, message } of lines) {
+    if (typeof state.role !== 'string') continue
+    const tally = tallies.get(state.role) ?? { follower: 0, candidate: 0, leader: 0 }
+    tallies.set(state.role, tally)
+    const action = `${event} ${message?.kind ?? ''}`
+    if (action === 'start ' || action === 'recv AppendEntries') tally.follower++
+    if (action === 'timeout ' || action === 'send RequestVote') tally.candidate++
+    if (['propose ', 'send AppendEntries', 'recv AppendEntriesReply'].includes(action)) tally.leader++
+  }
+  return tallies
 }
 
 function parseRole(name: string): Role | null {

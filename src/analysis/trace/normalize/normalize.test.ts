@@ -104,7 +104,7 @@ const CONVENTION_CASES: Record<keyof typeof TRACE_CONVENTION_CHOICES, Convention
   },
   logsBeforeHandling: {
     lines: loggedEarly,
-    read: ({ events }) => events[1]?.early,
+    read: ({ events }) => events[1]?.isLoggedBeforeHandling,
     inferred: [true, true],
     overridden: [false, false],
   },

@@ -1,5 +1,4 @@
 import { logIndex, term as toTerm } from '#core/base/ids.ts'
-import type { Log } from '#core/raft/model/log.ts'
 import type { Role } from '#core/raft/model/server.ts'
 import {
   MAX_TRACE_SERVERS,
@@ -13,14 +12,14 @@ import {
   isLeaderRequest,
   type NumberedTraceLine,
   type RawTraceMessage,
-  type RecordedEntryId,
-  type RecordedLogEntry,
   type TraceMessage,
 } from '../parsed-line.ts'
 import { DEFAULT_TRACE_CONVENTIONS, type TraceConventions, type TraceMapping } from './conventions.ts'
-import { TraceLogBuilder } from './log-builder.ts'
+import type { TraceLogBuilder } from './log-builder.ts'
+import { LogConverter } from './log-converter.ts'
 import { inferRoles, interpretMessages } from './names.ts'
-import { compactsWithoutSnap, findFirstItemIndex, inferNumbering, normalizeSnapshot } from './numbering.ts'
+import { compactsWithoutSnap, inferNumbering } from './numbering.ts'
+import { renumberCommit, renumberMessage, renumberTerm } from './renumber.ts'
 import { splitIntoRuns } from './runs.ts'
 
 /** A trace in the paper's names and numbering, with the conventions that were used to convert it. */
@@ -72,7 +71,7 @@ export function normalizeTrace(
     return { events, servers: [...servers].sort((a, b) => a - b), recordsMembers }
   })
   const events = runs.flatMap((run) => run.events).sort((a, b) => a.line - b.line)
-  return { names, events, runs, logs: converter.logs, conventions }
+  return { names, events, runs, logs: converter.logConverter.logs, conventions }
 }
 
 const listNames = <Meaning>(names: ReadonlyMap<string, Meaning>) =>
@@ -88,17 +87,12 @@ function listServers(lines: readonly NumberedTraceLine[]): string[] {
 
 /** Converts lines to events, carrying over each server's state where a line leaves it out. */
 class LineConverter {
-  readonly logs = new TraceLogBuilder()
+  readonly logConverter: LogConverter
   private readonly conventions: TraceConventions
   private readonly roles: ReadonlyMap<string, Role | null>
   private readonly nodes: ReadonlyMap<string, number>
   /** The values of `vote` that mean "nobody", unless they name a server. */
   private readonly emptyVotes = new Set(['', '-1', '0'])
-  /** Whether `snap` accompanies every whole log, so that a log without it starts at the first entry. */
-  private repeatsSnapshots = false
-  private hasSnapshots = false
-  /** The servers of the current run that seem to have restarted since they last stated their snapshot. */
-  private readonly mayHaveLostSnapshot = new Set<string>()
   private readonly statedLists = new Map<number, TraceEvent['stated']>()
 
   constructor(
@@ -110,21 +104,16 @@ class LineConverter {
     this.conventions = conventions
     this.roles = roles
     this.nodes = new Map(names.map((name, node) => [name, node]))
-    const snapshots = new Map<string, number>()
-    for (const { node, event, state } of lines) {
+    this.logConverter = new LogConverter(lines, conventions)
+    for (const { state } of lines)
       if (typeof state.vote === 'string' && (state.term ?? 1) < conventions.firstTerm)
         this.emptyVotes.add(state.vote)
-      if (state.snapshot === undefined) continue
-      this.hasSnapshots = true
-      if (event !== 'start' && snapshots.get(node) === state.snapshot.index) this.repeatsSnapshots = true
-      snapshots.set(node, state.snapshot.index)
-    }
   }
 
   /** If `isCompacted`, servers take snapshots without logging them, so a log is unknown once it could be cut. */
   convertRun(lines: readonly NumberedTraceLine[], isCompacted: boolean): TraceEvent[] {
-    const { timeUnit, linesLost, logsBeforeHandling, firstIndex, firstAppliedIndex } = this.conventions
-    this.mayHaveLostSnapshot.clear()
+    const { timeUnit, logsBeforeHandling } = this.conventions
+    this.logConverter.beginRun()
     const latest: { readonly event: TraceEvent; readonly line: NumberedTraceLine }[] = []
     // Some programs leave the leader's ID out of its requests.
     const leaders = new Map(
@@ -140,22 +129,9 @@ class LineConverter {
       const last = latest[node]
       const before = last?.event.after ?? UNKNOWN_SERVER_STATE
       const wasDown = last?.event.kind === 'crash' && line.event !== 'crash'
-      const { log } = line.state
-      const isLogUnknown =
-        isCompacted &&
-        (before.log === null
-          ? last !== undefined
-          : (line.state.commit ?? before.commit ?? 1) > 0 || line.message?.kind === 'InstallSnapshot')
-      const after = this.convertState(
-        isLogUnknown ? { ...line, state: { ...line.state, log: null } } : line,
-        before,
-        last?.line,
-      )
-      const skipsEntries =
-        typeof log?.from === 'number' &&
-        line.event !== 'start' &&
-        log.previousTerm === undefined &&
-        log.from - firstIndex > (before.log?.length ?? log.from)
+      const isLogUnknown = isCompacted && mayHaveCutLog(line, last?.event.after)
+      const trusted = isLogUnknown ? { ...line, state: { ...line.state, log: null } } : line
+      const after = this.convertState(trusted, before, last?.line)
       at = line.at ?? at
       const event: TraceEvent = {
         line: line.line,
@@ -166,22 +142,37 @@ class LineConverter {
         before,
         after,
         stated: this.listStated(line),
-        followsGap:
-          linesLost || line.followsGap === true || skipsEntries || (wasDown && line.event !== 'start'),
-        early: logsBeforeHandling && line.reply === null,
+        followsGap: this.followsGap(line, before, wasDown),
+        isLoggedBeforeHandling: logsBeforeHandling && line.reply === null,
         peer: this.nodes.get(line.peer ?? findLeader(line) ?? '') ?? -1,
-        message: line.message && this.convertMessage(line.message),
-        reply: line.reply && this.convertMessage(line.reply),
+        message: line.message && renumberMessage(line.message, this.conventions),
+        reply: line.reply && renumberMessage(line.reply, this.conventions),
         id: line.id,
-        index:
-          line.index === null
-            ? null
-            : line.index + 1 - (line.event === 'apply' ? firstAppliedIndex : firstIndex),
+        index: this.convertIndex(line),
         command: line.command,
       }
       latest[node] = { event, line }
       return event
     })
+  }
+
+  /** `wasDown` is whether the server's last line was a crash, after which a start line is due. */
+  private followsGap(line: NumberedTraceLine, before: TraceServerState, wasDown: boolean): boolean {
+    const { linesLost, firstIndex } = this.conventions
+    if (linesLost || line.followsGap === true) return true
+    if (line.event === 'start') return false
+    const { log } = line.state
+    const skipsEntries =
+      typeof log?.from === 'number' &&
+      log.previousTerm === undefined &&
+      log.from - firstIndex > (before.log?.length ?? log.from)
+    return wasDown || skipsEntries
+  }
+
+  private convertIndex({ event, index }: NumberedTraceLine): number | null {
+    if (index === null) return null
+    const { firstIndex, firstAppliedIndex } = this.conventions
+    return index + 1 - (event === 'apply' ? firstAppliedIndex : firstIndex)
   }
 
   private listStated({ state }: NumberedTraceLine): TraceEvent['stated'] {
@@ -200,31 +191,16 @@ class LineConverter {
     before: TraceServerState,
     last: NumberedTraceLine | undefined,
   ): TraceServerState {
-    const { term, vote, role, commit, members } = line.state
-    const isStart = line.event === 'start'
-    const { log, snapshot } = this.convertLog(line, before, last)
-    const voters = members?.map((name, i) => this.nodes.get(name) ?? -2 - i)
-    const isSameVoters = members === undefined || String(voters) === String(before.members)
+    const { term, vote, members } = line.state
+    const { log, snapshot } = this.logConverter.convert(line, before, last)
     const after: TraceServerState = {
-      term: term === undefined ? before.term : term === null ? null : toTerm(this.convertTerm(term)),
+      term: term === undefined ? before.term : this.convertTerm(term),
       vote: vote === undefined ? before.vote : this.convertVote(vote),
-      role:
-        typeof role === 'string'
-          ? (this.roles.get(role) ?? null)
-          : role === null
-            ? null
-            : isStart && before.role !== null
-              ? 'follower'
-              : before.role,
-      commit:
-        typeof commit === 'number'
-          ? logIndex(this.convertCommit(commit))
-          : commit === null || isStart
-            ? null
-            : before.commit,
+      role: this.convertRole(line, before),
+      commit: this.convertCommit(line, before),
       log,
       snapshot,
-      members: isSameVoters ? before.members : voters?.length ? voters : null,
+      members: members === undefined ? before.members : this.convertMembers(members, before),
     }
     return STATE_FIELDS.every((field) => after[field] === before[field]) ? before : after
   }
@@ -236,102 +212,44 @@ class LineConverter {
     )
   }
 
-  private convertLog(
-    { node, event, state }: NumberedTraceLine,
+  private convertTerm(term: number | null): TraceServerState['term'] {
+    return term === null ? null : toTerm(renumberTerm(term, this.conventions))
+  }
+
+  /** A server restarts as a follower, unless the line says otherwise or the trace shows no roles. */
+  private convertRole({ event, state: { role } }: NumberedTraceLine, before: TraceServerState): Role | null {
+    if (role === null) return null
+    if (role !== undefined) return this.roles.get(role) ?? null
+    return event === 'start' && before.role !== null ? 'follower' : before.role
+  }
+
+  /** commitIndex is volatile, so it is not carried over a restart. */
+  private convertCommit(
+    { event, state: { commit } }: NumberedTraceLine,
     before: TraceServerState,
-    last: NumberedTraceLine | undefined,
-  ): Pick<TraceServerState, 'log' | 'snapshot'> {
-    const { log: recorded } = state
-    // An omitted `snap` can mean that it is unchanged. But a commitIndex that falls below the snapshot suggests
-    // an unlogged restart, which loses a snapshot that was not saved yet, so the log's first index is unknown.
-    const seemsRestarted =
-      typeof state.commit === 'number' &&
-      this.convertCommit(state.commit) < Math.min(before.commit ?? 0, before.snapshot ?? 0)
-    if (event === 'start' || state.snapshot !== undefined) this.mayHaveLostSnapshot.delete(node)
-    else if (seemsRestarted && !this.repeatsSnapshots) this.mayHaveLostSnapshot.add(node)
-    if (recorded === null || this.mayHaveLostSnapshot.has(node)) return { log: null, snapshot: null }
-    const isRepeated =
-      recorded === last?.state.log &&
-      state.snapshot?.index === last?.state.snapshot?.index &&
-      state.snapshot?.term === last?.state.snapshot?.term
-    if ((recorded === undefined && state.snapshot === undefined) || (isRepeated && event !== 'start'))
-      return before
-    const isWhole = recorded?.from === null
-    // A trace that begins in the middle of a run does not show the snapshot that a log follows.
-    const mayFollowSnapshot =
-      this.hasSnapshots &&
-      !this.repeatsSnapshots &&
-      before.snapshot === null &&
-      event !== 'start' &&
-      state.commit !== 0
-    if (isWhole && mayFollowSnapshot && !state.snapshot) return { log: null, snapshot: null }
-    const startsOver = isWhole && (event === 'start' || this.repeatsSnapshots || before.snapshot === null)
-    const base = state.snapshot
-      ? normalizeSnapshot(state.snapshot, this.conventions)
-      : startsOver
-        ? { index: 0, term: 0 }
-        : null
-    const snapshot = base === null ? before.snapshot : logIndex(base.index)
-    let log: Log | null =
-      base === null || (before.log === null && !isWhole) ? before.log : this.logs.rebase(before.log, base)
-    if (recorded === undefined) return { log, snapshot }
-    if (isWhole && snapshot && this.conventions.snapshotLayout === 'unlogged') return { log: null, snapshot }
-    const first = findFirstItemIndex(recorded, snapshot ?? 0, this.conventions)
-    if (log === null || first > log.length + 1 || recorded.previousTerm !== undefined)
-      log = this.logs.rebase(null, { index: Math.max(0, first - 1), term: recorded.previousTerm ?? 0 })
-    const entryAt = (index: number) => this.convertEntry(recorded.entries[index - first] as RecordedLogEntry)
-    return { log: this.logs.replaceSuffix(log, first, first + recorded.length - 1, entryAt), snapshot }
+  ): TraceServerState['commit'] {
+    if (typeof commit === 'number') return logIndex(renumberCommit(commit, this.conventions))
+    return commit === null || event === 'start' ? null : before.commit
   }
 
-  private convertMessage(message: TraceMessage): TraceMessage {
-    const { firstIndex, firstVoteIndex } = this.conventions
-    const term = message.term === null ? null : this.convertTerm(message.term)
-    const convertId = (id: RecordedEntryId | null, first: number) => {
-      if (id === null) return null
-      const index = Math.max(0, id.index + 1 - first)
-      return { index, term: index === 0 ? 0 : this.convertTerm(id.term) }
-    }
-    switch (message.kind) {
-      case 'RequestVote':
-      case 'PreVote': {
-        const last = convertId(message.last, firstVoteIndex)
-        if (message.last === null || last === null) return { ...message, term }
-        // For an empty log, many programs send index 0 whatever their convention. Its term is compared all the same.
-        const isEmpty = last.index === 0 || (message.last.index === 0 && last.term === 0)
-        return {
-          ...message,
-          term,
-          last: isEmpty ? { index: 0, term: this.convertTerm(message.last.term) } : last,
-        }
-      }
-      case 'InstallSnapshot':
-        return { ...message, term, last: convertId(message.last, firstIndex) }
-      case 'AppendEntries': {
-        // An index before the start of the log means that the dummy is sent too, or marks a bare heartbeat.
-        const dummies = Math.max(0, firstIndex - 1 - (message.prev?.index ?? firstIndex))
-        const entries =
-          message.entries?.slice(this.conventions.dummyEntry ? dummies : 0).map(this.convertEntry) ?? null
-        const prev = dummies > 0 && entries?.length === 0 ? null : convertId(message.prev, firstIndex)
-        const leaderCommit = message.leaderCommit === null ? null : this.convertCommit(message.leaderCommit)
-        return { ...message, term, prev, entries, leaderCommit }
-      }
-      case 'AppendEntriesReply':
-        return { ...message, term, match: message.match === null ? null : message.match + 1 - firstIndex }
-      default:
-        return term === message.term ? message : { ...message, term }
-    }
+  /** Returns the earlier list itself if it is equal. Members that are not in the trace get distinct negative IDs. */
+  private convertMembers(
+    members: readonly string[] | null,
+    before: TraceServerState,
+  ): TraceServerState['members'] {
+    if (members === null || members.length === 0) return null
+    const voters = members.map((name, i) => this.nodes.get(name) ?? -2 - i)
+    return String(voters) === String(before.members) ? before.members : voters
   }
+}
 
-  private readonly convertEntry = (entry: RecordedLogEntry): RecordedLogEntry => {
-    const term = this.convertTerm(entry.term)
-    return term === entry.term ? entry : { term, command: entry.command }
-  }
-
-  private convertTerm(term: number): number {
-    return Math.max(0, term + 1 - this.conventions.firstTerm) || 0
-  }
-
-  private convertCommit(commit: number): number {
-    return Math.max(0, commit + 1 - this.conventions.firstCommitIndex)
-  }
+/**
+ * Whether a server that does not log its snapshots may have taken or installed one by this line. `before` is its
+ * state at its previous line, if any. A log that has become unknown stays so.
+ */
+function mayHaveCutLog({ state, message }: NumberedTraceLine, before: TraceServerState | undefined): boolean {
+  if (before === undefined) return false
+  if (before.log === null) return true
+  const mayHaveCommitted = (state.commit ?? before.commit ?? 1) > 0
+  return mayHaveCommitted || message?.kind === 'InstallSnapshot'
 }

@@ -67,8 +67,15 @@ interface LogExtent {
   readonly last: number
 }
 
-/** Yields each line of a server whose log is known, with the log's extent before and after the line. */
-function* trackLogs(lines: readonly NumberedTraceLine[], numbering: Numbering) {
+/** A line with the extent of its server's log before and after it. */
+interface TrackedLine {
+  readonly line: NumberedTraceLine
+  readonly before: LogExtent | undefined
+  readonly after: LogExtent
+}
+
+/** Yields each line of a server whose log is known. */
+function* trackLogs(lines: readonly NumberedTraceLine[], numbering: Numbering): Generator<TrackedLine> {
   const extents = new Map<string, LogExtent>()
   for (const line of lines) {
     const { log, snapshot: recorded } = line.state
@@ -101,31 +108,48 @@ const lastEntrySent = ({ event, message }: NumberedTraceLine): number | null =>
     : null
 
 function inferFirstIndex(lines: readonly NumberedTraceLine[], numbering: Numbering) {
-  const votes: number[] = []
-  // A follower that appends entries ends up with the request's last entry at the end of its log.
+  const { firstIndex: choices } = TRACE_CONVENTION_CHOICES
+  return elect(choices, [
+    ...firstIndexesFromAppends(lines, numbering),
+    ...firstIndexesFromFirstEntries(lines, numbering),
+    // Many programs write 0 for an empty log whatever their convention, so these lines share one vote.
+    elect(choices, firstIndexesFromEmptyLogs(lines, numbering)),
+  ])
+}
+
+/** A follower that appends entries ends up with the request's last entry at the end of its log. */
+function* firstIndexesFromAppends(lines: readonly NumberedTraceLine[], numbering: Numbering) {
   for (const { line, before, after } of trackLogs(lines, numbering)) {
     const sent = lastEntrySent(line)
     const isComparable = line.state.log?.from === null && after.snapshot === 0
-    if (sent !== null && isComparable && after.last > (before?.last ?? after.last))
-      votes.push(sent - after.last + 1)
+    const hasGrown = before !== undefined && after.last > before.last
+    if (sent !== null && isComparable && hasGrown) yield sent - after.last + 1
   }
-  // An entry that is older than any leader stands for the empty log. Heartbeats may use -1 for "no entry".
-  const byRequests: number[] = []
-  const byEmptyLogs: number[] = []
+}
+
+/**
+ * A request carries the log's first entry if the previous one is older than any leader or has a negative index.
+ * Heartbeats do not count, since they may use -1 for "no entry".
+ */
+function* firstIndexesFromFirstEntries(lines: readonly NumberedTraceLine[], { firstTerm }: Numbering) {
+  for (const { message } of lines) {
+    if (message?.kind !== 'AppendEntries' || message.prev === null) continue
+    const { prev, entries } = message
+    const carriesEntry = (entries?.[0]?.term ?? -1) >= firstTerm
+    if (carriesEntry && (prev.term < firstTerm || prev.index < 0)) yield prev.index + 1
+  }
+}
+
+/** A last entry that is older than any leader stands for the empty log, and so does a commitIndex of -1. */
+function* firstIndexesFromEmptyLogs(
+  lines: readonly NumberedTraceLine[],
+  { firstTerm, dummyEntry }: Numbering,
+) {
   for (const { message, state } of lines) {
-    if (
-      message?.kind === 'AppendEntries' &&
-      message.prev &&
-      (message.entries?.[0]?.term ?? -1) >= numbering.firstTerm
-    )
-      if (message.prev.term < numbering.firstTerm || message.prev.index < 0)
-        byRequests.push(message.prev.index + 1)
-    if (message?.kind === 'RequestVote' && message.last && message.last.term < numbering.firstTerm)
-      byEmptyLogs.push(message.last.index + 1)
-    if (state.commit === -1 && !numbering.dummyEntry) byEmptyLogs.push(0)
+    if (message?.kind === 'RequestVote' && message.last && message.last.term < firstTerm)
+      yield message.last.index + 1
+    if (state.commit === -1 && !dummyEntry) yield 0
   }
-  const { firstIndex: choices } = TRACE_CONVENTION_CHOICES
-  return elect(choices, [...votes, ...byRequests, elect(choices, byEmptyLogs)])
 }
 
 function inferSnapshotLayout(lines: readonly NumberedTraceLine[], numbering: Numbering) {
@@ -133,31 +157,50 @@ function inferSnapshotLayout(lines: readonly NumberedTraceLine[], numbering: Num
     ({ state }) => state.snapshot && normalizeSnapshot(state.snapshot, numbering).index > 0,
   )
   if (!hasSnapshots) return compactsWithoutSnap(lines, numbering) ? 'unlogged' : 'after'
-  const scores = (['after', 'dummy', 'whole'] as const).map((layout) => {
-    const score = { layout, agreeing: 0, tooLong: 0 }
-    for (const { line, before, after } of trackLogs(lines, { ...numbering, snapshotLayout: layout })) {
-      const { log, snapshot } = line.state
-      const startsAfter =
-        after.snapshot > 0 &&
-        log?.from === null &&
-        (log.entries[0]?.term ?? 0) > (snapshot?.term ?? Number.NaN)
-      if (after.last < after.snapshot || (startsAfter && layout !== 'after')) score.agreeing--
-      if (after.last < after.snapshot || after.snapshot === 0 || before === undefined) continue
-      // Taking a snapshot leaves the end of the log where it was, and installing one usually empties the log.
-      const added = lastEntrySent(line) ?? (line.event === 'propose' ? line.index : null)
-      if (after.snapshot <= before.snapshot && (added === null || after.last <= before.last)) continue
-      const end =
-        added === null ? before.last + Number(line.event === 'propose') : added + 1 - numbering.firstIndex
-      const expected = Math.max(before.last, after.snapshot, end)
-      if (after.last === expected) score.agreeing++
-      else if (after.last > expected && !startsAfter) score.tooLong++
-    }
-    return score
-  })
+  const scores = (['after', 'dummy', 'whole'] as const).map((layout) => ({
+    layout,
+    ...scoreSnapshotLayout(lines, { ...numbering, snapshotLayout: layout }),
+  }))
   const best = greatest(scores, ({ agreeing }) => agreeing)
   // A log that keeps some entries from before its snapshot cannot be aligned without `logFrom`.
   const isUnaligned = best !== undefined && best.tooLong > best.agreeing
   return best === undefined || isUnaligned ? 'unlogged' : best.layout
+}
+
+/** Counts the lines that agree with a layout, less those that contradict it, and those whose log is too long for it. */
+function scoreSnapshotLayout(lines: readonly NumberedTraceLine[], numbering: Numbering) {
+  const score = { agreeing: 0, tooLong: 0 }
+  for (const tracked of trackLogs(lines, numbering)) {
+    const { after } = tracked
+    const startsAfter = startsAfterSnapshot(tracked)
+    if (after.last < after.snapshot || (startsAfter && numbering.snapshotLayout !== 'after')) score.agreeing--
+    const expected = predictLastIndex(tracked, numbering)
+    if (expected === null) continue
+    if (after.last === expected) score.agreeing++
+    else if (after.last > expected && !startsAfter) score.tooLong++
+  }
+  return score
+}
+
+/** Whether the first item of a line's log is from a later term than its snapshot, and so cannot be part of it. */
+function startsAfterSnapshot({ line, after }: TrackedLine): boolean {
+  const { log, snapshot } = line.state
+  if (after.snapshot === 0 || log?.from !== null || snapshot === undefined) return false
+  return (log.entries[0]?.term ?? 0) > snapshot.term
+}
+
+/**
+ * Returns where a compacted log should end after a line that moves its snapshot or adds entries, and otherwise
+ * `null`. Taking a snapshot leaves the end of the log where it was, and installing one usually empties the log.
+ */
+function predictLastIndex({ line, before, after }: TrackedLine, { firstIndex }: Numbering): number | null {
+  if (after.last < after.snapshot || after.snapshot === 0 || before === undefined) return null
+  const isProposal = line.event === 'propose'
+  const added = lastEntrySent(line) ?? (isProposal ? line.index : null)
+  const addsEntries = added !== null && after.last > before.last
+  if (after.snapshot <= before.snapshot && !addsEntries) return null
+  const end = added === null ? before.last + Number(isProposal) : added + 1 - firstIndex
+  return Math.max(before.last, after.snapshot, end)
 }
 
 /** Whether lines without `snap` show compaction: an InstallSnapshot, or a leader with less log than it committed. */
@@ -192,6 +235,16 @@ function inferFirstCommitIndex(lines: readonly NumberedTraceLine[], numbering: N
 function inferFirstVoteIndex(lines: readonly NumberedTraceLine[], numbering: Numbering) {
   const { firstIndex, dummyEntry, snapshotLayout } = numbering
   if (snapshotLayout === 'unlogged') return firstIndex
+  const offsets = findFirstIndexesByElection(lines, numbering)
+  const [only, ...others] = new Set(offsets.values())
+  // The index or length of the program's array. A length that counts the dummy is one too high.
+  const plausible = dummyEntry ? ([1, 2] as const) : ([0, 1] as const)
+  const isUniform = others.length === 0 && (offsets.size >= 3 || (only ?? 0) > firstIndex)
+  return plausible.find((index) => isUniform && index === only) ?? firstIndex
+}
+
+/** Returns, for each candidate and term, the first index that its lastLogIndex implies. */
+function findFirstIndexesByElection(lines: readonly NumberedTraceLine[], numbering: Numbering) {
   const lastIndexes = new Map<string, number>()
   for (const { line, after } of trackLogs(lines, numbering))
     if (line.event === 'timeout') lastIndexes.set(`${line.node} ${line.state.term}`, after.last)
@@ -204,28 +257,30 @@ function inferFirstVoteIndex(lines: readonly NumberedTraceLine[], numbering: Num
     if (last !== undefined && (last > 0 || message.last.index !== 0))
       offsets.set(election, message.last.index - last + 1)
   }
-  const [only, ...others] = new Set(offsets.values())
-  // The index or length of the program's array. A length that counts the dummy is one too high.
-  const plausible = dummyEntry ? ([1, 2] as const) : ([0, 1] as const)
-  const isUniform = others.length === 0 && (offsets.size >= 3 || (only ?? 0) > firstIndex)
-  return plausible.find((index) => isUniform && index === only) ?? firstIndex
+  return offsets
 }
 
 /** Looks at whether a request's higher term shows on its `recv` line or only on the server's next line. */
 function inferLogsBeforeHandling(lines: readonly NumberedTraceLine[]): boolean {
   const servers = new Map<string, { readonly term: number; readonly offered: number | null }>()
   const votes: boolean[] = []
-  for (const { node, event, message, reply, state } of lines) {
+  for (const line of lines) {
+    const { node, reply, state } = line
     const last = servers.get(node)
     const term = state.term ?? last?.term
     if (term === undefined) continue
     if (last !== undefined && last.offered === term) votes.push(true)
-    const offered =
-      event === 'recv' && message?.term && message.term > (last?.term ?? term) ? message.term : null
+    const offered = findHigherTermOffered(line, last?.term ?? term)
     if (offered !== null && (offered === term || reply !== null)) votes.push(false)
     servers.set(node, { term, offered: offered === term ? null : offered })
   }
   return elect([false, true], votes)
+}
+
+/** Returns the term of the message that a line receives if it is above `ownTerm`, and otherwise `null`. */
+function findHigherTermOffered({ event, message }: NumberedTraceLine, ownTerm: number): number | null {
+  if (event !== 'recv' || !message?.term) return null
+  return message.term > ownTerm ? message.term : null
 }
 
 /** Recognizes the unit of a Unix time from this century. Other timestamps are taken to be in microseconds. */

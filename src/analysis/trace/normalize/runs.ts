@@ -19,6 +19,11 @@ interface Segment {
   hasNext: boolean
 }
 
+interface PlacedLine {
+  readonly line: NumberedTraceLine
+  readonly segment: Segment
+}
+
 /**
  * Splits a trace into runs, each in file order. Without a `run` field, a run begins where servers start with
  * empty state and the previous cluster falls silent. A server that loses its state in a live cluster stays in it.
@@ -126,30 +131,19 @@ function findSegments(
   isFreshStart: (line: NumberedTraceLine) => boolean,
 ): Segment[] {
   const segments: Segment[] = []
-  const placed: { readonly line: NumberedTraceLine; readonly segment: Segment }[] = []
+  const placed: PlacedLine[] = []
   const latest = new Map<string, Segment>()
   let hasSteadyClocks = lines.every(({ at }) => at !== null)
   for (const line of lines) {
-    const { node } = line
-    let segment = latest.get(node)
+    let segment = latest.get(line.node)
     if (segment === undefined || isFreshStart(line)) {
-      const previous = segment
-      const positions = { start: -1, end: -1, firstContact: null, firstActivity: null }
-      segment = {
-        node,
-        lines: [],
-        ordinal: (previous?.ordinal ?? -1) + 1,
-        previous,
-        term: 0,
-        hasNext: false,
-        ...positions,
-      }
-      if (previous !== undefined) previous.hasNext = true
-      if ((line.at ?? 0) <= (previous?.lines[0]?.at ?? Number.NEGATIVE_INFINITY)) hasSteadyClocks = false
+      const previousStart = segment?.lines[0]?.at ?? Number.NEGATIVE_INFINITY
+      if ((line.at ?? 0) <= previousStart) hasSteadyClocks = false
+      segment = openSegment(line.node, segment)
       segments.push(segment)
-      latest.set(node, segment)
+      latest.set(line.node, segment)
     }
-    const owner = (isLeftOver(line, segment, hasSteadyClocks) && segment.previous) || segment
+    const owner = findOwner(line, segment, hasSteadyClocks)
     owner.lines.push(line)
     owner.term = line.state.term ?? owner.term
     if (owner === segment) placed.push({ line, segment })
@@ -159,13 +153,31 @@ function findSegments(
   if (hasSteadyClocks && switches < 4 * segments.length)
     placed.sort((a, b) => (a.line.at ?? 0) - (b.line.at ?? 0))
   else if (switches < latest.size) placed.sort((a, b) => a.segment.ordinal - b.segment.ordinal)
-  placed.forEach(({ line, segment }, position) => {
+  recordPositions(placed)
+  return segments.sort((a, b) => a.start - b.start)
+}
+
+/** Returns an empty segment, and marks the server's previous one as continued. */
+function openSegment(node: string, previous: Segment | undefined): Segment {
+  if (previous !== undefined) previous.hasNext = true
+  const ordinal = (previous?.ordinal ?? -1) + 1
+  const positions = { start: -1, end: -1, firstContact: null, firstActivity: null }
+  return { node, lines: [], ordinal, previous, term: 0, hasNext: false, ...positions }
+}
+
+/** Returns the segment that a line belongs to: its server's current one, or the one before if it is left over. */
+function findOwner(line: NumberedTraceLine, current: Segment, hasSteadyClocks: boolean): Segment {
+  return isLeftOver(line, current, hasSteadyClocks) ? (current.previous ?? current) : current
+}
+
+/** Fills in each segment's positions from the lines in merged order. */
+function recordPositions(placed: readonly PlacedLine[]): void {
+  for (const [position, { line, segment }] of placed.entries()) {
     if (segment.start < 0) segment.start = position
     if (line.event === 'recv') segment.firstContact ??= position
     if (line.event !== 'start') segment.firstActivity ??= position
     segment.end = position
-  })
-  return segments.sort((a, b) => a.start - b.start)
+  }
 }
 
 /**

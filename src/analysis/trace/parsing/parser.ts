@@ -38,6 +38,11 @@ const MAX_LINE_LENGTH = 10_000_000
 const MAX_TERM_OR_INDEX = 1e12
 const NOT_JSON = { why: t('The line is neither a JSON object nor in a known log format.') }
 
+interface FormatReader {
+  readonly format: ParsedTrace['format']
+  readonly reader: TraceLineReader
+}
+
 /** A streaming trace parser that detects the format. Call `write` with each chunk of text, then `end`. */
 export class TraceParser {
   private readonly mapping: TraceMapping
@@ -48,9 +53,9 @@ export class TraceParser {
   /** The servers whose latest line could not be read. */
   private readonly damaged = new Set<string>()
   /** One reader per format, until the format is detected. */
-  private readers = Object.entries(TRACE_FORMATS).map(([format, Reader]) => ({
+  private readers: FormatReader[] = Object.entries(TRACE_FORMATS).map(([format, Reader]) => ({
     format: format as ParsedTrace['format'],
-    reader: new Reader() as TraceLineReader,
+    reader: new Reader(),
   }))
   private line = 0
   /** The incomplete last line of the previous chunk. */
@@ -136,14 +141,20 @@ export class TraceParser {
       const parsed = readWith(candidate.reader, content)
       if (parsed === undefined) continue
       if (parsed !== null && 'node' in parsed) {
-        // A text log contains unrelated lines, so the earlier ones were not errors.
-        if (this.readers.length > 1 && candidate.reader.text !== undefined) this.unreadable.length = 0
-        if (this.readers.length > 1) this.readers = [candidate]
+        this.settleFormat(candidate)
         return parsed
       }
       if (best === NOT_JSON && (parsed !== null || this.readers.length === 1)) best = parsed
     }
     return best
+  }
+
+  /** Keeps only the first reader that understands a line. */
+  private settleFormat(detected: FormatReader): void {
+    if (this.readers.length === 1) return
+    this.readers = [detected]
+    // A text log contains unrelated lines, so the earlier ones were not errors.
+    if (detected.reader.text !== undefined) this.unreadable.length = 0
   }
 }
 

@@ -55,15 +55,12 @@ export function toPeerMessage(
     }
     case 'AppendEntriesReply': {
       if (message.success === null) return null
-      const { prev, entries } = request?.kind === 'AppendEntries' ? request : { prev: null, entries: [] }
-      const { index } = prev ?? NOWHERE
       return {
         ...envelope,
         kind: message.kind,
         success: message.success,
         requestTerm,
-        prevLogIndex: logIndex(index),
-        lastVouchedIndex: logIndex(index + (entries?.length ?? 0)),
+        ...findVouchedRange(request),
         conflict: null,
       }
     }
@@ -83,10 +80,23 @@ export function toPeerMessage(
       }
     }
     case 'InstallSnapshotReply': {
-      const lastIncludedIndex = logIndex((request?.kind === 'InstallSnapshot' ? request.last?.index : 0) ?? 0)
+      const lastIncludedIndex = findSnapshotIndex(request)
       return { ...envelope, kind: message.kind, lastIncludedIndex, received: 1, done: true, requestTerm }
     }
     case 'Other':
       return null
   }
+}
+
+/** Returns the part of the log that a reply to `request` is about. It is empty if the request is unknown. */
+function findVouchedRange(request: TraceMessage | null) {
+  const { prev, entries } = request?.kind === 'AppendEntries' ? request : { prev: null, entries: [] }
+  const { index } = prev ?? NOWHERE
+  return { prevLogIndex: logIndex(index), lastVouchedIndex: logIndex(index + (entries?.length ?? 0)) }
+}
+
+/** Returns the lastIncludedIndex of an InstallSnapshot request, or 0 if it is unknown. */
+function findSnapshotIndex(request: TraceMessage | null) {
+  const last = request?.kind === 'InstallSnapshot' ? request.last : null
+  return logIndex((last ?? NOWHERE).index)
 }

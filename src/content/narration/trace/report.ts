@@ -5,7 +5,7 @@ import type {
   TraceVerdict,
   UncheckedRules,
 } from '#analysis/trace/checks/finding.ts'
-import type { MissingEvidence } from '#analysis/trace/checks/rules/rule.ts'
+import type { MissingEvidence } from '#analysis/trace/checks/rules/evidence.ts'
 import { TRACE_RULES } from '#analysis/trace/checks/rules/rules.ts'
 import type { TraceConventions } from '#analysis/trace/normalize/conventions.ts'
 import type { ParsedTrace, UnreadableLine } from '#analysis/trace/parsing/parser.ts'

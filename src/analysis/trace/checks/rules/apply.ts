@@ -1,104 +1,206 @@
 // Figure 2 of the Raft paper: "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied]".
 
+import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'
+import { holds, unchecked, violates } from './judgment.ts'
 import { defineRule, oncePerRun } from './rule.ts'
 
+/** How many of a restarted server's lines can come before an `apply` line from its previous life. */
 const MAX_OVERTAKING_LINES = 100
+/** An `apply` line may belong to the next line's handler unless it is this many times closer to the previous line. */
+const MAX_HANDLER_DELAY_RATIO = 100
+const UNKNOWN_TERM = 0
 
 /** The indexes that any server of a run applies. */
 export const appliedIndexes = oncePerRun(
   ({ steps }) => new Set(steps.map(({ appliedIndex }) => appliedIndex)),
 )
 
-/** For each `apply` step, the server's nearest steps before and after it that are of another kind. */
+/** A server's nearest steps before and after a series of `apply` steps. */
+interface Neighbors {
+  readonly previous: TraceStep | null
+  next: TraceStep | null
+}
+
 const neighborsOfApplies = oncePerRun(({ steps }) => {
-  const neighbors = new Map<
-    TraceStep | null,
-    { readonly previous: TraceStep | null; next: TraceStep | null }
-  >()
+  const neighbors = new Map<TraceStep | null, Neighbors>()
   for (const step of steps.filter(({ event }) => event.kind === 'apply')) {
-    const batch = neighbors.get(step.previous) ?? { previous: step.previous, next: null }
-    neighbors.set(step, Object.assign(batch, { next: step.next }))
+    const ofSeries = neighbors.get(step.previous) ?? { previous: step.previous, next: null }
+    ofSeries.next = step.next
+    neighbors.set(step, ofSeries)
   }
   return neighbors
 })
 
+function findNeighbors(apply: TraceStep, history: TraceHistory): Readonly<Neighbors> {
+  return neighborsOfApplies(history).get(apply) ?? { previous: null, next: null }
+}
+
+function appliesEntry(step: TraceStep): boolean {
+  return step.appliedIndex > 0 && !isFromBeforeRestart(step)
+}
+
 /** Applying takes no lock, so a stopped server's last `apply` line can be written after its restart. */
-function isLeftOver({ event, previous }: TraceStep): boolean {
-  let other = previous
-  for (
-    let i = 0;
-    other !== null && other.event.at > event.at && i < MAX_OVERTAKING_LINES;
-    i++, other = other.previous
-  )
-    if (other.event.starts) return true
+function isFromBeforeRestart({ event, previous }: TraceStep): boolean {
+  let earlierLine = previous
+  for (let i = 0; i < MAX_OVERTAKING_LINES; i++) {
+    if (earlierLine === null || earlierLine.event.at <= event.at) return false
+    if (earlierLine.event.starts) return true
+    earlierLine = earlierLine.previous
+  }
   return false
 }
 
-const isAheadOfCommit = ({ appliedIndex, commit, after }: TraceStep): boolean =>
-  commit !== null && appliedIndex > Math.max(commit, after.snapshot ?? 0)
+/**
+ * Apply an entry only once it is committed.
+ *
+ * The new commitIndex may show only on the line after the `apply` lines, so being ahead of it is not enough. The
+ * entry must stay uncommitted, or have just come from a leader that had not committed it.
+ */
+const appliesCommitted = defineRule({
+  section: '§5.3',
+  severity: 'problem',
+  when: appliesEntry,
+  needs: ['commit'],
+  check(step, history) {
+    if (!isAheadOfCommit(step)) return holds()
+    const { appliedIndex: index, commit } = step
+    const { previous, next } = findNeighbors(step, history)
+    if (isStillUncommittedAt(next, index)) return violates({ index, commit })
+
+    const showsMessages = history.recordedKinds.has('recv')
+    if (!showsMessages) {
+      const endsAsFollower = next === null && step.role === 'follower'
+      return endsAsFollower ? violates({ index, commit }) : holds()
+    }
+
+    if (!acceptsAsUncommitted(previous, index) || appliesInHandlers(history)) return holds()
+    const isCommittedElsewhere = history.isCommitted(index, UNKNOWN_TERM, step)
+    return violates({ index, commit }, { isHarmless: isCommittedElsewhere })
+  },
+})
+
+function isAheadOfCommit({ appliedIndex, commit, after }: TraceStep): boolean {
+  return commit !== null && appliedIndex > Math.max(commit, after.snapshot ?? 0)
+}
+
+/** After a crash, a restart or missing lines, the next line says nothing about the earlier commitIndex. */
+function isStillUncommittedAt(next: TraceStep | null, index: number): boolean {
+  if (next === null || next.commit === null) return false
+  if (next.event.starts || next.event.kind === 'crash' || next.followsGap) return false
+  return index > Math.max(next.commit, next.stateAfterHandler.commit ?? 0)
+}
+
+/** Whether a step accepts, or replies to, a request that covers entry `index` but whose leaderCommit does not. */
+function acceptsAsUncommitted(step: TraceStep | null, index: number): boolean {
+  const request = step?.requestStep ?? step
+  if (request === null || request.leaderCommit === null) return false
+  return request.coveredIndex >= index && request.leaderCommit < index
+}
 
 /** A handler that applies entries itself writes their lines just before its own, which shows the commitIndex. */
-export const appliesInHandlers = oncePerRun((run) =>
-  run.steps.filter(isAheadOfCommit).some((step) => {
-    const { previous, next } = neighborsOfApplies(run).get(step) ?? {}
-    return next && previous && next.event.at - step.event.at <= 100 * (step.event.at - previous.event.at)
-  }),
+export const appliesInHandlers = oncePerRun((history) =>
+  history.steps.filter(isAheadOfCommit).some((apply) => mayBelongToNextHandler(apply, history)),
 )
 
-const latestApplies = oncePerRun((): (TraceStep | undefined)[] => [])
+function mayBelongToNextHandler(apply: TraceStep, history: TraceHistory): boolean {
+  const { previous, next } = findNeighbors(apply, history)
+  if (previous === null || next === null) return false
+  const sincePrevious = apply.event.at - previous.event.at
+  const untilNext = next.event.at - apply.event.at
+  return untilNext <= MAX_HANDLER_DELAY_RATIO * sincePrevious
+}
+
+/**
+ * Apply each entry once, in log order.
+ *
+ * A restart begins anew. A server may skip the entries in a snapshot, and those that nobody applies, such as no-ops.
+ */
+const appliesInOrder = defineRule({
+  section: 'Fig. 2',
+  severity: 'problem',
+  when: (step) => step.event.starts || appliesEntry(step),
+  needs: [],
+  check(step, history) {
+    const lastApply = advanceLastApply(step, history)
+    if (lastApply === undefined || step.appliedIndex === 0) return holds()
+    const index = step.appliedIndex
+    const lastIndex = lastApply.appliedIndex
+    if (index === lastIndex + 1) return holds()
+
+    const goesBack = index <= lastIndex
+    const stepsSince = listStepsAfter(lastApply, step)
+    if (stepsSince.some(({ followsGap }) => followsGap)) return unchecked('previousLine')
+    if (goesBack && stepsSince.some(mayHideRestart)) return unchecked('previousLine')
+
+    const snapshotIndexes = listRestorableSnapshots({ lastApply, apply: step, stepsSince }, history)
+    if (goesBack) return violates({ index, lastIndex }, { isHarmless: startsOver(index, snapshotIndexes) })
+    if (maySkip(index - 1, snapshotIndexes, history)) return holds()
+    return violates({ index, lastIndex })
+  },
+})
+
+/** For each server, the last `apply` step checked since it started. */
+const lastApplies = oncePerRun((): (TraceStep | undefined)[] => [])
+
+/** Remembers an `apply` step, or forgets the last one at a restart. Returns the one remembered until now. */
+function advanceLastApply(step: TraceStep, history: TraceHistory): TraceStep | undefined {
+  const byServer = lastApplies(history)
+  const lastApply = byServer[step.node]
+  byServer[step.node] = step.appliedIndex > 0 ? step : undefined
+  return lastApply
+}
+
+/** Lists a server's steps after `start`, up to and including `end`, the latest first. */
+function listStepsAfter(start: TraceStep, end: TraceStep): TraceStep[] {
+  const steps: TraceStep[] = []
+  for (let step: TraceStep | null = end; step !== null && step !== start; step = step.previous)
+    steps.push(step)
+  return steps
+}
+
+/** commitIndex is volatile, so it falls at a restart that was not logged. */
+function mayHideRestart({ commit, oldCommit }: TraceStep): boolean {
+  return (commit ?? 0) < (oldCommit ?? 0)
+}
+
+/** Two successive `apply` steps of a server, and its steps after the first up to the second. */
+interface SuccessiveApplies {
+  readonly lastApply: TraceStep
+  readonly apply: TraceStep
+  readonly stepsSince: readonly TraceStep[]
+}
+
+/**
+ * Lists the indexes to which restoring a snapshot may have moved lastApplied. The snapshot's line can come before
+ * or after the next entry's, and one whose index the trace omits is assumed to fit.
+ */
+function listRestorableSnapshots(
+  { lastApply, apply, stepsSince }: SuccessiveApplies,
+  history: TraceHistory,
+): number[] {
+  const { next } = findNeighbors(apply, history)
+  const held = [lastApply, apply, next].map((step) => step?.after.snapshot ?? 0)
+  const received = stepsSince
+    .filter((step) => step.received?.kind === 'InstallSnapshot')
+    .map(({ entryId }) => entryId?.index ?? apply.appliedIndex - 1)
+  return [...held, ...received]
+}
+
+/** Applying entries again is safe if the state machine was reset, to its initial state or to a snapshot. */
+function startsOver(index: number, snapshotIndexes: readonly number[]): boolean {
+  return index === 1 || snapshotIndexes.includes(index - 1)
+}
+
+/** A snapshot may cover the skipped entry, and one that no server applies may be a no-op. */
+function maySkip(skippedIndex: number, snapshotIndexes: readonly number[], history: TraceHistory): boolean {
+  const mayBeInSnapshot =
+    history.recordedKinds.has('recv InstallSnapshot') || snapshotIndexes.some((last) => last >= skippedIndex)
+  return mayBeInSnapshot || !appliedIndexes(history).has(skippedIndex)
+}
 
 /** The rules about applying entries to the state machine. */
 export const APPLY_RULES = {
-  /** Apply an entry only once it is committed. */
-  AppliesCommitted: defineRule({
-    section: '§5.3',
-    severity: 'problem',
-    when: (step) => step.appliedIndex > 0 && !isLeftOver(step),
-    needs: ['commit'],
-    check(step, run) {
-      if (!isAheadOfCommit(step)) return
-      const { appliedIndex: index, commit } = step
-      const { previous, next } = neighborsOfApplies(run).get(step) ?? {}
-      const continues = next && !next.event.starts && next.event.kind !== 'crash' && !next.followsGap
-      if (continues && index > Math.max(next.commit ?? index, next.settled.commit ?? 0))
-        return { index, commit }
-      if (!run.kinds.has('recv')) return !next && step.role === 'follower' && { index, commit }
-      const request = previous?.answers ?? previous
-      const isOnAppend = request && request.coveredIndex >= index && (request.leaderCommit ?? index) < index
-      return (
-        isOnAppend &&
-        !appliesInHandlers(run) && { index, commit, isHarmless: run.isCommitted(index, 0, step) }
-      )
-    },
-  }),
-
-  /** Apply each entry once, in log order. Entries that nobody applies, such as no-ops, may be skipped. */
-  AppliesInOrder: defineRule({
-    section: 'Fig. 2',
-    severity: 'problem',
-    when: (step) => step.event.starts || (step.appliedIndex > 0 && !isLeftOver(step)),
-    needs: [],
-    check(step, run) {
-      const { node, appliedIndex: index } = step
-      const last = latestApplies(run)[node]
-      latestApplies(run)[node] = index > 0 ? step : undefined
-      if (last === undefined || index === 0 || index === last.appliedIndex + 1) return
-      const lastIndex = last.appliedIndex
-      // Restoring a snapshot moves lastApplied. Its line can come before or after the next entry's.
-      const snapshots = [
-        0,
-        ...[last, step, neighborsOfApplies(run).get(step)?.next].map((other) => other?.after.snapshot ?? 0),
-      ]
-      for (let other: TraceStep | null = step; other !== null && other !== last; other = other.previous) {
-        const mayHaveRestarted = index <= lastIndex && (other.commit ?? 0) < (other.oldCommit ?? 0)
-        if (other.followsGap || mayHaveRestarted) return 'previousLine'
-        if (other.received?.kind === 'InstallSnapshot') snapshots.push(other.entryId?.index ?? index - 1)
-      }
-      if (index <= lastIndex) return { index, lastIndex, isHarmless: snapshots.includes(index - 1) }
-      const isCovered =
-        run.kinds.has('recv InstallSnapshot') || snapshots.some((snapshot) => snapshot >= index - 1)
-      return !isCovered && appliedIndexes(run).has(index - 1) && { index, lastIndex, isHarmless: false }
-    },
-  }),
+  AppliesCommitted: appliesCommitted,
+  AppliesInOrder: appliesInOrder,
 }

@@ -1,100 +1,154 @@
 // Figure 2 of the Raft paper: "Rules for Servers: Candidates".
 
 import { NO_VOTE } from '../../event.ts'
-import { findQuorumShortfall, findVoteSupport } from '../../history/quorum.ts'
+import type { TraceHistory } from '../../history/history.ts'
+import { hasRepliesFromUnknownPeer, tallyVotes } from '../../history/quorum.ts'
+import type { TraceStep } from '../../history/step.ts'
+import type { StepWith } from './evidence.ts'
+import { holds, unchecked, violates } from './judgment.ts'
 import { showsVotes } from './request-vote.ts'
 import { becomesLeader, changes, defineRule, oncePerRun, receives } from './rule.ts'
 
+/**
+ * On conversion to candidate, and at each election timeout, increment currentTerm. The new term may show on a
+ * neighboring line, and a server may become a candidate first and start its election in a second step.
+ */
+const electionIncrementsTerm = defineRule({
+  section: '§5.2',
+  severity: 'warning',
+  when: (step) =>
+    step.role === 'candidate' &&
+    step.previous !== null &&
+    (step.event.kind === 'timeout' || changes(step, 'role')),
+  needs: ['term', 'oldTerm', 'isAfterHandling'],
+  check(step, history) {
+    if (handlerChangesTerm(step) || !startsElection(step, history)) return holds()
+    return violates({ term: step.term })
+  },
+})
+
+/** A handler can show its new term on its own line, on a later one, or on a `state` line just before. */
+function handlerChangesTerm({ term, oldTerm, previous, stateAfterHandler }: StepWith<'term'>): boolean {
+  const hasJustChanged = previous?.event.kind === 'state' && previous.oldTerm !== term
+  return term !== oldTerm || stateAfterHandler.term !== term || hasJustChanged
+}
+
+function startsElection({ oldRole, next, event }: TraceStep, history: TraceHistory): boolean {
+  const hasWonPreVote = oldRole === 'pre-candidate'
+  const asksForVotesNext = next?.sent?.kind === 'RequestVote'
+  return hasWonPreVote || asksForVotesNext || (event.kind === 'timeout' && timeoutsShowElections(history))
+}
+
 /** With PreVote, or if its line is written before the election begins, a timeout leaves the term alone. */
-const timeoutsShowElections = oncePerRun(
-  ({ kinds, steps }) =>
-    !kinds.has('recv PreVote') &&
-    !kinds.has('send PreVote') &&
-    steps.some(
-      ({ event, role, oldRole }) =>
-        event.kind === 'timeout' && role === 'candidate' && oldRole === 'follower',
-    ),
-)
+const timeoutsShowElections = oncePerRun(({ recordedKinds, steps }) => {
+  if (recordedKinds.has('recv PreVote') || recordedKinds.has('send PreVote')) return false
+  return steps.some(
+    ({ event, role, oldRole }) => event.kind === 'timeout' && role === 'candidate' && oldRole === 'follower',
+  )
+})
+
+/**
+ * On conversion to candidate, vote for self. The vote may be logged a few lines later, even after the requests.
+ * An empty votedFor breaks safety only when the server votes again, so this is a warning.
+ */
+const votesForItself = defineRule({
+  section: '§5.2',
+  severity: 'warning',
+  when: (step) => step.role === 'candidate' && changes(step, 'term'),
+  needs: ['term', 'vote', 'isAfterHandling'],
+  check({ node, term, vote }, history) {
+    if (vote !== NO_VOTE) return holds()
+    const { steps, hasGap: mayLackLines } = history.inTerm(node, term)
+    const showsOwnVoteElsewhere = steps.some((other) => other.vote === node)
+    const asksForVotes = steps.some(({ sent }) => sent?.kind === 'RequestVote')
+    if (showsOwnVoteElsewhere || !asksForVotes) return holds()
+    if (mayLackLines) return unchecked('previousLine')
+    if (!showsVotes(history)) return unchecked('vote')
+    return violates({ term })
+  },
+})
+
+/**
+ * If votes are received from a majority of servers, become leader. It is harmless if a majority had voted, but
+ * not all of their replies had arrived.
+ */
+const electedByMajority = defineRule({
+  section: '§5.2',
+  severity: 'problem',
+  when: becomesLeader,
+  needs: ['role', 'term', 'oldRole'],
+  check(step, history) {
+    const { term, oldRole, messageTerm } = step
+    const voters = history.votersAt(step)
+    if (voters === null) return unchecked('members')
+    if (hasRepliesFromUnknownPeer(history, step)) return unchecked('peer')
+    const votes = tallyVotes(history, step, { term, voters })
+    const { servers, majority, proven, possible, heard, possiblyHeard } = votes
+    const details = { term, servers, keptRole: oldRole === 'leader' && messageTerm === term }
+    if (possible.length < majority)
+      return violates({ ...details, supporters: proven, isAheadOfReplies: false })
+    if (proven.length < majority) return unchecked('otherServers')
+    const isAheadOfReplies = possiblyHeard.length < majority && followsAllCountedVotes(step, history)
+    if (isAheadOfReplies)
+      return violates({ ...details, supporters: heard, isAheadOfReplies }, { isHarmless: isAheadOfReplies })
+    return history.hasOrder ? holds() : unchecked('order')
+  },
+})
+
+/** A win can be logged before the replies that it counted, unless it is on the line that handles the last one. */
+function followsAllCountedVotes(step: TraceStep, history: TraceHistory): boolean {
+  const mayLackLines = history.inTerm(step.node, step.term).hasGap
+  return receives(step, 'RequestVoteReply') && !step.event.isLoggedBeforeHandling && !mayLackLines
+}
+
+/** Only a candidate becomes leader. One line may cover a whole election, and a lone voter needs none. */
+const electedAsCandidate = defineRule({
+  section: '§5.2',
+  severity: 'warning',
+  when: becomesLeader,
+  needs: ['role', 'oldRole', 'term', 'oldTerm'],
+  check(step, history) {
+    const { oldRole, term, oldTerm } = step
+    const wasFollowerInThisTerm = oldRole === 'follower' && term === oldTerm
+    if (!wasFollowerInThisTerm) return holds()
+    const voters = history.votersAt(step)
+    const mayBeOnlyVoter = voters === null || voters.length <= 1
+    if (mayBeOnlyVoter) return holds()
+    return violates({ term })
+  },
+})
+
+/**
+ * If AppendEntries is received from the new leader, or any message with a higher term, become a follower. The
+ * new role may show only on a later line of the same handler.
+ */
+const candidateStepsDown = defineRule({
+  section: '§5.2',
+  severity: 'warning',
+  when: ({ received, role, isInOwnTerm }) =>
+    role === 'candidate' && isInOwnTerm && received !== null && !received.kind.startsWith('PreVote'),
+  needs: ['term', 'messageTerm', 'peer', 'isAfterHandling'],
+  check(step) {
+    const { term, peer, received, stateAfterHandler } = step
+    const remainsCandidate = stateAfterHandler.role === 'candidate' && stateAfterHandler.term === term
+    const mustStepDown = receives(step, 'AppendEntries') || adoptsSendersTerm(step)
+    if (!remainsCandidate || !mustStepDown) return holds()
+    return violates({ peer, term, kind: received?.kind })
+  },
+})
+
+/** A higher term in which the server may have voted for itself can also come from an election of its own. */
+function adoptsSendersTerm({ node, term, oldTerm, vote }: StepWith<'term'>): boolean {
+  const entersTerm = oldTerm !== null && term > oldTerm
+  const mayHaveVotedForItself = vote === null || vote === node
+  return entersTerm && !mayHaveVotedForItself
+}
 
 /** The rules about starting, winning and losing an election. */
 export const CANDIDATE_RULES = {
-  /** On conversion to candidate, and at each election timeout, increment currentTerm. */
-  ElectionIncrementsTerm: defineRule({
-    section: '§5.2',
-    severity: 'warning',
-    when: (step) =>
-      step.role === 'candidate' &&
-      step.previous !== null &&
-      (step.event.kind === 'timeout' || changes(step, 'role')),
-    needs: ['term', 'oldTerm', 'isAfterHandling'],
-    check({ term, oldTerm, oldRole, previous, next, event, settled }, run) {
-      const hasJustRisen = previous?.event.kind === 'state' && previous.oldTerm !== term
-      const keepsTerm = term === oldTerm && settled.term === term && !hasJustRisen
-      // A server may become a candidate first and start its election in a second step.
-      const isElection =
-        oldRole === 'pre-candidate' ||
-        next?.sent?.kind === 'RequestVote' ||
-        (event.kind === 'timeout' && timeoutsShowElections(run))
-      return keepsTerm && isElection && { term }
-    },
-  }),
-
-  /** On conversion to candidate, vote for self. An empty votedFor breaks safety only when the server votes again. */
-  VotesForItself: defineRule({
-    section: '§5.2',
-    severity: 'warning',
-    when: (step) => step.role === 'candidate' && changes(step, 'term'),
-    needs: ['term', 'vote', 'isAfterHandling'],
-    check({ node, term, vote }, run) {
-      if (vote !== NO_VOTE) return
-      // The vote may be logged a few lines later, even after the requests.
-      const { steps, hasGap } = run.of(node, term)
-      if (steps.some((other) => other.vote === node)) return
-      if (!steps.some(({ sent }) => sent?.kind === 'RequestVote')) return
-      if (hasGap) return 'previousLine'
-      return showsVotes(run) ? { term } : 'vote'
-    },
-  }),
-
-  /** If votes are received from a majority of servers, become leader. */
-  ElectedByMajority: defineRule({
-    section: '§5.2',
-    severity: 'problem',
-    when: becomesLeader,
-    needs: ['role', 'term', 'oldRole'],
-    check(step, run) {
-      const { term, oldRole, messageTerm } = step
-      const shortfall = findQuorumShortfall(run, step, receives(step, 'RequestVoteReply'), (voter) =>
-        findVoteSupport(run, step, term, voter),
-      )
-      if (!shortfall || typeof shortfall === 'string') return shortfall
-      return { ...shortfall, term, keptRole: oldRole === 'leader' && messageTerm === term }
-    },
-  }),
-
-  /** Only a candidate becomes leader. */
-  ElectedAsCandidate: defineRule({
-    section: '§5.2',
-    severity: 'warning',
-    when: becomesLeader,
-    needs: ['role', 'oldRole', 'term', 'oldTerm'],
-    check(step, run) {
-      const { oldRole, term, oldTerm } = step
-      return oldRole === 'follower' && term === oldTerm && (run.votersAt(step)?.length ?? 0) > 1 && { term }
-    },
-  }),
-
-  /** If AppendEntries is received from the new leader, or any message with a higher term, become a follower. */
-  CandidateStepsDown: defineRule({
-    section: '§5.2',
-    severity: 'warning',
-    when: ({ received, role, isInOwnTerm }) =>
-      role === 'candidate' && isInOwnTerm && received?.kind.startsWith('PreVote') === false,
-    needs: ['term', 'messageTerm', 'peer', 'isAfterHandling'],
-    check({ term, peer, settled, received, oldTerm, node, vote }) {
-      if (settled.role !== 'candidate' || settled.term !== term) return
-      const hasAdoptedTerm = term > (oldTerm ?? term) && vote !== null && vote !== node
-      return (received?.kind === 'AppendEntries' || hasAdoptedTerm) && { peer, term, kind: received?.kind }
-    },
-  }),
+  ElectionIncrementsTerm: electionIncrementsTerm,
+  VotesForItself: votesForItself,
+  ElectedByMajority: electedByMajority,
+  ElectedAsCandidate: electedAsCandidate,
+  CandidateStepsDown: candidateStepsDown,
 }

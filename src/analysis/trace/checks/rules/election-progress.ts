@@ -2,154 +2,306 @@
 // Durations are measured against the trace's own heartbeats and timeouts.
 
 import { extent } from 'd3'
+import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'
 import { isLeaderRequest } from '../../parsed-line.ts'
+import type { StepWith } from './evidence.ts'
+import { holds, unchecked, violates } from './judgment.ts'
 import { defineRule, oncePerRun, receives } from './rule.ts'
 
-const MIN_TIMEOUT_SAMPLES = 3
-const MIN_POSTPONED_TIMEOUTS = 3
-const MIN_FAILED_ELECTIONS = 6
-
-/** The rules about election timers and failed elections. */
-export const ELECTION_PROGRESS_RULES = {
-  /** A follower does not time out while it receives AppendEntries from the current leader. */
-  HeartbeatResetsTimer: defineRule({
-    section: '§5.2',
-    severity: 'warning',
-    when: ({ event, leaderContact, oldRole, oldTerm }) =>
-      event.kind === 'timeout' &&
-      oldRole !== 'candidate' &&
-      leaderContact !== null &&
-      leaderContact.messageTerm === (oldTerm ?? leaderContact.term),
-    needs: ['isAfterHandling'],
-    check({ event, leaderContact: last }, { habits: { heartbeatMicros: interval } }) {
-      if (last === null || interval === null) return 'heartbeats'
-      // A timer can fire just as the first heartbeat after a silence arrives, so an earlier one is needed too.
-      let first = last
-      while (event.at - first.event.at < interval) {
-        const earlier = first.leaderContact
-        if (!earlier?.received || first.event.at - earlier.event.at >= 2 * interval) return
-        first = earlier
-      }
-      const micros = event.at - last.event.at
-      return 2 * micros <= interval && { peer: last.peer, micros, interval }
-    },
-  }),
-
-  /** Only a current leader's request or a granted vote resets the election timer. */
-  TimerResetsOnlyForCause: defineRule({
-    section: '§5.2',
-    severity: 'warning',
-    when: ({ event }) => event.kind === 'recv' || event.kind === 'timeout',
-    needs: ['isAfterHandling'],
-    check: (step, run) => postponedTimeouts(run).get(step),
-  }),
-
-  /** Randomized timeouts resolve split votes quickly, and a candidate with a majority becomes leader. */
-  ElectionsSucceed: defineRule({
-    section: '§5.2',
-    severity: 'warning',
-    when: (step) => receives(step, 'RequestVote'),
-    needs: ['messageTerm', 'peer'],
-    check(step, run) {
-      const { messageTerm: term, peer } = step
-      const failures = failedElections(run)
-      const { first, cause } = failures.get(term) ?? {}
-      if (first !== step || failures.get(term - 1)?.cause === cause) return
-      let count = 1
-      while (failures.get(term + count)?.cause === cause) count++
-      return count >= MIN_FAILED_ELECTIONS && { node: peer, cause, term, count }
-    },
-  }),
-}
-
-/** The steps at which a server has waited much longer than any undisturbed timeout, refusing requests meanwhile. */
-const postponedTimeouts = oncePerRun(({ steps, kinds }) => {
-  const waits = listTimerWaits(steps)
-  const samples = waits.filter(({ refusals, end }) => refusals.length === 0 && end.event.kind === 'timeout')
-  const [shortest = 0, longest = 0] = extent(samples, ({ start, end }) => end.event.at - start.event.at)
-  const lastTimeout = steps.findLast(({ event }) => event.kind === 'timeout')?.place ?? 0
-  const postponed = waits.flatMap(({ start, refusals, end }) => {
-    const last = refusals.at(-1)
-    // A long gap between the messages can mean that the server was paused.
-    const isBusy = refusals.every(({ event }, i) => event.at - (refusals[i - 1] ?? start).event.at <= longest)
-    if (last === undefined || !isBusy) return []
-    const sinceRefusal = end.event.at - last.event.at
-    const restartedThere =
-      end.event.kind === 'timeout' && sinceRefusal >= 0.9 * shortest && sinceRefusal <= 1.1 * longest
-    const step = restartedThere ? end : last
-    const micros = step.event.at - start.event.at
-    const isVoter = step.after.members?.includes(step.node) ?? true
-    const timersRun = lastTimeout > start.place
-    return isVoter && timersRun && micros > 1.4 * longest
-      ? [{ step, micros, count: refusals.length, longest }]
-      : []
-  })
-  // A PreVote that fails resets the timer without a `timeout` line.
-  const isMeasurable = samples.length >= MIN_TIMEOUT_SAMPLES && longest > 0 && !kinds.has('recv PreVote')
-  const isPattern =
-    postponed.length >= MIN_POSTPONED_TIMEOUTS ||
-    postponed.some(({ micros, count }) => count >= MIN_POSTPONED_TIMEOUTS && micros > 2 * longest)
-  return new Map(isMeasurable && isPattern ? postponed.map((wait) => [wait.step, wait]) : [])
+/**
+ * A follower does not time out while it receives AppendEntries from the current leader.
+ *
+ * Only a timeout within half a heartbeat interval of a request counts, and only if requests were arriving steadily.
+ */
+const heartbeatResetsTimer = defineRule({
+  section: '§5.2',
+  severity: 'warning',
+  when: (step) => step.event.kind === 'timeout' && followedLeader(step),
+  needs: ['isAfterHandling'],
+  check({ event, lastLeaderContact }, history) {
+    const interval = history.habits.heartbeatMicros
+    if (lastLeaderContact === null || interval === null) return unchecked('heartbeats')
+    if (!hadSteadyHeartbeats(lastLeaderContact, event.at, interval)) return holds()
+    const micros = event.at - lastLeaderContact.event.at
+    if (micros > interval / 2) return holds()
+    return violates({ peer: lastLeaderContact.peer, micros, interval })
+  },
 })
 
-/** Lists the stretches from one reason to reset a timer to the next, with the requests refused in between. */
-function listTimerWaits(steps: readonly TraceStep[]) {
-  const waits: { start: TraceStep; end: TraceStep; refusals: TraceStep[] }[] = []
-  const open: typeof waits = []
+/** Whether, until this step, the server was following a leader that it had heard from in its current term. */
+function followedLeader({ lastLeaderContact, oldRole, oldTerm }: TraceStep): boolean {
+  if (oldRole === 'candidate' || lastLeaderContact === null) return false
+  return lastLeaderContact.messageTerm === (oldTerm ?? lastLeaderContact.term)
+}
+
+/**
+ * A timer can fire just as the first heartbeat after a silence arrives. So the leader's requests must reach back a
+ * whole interval before the timeout, without a heartbeat missing between them.
+ */
+function hadSteadyHeartbeats(lastContact: TraceStep, timeoutAt: number, interval: number): boolean {
+  let contact = lastContact
+  while (timeoutAt - contact.event.at < interval) {
+    const earlier = contact.lastLeaderContact
+    if (!earlier?.received) return false
+    const missesHeartbeat = contact.event.at - earlier.event.at >= 2 * interval
+    if (missesHeartbeat) return false
+    contact = earlier
+  }
+  return true
+}
+
+const MIN_TIMEOUT_SAMPLES = 3
+/** A pattern is this many postponed timeouts, or one that this many refusals postponed very far. */
+const MIN_POSTPONEMENTS = 3
+/** The samples may miss the longest possible timeout, so a wait must exceed them by these factors. */
+const POSTPONED_FACTOR = 1.4
+const FAR_POSTPONED_FACTOR = 2
+/** Timers are imprecise, so a timeout can lie this fraction outside the measured range. */
+const TIMEOUT_TOLERANCE = 0.1
+
+/**
+ * Only a current leader's request or a granted vote resets the election timer. A refused request does not.
+ *
+ * A trace does not show timers. The evidence is that servers which keep refusing requests wait much longer than
+ * any undisturbed timeout in the run.
+ */
+const timerResetsOnlyForCause = defineRule({
+  section: '§5.2',
+  severity: 'warning',
+  when: ({ event }) => event.kind === 'recv' || event.kind === 'timeout',
+  needs: ['isAfterHandling'],
+  check(step, history) {
+    const postponed = postponedTimeouts(history).get(step)
+    if (postponed === undefined) return holds()
+    const { micros, count, longest } = postponed
+    return violates({ micros, count, longest })
+  },
+})
+
+/** A server's stretch from one reason to reset its timer to the next, with the requests that it refused meanwhile. */
+interface TimerWait {
+  readonly start: TraceStep
+  end: TraceStep
+  readonly refusals: TraceStep[]
+}
+
+/** The range of a run's undisturbed election timeouts, in µs. */
+interface TimeoutRange {
+  readonly shortest: number
+  readonly longest: number
+}
+
+/** By `step`, a server had waited `micros` and refused `count` requests, though timeouts take at most `longest`. */
+interface PostponedTimeout {
+  readonly step: TraceStep
+  readonly micros: number
+  readonly count: number
+  readonly longest: number
+}
+
+/** The postponed timeouts of a run by the step that shows them, or none if they form no pattern. */
+const postponedTimeouts = oncePerRun(({ steps, recordedKinds }): Map<TraceStep, PostponedTimeout> => {
+  const waits = listTimerWaits(steps)
+  const range = measureTimeouts(waits)
+  // A PreVote that fails resets the timer without a `timeout` line.
+  if (range === null || recordedKinds.has('recv PreVote')) return new Map()
+  // After the run's last timeout, a test may have stopped the timers.
+  const lastTimeoutPlace = steps.findLast(({ event }) => event.kind === 'timeout')?.place ?? 0
+  const postponed = waits
+    .filter(({ start }) => start.place < lastTimeoutPlace)
+    .map((wait) => findPostponement(wait, range))
+    .filter((timeout) => timeout !== null)
+  if (!formsPattern(postponed)) return new Map()
+  return new Map(postponed.map((timeout) => [timeout.step, timeout]))
+})
+
+function listTimerWaits(steps: readonly TraceStep[]): TimerWait[] {
+  const waits: TimerWait[] = []
+  const currentWaits = new Map<number, TimerWait>()
   for (const step of steps) {
-    const { node, event, received, messageTerm, term, role } = step
-    const isStale = isLeaderRequest(received) && (messageTerm ?? 0) < (term ?? 0)
-    const isRefusal = isStale || (received?.kind === 'RequestVote' && step.accepted === false)
-    const isRequest = received !== null && !received.kind.endsWith('Reply')
-    const isCandidacy = event.kind === 'timeout' || (role === 'candidate' && term !== step.oldTerm)
-    const givesUp = event.kind === 'state' && role !== step.oldRole
-    const hasNoTimer = event.starts || step.followsGap || role === 'leader' || step.oldRole === 'leader'
-    if (open[node] !== undefined) open[node].end = step
-    if (isCandidacy || givesUp || hasNoTimer || (isRequest && !isRefusal)) {
-      open[node] = { start: step, end: step, refusals: [] }
-      waits.push(open[node])
-    } else if (isRefusal) open[node]?.refusals.push(step)
+    const current = currentWaits.get(step.node)
+    if (current !== undefined) current.end = step
+    if (mayResetTimer(step)) {
+      const wait = { start: step, end: step, refusals: [] }
+      currentWaits.set(step.node, wait)
+      waits.push(wait)
+    } else if (refusesRequest(step)) current?.refusals.push(step)
   }
   return waits
 }
 
-/** The terms without a leader in which candidates reached a majority of servers, each with its first request. */
-const failedElections = oncePerRun((run) => {
-  const elections = new Map<number, { first: TraceStep; candidates: Set<number>; receivers: Set<number> }>()
-  const ledTerms = new Set<number | null>()
-  for (const step of run.steps) {
-    const { received, messageTerm: term, node, peer } = step
-    if (step.role === 'leader') ledTerms.add(step.term)
-    if (isLeaderRequest(step.event.message)) ledTerms.add(term)
-    if (
-      received?.kind !== 'RequestVote' ||
-      term === null ||
-      peer === null ||
-      peer === node ||
-      term < (step.term ?? 0)
-    )
-      continue
-    const election = elections.get(term) ?? { first: step, candidates: new Set(), receivers: new Set() }
+/** Whether a correct server may reset its election timer at a step, or has none that the trace can follow. */
+function mayResetTimer(step: TraceStep): boolean {
+  const { event, received, role, oldRole } = step
+  const startsElection = event.kind === 'timeout' || (role === 'candidate' && step.term !== step.oldTerm)
+  const changesRoleByItself = event.kind === 'state' && role !== oldRole
+  const hasNoKnownTimer = event.starts || step.followsGap || role === 'leader' || oldRole === 'leader'
+  const heedsRequest = received !== null && !received.kind.endsWith('Reply') && !refusesRequest(step)
+  return startsElection || changesRoleByItself || hasNoKnownTimer || heedsRequest
+}
+
+/** Whether a step denies a vote, or receives a request from the leader of an earlier term. */
+function refusesRequest(step: TraceStep): boolean {
+  if (receives(step, 'RequestVote')) return step.accepted === false
+  return isLeaderRequest(step.received) && (step.messageTerm ?? 0) < (step.term ?? 0)
+}
+
+/** Returns `null` if the run has too few undisturbed timeouts, or no timestamps. */
+function measureTimeouts(waits: readonly TimerWait[]): TimeoutRange | null {
+  const samples = waits.filter(({ refusals, end }) => refusals.length === 0 && end.event.kind === 'timeout')
+  const [shortest = 0, longest = 0] = extent(samples, ({ start, end }) => end.event.at - start.event.at)
+  return samples.length >= MIN_TIMEOUT_SAMPLES && longest > 0 ? { shortest, longest } : null
+}
+
+/** Returns `null` unless a wait with refusals lasted too long. A server that is not a voter never times out. */
+function findPostponement(wait: TimerWait, range: TimeoutRange): PostponedTimeout | null {
+  const { start, refusals, end } = wait
+  const lastRefusal = refusals.at(-1)
+  if (lastRefusal === undefined || mayHaveBeenPaused(wait, range)) return null
+  const step = isOneTimeoutAfter(lastRefusal, end, range) ? end : lastRefusal
+  const micros = step.event.at - start.event.at
+  const isVoter = step.after.members?.includes(step.node) ?? true
+  if (!isVoter || micros <= POSTPONED_FACTOR * range.longest) return null
+  return { step, micros, count: refusals.length, longest: range.longest }
+}
+
+/** A silence longer than any timeout can mean that the server's process was paused. */
+function mayHaveBeenPaused({ start, refusals }: TimerWait, { longest }: TimeoutRange): boolean {
+  return refusals.some(({ event }, i) => event.at - (refusals[i - 1] ?? start).event.at > longest)
+}
+
+/** Whether `end` is a timeout that came just when it would if the refusal had reset the timer. */
+function isOneTimeoutAfter(refusal: TraceStep, end: TraceStep, { shortest, longest }: TimeoutRange): boolean {
+  if (end.event.kind !== 'timeout') return false
+  const micros = end.event.at - refusal.event.at
+  return micros >= (1 - TIMEOUT_TOLERANCE) * shortest && micros <= (1 + TIMEOUT_TOLERANCE) * longest
+}
+
+function formsPattern(postponed: readonly PostponedTimeout[]): boolean {
+  if (postponed.length >= MIN_POSTPONEMENTS) return true
+  return postponed.some(
+    ({ micros, count, longest }) => count >= MIN_POSTPONEMENTS && micros > FAR_POSTPONED_FACTOR * longest,
+  )
+}
+
+const MIN_FAILED_ELECTIONS = 6
+
+/**
+ * Randomized timeouts resolve split votes quickly, and a candidate with a majority becomes leader.
+ *
+ * Only a streak of terms that fail for the same cause counts, and it is reported at its first request. An election
+ * that reaches no majority of the servers does not count, since a partition explains it.
+ */
+const electionsSucceed = defineRule({
+  section: '§5.2',
+  severity: 'warning',
+  when: (step) => receives(step, 'RequestVote'),
+  needs: ['messageTerm', 'peer'],
+  check(step, history) {
+    const { messageTerm: term, peer: candidate } = step
+    const failures = failedElections(history)
+    const failure = failures.get(term)
+    if (failure?.firstRequest !== step) return holds()
+    const { cause } = failure
+    const continuesStreak = failures.get(term - 1)?.cause === cause
+    if (continuesStreak) return holds()
+
+    let count = 1
+    while (failures.get(term + count)?.cause === cause) count++
+    if (count < MIN_FAILED_ELECTIONS) return holds()
+    return violates({ cause, term, count }, { server: candidate })
+  },
+})
+
+/** The RequestVote messages of one term that reached other servers in time. */
+interface Election {
+  readonly term: number
+  readonly firstRequest: TraceStep
+  readonly candidates: Set<number>
+  readonly receivers: Set<number>
+}
+
+type FailureCause = 'splitVote' | 'majorityIgnored'
+
+/** By term, the elections that produced no leader for a cause that the network does not explain. */
+const failedElections = oncePerRun((history) => {
+  const ledTerms = findLedTerms(history.steps)
+  const failures = new Map<number, { firstRequest: TraceStep; cause: FailureCause }>()
+  for (const election of listElections(history.steps)) {
+    if (ledTerms.has(election.term)) continue
+    const cause = findFailureCause(election, history)
+    if (cause !== null) failures.set(election.term, { firstRequest: election.firstRequest, cause })
+  }
+  return failures
+})
+
+/** Returns the terms in which some server shows itself as leader, or a leader's request appears. */
+function findLedTerms(steps: readonly TraceStep[]): Set<number | null> {
+  const terms = new Set<number | null>()
+  for (const step of steps) {
+    if (step.role === 'leader') terms.add(step.term)
+    if (isLeaderRequest(step.event.message)) terms.add(step.messageTerm)
+  }
+  return terms
+}
+
+function listElections(steps: readonly TraceStep[]): Election[] {
+  const elections = new Map<number, Election>()
+  for (const step of steps.filter(receivesTimelyVoteRequest)) {
+    const { messageTerm: term, peer, node } = step
+    const election = elections.get(term) ?? {
+      term,
+      firstRequest: step,
+      candidates: new Set(),
+      receivers: new Set(),
+    }
     elections.set(term, election)
     election.candidates.add(peer)
     election.receivers.add(node)
   }
-  const isMajority = (count: number) => 2 * count > run.servers.length
-  const failures = new Map<number, { first: TraceStep; cause: 'splitVote' | 'majorityIgnored' }>()
-  for (const [term, { first, candidates, receivers }] of elections) {
-    if (ledTerms.has(term) || !isMajority(new Set([...candidates, ...receivers]).size)) continue
-    const hasEnoughVotes = (node: number) =>
-      isMajority(run.servers.filter((voter) => voter === node || run.of(voter, term).votes.has(node)).length)
-    const countVotes = (node: number) =>
-      1 +
-      [...run.of(node, term).grants.values()].filter(
-        (grant) => grant.peer !== node && grant.role === 'candidate' && grant.term === term,
-      ).length
-    if ([...candidates].map(countVotes).some(isMajority))
-      failures.set(term, { first, cause: 'majorityIgnored' })
-    else if ([...candidates].some((node) => receivers.has(node)) && ![...candidates].some(hasEnoughVotes))
-      failures.set(term, { first, cause: 'splitVote' })
-  }
-  return failures
-})
+  return [...elections.values()]
+}
+
+/** Whether a step receives another server's RequestVote, and has not yet moved on to a later term. */
+function receivesTimelyVoteRequest(step: TraceStep): step is StepWith<'messageTerm' | 'peer'> {
+  const { messageTerm, peer, node, term } = step
+  if (!receives(step, 'RequestVote') || messageTerm === null || peer === null) return false
+  return peer !== node && messageTerm >= (term ?? 0)
+}
+
+/** Says why an election produced no leader, or returns `null` if lost messages can explain it. */
+function findFailureCause(election: Election, history: TraceHistory): FailureCause | null {
+  const { term, receivers } = election
+  const candidates = [...election.candidates]
+  const isMajority = (count: number) => 2 * count > history.servers.length
+  const participants = new Set([...candidates, ...receivers])
+  if (!isMajority(participants.size)) return null
+  if (candidates.some((node) => isMajority(countVotesReceived(node, term, history)))) return 'majorityIgnored'
+  const hasRivals = candidates.some((node) => receivers.has(node))
+  const hasWinner = candidates.some((node) => isMajority(countVotesCast(node, term, history)))
+  return hasRivals && !hasWinner ? 'splitVote' : null
+}
+
+/** Counts a candidate's own vote, and those that reached it while it was still a candidate in the term. */
+function countVotesReceived(candidate: number, term: number, history: TraceHistory): number {
+  const receipts = [...history.inTerm(candidate, term).grants.values()]
+  const fromOthers = receipts.filter(
+    (step) => step.peer !== candidate && step.role === 'candidate' && step.term === term,
+  )
+  return 1 + fromOthers.length
+}
+
+/** Counts the servers that voted for a candidate, including itself, whether or not their replies arrived. */
+function countVotesCast(candidate: number, term: number, history: TraceHistory): number {
+  const votedForIt = (voter: number) =>
+    voter === candidate || history.inTerm(voter, term).votes.has(candidate)
+  return history.servers.filter(votedForIt).length
+}
+
+/** The rules about election timers and failed elections. */
+export const ELECTION_PROGRESS_RULES = {
+  HeartbeatResetsTimer: heartbeatResetsTimer,
+  TimerResetsOnlyForCause: timerResetsOnlyForCause,
+  ElectionsSucceed: electionsSucceed,
+}

@@ -1,55 +1,89 @@
 // Figure 13 of the Raft paper. `RejectsStaleTerm` and `DeletesOnlyConflicts` cover its steps 1 and 6.
 
 import { rollup } from 'd3'
-import type { RunHistory } from '../../history/history.ts'
+import type { TraceHistory } from '../../history/history.ts'
 import { findTerm, termsDiffer } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
+import { holds, type Judgment, violates } from './judgment.ts'
 import { changes, defineRule, oncePerRun, receives } from './rule.ts'
 
-/** The rule about taking and installing snapshots. */
-export const SNAPSHOT_RULES = {
-  /** A snapshot covers only committed entries and names the last one's term. 7. Discard a log that conflicts. */
-  SnapshotIsCommitted: defineRule({
-    section: '§7',
-    severity: 'problem',
-    when: (step) => changes(step, 'snapshot') && (step.after.snapshot ?? 0) > (step.before.snapshot ?? 0),
-    needs: ['log', 'oldLog', 'commit', 'isAfterHandling'],
-    check(step, run) {
-      const { log, commit } = step
-      const [index, term]: [number, number] = [log.base, log.baseTerm]
-      const ownTerm = findTerm(step.oldLog, index)
-      const request = findSnapshotRequest(step, run)
-      const trueTerm = request ? (request.entryId?.term ?? 0) : ownTerm
-      if (termsDiffer(term, trueTerm)) return { fault: 'wrongTerm', index, term, other: trueTerm } as const
-      if (request === step && termsDiffer(term, ownTerm) && log.length > index)
-        return { fault: 'keptAfterConflict', index, term, other: ownTerm } as const
-      if (request !== undefined || index <= commit) return
-      return {
-        fault: 'uncommitted',
-        index,
-        term,
-        other: commit,
-        isHarmless: run.isCommitted(index, term, step),
-      } as const
-    },
-  }),
+/** What is wrong with a snapshot. */
+export interface SnapshotFault {
+  readonly fault: 'wrongTerm' | 'keptAfterConflict' | 'uncommitted'
+  /** The snapshot's lastIncludedIndex and lastIncludedTerm. */
+  readonly index: number
+  readonly term: number
+  /** What contradicts the snapshot: the entry's term or, for `uncommitted`, the server's commitIndex. */
+  readonly other: number
 }
 
-const firstRequests = oncePerRun(({ steps }) =>
+/**
+ * A snapshot covers only committed entries, and records the last one's term (§7).
+ * 7. A follower that installs a snapshot which conflicts with its log discards the entire log.
+ *
+ * A leader's snapshot may be ahead of the follower's commitIndex.
+ */
+const snapshotIsCommitted = defineRule({
+  section: '§7',
+  severity: 'problem',
+  when: (step) => changes(step, 'snapshot') && (step.after.snapshot ?? 0) > (step.before.snapshot ?? 0),
+  needs: ['log', 'oldLog', 'commit', 'isAfterHandling'],
+  check(step, history): Judgment<SnapshotFault> {
+    const { log, oldLog, commit } = step
+    const index: number = log.base
+    const term: number = log.baseTerm
+    const termInOldLog = findTerm(oldLog, index)
+    const request = findSnapshotRequest(step, history)
+    const isFromLeader = request !== undefined
+
+    const trueTerm = isFromLeader ? (request.entryId?.term ?? 0) : termInOldLog
+    if (termsDiffer(term, trueTerm)) return violates({ fault: 'wrongTerm', index, term, other: trueTerm })
+
+    // By a later line than the request's, the entries after the snapshot may be new ones.
+    const keepsLaterEntries = request === step && log.length > index
+    if (keepsLaterEntries && termsDiffer(term, termInOldLog))
+      return violates({ fault: 'keptAfterConflict', index, term, other: termInOldLog })
+
+    if (isFromLeader || index <= commit) return holds()
+    const isCommittedElsewhere = history.isCommitted(index, term, step)
+    return violates(
+      { fault: 'uncommitted', index, term, other: commit },
+      { isHarmless: isCommittedElsewhere },
+    )
+  },
+})
+
+/** Returns the InstallSnapshot request whose snapshot a step installs. The handler may have returned long ago. */
+export function findSnapshotRequest(step: TraceStep, history: TraceHistory): TraceStep | undefined {
+  const snapshotIndex = step.log?.base
+  const keepsSnapshot = snapshotIndex === step.oldLog?.base
+  if (keepsSnapshot && !receives(step, 'InstallSnapshot')) return undefined
+
+  const nearby = step.possibleCauses.find((cause) => mayOfferSnapshot(cause, snapshotIndex))
+  if (nearby !== undefined) return nearby
+  const first = firstSnapshotRequests(history).get(snapshotKey(step.node, snapshotIndex))
+  return first !== undefined && first.place < step.place ? first : undefined
+}
+
+/** Whether a step receives a snapshot that ends at `index`, or whose end the trace omits. */
+function mayOfferSnapshot(step: TraceStep, index: number | undefined): boolean {
+  return receives(step, 'InstallSnapshot') && (step.entryId === null || step.entryId.index === index)
+}
+
+/** The first step at which each server received each snapshot. */
+const firstSnapshotRequests = oncePerRun(({ steps }) =>
   rollup(
     steps.filter((step) => receives(step, 'InstallSnapshot')),
     ([first]) => first,
-    ({ node, entryId }) => `${node} ${entryId?.index}`,
+    ({ node, entryId }) => snapshotKey(node, entryId?.index),
   ),
 )
 
-/** Returns the InstallSnapshot request whose snapshot a step installs. The handler may have returned long ago. */
-export function findSnapshotRequest(step: TraceStep, run: RunHistory): TraceStep | undefined {
-  const base = step.log?.base
-  if (base === step.oldLog?.base && !receives(step, 'InstallSnapshot')) return undefined
-  const nearby = step.causes.find(
-    (cause) => receives(cause, 'InstallSnapshot') && (cause.entryId?.index ?? base) === base,
-  )
-  const first = firstRequests(run).get(`${step.node} ${base}`)
-  return nearby ?? (first !== undefined && first.place < step.place ? first : undefined)
+function snapshotKey(node: number, lastIncludedIndex: number | undefined): string {
+  return `${node} ${lastIncludedIndex}`
+}
+
+/** The rule about taking and installing snapshots. */
+export const SNAPSHOT_RULES = {
+  SnapshotIsCommitted: snapshotIsCommitted,
 }

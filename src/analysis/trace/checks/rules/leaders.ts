@@ -1,124 +1,234 @@
 // Figure 2 of the Raft paper: "Rules for Servers: Leaders".
 
+import type { TraceHistory } from '../../history/history.ts'
 import { findTerm, listNamedEntries, termsDiffer } from '../../history/logs.ts'
-import { findCommitSupport, findQuorumShortfall } from '../../history/quorum.ts'
+import { hasRepliesFromUnknownPeer, tallyCopies } from '../../history/quorum.ts'
 import type { TraceStep } from '../../history/step.ts'
 import { isLeaderRequest } from '../../parsed-line.ts'
+import type { StepWith } from './evidence.ts'
+import { holds, type Judgment, unchecked, violates } from './judgment.ts'
 import { changes, defineRule, MAX_HANDLER_MICROS, oncePerRun, receives } from './rule.ts'
+
+/** If a command is received from a client, append an entry with the current term. */
+const appendsInOwnTerm = defineRule({
+  section: '§5.3',
+  severity: 'problem',
+  when: (step) => changes(step, 'log') && step.role === 'leader',
+  needs: ['log', 'oldLog', 'term', 'oldTerm', 'isAfterHandling'],
+  check({ log, oldLog, term, oldTerm }, history) {
+    const hasAppendedInThisTerm = term === oldTerm && log.length > Math.max(oldLog.length, log.base)
+    if (!hasAppendedInThisTerm) return holds()
+    const entryTerm = findTerm(log, log.length)
+    if (entryTerm === 0 && !showsEntryTerms(history)) return unchecked('entries')
+    if (entryTerm === term) return holds()
+    return violates({ index: log.length, entryTerm, term })
+  },
+})
 
 /** Term 0 stands for an unknown term, unless the terms of other entries are understood. */
 const showsEntryTerms = oncePerRun(({ steps }) =>
-  steps.some(({ log }) => log && findTerm(log, log.length) > 0),
+  steps.some(({ log }) => log !== null && findTerm(log, log.length) > 0),
 )
+
+/**
+ * Send AppendEntries with the leader's own entries and commitIndex. A request is checked where it is sent, or
+ * else where it is received. The leader may be further along than its lines have shown.
+ */
+const requestMatchesLeader = defineRule({
+  section: '§5.3',
+  severity: 'problem',
+  when: ({ event }) => isLeaderRequest(event.message),
+  needs: ['messageTerm', 'peer'],
+  check(step, history) {
+    const { received, messageTerm } = step
+    const [leader, follower] = received ? [step.peer, step.node] : [step.node, step.peer]
+    const { hasLed, hasRewrittenLog, hasGap: mayLackLines } = history.inTerm(leader, messageTerm)
+    const isLeadersLogKnown = hasLed && !hasRewrittenLog
+    const isCheckedAtSender = received !== null && history.recordedKinds.has(`send ${received.kind}`)
+    if (!isLeadersLogKnown || isCheckedAtSender) return holds()
+    if (mayLackLines) return unchecked('previousLine')
+    const mismatch = findForeignEntry(step, history) ?? findExcessiveCommit(step, history)
+    if (mismatch === null) return holds()
+    return violates({ ...mismatch, peer: follower }, { server: leader })
+  },
+})
+
+/** A part of a request that its leader's state does not support. */
+interface RequestMismatch {
+  readonly fault: 'entry' | 'commit'
+  /** The entry's index, or leaderCommit. */
+  readonly index: number
+  /** The entry's term in the request, or 0 for leaderCommit. */
+  readonly value: number
+  /** The entry's term in the leader's log (-1 if there is none), or the leader's highest commitIndex. */
+  readonly own: number
+}
+
+/** Returns the first entry that the request carries or refers to, but that is not in the leader's log. */
+function findForeignEntry(step: StepWith<'messageTerm'>, history: TraceHistory): RequestMismatch | null {
+  const { sender: leader, messageTerm: leaderTerm, event } = step
+  for (const { index, term } of listNamedEntries(event.message)) {
+    const own = history.findLeaderTerm(leader, leaderTerm, index)
+    // The last entries of the leader's own term may have no line.
+    const isBeyondShownLog = own < 0
+    if (termsDiffer(term, isBeyondShownLog ? leaderTerm : own))
+      return { fault: 'entry', index, value: term, own }
+  }
+  return null
+}
+
+/** Returns the request's leaderCommit if it is higher than the leader's commitIndex can have been. */
+function findExcessiveCommit(step: StepWith<'messageTerm'>, history: TraceHistory): RequestMismatch | null {
+  const leaderCommit = step.leaderCommit ?? 0
+  const own = findHighestPossibleCommit(step, history)
+  return leaderCommit > own ? { fault: 'commit', index: leaderCommit, value: 0, own } : null
+}
+
+/** Returns how high the leader's commitIndex can have been when it built the request, which may be `Infinity`. */
+function findHighestPossibleCommit(step: StepWith<'messageTerm'>, history: TraceHistory): number {
+  const { sender: leader, messageTerm, received } = step
+  const { steps, highestCommit } = history.inTerm(leader, messageTerm)
+  const isSentAtOnce = received === null && step.term === messageTerm && history.habits.repliesAtOnce
+  const shownCommit = isSentAtOnce ? (step.commit ?? highestCommit) : highestCommit
+  const latestSource = isSentAtOnce ? step : steps.findLast(({ role }) => role === 'leader')
+  // The leader may commit more in the background, which only its next line shows.
+  const next = findNextStepBeforeCrash(latestSource)
+  if (next !== null) return Math.max(shownCommit, next.commit ?? highestCommit)
+  // Only the receiver has logged this request, so the leader may have built it after its own last line.
+  if (received !== null) return Number.POSITIVE_INFINITY
+  return shownCommit
+}
+
+function findNextStepBeforeCrash(step: TraceStep | undefined): TraceStep | null {
+  const next = step?.next ?? null
+  if (next === null || next.event.starts || next.event.kind === 'crash') return null
+  return next
+}
+
+/** Set commitIndex = N only if log[N].term == currentTerm (Figure 8). A snapshot's entries are exempt. */
+const commitsOwnTerm = defineRule({
+  section: '§5.4.2',
+  severity: 'problem',
+  when: commitsAsLeader,
+  needs: ['commit', 'oldCommit', 'oldRole', 'oldTerm', 'log'],
+  check(step, history) {
+    const { commit: index, log } = step
+    if (!commitsEntryOfOtherTerm(step) || commitsOnlySnapshot(step)) return holds()
+    return violates(
+      { index, entryTerm: findTerm(log, index), term: leaderTermOf(step) },
+      { isHarmless: isStoredEverywhere(step, history) || wasCommittedInEarlierTerm(step, history) },
+    )
+  },
+})
+
+/** Whether a leader's commitIndex rises at a step, or may do so. */
+function commitsAsLeader(step: TraceStep): boolean {
+  const { role, commit, oldCommit } = step
+  const mayLead = role === null || role === 'leader' || mayStepDownAfterCommitting(step)
+  if (!mayLead || !changes(step, 'commit')) return false
+  return commit === null || oldCommit === null || commit > oldCommit
+}
+
+/** Votes and replies carry no leaderCommit, so if one deposes a leader, any new commitIndex is its own. */
+function mayStepDownAfterCommitting({ oldRole, received, event }: TraceStep): boolean {
+  if (oldRole !== 'leader' || received === null || event.isLoggedBeforeHandling) return false
+  return /Vote|Reply/.test(received.kind)
+}
+
+/** Returns the term in which the server led, even if it steps down on this line. */
+function leaderTermOf({ role, term, oldTerm }: TraceStep): number {
+  return (role === 'leader' ? term : oldTerm) ?? 0
+}
+
+function commitsEntryOfOtherTerm(step: StepWith<'commit'>): boolean {
+  return step.log !== null && termsDiffer(findTerm(step.log, step.commit), leaderTermOf(step))
+}
+
+/** A snapshot holds only committed entries, so commitIndex may catch up with it at any time. */
+function commitsOnlySnapshot({ commit, before }: StepWith<'commit'>): boolean {
+  return commit <= (before.snapshot ?? 0)
+}
+
+/** An entry that every server stores can no longer be overwritten. */
+function isStoredEverywhere(step: StepWith<'commit'>, history: TraceHistory): boolean {
+  const term = leaderTermOf(step)
+  return history.servers.every(
+    (server) => server === step.node || history.findMatch(server, term, step) >= step.commit,
+  )
+}
+
+/** An entry that an earlier leader committed can no longer be overwritten. */
+function wasCommittedInEarlierTerm(step: StepWith<'commit' | 'log'>, history: TraceHistory): boolean {
+  const { commit: index, log } = step
+  return history.isCommitted(index, findTerm(log, index), step, leaderTermOf(step))
+}
+
+/**
+ * Set commitIndex = N only if a majority of matchIndex[i] ≥ N. It is harmless if a majority had the entry, but
+ * not all of their replies had arrived. An entry of another term is left to the rule above.
+ */
+const commitsOnMajority = defineRule({
+  section: '§5.3',
+  severity: 'problem',
+  when: commitsAsLeader,
+  needs: ['commit', 'oldCommit', 'oldRole', 'oldTerm'],
+  check(step, history) {
+    const changesConfiguration = step.before.members !== step.after.members
+    if (changesConfiguration) return unchecked('members')
+    if (commitsOnlySnapshot(step) || commitsEntryOfOtherTerm(step)) return holds()
+    const voters = history.votersAt(step)
+    if (voters === null) return unchecked('members')
+    if (hasRepliesFromUnknownPeer(history, step)) return unchecked('peer')
+    return judgeCopies(step, voters, history)
+  },
+})
+
+/** An entry that was committed with too few `supporters` among the `servers`. */
+export interface CommitShortfall {
+  readonly index: number
+  readonly servers: number
+  readonly supporters: readonly number[]
+  /** A majority had the entry, but the leader had heard only from the `supporters`. */
+  readonly isAheadOfReplies: boolean
+}
+
+function judgeCopies(
+  step: StepWith<'commit'>,
+  voters: readonly number[],
+  history: TraceHistory,
+): Judgment<CommitShortfall> {
+  const index = step.commit
+  const copies = tallyCopies(history, step, { term: leaderTermOf(step), index, voters })
+  const { servers, majority, proven, possible, heard, possiblyHeard } = copies
+  if (possible.length < majority)
+    return violates({ index, servers, supporters: proven, isAheadOfReplies: false })
+  if (proven.length < majority) return unchecked('otherServers')
+  const isAheadOfReplies = possiblyHeard.length < majority && followsAllCountedReplies(step, history)
+  if (isAheadOfReplies)
+    return violates({ index, servers, supporters: heard, isAheadOfReplies }, { isHarmless: isAheadOfReplies })
+  return history.hasOrder ? holds() : unchecked('order')
+}
+
+/** A new commitIndex can be logged before the replies that it counted. This tells when it was not. */
+function followsAllCountedReplies(step: TraceStep, history: TraceHistory): boolean {
+  const mayLackLines = history.inTerm(step.node, step.term).hasGap
+  if (step.event.isLoggedBeforeHandling || mayLackLines) return false
+  return receives(step, 'AppendEntriesReply', 'InstallSnapshotReply') || isOutsideReplyHandler(step, history)
+}
+
+/** A `state` line that no received message follows closely was not written inside that message's handler. */
+function isOutsideReplyHandler(step: TraceStep, { recordedKinds }: TraceHistory): boolean {
+  const { event, oldRole } = step
+  if (event.kind !== 'state' || oldRole !== 'leader' || !recordedKinds.has('recv AppendEntriesReply'))
+    return false
+  const [nextReceipt] = step.findReceipts('next', 1)
+  return nextReceipt === undefined || nextReceipt.event.at - event.at > MAX_HANDLER_MICROS
+}
 
 /** The rules about what a leader appends, sends and commits. */
 export const LEADER_RULES = {
-  /** If a command is received from a client, append an entry with the current term. */
-  AppendsInOwnTerm: defineRule({
-    section: '§5.3',
-    severity: 'problem',
-    when: (step) => changes(step, 'log') && step.role === 'leader',
-    needs: ['log', 'oldLog', 'term', 'oldTerm', 'isAfterHandling'],
-    check({ log, oldLog, term, oldTerm }, run) {
-      const entryTerm = findTerm(log, log.length)
-      const hasAppended = term === oldTerm && log.length > Math.max(oldLog.length, log.base)
-      if (hasAppended && entryTerm === 0 && !showsEntryTerms(run)) return 'entries'
-      return hasAppended && entryTerm !== term && { index: log.length, entryTerm, term }
-    },
-  }),
-
-  /** Send AppendEntries with the leader's own entries and commitIndex. */
-  RequestMatchesLeader: defineRule({
-    section: '§5.3',
-    severity: 'problem',
-    when: ({ event }) => isLeaderRequest(event.message),
-    needs: ['messageTerm', 'peer'],
-    check(step, run) {
-      const { messageTerm: term, event, received } = step
-      const [node, peer] = received ? [step.peer, step.node] : [step.node, step.peer]
-      const { steps, hasGap, hasLed, hasRewrittenLog, highestCommit } = run.of(node, term)
-      if (!hasLed || hasRewrittenLog || (received && run.kinds.has(`send ${received.kind}`))) return
-      if (hasGap) return 'previousLine'
-      for (const { index, term: value } of listNamedEntries(event.message)) {
-        const own = run.findLeaderTerm(node, term, index)
-        // The last entries of the leader's own term may have no line.
-        if (termsDiffer(value, own < 0 ? term : own))
-          return { fault: 'entry', node, peer, index, value, own } as const
-      }
-      // The leader may commit more in the background, which only its next line shows.
-      const isImmediate = !received && step.term === term && run.habits.repliesAtOnce
-      const { next = null } = (isImmediate ? step : steps.findLast(({ role }) => role === 'leader')) ?? {}
-      const isLast = next === null || next.event.starts || next.event.kind === 'crash'
-      const own = Math.max(
-        (isImmediate ? step.commit : null) ?? highestCommit,
-        (isLast ? 0 : next.commit) ?? highestCommit,
-      )
-      const index = step.leaderCommit ?? 0
-      return (
-        index > own &&
-        !(received && isLast) &&
-        ({ fault: 'commit', node, peer, index, value: 0, own } as const)
-      )
-    },
-  }),
-
-  /** Set commitIndex = N only if log[N].term == currentTerm (Figure 8). */
-  CommitsOwnTerm: defineRule({
-    section: '§5.4.2',
-    severity: 'problem',
-    when: commitsAsLeader,
-    needs: ['commit', 'oldCommit', 'oldRole', 'oldTerm', 'log'],
-    check(step, run) {
-      const { commit: index, log, node } = step
-      const [term, entryTerm] = [leaderTermOf(step), findTerm(log, index)]
-      if (!termsDiffer(entryTerm, term) || index <= (step.before.snapshot ?? 0)) return
-      // An entry that an earlier leader committed, or that every server stores, can no longer be overwritten.
-      const isEverywhere = run.servers.every(
-        (other) => other === node || run.findMatch(other, term, step) >= index,
-      )
-      return {
-        index,
-        entryTerm,
-        term,
-        isHarmless: isEverywhere || run.isCommitted(index, entryTerm, step, term),
-      }
-    },
-  }),
-
-  /** Set commitIndex = N only if a majority of matchIndex[i] ≥ N. */
-  CommitsOnMajority: defineRule({
-    section: '§5.3',
-    severity: 'problem',
-    when: commitsAsLeader,
-    needs: ['commit', 'oldCommit', 'oldRole', 'oldTerm'],
-    check(step, run) {
-      const { commit: index, log, before, after } = step
-      const term = leaderTermOf(step)
-      if (before.members !== after.members) return 'members'
-      if (index <= (before.snapshot ?? 0) || (log !== null && termsDiffer(findTerm(log, index), term))) return
-      const { event } = step
-      const [nextReply] = step.findReceipts('next', 1)
-      const isAlone =
-        event.kind === 'state' &&
-        run.kinds.has('recv AppendEntriesReply') &&
-        step.oldRole === 'leader' &&
-        (nextReply?.event.at ?? Number.POSITIVE_INFINITY) - event.at > MAX_HANDLER_MICROS
-      const showsCause = isAlone || receives(step, 'AppendEntriesReply', 'InstallSnapshotReply')
-      const shortfall = findQuorumShortfall(run, step, showsCause, (voter) =>
-        findCommitSupport(run, step, term, index, voter),
-      )
-      return shortfall && typeof shortfall !== 'string' ? { ...shortfall, index } : shortfall
-    },
-  }),
+  AppendsInOwnTerm: appendsInOwnTerm,
+  RequestMatchesLeader: requestMatchesLeader,
+  CommitsOwnTerm: commitsOwnTerm,
+  CommitsOnMajority: commitsOnMajority,
 }
-
-/** Whether a leader's commitIndex rises at a step, or may do so. It may step down on the same line. */
-function commitsAsLeader(step: TraceStep): boolean {
-  const { role, oldRole, commit, oldCommit, received, event } = step
-  const leads =
-    (role ?? 'leader') === 'leader' ||
-    (oldRole === 'leader' && /Vote|Reply/.test(received?.kind ?? '') && !event.early)
-  return leads && changes(step, 'commit') && (commit === null || oldCommit === null || commit > oldCommit)
-}
-
-const leaderTermOf = ({ role, term, oldTerm }: TraceStep): number => (role === 'leader' ? term : oldTerm) ?? 0

@@ -1,185 +1,338 @@
 // Figure 2 of the Raft paper: "RequestVote RPC".
 
 import { NO_VOTE } from '../../event.ts'
-import type { RunHistory } from '../../history/history.ts'
+import type { TraceHistory } from '../../history/history.ts'
 import { isLessUpToDate, lastEntryOf, outcomeOf, termsDiffer } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
+import type { RecordedEntryId } from '../../parsed-line.ts'
+import type { StepWith } from './evidence.ts'
+import { holds, unchecked, violates } from './judgment.ts'
 import { defineRule, oncePerRun, receives } from './rule.ts'
 
+/**
+ * Arguments: lastLogIndex and lastLogTerm describe the candidate's last entry. They may describe any log that
+ * the candidate had in that term. A request is checked at the first line that sends or receives it.
+ */
+const requestVoteMatchesLog = defineRule({
+  section: '§5.4.1',
+  severity: 'problem',
+  when: ({ event }) => event.message?.kind === 'RequestVote',
+  needs: ['messageTerm', 'entryId', 'peer'],
+  check(step, history) {
+    const { messageTerm: term, entryId: claimed, sender: candidate } = step
+    if (!noteNewRequest(step, history)) return holds()
+    const candidacy = findOnlyCandidacy(candidate, term, history)
+    if (candidacy === null) return holds()
+    if (candidacy.log === null) return unchecked('log')
+    if (!claimsTermForEmptyLog(step) && matchesSomeLogOfCandidate(step, history)) return holds()
+    const own = lastEntryOf(candidacy.log)
+    return violates(
+      { own, claimed },
+      { at: step.received ? candidacy : step, isHarmless: cannotWinExtraVotes(step, own) },
+    )
+  },
+})
+
+/** A step that sends or receives RequestVote. Its `entryId` holds lastLogIndex and lastLogTerm. */
+type VoteRequestStep = StepWith<'messageTerm' | 'entryId'>
+
+const requestsSoFar = oncePerRun(() => new Set<string>())
+
+/** Remembers a request, and returns whether it is the first with these arguments. */
+function noteNewRequest({ sender, messageTerm, entryId }: VoteRequestStep, history: TraceHistory): boolean {
+  const key = `${sender} ${messageTerm} ${entryId.index} ${entryId.term}`
+  if (requestsSoFar(history).has(key)) return false
+  requestsSoFar(history).add(key)
+  return true
+}
+
+/** Returns the step at which a server entered a term as candidate, unless it may have done so twice. */
+function findOnlyCandidacy(candidate: number | null, term: number, history: TraceHistory): TraceStep | null {
+  const { steps, hasGap } = history.inTerm(candidate, term)
+  const [first] = steps
+  if (first?.role !== 'candidate' || hasGap) return null
+  // A server that loses the term in a crash may campaign in it again with another log.
+  const followingTerm = steps.at(-1)?.next?.term ?? term
+  return followingTerm < term ? null : first
+}
+
+/** Whether the request gives currentTerm as the lastLogTerm of an empty log. */
+function claimsTermForEmptyLog({ entryId: claimed, messageTerm }: VoteRequestStep): boolean {
+  return claimed.index === 0 && claimed.term === messageTerm
+}
+
+/** A thread may build the request late, from whichever log the server has by then. */
+function matchesSomeLogOfCandidate(step: VoteRequestStep, history: TraceHistory): boolean {
+  const { entryId: claimed, sender, messageTerm } = step
+  const { steps } = history.inTerm(sender, messageTerm)
+  const possibleSources = step.received
+    ? [...steps, steps.at(-1)?.next]
+    : steps.filter(({ place }) => place <= step.place)
+  return possibleSources.some((source) => {
+    if (!source?.log) return false
+    const last = lastEntryOf(source.log)
+    return last.index === claimed.index && !termsDiffer(last.term, claimed.term)
+  })
+}
+
+/** A wrong claim misleads voters only if it overstates the log. In the first term, all logs are still empty. */
+function cannotWinExtraVotes(step: VoteRequestStep, own: RecordedEntryId): boolean {
+  if (claimsTermForEmptyLog(step)) return step.messageTerm === 1
+  return !isLessUpToDate(own, step.entryId)
+}
+
+/**
+ * Grant a vote only if votedFor is null or candidateId. A candidate votes for itself. Only binding votes count,
+ * since a crash may undo a vote that nobody has been told about.
+ */
+const votesOncePerTerm = defineRule({
+  section: '§5.2',
+  severity: 'problem',
+  when: ({ event, before, after }) =>
+    before !== after || event.message?.kind.startsWith('RequestVote') === true,
+  needs: [],
+  check(step, history) {
+    const vote = findBindingVote(step, history)
+    if (vote === null) return mayFollowUnseenCrash(step, history) ? unchecked('previousLine') : holds()
+    const { voter, candidate, term } = vote
+    if (candidate === null || term === null) return holds()
+    const earlierCandidates = noteVote({ voter, candidate, term }, history)
+    const [first] = earlierCandidates
+    if (first === undefined || earlierCandidates.includes(candidate)) return holds()
+    return violates(
+      { first, candidate, term },
+      {
+        at: (step.requestStep ?? step).decidingStep,
+        server: voter,
+        isHarmless: replacesUnusedOwnVote(step, { voter, candidate: first, term }, history),
+      },
+    )
+  },
+})
+
+interface Vote {
+  readonly voter: number
+  readonly candidate: number
+  readonly term: number
+}
+
+/** A vote as far as one line shows it. */
+interface ShownVote {
+  readonly voter: number
+  readonly candidate: number | null
+  readonly term: number | null
+}
+
 /** The candidates for which each server has voted so far, keyed by voter and term. */
-const votesSoFar = oncePerRun(() => new Map<string, number[]>())
-const checkedRequests = oncePerRun(() => new Set<string>())
-/** Whether any line but a `start` shows a vote. Otherwise, an empty votedFor may only be out of date. */
-export const showsVotes = oncePerRun(({ steps }) =>
-  steps.some(({ vote, event }) => !event.starts && (vote ?? NO_VOTE) !== NO_VOTE),
-)
+const votesSoFar = oncePerRun(() => new Map<string, readonly number[]>())
 
-/** The rules about asking for votes and granting them. */
-export const REQUEST_VOTE_RULES = {
-  /** Arguments: lastLogIndex and lastLogTerm describe the candidate's last entry. */
-  RequestVoteMatchesLog: defineRule({
-    section: '§5.4.1',
-    severity: 'problem',
-    when: ({ event }) => event.message?.kind === 'RequestVote',
-    needs: ['messageTerm', 'entryId', 'peer'],
-    check(step, run) {
-      const { messageTerm: term, entryId: claimed, sender } = step
-      const key = `${sender} ${term} ${claimed.index} ${claimed.term}`
-      if (checkedRequests(run).has(key)) return
-      checkedRequests(run).add(key)
-      const { steps, hasGap } = run.of(sender, term)
-      const [first, next] = [steps[0], steps.at(-1)?.next]
-      // A server that loses the term in a crash may campaign in it again with another log.
-      if (first?.role !== 'candidate' || hasGap || (next?.term ?? term) < term) return
-      if (first.log === null) return 'log'
-      // A thread may build the request late, from whichever log the server has by then.
-      const sources = step.received ? [...steps, next] : steps.filter(({ place }) => place <= step.place)
-      const lasts = sources.flatMap((other) => (other?.log ? [lastEntryOf(other.log)] : []))
-      const inventsTerm = claimed.index === 0 && claimed.term === term
-      if (
-        !inventsTerm &&
-        lasts.some(({ index, term }) => index === claimed.index && !termsDiffer(term, claimed.term))
-      )
-        return
-      const own = lastEntryOf(first.log)
-      return {
-        step: step.received ? first : step,
-        own,
-        claimed,
-        isHarmless: inventsTerm ? term === 1 : !isLessUpToDate(own, claimed),
-      }
-    },
-  }),
-
-  /** Grant a vote only if votedFor is null or candidateId. A candidate votes for itself. */
-  VotesOncePerTerm: defineRule({
-    section: '§5.2',
-    severity: 'problem',
-    when: ({ event, before, after }) =>
-      before !== after || event.message?.kind.startsWith('RequestVote') === true,
-    needs: [],
-    check(step, run) {
-      const [voter, candidate, term] = findBindingVote(step, run)
-      // If only votedFor shows a vote, then the missing lines may include a crash that undid the one before.
-      if (voter == null && step.followsGap && !run.habits.logsReplies && (step.vote ?? NO_VOTE) !== NO_VOTE)
-        return 'previousLine'
-      if (voter == null || candidate == null || term == null) return
-      const earlier = votesSoFar(run).get(`${voter} ${term}`) ?? []
-      if (earlier.includes(candidate)) return
-      votesSoFar(run).set(`${voter} ${term}`, [...earlier, candidate])
-      const [first] = earlier
-      // A candidate that has given up the term no longer uses its own vote.
-      const isHarmless = first === voter && step.role === 'follower' && !run.of(voter, term).hasLed
-      return (
-        first !== undefined && {
-          step: (step.answers ?? step).decision,
-          node: voter,
-          first,
-          candidate,
-          term,
-          isHarmless,
-        }
-      )
-    },
-  }),
-
-  /** Grant a vote only if the candidate's log is at least as up-to-date as the receiver's. */
-  VotesForUpToDateLog: defineRule({
-    section: '§5.4.1',
-    severity: 'problem',
-    when: (step) => receives(step, 'RequestVote') && step.accepted !== false,
-    needs: ['peer'],
-    check(step, run) {
-      const { node, peer, log, messageTerm, event } = step
-      // The candidate's own lines can stand in for a missing reply or missing arguments.
-      const { grants, steps } = run.of(peer, messageTerm)
-      const candidateLog = !event.early && steps[0]?.role === 'candidate' ? steps[0].log : null
-      const theirs = step.entryId ?? (candidateLog && lastEntryOf(candidateLog))
-      const own = log ? lastEntryOf(log) : step.acceptedEntry
-      // A grant that arrived may answer a later copy of the request, unless votedFor agrees.
-      const isRuledOut = !event.early && (step.settled.vote ?? peer) !== peer
-      const grant = isRuledOut || run.kinds.has('send RequestVoteReply') ? undefined : grants.get(node)
-      if (!(step.accepted ?? outcomeOf(grant?.received ?? null))) return 'accepted'
-      if (theirs === null || own === null) return theirs === null ? 'entryId' : 'log'
-      // Repeating a vote is safe even if the log has grown since.
-      const first = run.of(node, messageTerm).votes.get(peer) ?? step
-      const earlier =
-        first.place >= step.place ? own : first.log ? lastEntryOf(first.log) : first.acceptedEntry
-      const isBehind = isLessUpToDate(theirs, own) && earlier !== null && isLessUpToDate(theirs, earlier)
-      if (!isBehind) return log === null && 'log'
-      return { step: step.decision, peer, own, theirs, isLogKnown: log !== null }
-    },
-  }),
-
-  /** Record a granted vote in votedFor. */
-  RecordsVote: defineRule({
-    section: '§5.2',
-    severity: 'problem',
-    when: (step) => receives(step, 'RequestVote') && step.accepted === true && step.isInOwnTerm,
-    needs: ['vote', 'term', 'peer', 'isAfterHandling'],
-    check({ vote, peer, term, settled }, run) {
-      if (vote === peer || settled.vote === peer) return
-      return showsVotes(run) ? { peer, term } : 'vote'
-    },
-  }),
-
-  /** Otherwise, grant the vote. A candidate may refuse it, as may a server that knows the term's leader. */
-  GrantsVote: defineRule({
-    section: '§5.2',
-    severity: 'warning',
-    when: (step) => receives(step, 'RequestVote') && step.accepted === false && step.isInOwnTerm,
-    needs: ['messageTerm', 'term', 'vote', 'entryId', 'log', 'peer', 'isAfterHandling'],
-    check(step, run) {
-      const { node, term, vote, entryId: theirs, peer } = step
-      const own = lastEntryOf(step.log)
-      if (own.index > 0 && (own.term === 0 || (theirs.index > 0 && theirs.term === 0))) return 'entryId'
-      if (
-        isLessUpToDate(theirs, own) ||
-        (step.role ?? 'follower') !== 'follower' ||
-        step.leaderContact?.messageTerm === term
-      )
-        return
-      const waitsForLeader = run.habits.ignoresCandidates === 'yes' || run.kinds.has('recv PreVote')
-      if (waitsForLeader && step.oldTerm === term) return
-      // A late reply may belong to an earlier request.
-      if (step.replyStep?.event.at !== step.event.at && step.replyStep !== step.next) return
-      const isStale =
-        term > (step.oldTerm ?? term) &&
-        step.role === 'follower' &&
-        vote === step.before.vote &&
-        vote !== NO_VOTE
-      const hasVoted = [...run.of(node, term).votes].some(
-        ([other, { place }]) => other !== NO_VOTE && other !== peer && place <= step.place,
-      )
-      return (isStale || !hasVoted) && { peer, term, staleVote: isStale && vote !== peer ? vote : null }
-    },
-  }),
+/** Remembers a vote, and returns the candidates for which the voter had already voted in that term. */
+function noteVote({ voter, candidate, term }: Vote, history: TraceHistory): readonly number[] {
+  const key = `${voter} ${term}`
+  const earlier = votesSoFar(history).get(key) ?? []
+  if (!earlier.includes(candidate)) votesSoFar(history).set(key, [...earlier, candidate])
+  return earlier
 }
 
 /** Returns the vote that a step shows, unless a crash could still undo it because nobody has been told. */
-function findBindingVote(
-  step: TraceStep,
-  run: RunHistory,
-): [voter?: number | null, candidate?: number | null, term?: number | null] {
-  const { node, peer, term, received, role, event, sentVote, answers } = step
-  const { kinds, habits } = run
-  if (sentVote !== null) {
-    const showsTerm = sentVote === node || answers !== null || habits.hasExactReplyTerms
-    return showsTerm ? [node, sentVote, (answers ?? step).messageTerm ?? term] : []
-  }
-  if (role === 'leader') return [node, node, term]
-  // If replies are not logged where they are sent, the received ones show the votes of untraced servers.
-  if (received?.kind === 'RequestVoteReply' && received.granted && !kinds.has('send RequestVoteReply'))
-    if ((run.lastSteps[peer ?? -1]?.vote ?? null) === null) return [peer, node, received.term]
-  // A vote that only votedFor shows counts as announced unless the server may have crashed in that term.
-  const isCandidacy = event.kind === 'timeout' && role === 'candidate' && step.vote === node
-  const isGrant = received?.kind === 'RequestVote' && step.accepted === true && step.isInOwnTerm
-  const isInEtcdState = event.early && step.vote !== step.before.vote && step.vote !== NO_VOTE
-  const isOnlyEvidence = isCandidacy && !kinds.has('send') && habits.repliesAtOnce
-  if (!(isInEtcdState || isOnlyEvidence || ((isCandidacy || isGrant) && !habits.logsReplies))) return []
-  const { steps, hasGap } = run.of(node, term)
-  // A server that enters a term for the second time has lost state in between.
-  const mayHaveCrashed =
+function findBindingVote(step: TraceStep, history: TraceHistory): ShownVote | null {
+  const { node, peer, term, role } = step
+  if (step.sentVote !== null) return findSentVote(step, history)
+  if (role === 'leader') return { voter: node, candidate: node, term }
+  if (receivesUntracedVote(step, history))
+    return peer === null ? null : { voter: peer, candidate: node, term: step.messageTerm }
+  // A vote that only the state shows counts as announced unless the server may have crashed in that term.
+  if (!showsVoteOnlyInState(step, history) || mayHaveCrashedInTerm(step, history)) return null
+  return { voter: node, candidate: grantsVoteInOwnTerm(step) ? peer : step.vote, term }
+}
+
+/** Many programs fill in a reply's term before they adopt the request's, so a reply alone may not show it. */
+function findSentVote(step: TraceStep, { habits }: TraceHistory): ShownVote | null {
+  const { node, sentVote, requestStep } = step
+  const showsTerm = sentVote === node || requestStep !== null || habits.hasExactReplyTerms
+  if (!showsTerm) return null
+  return { voter: node, candidate: sentVote, term: (requestStep ?? step).messageTerm ?? step.term }
+}
+
+/** If replies are not logged where they are sent, the received ones show the votes of untraced servers. */
+function receivesUntracedVote({ received, peer }: TraceStep, history: TraceHistory): boolean {
+  if (received?.kind !== 'RequestVoteReply' || !received.granted) return false
+  const votersLastStep = peer === null ? undefined : history.lastSteps[peer]
+  const showsVotedFor = votersLastStep !== undefined && votersLastStep.vote !== null
+  return !showsVotedFor && !history.recordedKinds.has('send RequestVoteReply')
+}
+
+/** Whether the server votes at this step, in a trace that may not show the message which announces the vote. */
+function showsVoteOnlyInState(step: TraceStep, { habits, recordedKinds }: TraceHistory): boolean {
+  const { node, role, vote, before, event } = step
+  const isNewInEtcdState = event.isLoggedBeforeHandling && vote !== before.vote && vote !== NO_VOTE
+  if (isNewInEtcdState) return true
+  const startsElection = event.kind === 'timeout' && role === 'candidate' && vote === node
+  if (!habits.logsReplies) return startsElection || grantsVoteInOwnTerm(step)
+  return startsElection && !recordedKinds.has('send') && habits.repliesAtOnce
+}
+
+function grantsVoteInOwnTerm(step: TraceStep): boolean {
+  return receives(step, 'RequestVote') && step.accepted === true && step.isInOwnTerm
+}
+
+/** A server that restarts in a term, or enters it for the second time, may have lost state in between. */
+function mayHaveCrashedInTerm({ node, term }: TraceStep, history: TraceHistory): boolean {
+  const { steps, hasGap } = history.inTerm(node, term)
+  return (
     hasGap || steps.some(({ event, previous }, i) => i > 0 && (event.starts || previous !== steps[i - 1]))
-  return mayHaveCrashed ? [] : [node, isGrant ? peer : step.vote, term]
+  )
+}
+
+/** If only votedFor shows a vote, then missing lines may include a crash that undid the one before. */
+function mayFollowUnseenCrash({ followsGap, vote }: TraceStep, { habits }: TraceHistory): boolean {
+  return followsGap && !habits.logsReplies && vote !== null && vote !== NO_VOTE
+}
+
+/** A candidate that has given up the term no longer uses its own vote. */
+function replacesUnusedOwnVote({ role }: TraceStep, firstVote: Vote, history: TraceHistory): boolean {
+  const { voter, candidate, term } = firstVote
+  return candidate === voter && role === 'follower' && !history.inTerm(voter, term).hasLed
+}
+
+/**
+ * Grant a vote only if the candidate's log is at least as up-to-date as the receiver's. A vote may be repeated.
+ * The candidate's own lines can stand in for a missing reply or missing arguments.
+ */
+const votesForUpToDateLog = defineRule({
+  section: '§5.4.1',
+  severity: 'problem',
+  when: (step) => receives(step, 'RequestVote') && step.accepted !== false,
+  needs: ['peer'],
+  check(step, history) {
+    const isGranted = step.accepted ?? candidateReceivesGrant(step, history)
+    if (!isGranted) return unchecked('accepted')
+    const theirs = findCandidatesLastEntry(step, history)
+    if (theirs === null) return unchecked('entryId')
+    const own = findVotersLastEntry(step)
+    if (own === null) return unchecked('log')
+    const isLogKnown = step.log !== null
+    if (isLessUpToDate(theirs, own) && !mayRepeatValidVote(step, theirs, history))
+      return violates({ peer: step.peer, own, theirs, isLogKnown }, { at: step.decidingStep })
+    return isLogKnown ? holds() : unchecked('log')
+  },
+})
+
+/** Whether the candidate's lines show that this request was granted, in a trace where voters' lines do not. */
+function candidateReceivesGrant(step: StepWith<'peer'>, history: TraceHistory): boolean {
+  const { node: voter, peer: candidate, messageTerm, event } = step
+  if (history.recordedKinds.has('send RequestVoteReply')) return false
+  // A grant that arrived may answer a later copy of the request, unless votedFor agrees.
+  const votedForDisagrees =
+    !event.isLoggedBeforeHandling && (step.stateAfterHandler.vote ?? candidate) !== candidate
+  if (votedForDisagrees) return false
+  const arrival = history.inTerm(candidate, messageTerm).grants.get(voter)
+  return arrival !== undefined && outcomeOf(arrival.received) === true
+}
+
+/** Returns the request's lastLogIndex and lastLogTerm, or else the entry with which the candidate began. */
+function findCandidatesLastEntry(step: TraceStep, history: TraceHistory): RecordedEntryId | null {
+  if (step.entryId !== null) return step.entryId
+  if (step.event.isLoggedBeforeHandling) return null
+  const [candidacy] = history.inTerm(step.peer, step.messageTerm).steps
+  if (candidacy?.role !== 'candidate' || candidacy.log === null) return null
+  return lastEntryOf(candidacy.log)
+}
+
+/** An unknown log is at least as up-to-date as the last entry that the server has accepted from a leader. */
+function findVotersLastEntry({ log, acceptedEntry }: TraceStep): RecordedEntryId | null {
+  return log === null ? acceptedEntry : lastEntryOf(log)
+}
+
+/** Repeating a vote is safe even if the log has grown since. */
+function mayRepeatValidVote(step: StepWith<'peer'>, theirs: RecordedEntryId, history: TraceHistory): boolean {
+  const firstVote = history.inTerm(step.node, step.messageTerm).votes.get(step.peer)
+  if (firstVote === undefined || firstVote.place >= step.place) return false
+  const ownAtFirstVote = findVotersLastEntry(firstVote)
+  return ownAtFirstVote === null || !isLessUpToDate(theirs, ownAtFirstVote)
+}
+
+/** Record a granted vote in votedFor. It may show only on a later line of the same handler. */
+const recordsVote = defineRule({
+  section: '§5.2',
+  severity: 'problem',
+  when: grantsVoteInOwnTerm,
+  needs: ['vote', 'term', 'peer', 'isAfterHandling'],
+  check({ vote, peer, term, stateAfterHandler }, history) {
+    if (vote === peer || stateAfterHandler.vote === peer) return holds()
+    if (!showsVotes(history)) return unchecked('vote')
+    return violates({ peer, term })
+  },
+})
+
+/** Whether any line but a `start` shows a vote. Otherwise, an empty votedFor may only be out of date. */
+export const showsVotes = oncePerRun(({ steps }) =>
+  steps.some(({ vote, event }) => !event.starts && vote !== null && vote !== NO_VOTE),
+)
+
+/**
+ * If votedFor is null or candidateId, and the candidate's log is at least as up-to-date, grant the vote. A
+ * server that is no follower may refuse it, as may one that knows the term's leader or waits for one.
+ */
+const grantsVote = defineRule({
+  section: '§5.2',
+  severity: 'warning',
+  when: (step) => receives(step, 'RequestVote') && step.accepted === false && step.isInOwnTerm,
+  needs: ['messageTerm', 'term', 'vote', 'entryId', 'log', 'peer', 'isAfterHandling'],
+  check(step, history) {
+    const { term, vote, entryId: theirs, peer } = step
+    const own = lastEntryOf(step.log)
+    if (!canCompareLogs(own, theirs)) return unchecked('entryId')
+    if (isLessUpToDate(theirs, own)) return holds()
+    if (hasNoUseForCandidate(step) || mayWaitForLeader(step, history)) return holds()
+    if (mayBeReplyToEarlierRequest(step)) return holds()
+    if (keepsVoteFromEarlierTerm(step))
+      return violates({ peer, term, staleVote: vote === peer ? null : vote })
+    if (hasVotedForAnother(step, history)) return holds()
+    return violates({ peer, term, staleVote: null })
+  },
+})
+
+/** Unless one log is empty, the terms of both last entries are needed. Term 0 stands for an unknown one. */
+function canCompareLogs(own: RecordedEntryId, theirs: RecordedEntryId): boolean {
+  const hasUnknownTerm = ({ index, term }: RecordedEntryId) => index > 0 && term === 0
+  return own.index <= 0 || !(hasUnknownTerm(own) || hasUnknownTerm(theirs))
+}
+
+/** A server that campaigns or leads itself, or has heard from this term's leader, need not help a candidate. */
+function hasNoUseForCandidate({ role, term, lastLeaderContact }: StepWith<'term'>): boolean {
+  const mayBeFollower = role === null || role === 'follower'
+  return !mayBeFollower || lastLeaderContact?.messageTerm === term
+}
+
+/** With PreVote or Thesis §4.2.3, a server refuses votes for as long as it believes that there is a leader. */
+function mayWaitForLeader({ term, oldTerm }: TraceStep, { habits, recordedKinds }: TraceHistory): boolean {
+  const protectsLeaders = habits.ignoresCandidates === 'yes' || recordedKinds.has('recv PreVote')
+  return protectsLeaders && oldTerm === term
+}
+
+/** A refusal that is logged neither at the same time nor on the next line may belong to another request. */
+function mayBeReplyToEarlierRequest({ replyStep, event, next }: TraceStep): boolean {
+  return replyStep?.event.at !== event.at && replyStep !== next
+}
+
+/** Whether a follower enters the request's term without clearing votedFor. */
+function keepsVoteFromEarlierTerm({ term, oldTerm, role, vote, before }: StepWith<'term' | 'vote'>): boolean {
+  const entersTerm = oldTerm !== null && term > oldTerm
+  return entersTerm && role === 'follower' && vote !== NO_VOTE && vote === before.vote
+}
+
+function hasVotedForAnother({ node, term, peer, place }: TraceStep, history: TraceHistory): boolean {
+  return [...history.inTerm(node, term).votes].some(
+    ([candidate, voteStep]) => candidate !== NO_VOTE && candidate !== peer && voteStep.place <= place,
+  )
+}
+
+/** The rules about asking for votes and granting them. */
+export const REQUEST_VOTE_RULES = {
+  RequestVoteMatchesLog: requestVoteMatchesLog,
+  VotesOncePerTerm: votesOncePerTerm,
+  VotesForUpToDateLog: votesForUpToDateLog,
+  RecordsVote: recordsVote,
+  GrantsVote: grantsVote,
 }

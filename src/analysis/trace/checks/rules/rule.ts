@@ -1,48 +1,10 @@
-import type { RunHistory } from '../../history/history.ts'
+import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'
-
-/** The values of a step that a rule can require. */
-export type StepEvidence =
-  | 'term'
-  | 'vote'
-  | 'role'
-  | 'commit'
-  | 'log'
-  | 'oldTerm'
-  | 'oldRole'
-  | 'oldCommit'
-  | 'oldLog'
-  | 'peer'
-  | 'messageTerm'
-  | 'entryId'
-  | 'entries'
-  | 'leaderCommit'
-  | 'accepted'
-  | 'isAfterHandling'
-
-/** Something that a trace lacks, and without which some rules cannot be checked. */
-export type MissingEvidence =
-  | Exclude<StepEvidence, `old${string}`>
-  | 'previousLine'
-  | 'messageType'
-  | 'members'
-  | 'otherServers'
-  | 'applies'
-  | 'heartbeats'
-  | 'order'
-
-/** What a rule returns about a violation, besides the values that its description needs. */
-export interface RuleViolation {
-  /** The step to report, if it is not the one being checked. */
-  readonly step?: TraceStep
-  /** The server at fault, if it is not the step's. */
-  readonly node?: number
-  /** The departure cannot have harmed safety here, so it is only a warning. */
-  readonly isHarmless?: boolean
-}
+import type { StepEvidence, StepWith } from './evidence.ts'
+import type { Judgment } from './judgment.ts'
 
 /** A rule of Raft, and how to check a trace against it. */
-export interface TraceRule<Needs extends StepEvidence, Violation> {
+export interface TraceRule<Needs extends StepEvidence, Details> {
   /** Where the paper states the rule. */
   readonly section: string
   /** A `consequence` is a safety property that a correct server can violate because of another server's bug. */
@@ -51,30 +13,26 @@ export interface TraceRule<Needs extends StepEvidence, Violation> {
   readonly when: (step: TraceStep) => boolean
   /** At a step where any of these is unknown, the rule is suspended and listed as not checked. */
   readonly needs: readonly Needs[]
-  /** Returns a violation, the evidence that turned out to be missing, or a falsy value if the rule holds. */
-  check(
-    step: TraceStep & { readonly [K in Needs]: NonNullable<TraceStep[K]> },
-    run: RunHistory,
-  ): Violation | MissingEvidence | false | null | undefined
+  /** Judges a step that `when` has selected. */
+  check(step: StepWith<Needs>, history: TraceHistory): Judgment<Details>
 }
 
 /** A `state` line that is written inside a handler is assumed to precede the handler's line by at most this. */
 export const MAX_HANDLER_MICROS = 1000
 
 /** Infers a rule's types, so that the evidence it needs is not nullable in its check. */
-export const defineRule = <
-  const Needs extends StepEvidence,
-  Violation extends RuleViolation & Record<string, unknown>,
->(
-  rule: TraceRule<Needs, Violation>,
+export const defineRule = <const Needs extends StepEvidence, Details extends object>(
+  rule: TraceRule<Needs, Details>,
 ) => rule
 
 /** Wraps a function so that it is called once per run. A rule keeps its indexes and its memory this way. */
-export function oncePerRun<Value>(create: (run: RunHistory) => Value): (run: RunHistory) => Value {
-  const values = new WeakMap<RunHistory, Value>()
-  return (run) => {
-    if (!values.has(run)) values.set(run, create(run))
-    return values.get(run) as Value
+export function oncePerRun<Value>(
+  create: (history: TraceHistory) => Value,
+): (history: TraceHistory) => Value {
+  const values = new WeakMap<TraceHistory, Value>()
+  return (history) => {
+    if (!values.has(history)) values.set(history, create(history))
+    return values.get(history) as Value
   }
 }
 

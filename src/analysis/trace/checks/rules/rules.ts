@@ -1,4 +1,6 @@
-import { APPEND_ENTRIES_RULES } from './append-entries.ts'
+import { FOLLOWER_COMMIT_RULES } from './append-entries-commit.ts'
+import { CONSISTENCY_CHECK_RULES } from './append-entries-consistency.ts'
+import { FOLLOWER_LOG_RULES } from './append-entries-log.ts'
 import { APPLY_RULES } from './apply.ts'
 import { CANDIDATE_RULES } from './candidates.ts'
 import { ELECTION_PROGRESS_RULES } from './election-progress.ts'
@@ -14,7 +16,9 @@ export const TRACE_RULES = {
   ...STATE_RULES,
   ...REQUEST_VOTE_RULES,
   ...CANDIDATE_RULES,
-  ...APPEND_ENTRIES_RULES,
+  ...CONSISTENCY_CHECK_RULES,
+  ...FOLLOWER_LOG_RULES,
+  ...FOLLOWER_COMMIT_RULES,
   ...SNAPSHOT_RULES,
   ...LEADER_RULES,
   ...APPLY_RULES,

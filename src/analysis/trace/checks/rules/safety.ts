@@ -1,128 +1,213 @@
 // Figure 3 of the Raft paper: the properties that hold at all times.
 
 import type { Log } from '#core/raft/model/log.ts'
+import type { TraceHistory } from '../../history/history.ts'
 import { commandOf, countCommonEntries, findTerm, lacksEntry, termsDiffer } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
+import type { StepWith } from './evidence.ts'
+import { holds, type Judgment, unchecked, violates } from './judgment.ts'
 import { becomesLeader, changes, defineRule, oncePerRun } from './rule.ts'
 
-/** What the steps so far have shown. Entries are keyed by index and term. */
-const seenSoFar = oncePerRun(() => ({
-  leaders: new Map<number, number[]>(),
-  entries: new Map<string, { readonly node: number; readonly log: Log }>(),
-  applies: new Map<number, TraceStep>(),
-  logs: [] as (Log | undefined)[],
-  commits: [] as (number | undefined)[],
-  elections: new Set<string>(),
-}))
+/** At most one leader can be elected in a given term. Sending AppendEntries counts as leading. */
+const electionSafety = defineRule({
+  section: 'Fig. 3',
+  severity: 'consequence',
+  when: ({ before, after, event }) => before !== after || event.message?.kind === 'AppendEntries',
+  needs: [],
+  check(step, history) {
+    const { recordedKinds } = history
+    const requestsShowLeaders =
+      recordedKinds.has('recv AppendEntries') || recordedKinds.has('send AppendEntries')
+    if (!requestsShowLeaders && step.role === null) return unchecked('role')
+    const leadership = findLeadership(step)
+    const showsTerm = step.term !== null || leadership !== null
+    if (!requestsShowLeaders && !showsTerm) return unchecked('term')
+    if (leadership === null) return holds()
+    const { leader, term } = leadership
+    const earlierLeaders = noteLeader(leadership, history)
+    const [other] = earlierLeaders
+    if (other === undefined || earlierLeaders.includes(leader)) return holds()
+    return violates({ other, term }, { server: leader })
+  },
+})
+
+interface Leadership {
+  readonly leader: number
+  readonly term: number
+}
+
+/** Returns the server that a step shows as leader: the sender of its AppendEntries, or else its own. */
+function findLeadership({ event, sender, messageTerm, node, role, term }: TraceStep): Leadership | null {
+  if (event.message?.kind === 'AppendEntries' && messageTerm !== null)
+    return sender === null ? null : { leader: sender, term: messageTerm }
+  return role === 'leader' && term !== null ? { leader: node, term } : null
+}
+
+const leadersByTerm = oncePerRun(() => new Map<number, readonly number[]>())
+
+/** Remembers a leader, and returns the servers that had already led that term. */
+function noteLeader({ leader, term }: Leadership, history: TraceHistory): readonly number[] {
+  const earlier = leadersByTerm(history).get(term) ?? []
+  if (!earlier.includes(leader)) leadersByTerm(history).set(term, [...earlier, leader])
+  return earlier
+}
+
+/** A leader never overwrites or deletes entries in its log. */
+const leaderAppendOnly = defineRule({
+  section: 'Fig. 3',
+  severity: 'problem',
+  when: (step) => changes(step, 'log') && (step.role === null || step.role === 'leader'),
+  needs: ['log', 'oldLog', 'role', 'oldRole'],
+  check(step, history) {
+    const { oldRole, oldLog, unchangedLength: keptLength } = step
+    if (oldRole !== 'leader' || keptLength >= oldLog.length) return holds()
+    if (mayHaveRestartedUnseen(step, history)) return holds()
+    return violates({ first: keptLength + 1, last: oldLog.length })
+  },
+})
+
+/** The only voter can restart and win a new term between two lines, and lose the entries it had not committed. */
+function mayHaveRestartedUnseen(step: TraceStep, history: TraceHistory): boolean {
+  const keepsCommittedEntries = step.oldCommit !== null && step.unchangedLength >= step.oldCommit
+  return history.electsItself(step) && keepsCommittedEntries
+}
+
+/**
+ * Entries with the same index and term have the same command and the same entry before them. By induction, the
+ * logs are then identical up to that index. Each new entry is compared with the first copy that the run showed.
+ */
+const logMatching = defineRule({
+  section: 'Fig. 3',
+  severity: 'consequence',
+  when: (step) => step.previous === null || step.event.starts || changes(step, 'log'),
+  needs: ['log'],
+  check(step, history) {
+    const { log } = step
+    for (let index = noteLog(step, history); index <= log.length; index++) {
+      const term = findTerm(log, index)
+      const isTermKnown = term !== 0
+      const firstCopy = noteEntry(step, index, history)
+      if (firstCopy === null || !isTermKnown) continue
+      const differsBefore = termsDiffer(findTerm(log, index - 1), findTerm(firstCopy.log, index - 1))
+      if (differsBefore || commandsDiffer(log, firstCopy.log, index))
+        return violates({ other: firstCopy.node, index, term, differsBefore })
+    }
+    return holds()
+  },
+})
+
+const latestLogsByServer = oncePerRun(() => new Map<number, Log>())
+
+/** Remembers a server's log, and returns the index of the first entry that is new in it. */
+function noteLog({ node, log }: StepWith<'log'>, history: TraceHistory): number {
+  const previousLog = latestLogsByServer(history).get(node)
+  latestLogsByServer(history).set(node, log)
+  const knownLength = previousLog === undefined ? 0 : countCommonEntries(previousLog, log)
+  return Math.max(knownLength, log.base) + 1
+}
+
+/** The step whose log first held each entry, keyed by index and term. */
+const firstCopies = oncePerRun(() => new Map<string, StepWith<'log'>>())
+
+/** Remembers an entry of a step's log, and returns the earlier step that first showed it, if there is one. */
+function noteEntry(step: StepWith<'log'>, index: number, history: TraceHistory): StepWith<'log'> | null {
+  const key = `${index} ${findTerm(step.log, index)}`
+  const firstCopy = firstCopies(history).get(key) ?? null
+  if (firstCopy === null) firstCopies(history).set(key, step)
+  return firstCopy
+}
+
+/** Whether both logs show the command at `index`, and disagree about it. */
+function commandsDiffer(a: Log, b: Log, index: number): boolean {
+  const [inA, inB] = [commandOf(a, index), commandOf(b, index)]
+  return inA !== '' && inB !== '' && inA !== inB
+}
+
+/** A committed entry is present in the logs of the leaders for all higher-numbered terms. */
+const leaderCompleteness = defineRule({
+  section: 'Fig. 3',
+  severity: 'consequence',
+  when: becomesLeader,
+  needs: ['role', 'term', 'log', 'commit'],
+  check(step, history) {
+    const { term, log } = step
+    if (!noteNewElection(step, history)) return holds()
+    for (const [index, { step: commitStep, term: entryTerm }] of history.committed) {
+      const isFromEarlierTerm = commitStep.term !== null && commitStep.term < term
+      const wasCommittedBefore = isFromEarlierTerm && commitStep.place < step.place
+      if (wasCommittedBefore && lacksEntry(log, { index, term: entryTerm }))
+        return violates({ term, index, other: commitStep.node })
+    }
+    return holds()
+  },
+})
+
+const electionsSoFar = oncePerRun(() => new Set<string>())
+
+/** Remembers that a server has won a term, and returns whether this step is the first to show it. */
+function noteNewElection({ node, term }: TraceStep, history: TraceHistory): boolean {
+  const key = `${node} ${term}`
+  if (electionsSoFar(history).has(key)) return false
+  electionsSoFar(history).add(key)
+  return true
+}
+
+/** No two servers commit or apply different entries at the same index. */
+const stateMachineSafety = defineRule({
+  section: 'Fig. 3',
+  severity: 'consequence',
+  when: (step) => step.appliedIndex > 0 || changes(step, 'commit') || changes(step, 'log'),
+  needs: [],
+  check: (step, history) =>
+    step.appliedIndex > 0 ? judgeAppliedCommand(step, history) : judgeCommittedEntries(step, history),
+})
+
+/** Two servers' commands or entry terms at one index, with this server's first. */
+type Divergence = { readonly other: number; readonly index: number } & (
+  | { readonly commands: readonly [string, string]; readonly terms: null }
+  | { readonly commands: null; readonly terms: readonly [number, number] }
+)
+
+const firstAppliesByIndex = oncePerRun(
+  () => new Map<number, { readonly node: number; readonly command: string }>(),
+)
+
+/** Compares an applied command with the first one that any server applied at that index. */
+function judgeAppliedCommand(step: TraceStep, history: TraceHistory): Judgment<Divergence> {
+  const { node, appliedIndex: index } = step
+  const { command } = step.event
+  if (command === null) return holds()
+  const first = firstAppliesByIndex(history).get(index) ?? { node, command }
+  firstAppliesByIndex(history).set(index, first)
+  if (command === first.command) return holds()
+  return violates({ other: first.node, index, commands: [command, first.command], terms: null })
+}
+
+/** How many of each server's committed entries have been compared. */
+const comparedLengths = oncePerRun(() => new Map<number, number>())
+
+/** Compares the entries that a server has newly committed, or replaced, with the first that were committed. */
+function judgeCommittedEntries(step: TraceStep, history: TraceHistory): Judgment<Divergence> {
+  const { node, log, commit, unchangedLength } = step
+  if (log === null) return unchecked('log')
+  if (commit === null) return unchecked('commit')
+  const comparedLength = Math.min(comparedLengths(history).get(node) ?? 0, unchangedLength)
+  const committedLength = Math.min(commit, log.length)
+  comparedLengths(history).set(node, committedLength)
+  for (let index = Math.max(log.base, comparedLength + 1); index <= committedLength; index++) {
+    const term = findTerm(log, index)
+    const first = history.committed.get(index)
+    if (first !== undefined && termsDiffer(term, first.term))
+      return violates({ other: first.step.node, index, commands: null, terms: [term, first.term] })
+  }
+  return holds()
+}
 
 /** The five safety properties. They look at states, and so hold whichever messages the program uses. */
 export const SAFETY_RULES = {
-  /** At most one leader can be elected in a given term. Sending AppendEntries counts as leading. */
-  ElectionSafety: defineRule({
-    section: 'Fig. 3',
-    severity: 'consequence',
-    when: ({ before, after, event }) => before !== after || event.message?.kind === 'AppendEntries',
-    needs: [],
-    check(step, run) {
-      const isRequest = step.event.message?.kind === 'AppendEntries' && step.messageTerm !== null
-      const [node, term] = isRequest ? [step.sender, step.messageTerm] : [step.node, step.term]
-      const showsRequests = run.kinds.has('recv AppendEntries') || run.kinds.has('send AppendEntries')
-      if (!showsRequests && (step.role === null || term === null)) return step.role === null ? 'role' : 'term'
-      if (node === null || term === null || !(isRequest || step.role === 'leader')) return
-      const { leaders } = seenSoFar(run)
-      const known = leaders.get(term) ?? []
-      if (known.includes(node)) return
-      leaders.set(term, [...known, node])
-      return known[0] !== undefined && { node, other: known[0], term }
-    },
-  }),
-
-  /** A leader never overwrites or deletes entries in its log. */
-  LeaderAppendOnly: defineRule({
-    section: 'Fig. 3',
-    severity: 'problem',
-    when: (step) => changes(step, 'log') && (step.role ?? 'leader') === 'leader',
-    needs: ['log', 'oldLog', 'role', 'oldRole'],
-    check(step, run) {
-      const { oldRole, oldLog, oldCommit, keptLength } = step
-      if (oldRole !== 'leader' || keptLength >= oldLog.length) return
-      // Between two terms, an unlogged restart may lose entries. The only voter commits those that it has saved.
-      if (run.electsItself(step) && keptLength >= (oldCommit ?? oldLog.length)) return
-      return { first: keptLength + 1, last: oldLog.length }
-    },
-  }),
-
-  /** Entries with the same index and term have the same command and the same entry before them. */
-  LogMatching: defineRule({
-    section: 'Fig. 3',
-    severity: 'consequence',
-    when: (step) => step.previous === null || step.event.starts || changes(step, 'log'),
-    needs: ['log'],
-    check({ node, log }, run) {
-      const { entries, logs } = seenSoFar(run)
-      const checked = logs[node] ? countCommonEntries(logs[node], log) : 0
-      logs[node] = log
-      for (let index = Math.max(checked, log.base) + 1; index <= log.length; index++) {
-        const term = findTerm(log, index)
-        const first = entries.get(`${index} ${term}`)
-        if (first === undefined) entries.set(`${index} ${term}`, { node, log })
-        if (first === undefined || term === 0) continue
-        const [own, other] = [commandOf(log, index), commandOf(first.log, index)]
-        const differsBefore = termsDiffer(findTerm(log, index - 1), findTerm(first.log, index - 1))
-        if (differsBefore || (own && other && own !== other))
-          return { other: first.node, index, term, differsBefore }
-      }
-      return undefined
-    },
-  }),
-
-  /** A committed entry is present in the logs of the leaders for all higher-numbered terms. */
-  LeaderCompleteness: defineRule({
-    section: 'Fig. 3',
-    severity: 'consequence',
-    when: becomesLeader,
-    needs: ['role', 'term', 'log', 'commit'],
-    check({ node, term, log, place }, run) {
-      const { elections } = seenSoFar(run)
-      if (elections.has(`${node} ${term}`)) return
-      elections.add(`${node} ${term}`)
-      for (const [index, { step, term: entryTerm }] of run.committed) {
-        const isEarlier = step.place < place && (step.term ?? term) < term
-        if (isEarlier && lacksEntry(log, { index, term: entryTerm })) return { term, index, other: step.node }
-      }
-      return undefined
-    },
-  }),
-
-  /** No two servers commit or apply different entries at the same index. */
-  StateMachineSafety: defineRule({
-    section: 'Fig. 3',
-    severity: 'consequence',
-    when: (step) => step.appliedIndex > 0 || changes(step, 'commit') || changes(step, 'log'),
-    needs: [],
-    check(step, run) {
-      const { node, event, log, commit, appliedIndex } = step
-      const { applies, commits } = seenSoFar(run)
-      if (appliedIndex > 0) {
-        if (event.command === null) return
-        const first = applies.get(appliedIndex) ?? step
-        applies.set(appliedIndex, first)
-        const commands = [event.command, first.event.command ?? '']
-        return (
-          commands[0] !== commands[1] && { other: first.node, index: appliedIndex, commands, terms: null }
-        )
-      }
-      if (log === null || commit === null) return log === null ? 'log' : 'commit'
-      const checked = Math.min(commits[node] ?? 0, step.keptLength)
-      const last = Math.min(commit, log.length)
-      commits[node] = last
-      for (let index = Math.max(log.base, checked + 1); index <= last; index++) {
-        const first = run.committed.get(index)
-        const terms = [findTerm(log, index), first?.term ?? 0] as const
-        if (first !== undefined && termsDiffer(...terms))
-          return { other: first.step.node, index, commands: null, terms }
-      }
-      return undefined
-    },
-  }),
+  ElectionSafety: electionSafety,
+  LeaderAppendOnly: leaderAppendOnly,
+  LogMatching: logMatching,
+  LeaderCompleteness: leaderCompleteness,
+  StateMachineSafety: stateMachineSafety,
 }

@@ -2,146 +2,232 @@
 
 import { NO_VOTE } from '../../event.ts'
 import { mayKnowLeader } from '../../history/habits.ts'
-import type { RunHistory } from '../../history/history.ts'
+import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'
-import { changes, defineRule, restarts } from './rule.ts'
+import type { StepWith } from './evidence.ts'
+import { holds, unchecked, violates } from './judgment.ts'
+import { changes, defineRule, receives, restarts } from './rule.ts'
+
+/** currentTerm increases monotonically and is persistent. A crash may lose a term that nobody has seen. */
+const termIncreases = defineRule({
+  section: '§5.1',
+  severity: 'problem',
+  when: ({ event }) => event.kind !== 'apply' && event.kind !== 'crash',
+  needs: ['term'],
+  check(step, history) {
+    const { term, announcedTerm, event } = step
+    const oldTerm = step.oldTerm ?? 0
+    const details = { term, oldTerm: Math.max(announcedTerm, oldTerm), isRestart: event.starts }
+    if (fallsBelowAnnouncedTerm(step)) return violates(details)
+    if (mayHaveLostUnsavedTerm(step, history)) return holds()
+    if (fallsAcrossMissingLines(step)) return unchecked('previousLine')
+    if (term >= oldTerm) return holds()
+    const losesUnseenTermInRestart = event.starts
+    return violates(details, { isHarmless: losesUnseenTermInRestart })
+  },
+})
+
+/** Whether the server is now in a lower term than one of its earlier messages had. */
+function fallsBelowAnnouncedTerm({ term, announcedTerm, event }: StepWith<'term'>): boolean {
+  // etcd logs a message when it is queued, which is before the term is saved.
+  const mayHaveCrashedBeforeSending = event.starts && event.isLoggedBeforeHandling
+  return term < announcedTerm && !mayHaveCrashedBeforeSending
+}
+
+/** A correct server may show a term before it has saved it, as long as it has told no other server. */
+function mayHaveLostUnsavedTerm(step: TraceStep, history: TraceHistory): boolean {
+  if (history.habits.savesInBackground || wasUnannouncedCandidate(step, history)) return true
+  const wouldShowAnnouncement = history.recordedKinds.has('send')
+  return seemsRestarted(step) && wouldShowAnnouncement
+}
+
+/** A candidate that has not asked for votes yet may still be saving its term, however fast others reply. */
+function wasUnannouncedCandidate(step: TraceStep, { recordedKinds }: TraceHistory): boolean {
+  const { oldRole, oldTerm, announcedTerm } = step
+  return oldRole === 'candidate' && announcedTerm < (oldTerm ?? 0) && recordedKinds.has('send RequestVote')
+}
+
+/** Only a restart resets commitIndex, so that shows one even without a `start` line. */
+function seemsRestarted({ event, commit, oldCommit }: TraceStep): boolean {
+  return event.starts || (commit !== null && commit < (oldCommit ?? 0))
+}
+
+/** The missing lines may show a restart that excuses the lower term, or may not. */
+function fallsAcrossMissingLines({ followsGap, term, previous }: StepWith<'term'>): boolean {
+  return followsGap && term < (previous?.term ?? 0)
+}
+
+/** votedFor is persistent, and is cleared only in a new term. A crash may lose a vote that nobody has seen. */
+const voteIsKept = defineRule({
+  section: '§5.2',
+  severity: 'problem',
+  when: (step) => restarts(step) || changes(step, 'vote'),
+  needs: ['vote', 'term', 'oldTerm', 'isAfterHandling'],
+  check(step, history) {
+    const { term, oldTerm, vote, event } = step
+    const candidate = step.before.vote ?? NO_VOTE
+    const clearsVoteWithinTerm = term === oldTerm && candidate !== NO_VOTE && vote === NO_VOTE
+    if (!clearsVoteWithinTerm) return holds()
+    if (!mustHaveSavedVote(step, candidate, history))
+      return history.habits.logsReplies ? holds() : unchecked('accepted')
+    return violates(
+      { term, candidate, isRestart: event.starts },
+      { isHarmless: isClearedVoteHarmless(step, candidate, history) },
+    )
+  },
+})
+
+/** A vote is saved before it is sent. A program that replies at once also saves its own vote at once. */
+function mustHaveSavedVote(step: TraceStep, candidate: number, history: TraceHistory): boolean {
+  if (candidate === step.node && history.habits.repliesAtOnce) return true
+  const { steps } = history.inTerm(step.node, step.term)
+  return steps.some((other) => other.place < step.place && other.sentVote === candidate && other.isInOwnTerm)
+}
+
+/** Clearing votedFor is a latent bug, which breaks safety only when the server votes again. */
+function isClearedVoteHarmless(step: TraceStep, candidate: number, history: TraceHistory): boolean {
+  const isStillRunning = !step.event.starts
+  const isUnusedOwnVote = candidate === step.node && !history.inTerm(step.node, step.term).hasLed
+  return isStillRunning || isUnusedOwnVote || mayHaveStoppedWhileSaving(step, history)
+}
+
+/** The log is persistent: a server saves entries before it acknowledges them. A crash may lose the others. */
+const logIsKept = defineRule({
+  section: 'Fig. 2',
+  severity: 'problem',
+  when: restarts,
+  needs: ['log', 'oldLog', 'isAfterHandling'],
+  check(step, history) {
+    const { unchangedLength: keptLength, oldLog } = step
+    if (keptLength === oldLog.length) return holds()
+    const mustHaveSaved = losesAcknowledgedEntry(step) || history.habits.repliesAtOnce
+    if (!mustHaveSaved) return history.habits.logsReplies ? holds() : unchecked('accepted')
+    return violates(
+      { first: keptLength + 1, last: oldLog.length, isCounted: losesCountedEntry(step) },
+      { isHarmless: isLostLogHarmless(step, history) },
+    )
+  },
+})
+
+function losesAcknowledgedEntry({ unchangedLength: keptLength, acknowledged }: TraceStep): boolean {
+  return keptLength < (acknowledged?.index ?? 0)
+}
+
+/** A leader may have counted an acknowledged or committed entry toward a majority. */
+function losesCountedEntry(step: TraceStep): boolean {
+  const losesCommittedEntry = step.unchangedLength < (step.oldCommit ?? 0)
+  return losesAcknowledgedEntry(step) || losesCommittedEntry
+}
+
+function isLostLogHarmless(step: TraceStep, history: TraceHistory): boolean {
+  return !losesCountedEntry(step) || mayHaveStoppedWhileSaving(step, history)
+}
+
+/** A server can be stopped after it has logged a change and its message, but before it saves and sends them. */
+function mayHaveStoppedWhileSaving(restart: TraceStep, history: TraceHistory): boolean {
+  const lastStep = restart.previous
+  if (lastStep === null || lastStep.sent === null) return false
+  const wouldShowArrival = history.recordedKinds.has(`recv ${lastStep.sent.kind}`)
+  const changedVote = lastStep.before.vote !== lastStep.vote
+  const wroteLostEntries =
+    lastStep.log !== lastStep.oldLog && lastStep.unchangedLength <= restart.unchangedLength
+  return wouldShowArrival && (changedVote || wroteLostEntries) && !mayHaveArrived(lastStep, history)
+}
+
+/** Whether the peer received a reply that can be the one which `sending` sent. */
+function mayHaveArrived(sending: TraceStep, history: TraceHistory): boolean {
+  const { node, peer, messageTerm, sent } = sending
+  const { grants, replies } = history.inTerm(peer, messageTerm)
+  const arrival = sent?.kind === 'RequestVoteReply' ? grants.get(node) : replies.get(node)?.at(-1)
+  return arrival !== undefined && history.mayPrecede(sending, arrival)
+}
+
+/** Servers start as followers. The first line may already show a new election, and a lone server may lead. */
+const startsAsFollower = defineRule({
+  section: '§5.2',
+  severity: 'warning',
+  when: restarts,
+  needs: ['role'],
+  check({ role, term, oldTerm }, { servers }) {
+    if (role !== 'leader' && role !== 'candidate') return holds()
+    const mayBeNewElection = term !== oldTerm
+    const hasPeers = servers.length > 1
+    if (mayBeNewElection || !hasPeers) return holds()
+    return violates({ role })
+  },
+})
+
+/** commitIndex increases monotonically. It is volatile, so a restart, which is no `change`, may reset it. */
+const commitIndexIncreases = defineRule({
+  section: 'Fig. 2',
+  severity: 'warning',
+  when: (step) => changes(step, 'commit'),
+  needs: ['commit', 'oldCommit'],
+  check: ({ commit, oldCommit }) => (commit < oldCommit ? violates({ commit, oldCommit }) : holds()),
+})
+
+/**
+ * If a request or reply has a higher term, adopt it and become a follower. PreVote is exempt (Thesis §9.6). A
+ * server may also drop an outdated reply, or ignore a candidate while it has a leader.
+ */
+const adoptsHigherTerm = defineRule({
+  section: '§5.1',
+  severity: 'problem',
+  when: ({ received }) =>
+    received !== null && received.kind !== 'Other' && !received.kind.startsWith('PreVote'),
+  needs: ['term', 'messageTerm', 'peer'],
+  check(step, history) {
+    const { term, messageTerm, peer, received, ignoresTerm: staysInLowerTerm } = step
+    if (!staysInLowerTerm) return holds()
+    if (mayDropOutdatedReply(step, history) || mayIgnoreCandidate(step, history)) return holds()
+    return violates({ peer, kind: received?.kind, term, messageTerm }, { isHarmless: isAsIfLost(step) })
+  },
+})
+
+/** A reply may answer a request from an earlier term, unless the program also ignores replies that it awaits. */
+function mayDropOutdatedReply({ received }: TraceStep, { habits }: TraceHistory): boolean {
+  if (!received?.kind.endsWith('Reply')) return false
+  return !habits.ignoredReplyKinds.has(received.kind)
+}
+
+/** A server may ignore RequestVote while it believes that there is a leader (Thesis §4.2.3). */
+function mayIgnoreCandidate(step: TraceStep, { habits }: TraceHistory): boolean {
+  const withholdsVote = receives(step, 'RequestVote') && !step.accepted
+  return withholdsVote && habits.ignoresCandidates !== 'no' && mayKnowLeader(step)
+}
+
+/** Ignoring a message is as safe as losing it. Acting on it in the old term is not. */
+function isAsIfLost({ accepted }: TraceStep): boolean {
+  return !accepted
+}
+
+/** Every RPC: reply false if term < currentTerm. */
+const rejectsStaleTerm = defineRule({
+  section: '§5.1',
+  severity: 'problem',
+  when: (step) => receives(step, 'RequestVote', 'AppendEntries', 'InstallSnapshot'),
+  needs: ['messageTerm', 'peer'],
+  check(step) {
+    const { messageTerm, peer, received } = step
+    const term = lowestTermOnArrival(step)
+    if (messageTerm >= term || !step.accepted) return holds()
+    return violates({ peer, kind: received?.kind, term, messageTerm }, { at: step.decidingStep })
+  },
+})
+
+/** Returns the lowest currentTerm that the server can have had when the request arrived. */
+function lowestTermOnArrival({ term, oldTerm, announcedTerm, event }: TraceStep): number {
+  if (term === null) return announcedTerm
+  return event.isLoggedBeforeHandling ? term : Math.min(term, oldTerm ?? 0)
+}
 
 /** The rules about terms, and about what survives a restart. */
 export const STATE_RULES = {
-  /** currentTerm increases monotonically and is persistent. A crash may lose a term that nobody has seen. */
-  TermIncreases: defineRule({
-    section: '§5.1',
-    severity: 'problem',
-    when: ({ event }) => event.kind !== 'apply' && event.kind !== 'crash',
-    needs: ['term'],
-    check(step, { habits, kinds }) {
-      const { term, oldTerm, oldRole, commit, oldCommit, announcedTerm, event } = step
-      // etcd logs a message when it is queued, which is before the term is saved.
-      const isAnnounced = term < announcedTerm && !(event.starts && event.early)
-      // Only a restart resets commitIndex, so that shows one even without a `start` line.
-      const seemsRestarted = event.starts || (commit !== null && commit < (oldCommit ?? 0))
-      // A candidate that has not asked for votes yet may still be saving its term, however fast others reply.
-      const isUnsentCandidacy =
-        oldRole === 'candidate' && announcedTerm < (oldTerm ?? 0) && kinds.has('send RequestVote')
-      const mayBeUnsaved =
-        habits.savesInBackground || isUnsentCandidacy || (seemsRestarted && kinds.has('send'))
-      // The missing lines may show a restart, or may not.
-      if (!isAnnounced && !mayBeUnsaved && step.followsGap && term < (step.previous?.term ?? 0))
-        return 'previousLine'
-      if (!isAnnounced && (term >= (oldTerm ?? 0) || mayBeUnsaved)) return
-      const isHarmless = !isAnnounced && event.starts
-      return { term, oldTerm: Math.max(announcedTerm, oldTerm ?? 0), isRestart: event.starts, isHarmless }
-    },
-  }),
-
-  /** votedFor is persistent, and is cleared only in a new term. */
-  VoteIsKept: defineRule({
-    section: '§5.2',
-    severity: 'problem',
-    when: (step) => restarts(step) || changes(step, 'vote'),
-    needs: ['vote', 'term', 'oldTerm', 'isAfterHandling'],
-    check(step, run) {
-      const { node, term, vote, event } = step
-      const candidate = step.before.vote ?? NO_VOTE
-      if (term !== step.oldTerm || vote !== NO_VOTE || candidate === NO_VOTE) return
-      const { steps, hasLed } = run.of(node, term)
-      const isOwn = candidate === node
-      const isSent = steps.some(
-        (other) => other.place < step.place && other.sentVote === candidate && other.isInOwnTerm,
-      )
-      if (!isSent && !(isOwn && run.habits.repliesAtOnce)) return !run.habits.logsReplies && 'accepted'
-      // Clearing votedFor is a latent bug, which breaks safety only when the server votes again.
-      const isHarmless = !event.starts || (isOwn && !hasLed) || isCutOff(step, run)
-      return { term, candidate, isRestart: event.starts, isHarmless }
-    },
-  }),
-
-  /** The log is persistent: a server saves entries before it acknowledges them. */
-  LogIsKept: defineRule({
-    section: 'Fig. 2',
-    severity: 'problem',
-    when: restarts,
-    needs: ['log', 'oldLog', 'isAfterHandling'],
-    check(step, run) {
-      const { keptLength, oldLog, oldCommit } = step
-      const isAcknowledged = keptLength < (step.acknowledged?.index ?? 0)
-      if (keptLength === oldLog.length) return
-      if (!isAcknowledged && !run.habits.repliesAtOnce) return !run.habits.logsReplies && 'accepted'
-      const isCounted = isAcknowledged || keptLength < (oldCommit ?? 0)
-      return {
-        first: keptLength + 1,
-        last: oldLog.length,
-        isCounted,
-        isHarmless: !isCounted || isCutOff(step, run),
-      }
-    },
-  }),
-
-  /** Servers start as followers. */
-  StartsAsFollower: defineRule({
-    section: '§5.2',
-    severity: 'warning',
-    when: restarts,
-    needs: ['role'],
-    check: ({ role, term, oldTerm }, { servers }) =>
-      (role === 'leader' || role === 'candidate') && term === oldTerm && servers.length > 1 && { role },
-  }),
-
-  /** commitIndex increases monotonically. It is volatile, so a restart may reset it. */
-  CommitIndexIncreases: defineRule({
-    section: 'Fig. 2',
-    severity: 'warning',
-    when: (step) => changes(step, 'commit'),
-    needs: ['commit', 'oldCommit'],
-    check: ({ commit, oldCommit }) => commit < oldCommit && { commit, oldCommit },
-  }),
-
-  /** If a request or reply has a higher term, adopt it and become a follower. PreVote is exempt (Thesis §9.6). */
-  AdoptsHigherTerm: defineRule({
-    section: '§5.1',
-    severity: 'problem',
-    when: ({ received }) =>
-      received !== null && received.kind !== 'Other' && !received.kind.startsWith('PreVote'),
-    needs: ['term', 'messageTerm', 'peer'],
-    check(step, { habits }) {
-      const { term, messageTerm, peer, accepted } = step
-      const kind = step.received?.kind
-      if (!step.ignoresTerm || (kind?.endsWith('Reply') && !habits.ignoredReplyKinds.has(kind))) return
-      if (kind === 'RequestVote' && !accepted && habits.ignoresCandidates !== 'no' && mayKnowLeader(step))
-        return
-      // Ignoring a message is as safe as losing it. Acting on it in the old term is not.
-      return { peer, kind, term, messageTerm, isHarmless: !accepted }
-    },
-  }),
-
-  /** Every RPC: reply false if term < currentTerm. */
-  RejectsStaleTerm: defineRule({
-    section: '§5.1',
-    severity: 'problem',
-    when: ({ received }) =>
-      ['RequestVote', 'AppendEntries', 'InstallSnapshot'].includes(received?.kind ?? ''),
-    needs: ['messageTerm', 'peer'],
-    check(step) {
-      const { messageTerm, peer, received, event, oldTerm } = step
-      const term =
-        step.term === null
-          ? step.announcedTerm
-          : Math.min(step.term, event.early ? step.term : (oldTerm ?? 0))
-      return (
-        messageTerm < term &&
-        step.accepted && { step: step.decision, peer, kind: received?.kind, term, messageTerm }
-      )
-    },
-  }),
-}
-
-/** Whether the server may have been stopped while it was saving: its last line made the change, and got no further. */
-function isCutOff(restart: TraceStep, run: RunHistory): boolean {
-  const last = restart.previous
-  if (last === null || last.sent === null || !run.kinds.has(`recv ${last.sent.kind}`)) return false
-  const madeChange =
-    last.before.vote !== last.vote || (last.log !== last.oldLog && last.keptLength <= restart.keptLength)
-  const { grants, replies } = run.of(last.peer, last.messageTerm)
-  const reply = last.sent.kind === 'RequestVoteReply' ? grants.get(last.node) : replies.get(last.node)?.at(-1)
-  return madeChange && !(reply !== undefined && run.mayPrecede(last, reply))
+  TermIncreases: termIncreases,
+  VoteIsKept: voteIsKept,
+  LogIsKept: logIsKept,
+  StartsAsFollower: startsAsFollower,
+  CommitIndexIncreases: commitIndexIncreases,
+  AdoptsHigherTerm: adoptsHigherTerm,
+  RejectsStaleTerm: rejectsStaleTerm,
 }

@@ -141,15 +141,15 @@ export const ELECTION_FINDINGS = {
     hint: t(
       'Count each server’s vote only once, count only replies to this term’s requests, and step down on seeing a higher term.',
     ),
-    describe: (server, { term, supporters, servers, keptRole, isHarmless }, f) => {
+    describe: (server, { term, supporters, servers, keptRole, isAheadOfReplies }, f) => {
       const values = { server, term: f.term(term), count: servers, supporters: f.servers(supporters) }
       return [
         keptRole
           ? t('{server} remained leader when it moved to term {term}.', values)
-          : isHarmless
+          : isAheadOfReplies
             ? t('{server} became leader of term {term} before it had received a majority of votes.', values)
             : t('{server} became leader of term {term} without a majority of votes.', values),
-        isHarmless
+        isAheadOfReplies
           ? t(
               'Of the {count} servers, it had votes only from {supporters}. Enough others had voted for it, but their replies had not arrived.',
               values,

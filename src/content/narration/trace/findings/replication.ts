@@ -66,7 +66,7 @@ export const REPLICATION_FINDINGS = {
     hint: t(
       'Truncate the log only at an entry whose term differs from that of the leader’s entry. When installing a snapshot whose last entry matches the log, keep the entries that follow it.',
     ),
-    describe: (server, { first, last, trigger, peer, isHarmless }, f) => {
+    describe: (server, { first, last, trigger, peer, wereUnneeded }, f) => {
       const values = { server, entries: f.entries(first, last), leader: f.server(peer) }
       return [
         {
@@ -82,7 +82,7 @@ export const REPLICATION_FINDINGS = {
           election: t('{server} deleted {entries} when it became leader.', values),
           other: t('{server} deleted {entries} without a request from a leader.', values),
         }[trigger],
-        isHarmless
+        wereUnneeded
           ? t(
               'No leader needed those entries in this run, but the same code can delete committed entries when requests are reordered.',
             )
@@ -251,9 +251,9 @@ export const REPLICATION_FINDINGS = {
     hint: t(
       'Set matchIndex from the request that was acknowledged, not from the current log, and check how the majority is computed.',
     ),
-    describe: (server, { index, supporters, servers, isHarmless }, f) => {
+    describe: (server, { index, supporters, servers, isAheadOfReplies }, f) => {
       const values = { server, index: f.index(index), count: servers, supporters: f.servers(supporters) }
-      if (isHarmless)
+      if (isAheadOfReplies)
         return [
           t('{server} committed entry {index} before a majority had acknowledged it.', values),
           t(

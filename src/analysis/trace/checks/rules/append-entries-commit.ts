@@ -1,0 +1,111 @@
+// Figure 2 of the Raft paper, "AppendEntries RPC", step 5: how a request changes a follower's commitIndex.
+
+import { max } from 'd3'
+import type { TraceHistory } from '../../history/history.ts'
+import { findTerm, lastCoveredIndex } from '../../history/logs.ts'
+import type { TraceStep } from '../../history/step.ts'
+import { showsRequests } from './append-entries-log.ts'
+import { appliesInHandlers } from './apply.ts'
+import type { StepWith } from './evidence.ts'
+import { findSnapshotRequest } from './install-snapshot.ts'
+import { holds, unchecked, violates } from './judgment.ts'
+import { changes, defineRule, MAX_HANDLER_MICROS, receives } from './rule.ts'
+
+const NO_REQUEST = { peer: null, leaderCommit: null }
+
+/**
+ * 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry), and no higher.
+ *
+ * A follower may also commit what a snapshot covers, act on a request later, or have led between two lines.
+ */
+const followerCommitIndex = defineRule({
+  section: '§5.3',
+  severity: 'problem',
+  when: (step) => changes(step, 'commit') && step.role !== 'leader' && step.oldRole !== 'leader',
+  needs: ['commit', 'oldCommit', 'role', 'oldRole'],
+  check(step, history) {
+    const { commit, oldCommit } = step
+    if (commit <= Math.max(oldCommit, findTrustedSnapshotIndex(step, history))) return holds()
+    if (history.mayHaveLedUnseen(step)) return holds()
+
+    const requests = listRequestsBehindCommit(step, history)
+    const hasNoRequest = requests.length === 0
+    if (hasNoRequest && mayCommitWithoutRequest(step)) return holds()
+    if (hasNoRequest && !showsRequests(step, history)) return unchecked('messageType')
+    if (requests.some(omitsLeaderCommit)) return unchecked('leaderCommit')
+    const limit = max(requests, findCommitLimit) ?? 0
+    if (commit <= limit) return holds()
+
+    const [{ peer, leaderCommit } = NO_REQUEST] = requests
+    return violates(
+      { commit, limit, peer, leaderCommit },
+      { isHarmless: isCommittedElsewhere(step, leaderCommit, history) },
+    )
+  },
+})
+
+/** Returns the last index of the snapshot. One from elsewhere is committed, but a new one of its own proves nothing. */
+function findTrustedSnapshotIndex(step: TraceStep, history: TraceHistory): number {
+  const mayBeOwnSnapshot = isStateLineWithoutInstall(step, history) && !step.event.isLoggedBeforeHandling
+  const { snapshot, log } = mayBeOwnSnapshot ? step.before : step.after
+  return Math.max(snapshot ?? 0, log?.base ?? 0)
+}
+
+/** Whether a step is a `state` line that certainly installs no snapshot from another server. */
+function isStateLineWithoutInstall(step: TraceStep, history: TraceHistory): boolean {
+  const { event, log, oldLog } = step
+  if (event.kind !== 'state' || oldLog === null) return false
+  const snapshotIsWithinOldLog = (log?.base ?? 0) <= oldLog.length
+  return snapshotIsWithinOldLog && findSnapshotRequest(step, history) === undefined
+}
+
+/** Lists the steps that received a leader's request which may have raised commitIndex, the likeliest first. */
+function listRequestsBehindCommit(step: TraceStep, history: TraceHistory): TraceStep[] {
+  const nearby = isStateLineWithoutInstall(step, history)
+    ? step.possibleCauses.filter((request) => mayHaveArrivedBy(request, step, history))
+    : step.possibleCauses
+  return nearby.length > 0 ? nearby : listDeferredRequest(step)
+}
+
+/** Whether a request was handled before a step, or its handler may have written the step's line before its own. */
+function mayHaveArrivedBy(request: TraceStep, step: TraceStep, history: TraceHistory): boolean {
+  return request.event.at - step.event.at <= MAX_HANDLER_MICROS || appliesInHandlers(history)
+}
+
+/** A background thread may act on the leader's last request later, though not while handling a reply. */
+function listDeferredRequest({ lastLeaderContact, received }: TraceStep): TraceStep[] {
+  if (received?.kind.endsWith('Reply')) return []
+  return lastLeaderContact?.received ? [lastLeaderContact] : []
+}
+
+/** A candidate can win and commit between two lines, and etcd starts with committed entries. */
+function mayCommitWithoutRequest({ oldRole, event }: TraceStep): boolean {
+  return oldRole === 'candidate' || event.isLoggedBeforeHandling
+}
+
+function omitsLeaderCommit(request: TraceStep): boolean {
+  return receives(request, 'AppendEntries') && request.leaderCommit === null
+}
+
+/** Returns the highest commitIndex that a request allows. Without prevLogIndex, only leaderCommit limits it. */
+function findCommitLimit({ leaderCommit, received, accepted, entryId }: TraceStep): number {
+  if (accepted === false) return 0
+  const lastNewEntry = entryId === null ? Number.POSITIVE_INFINITY : lastCoveredIndex(received)
+  return Math.min(leaderCommit ?? lastNewEntry, lastNewEntry)
+}
+
+/** Whether another step had committed the same entry. Without the log, leaderCommit has to show that. */
+function isCommittedElsewhere(
+  step: StepWith<'commit'>,
+  leaderCommit: number | null,
+  history: TraceHistory,
+): boolean {
+  const { commit, log } = step
+  if (log === null) return commit <= (leaderCommit ?? 0)
+  return commit <= log.length && history.isCommitted(commit, findTerm(log, commit), step)
+}
+
+/** The rule about how a follower's commitIndex changes. */
+export const FOLLOWER_COMMIT_RULES = {
+  FollowerCommitIndex: followerCommitIndex,
+}

@@ -1,0 +1,126 @@
+// Figure 2 of the Raft paper, "AppendEntries RPC", step 2: which requests a follower accepts.
+// `prev` is the entry that a request names with prevLogIndex and prevLogTerm.
+
+import type { Log } from '#core/raft/model/log.ts'
+import type { TraceHistory } from '../../history/history.ts'
+import { findTerm, lacksEntry } from '../../history/logs.ts'
+import type { TraceStep } from '../../history/step.ts'
+import type { RecordedEntryId } from '../../parsed-line.ts'
+import type { StepWith } from './evidence.ts'
+import { holds, type Judgment, unchecked, violates } from './judgment.ts'
+import { defineRule, receives } from './rule.ts'
+
+/** Whether a step receives an AppendEntries, other than a heartbeat without prevLogIndex, which claims nothing. */
+export function namesPreviousEntry(step: TraceStep): boolean {
+  const isBareHeartbeat = step.entryId === null && step.entries?.length === 0
+  return receives(step, 'AppendEntries') && !isBareHeartbeat
+}
+
+/**
+ * 2. Reply false if the log has no entry at prevLogIndex whose term matches prevLogTerm.
+ *
+ * A follower may report success for only the part of its log before `prev`, and it may have gained `prev` since
+ * its previous line.
+ */
+const consistencyCheck = defineRule({
+  section: '§5.3',
+  severity: 'problem',
+  when: (step) => namesPreviousEntry(step) && step.accepted !== false,
+  needs: ['accepted', 'entryId', 'log', 'peer'],
+  check(step) {
+    const { entryId: prev, peer } = step
+    const logAfter = findLogAfterHandling(step)
+    if (logAfter === null) return holds()
+    const acknowledgesPrev = step.coveredIndex >= prev.index
+    if (!acknowledgesPrev) return holds()
+    const logBefore = step.oldLog ?? logAfter
+    if (!lacksEntry(logBefore, prev)) return holds()
+    if (mayHaveGainedPrevUnseen(step, logAfter)) return holds()
+
+    const ownTerm = prev.index > logBefore.length ? null : findTerm(logBefore, prev.index)
+    return violates(
+      { peer, prev, ownTerm, length: logBefore.length },
+      { at: step.decidingStep, isHarmless: isHeartbeatWithoutEffect(step, logBefore, logAfter) },
+    )
+  },
+})
+
+/** If a request is logged before it is handled, only a reply in the same term shows the resulting log. */
+function findLogAfterHandling({ event, log, replyStep, messageTerm }: TraceStep): Log | null {
+  if (!event.isLoggedBeforeHandling) return log
+  return replyStep?.term === messageTerm ? replyStep.log : null
+}
+
+/** The previous line may be outdated, or lack a snapshot or a leader's no-op that was added in the background. */
+function mayHaveGainedPrevUnseen(step: StepWith<'entryId'>, logAfter: Log): boolean {
+  const { entryId: prev, event, oldRole, oldTerm } = step
+  if (lacksEntry(logAfter, prev)) return false
+  const isInSnapshot = logAfter.base >= prev.index
+  const mayBeOwnNoOp = oldRole !== 'follower' && prev.term === oldTerm
+  return event.isLoggedBeforeHandling || isInSnapshot || mayBeOwnNoOp
+}
+
+function isHeartbeatWithoutEffect(step: TraceStep, logBefore: Log, logAfter: Log): boolean {
+  return step.entries?.length === 0 && logBefore === logAfter && step.commit === step.oldCommit
+}
+
+/** A refusal of a request that matched the log. */
+export interface NeedlessRefusal {
+  readonly peer: number
+  readonly prev: RecordedEntryId
+  /** The earlier acknowledgment that shows the match, or `null` if the log itself shows it. */
+  readonly acknowledgedIndex: number | null
+}
+
+/**
+ * The converse of step 2: accept a request from the current leader if the log matches at prevLogIndex.
+ *
+ * A follower may refuse a request that starts among its committed entries. In a trace without logs, an earlier
+ * acknowledgment in the same term shows the match.
+ */
+const acceptsMatchingEntries = defineRule({
+  section: '§5.3',
+  severity: 'warning',
+  when: (step) => namesPreviousEntry(step) && step.accepted === false && step.role !== 'candidate',
+  needs: ['entryId', 'messageTerm', 'peer', 'isAfterHandling'],
+  check(step, history): Judgment<NeedlessRefusal> {
+    const { entryId: prev, messageTerm, peer, oldLog, log, acknowledged, decidingStep } = step
+    if (isFromEarlierTerm(step)) return holds()
+
+    if (oldLog !== null && log !== null) {
+      if (!certainlyMatches(oldLog, prev)) return holds()
+      if (startsAmongCommitted(step, log)) return holds()
+      return violates({ peer, prev, acknowledgedIndex: null }, { at: decidingStep })
+    }
+
+    const hasAcknowledgedPrev = acknowledged?.term === messageTerm && prev.index <= acknowledged.index
+    if (!hasAcknowledgedPrev || mayHaveDroppedAcknowledged(history)) return unchecked('log')
+    return violates({ peer, prev, acknowledgedIndex: acknowledged.index }, { at: decidingStep })
+  },
+})
+
+/** Step 1 refuses such a request, whatever the log holds. The reply can show a later term than the line. */
+function isFromEarlierTerm({ messageTerm, term, replyStep }: StepWith<'messageTerm'>): boolean {
+  return messageTerm < Math.max(term ?? 0, replyStep?.sent?.term ?? 0)
+}
+
+/** Every log matches at index 0. A term of 0 is unknown. */
+function certainlyMatches(log: Log, prev: RecordedEntryId): boolean {
+  return prev.index === 0 || (prev.term > 0 && prev.term === findTerm(log, prev.index))
+}
+
+/** Such a request is outdated, so some programs refuse it without looking at their log. */
+function startsAmongCommitted({ entryId: prev, commit }: StepWith<'entryId'>, log: Log): boolean {
+  return prev.index < Math.max(log.base, commit ?? 0)
+}
+
+/** After a snapshot or a restart, a follower may be unable to check an entry that it has acknowledged. */
+function mayHaveDroppedAcknowledged({ recordedKinds }: TraceHistory): boolean {
+  return recordedKinds.has('recv InstallSnapshot') || recordedKinds.has('start')
+}
+
+/** The rules about whether a follower accepts an AppendEntries request. */
+export const CONSISTENCY_CHECK_RULES = {
+  ConsistencyCheck: consistencyCheck,
+  AcceptsMatchingEntries: acceptsMatchingEntries,
+}

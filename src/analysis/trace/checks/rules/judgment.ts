@@ -1,0 +1,32 @@
+import type { TraceStep } from '../../history/step.ts'
+import type { MissingEvidence } from './evidence.ts'
+
+/** What a rule concludes about one step. `Details` are the values that the description of a violation needs. */
+export type Judgment<Details> =
+  | { readonly kind: 'holds' }
+  | { readonly kind: 'unchecked'; readonly missing: MissingEvidence }
+  | ({ readonly kind: 'violates'; readonly details: Details } & ViolationOptions)
+
+/** How a violation is reported, where that differs from the default. */
+export interface ViolationOptions {
+  /** The step to report, if it is not the one being checked. */
+  readonly at?: TraceStep
+  /** The server at fault, if it is not that step's. */
+  readonly server?: number
+  /** The departure cannot have harmed safety here, so it is only a warning. */
+  readonly isHarmless?: boolean
+}
+
+const HOLDS = { kind: 'holds' } as const
+
+/** The step shows no violation: it obeys the rule, or a correct program could have written it. */
+export const holds = (): Judgment<never> => HOLDS
+
+/** The trace lacks what the rule needs at this step. The report lists the rule as not checked. */
+export const unchecked = (missing: MissingEvidence): Judgment<never> => ({ kind: 'unchecked', missing })
+
+/** The step breaks the rule. */
+export const violates = <Details extends object>(
+  details: Details,
+  options: ViolationOptions = {},
+): Judgment<Details> => ({ kind: 'violates', details, ...options })

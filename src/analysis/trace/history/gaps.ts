@@ -1,0 +1,60 @@
+// Finds where a trace may have lost lines, so that rules do not blame a program for what the trace leaves out.
+
+import type { TraceEvent } from '../event.ts'
+import type { SendReceivePairing } from '../order/message-pairing.ts'
+import type { TraceMessage } from '../parsed-line.ts'
+
+/** This many messages that were received but never sent show that lines are lost throughout the run. */
+const MIN_PROOFS_OF_LOSS = 3
+/** A long run needs more proofs for that: one for this many distinct messages. */
+const MESSAGES_PER_PROOF_OF_LOSS = 500
+
+/** Returns a test for whether lines of an event's server may be missing directly before the event. */
+export function findGaps(
+  events: readonly TraceEvent[],
+  pairing: SendReceivePairing,
+): (event: TraceEvent) => boolean {
+  const proofs = findProofsOfLoss(events, pairing)
+  const isLossyThroughout =
+    proofs.length >= Math.max(MIN_PROOFS_OF_LOSS, pairing.equals.length / MESSAGES_PER_PROOF_OF_LOSS)
+  if (isLossyThroughout) return () => true
+  if (proofs.length === 0) return ({ followsGap }) => followsGap
+
+  const lossyTerms = new Set(proofs.map(({ peer, message }) => `${peer} ${message?.term}`))
+  return ({ followsGap, node, before, after }) =>
+    followsGap || lossyTerms.has(`${node} ${before.term}`) || lossyTerms.has(`${node} ${after.term}`)
+}
+
+/**
+ * Returns the receipts of messages that were never sent. Each proves that the sender lost a line in the message's
+ * term, provided that the sender logs such messages at all and that its lines had not ended by then.
+ */
+function findProofsOfLoss(events: readonly TraceEvent[], { equals }: SendReceivePairing): TraceEvent[] {
+  const loggedSends = listLoggedSends(events)
+  const lastLineTimes = new Map(events.map(({ node, at }) => [node, at]))
+  return equals
+    .filter(({ sent }) => sent.length === 0)
+    .map(({ received }) => events[received[0] ?? 0] as TraceEvent)
+    .filter(({ peer, message, isLoggedBeforeHandling, at }) => {
+      if (isLoggedBeforeHandling || !message?.term || message.kind === 'Other') return false
+      return loggedSends.has(sendClassOf(peer, message)) && at <= (lastLineTimes.get(peer) ?? 0)
+    })
+}
+
+/** Returns the classes of messages whose sending the trace shows. It is empty if sends cannot be paired. */
+function listLoggedSends(events: readonly TraceEvent[]): Set<string> {
+  const classes = new Set<string>()
+  const repliesToUnknownPeer = events.some(({ peer, reply }) => reply !== null && peer < 0)
+  if (repliesToUnknownPeer) return classes
+  for (const { kind, node, message, reply } of events) {
+    const sent = kind === 'send' ? message : reply
+    if (sent !== null) classes.add(sendClassOf(node, sent))
+  }
+  return classes
+}
+
+/** Heartbeats are a class of their own, since a program may log only the requests that carry entries. */
+function sendClassOf(sender: number, message: TraceMessage): string {
+  const isHeartbeat = message.kind === 'AppendEntries' && message.entries?.length === 0
+  return `${sender} ${message.kind} ${isHeartbeat}`
+}
