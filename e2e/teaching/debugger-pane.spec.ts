@@ -86,7 +86,7 @@ test('a presented trace shows the rule that it breaks', async ({ page }) => {
   await page.getByRole('button', { name: 'Try an example' }).click()
   await expect(serverButton(page, 1)).toBeVisible()
   await page.keyboard.press('p')
-  await paneButton(page).click()
+  await choosePresentationTool(page, 'Show or hide the algorithm')
   await expect(pane(page).getByRole('heading', { name: /violates a rule$/ })).toBeVisible()
   await expect(pane(page).getByRole('img', { name: 'Broken:' })).toBeVisible()
 })
