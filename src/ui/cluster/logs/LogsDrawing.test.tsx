@@ -67,3 +67,10 @@ test('it uses only the elements that an export can copy', () => {
     [...used].filter((name) => !['g', 'rect', 'circle', 'path', 'text', 'title'].includes(name)),
   ).toEqual([])
 })
+
+test.for([0, 40, 58, 90])('a pane that is only %i pixels wide still gives valid SVG', (width) => {
+  const rects = [...draw({ width, height: width }).querySelectorAll('rect')]
+  const sizes = rects.flatMap((rect) => [rect.getAttribute('width'), rect.getAttribute('height')])
+  expect(sizes.length).toBeGreaterThan(0)
+  expect(sizes.filter((size) => Number(size) < 0)).toEqual([])
+})

@@ -154,7 +154,7 @@ const CellDrawing = memo(function CellDrawing(props: CellProps<LogCell>) {
           className="logs-snapshot-rim"
           x={2}
           y={2}
-          width={box.width - 4}
+          width={Math.max(0, box.width - 4)}
           height={Math.max(0, box.height - 4)}
           rx={3}
         />

@@ -32,7 +32,9 @@ const colorOf = (term: number | undefined) => (term === undefined ? undefined : 
 
 /** A shape of one element is placed by its coordinates, which costs the browser much less than a transform. */
 function ShapeDrawing({ shape, minFontSize }: { readonly shape: Shape; readonly minFontSize: number }) {
-  if (shape.opacity <= 0) return null
+  // A pane that is too small for its picture can leave a box with a negative size, which SVG rejects.
+  const hasNoRoom = shape.kind !== 'path' && (shape.box.width < 0 || shape.box.height < 0)
+  if (shape.opacity <= 0 || hasNoRoom) return null
   const opacity = opacityAttribute(shape.opacity)
   switch (shape.kind) {
     case 'path':

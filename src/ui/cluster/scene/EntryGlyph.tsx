@@ -29,6 +29,7 @@ interface Props {
 /** Draws a log entry with its top left corner at the origin. It looks the same in a log, a message and an export. */
 export const EntryGlyph = memo(function EntryGlyph(props: Props) {
   const { look, term, width, height } = props
+  if (width < 0 || height < 0) return null
   const rx = Math.min(7, 0.2 * height)
   return (
     <g className={`scene-entry ${look}`} style={look === 'command' ? undefined : { color: termColor(term) }}>
