@@ -65,7 +65,7 @@ function isHeartbeatWithoutEffect(step: TraceStep, logBefore: Log, logAfter: Log
 }
 
 /** A refusal of a request that matched the log. */
-export interface NeedlessRefusal {
+type NeedlessRefusal = {
   readonly peer: number
   readonly prev: RecordedEntryId
   /** The earlier acknowledgment that shows the match, or `null` if the log itself shows it. */

@@ -144,7 +144,7 @@ function nameTrigger({ step, request }: Deletion): DeletionTrigger {
 }
 
 /** An entry that a follower should have stored or deleted when it accepted a request. */
-export interface StorageFault {
+type StorageFault = {
   readonly peer: number
   readonly entry: RecordedEntryId
   readonly fault: 'missing' | 'keptAfterConflict'

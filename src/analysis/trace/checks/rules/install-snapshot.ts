@@ -8,7 +8,7 @@ import { holds, type Judgment, violates } from './judgment.ts'
 import { changes, defineRule, oncePerRun, receives } from './rule.ts'
 
 /** What is wrong with a snapshot. */
-export interface SnapshotFault {
+type SnapshotFault = {
   readonly fault: 'wrongTerm' | 'keptAfterConflict' | 'uncommitted'
   /** The snapshot's lastIncludedIndex and lastIncludedTerm. */
   readonly index: number

@@ -184,7 +184,7 @@ const commitsOnMajority = defineRule({
 })
 
 /** An entry that was committed with too few `supporters` among the `servers`. */
-export interface CommitShortfall {
+type CommitShortfall = {
   readonly index: number
   readonly servers: number
   readonly supporters: readonly number[]
