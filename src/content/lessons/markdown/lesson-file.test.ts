@@ -111,6 +111,7 @@ test.for<[from: string, to: string, line: number, id: string]>([
   ['<!-- A note. -->', '### Why?', 12, 'questionLacksAnswer'],
   ['## Second', '## Second {#first}', 21, 'duplicateStepId'],
   ['- [ ] No', '- [x] No', 21, 'severalCorrectOptions'],
+  ['Some text.', 'Some text.\n\n### Why?\n\n1. A hint.', 21, 'hintsWithoutGoal'],
   ['Some text.', 'x'.repeat(601), 21, 'stepTextTooLong'],
 ])('reports a mistake with its line: %s → %s', ([from, to, line, id]) =>
   expect(parseLessonFile(EXAMPLE.replace(from, to))).toEqual({

@@ -193,6 +193,13 @@ export function splitStepText({ paragraphs, prompt }: SectionText, hasQuestion: 
  */
 export function readQuestion(source: QuestionSource): TourQuestion {
   const [question, other] = Object.values(QUESTION_SYNTAXES).flatMap((syntax) => syntax.read(source) ?? [])
+  if (question !== undefined && question.kind !== 'goal' && source.hints.length > 0)
+    throw new MarkdownError(
+      source.line,
+      t(
+        /* id: hintsWithoutGoal */ 'A list below the question is read as hints, which only a goal can have. Start each option with “- [ ]”, or write the list as paragraphs.',
+      ),
+    )
   if (question !== undefined && other === undefined) return question
   throw new MarkdownError(
     source.line,
