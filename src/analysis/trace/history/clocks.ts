@@ -13,6 +13,7 @@ export class ServerClocks {
   readonly isInOrder: boolean
   /** Whether the file or its timestamps order the lines of different servers. */
   readonly hasOrder: boolean
+  readonly hasTimestamps: boolean
   /** Whether the order of the lines contradicts the messages, or cannot be checked against them. */
   private readonly mayBeSkewed: boolean
   /** Upper bounds, in µs, on how far one server's clock is ahead of another's. */
@@ -25,9 +26,9 @@ export class ServerClocks {
     terms: TermRecords,
   ) {
     const serverSwitches = events.filter(({ node }, i) => i > 0 && node !== events[i - 1]?.node).length
-    const hasTimestamps = events.some(({ at }) => at !== events[0]?.at)
+    this.hasTimestamps = events.some(({ at }) => at !== events[0]?.at)
     this.isInOrder = pairing.isInOrder && serverSwitches >= servers.length
-    this.hasOrder = this.isInOrder || servers.length === 1 || hasTimestamps
+    this.hasOrder = this.isInOrder || servers.length === 1 || this.hasTimestamps
 
     const delays = measureRequestDelays(events, pairing, steps, terms)
     // No request arrives before it is sent, so its apparent delay bounds the lead of the receiver's clock.

@@ -27,6 +27,7 @@ export class TraceHistory {
   readonly lateServers: ReadonlySet<number>
   /** Whether the file or its timestamps order the lines of different servers. */
   readonly hasOrder: boolean
+  readonly hasTimestamps: boolean
   /** Whether some message was received more often than it was sent. */
   readonly hasDuplicates: boolean
   /** Whether some handler wrote its line only after its reply had arrived. */
@@ -57,6 +58,7 @@ export class TraceHistory {
 
     this.clocks = new ServerClocks({ events, servers }, pairing, steps, this.terms)
     this.hasOrder = this.clocks.hasOrder
+    this.hasTimestamps = this.clocks.hasTimestamps
     this.hasDuplicates = hasDuplicatedMessage(pairing)
     this.hasLateLines = this.clocks.isInOrder && !this.hasDuplicates && hasReceiptAboveItsSend(pairing)
     this.recordHeardMatches(findSendingSteps(events, pairing, steps))

@@ -27,6 +27,7 @@ const REPLY_NAME = /reply|respons|resp$|result|res$|ack$|answer|ok$|granted|rpcr
 // Patterns for normalized field names, best first. Three letters are initials, as in `pLI` for prevLogIndex.
 const TERM = [
   /^term$/,
+  /^(cur(rent)?)?term(num(ber)?|no|id)$/,
   /^(?!.*(log|prev|last|conflict|snap|includ|entr|commit|req|^x)).*term$/,
   /^(epoch|view)$/,
 ]

@@ -11,6 +11,7 @@ import {
   rejectLine,
   requestVote,
   startLine,
+  stateLine,
   type TestTraceLine,
   timeoutLine,
   voteReply,
@@ -32,6 +33,21 @@ const everyHeartbeat = (count: number, linesOf: (round: number) => TestTraceLine
 /** In six lines, S1 becomes leader of term 2 with the vote of S2. */
 const S1_LEADS = at(0, ...clusterStartLines(), ...electionLines(1, 2, 2))
 const S1_PROPOSES = [...S1_LEADS, { node: 1, event: 'propose', log: [2] }]
+
+const loneElections = (count: number) => everyHeartbeat(count, (round) => [timeoutLine(3, round + 3)])
+
+/** S1 and S2 depose each other in turn, each time long after the leader's only heartbeat, if there is one. */
+const takeTurns = (count: number, hasHeartbeat: boolean) => [
+  ...S1_LEADS,
+  ...range(count).flatMap((round) => {
+    const [leader, follower] = round % 2 === 0 ? [1, 2] : [2, 1]
+    const heartbeats = hasHeartbeat ? [acceptLine(follower, leader, appendEntries(round + 2))] : []
+    return [
+      ...at(500 * round + 10, ...heartbeats),
+      ...at(500 * (round + 1), ...electionLines(follower, leader, round + 3)),
+    ]
+  }),
+]
 
 /** S3 has none of the leader's eight entries, and rejects each request. */
 function rejections(prevLogIndexOf: (round: number) => number, isHeard = (_round: number) => true) {
@@ -136,13 +152,47 @@ export const PROGRESS_EXAMPLES: { readonly [Rule in TraceRuleId]?: readonly Prog
       innocent: { 'a timer that fires on time despite a refused vote': refusals(1, 1200) },
     },
   ],
+  MajorityResponds: [
+    {
+      finding:
+        '7 warning: The run ends without progress: from here on, S3 held 9 elections, and nobody answered.',
+      lines: [...S1_LEADS, ...loneElections(9)],
+      innocent: {
+        'a few unanswered elections': [...S1_LEADS, ...loneElections(3)],
+        'servers that have crashed': [
+          ...S1_LEADS,
+          ...at(1, { node: 1, event: 'crash' }, { node: 2, event: 'crash' }),
+          ...loneElections(9),
+        ],
+        'one server that is cut off while the others go on': [
+          ...S1_LEADS,
+          ...loneElections(9),
+          ...at(1000, acceptLine(2, 1, appendEntries(2)), receiveLine(1, 2, appendReply(2))),
+        ],
+      },
+    },
+  ],
+  LeadersStayInOffice: [
+    {
+      finding: '8 warning: 5 leaders in a row were deposed by their own followers, starting in term 2.',
+      lines: takeTurns(5, true),
+      innocent: {
+        'two changes of leader': takeTurns(2, true),
+        'followers that the leader never reached': takeTurns(5, false),
+      },
+    },
+  ],
   ElectionsSucceed: [
     {
       finding: '6 warning: 6 elections in a row produced no leader, starting in term 2.',
       lines: failedElections(6, splitVote),
       innocent: {
         'a few split votes': failedElections(3, splitVote),
-        'an isolated server that keeps timing out': failedElections(8, (term) => [timeoutLine(1, term)]),
+        'an isolated server that keeps timing out': [
+          ...failedElections(8, (term) => [timeoutLine(1, term)]),
+          stateLine(2),
+          stateLine(3),
+        ],
       },
     },
     {

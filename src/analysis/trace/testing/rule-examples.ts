@@ -104,6 +104,16 @@ export const SERVER_RULE_EXAMPLES = {
       '6 problem: S1 applied entry 2 twice.',
       [...COMMITTED, applyLine(1, 1), applyLine(1, 2), applyLine(1, 2)],
     ],
+    [
+      '8 problem: S1 applied entry 3 twice.',
+      [
+        ...COMMITTED,
+        ...[1, 2, 3].map((index) => applyLine(1, index)),
+        acceptLine(1, 2, appendEntries(2, [3, 1], [], 2), { term: 2, commit: 2 }),
+        applyLine(1, 3),
+        acceptLine(1, 2, appendEntries(2, [3, 1], [], 3), { commit: 3 }),
+      ],
+    ],
   ],
   RejectsStaleTerm: [
     [
@@ -277,6 +287,16 @@ export const LOG_RULE_EXAMPLES = {
     [
       '7 problem: S1 appended entry 2 with term 1, though it is the leader of term 2.',
       [...S1_LEADS_WITH_ENTRY, { ...S1_PROPOSES, log: [1, 1] }],
+    ],
+  ],
+  OnlyLeaderSendsRequests: [
+    [
+      '8 problem: S1 sent AppendEntries in term 3, though it had stepped down on entering that term.',
+      [
+        ...S1_LEADS,
+        receiveLine(1, 3, appendReply(3, false), { term: 3, vote: null, role: 'follower' }),
+        sendLine(1, 2, appendEntries(3)),
+      ],
     ],
   ],
   RequestMatchesLeader: [

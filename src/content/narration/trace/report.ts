@@ -1,3 +1,4 @@
+import { findRootCauses } from '#analysis/trace/checks/causes.ts'
 import { checkTrace } from '#analysis/trace/checks/checker.ts'
 import type {
   TraceFinding,
@@ -50,7 +51,7 @@ export interface ReportedTraceProblem extends TraceProblemSummary {
   readonly algorithmRule: RuleId | null
   /** The numbers of the later lines that break the same rule. */
   readonly again: number[]
-  /** The first violation of each property in Figure 3 that followed it in the same run. */
+  /** The properties in Figure 3 whose first explained violation it led to, directly or through another. */
   readonly then: TraceProblemSummary[]
 }
 
@@ -64,26 +65,14 @@ interface ReportedUncheckedRules extends UncheckedRules {
 /** Builds the report for a parsed trace, grouping related findings. Runs the checker unless `verdict` is given. */
 export function buildTraceReport(trace: ParsedTrace, verdict: TraceVerdict = checkTrace(trace)): TraceReport {
   const { names, events, unreadable, conventions } = trace
-  const problems: ReportedTraceProblem[] = []
-  const warnings: ReportedTraceProblem[] = []
-  /** The first problem in each run, or `null` if that repeats one from an earlier run. */
-  const rootCauses = new Map<number, ReportedTraceProblem | null>()
-  for (const finding of verdict.findings) {
-    const { rule, severity, run, line } = finding
-    const list = severity === 'warning' ? warnings : problems
-    const same = list.find((other) => other.rule === rule)
-    const isExplained = severity === 'consequence' && rootCauses.has(run)
-    const cause = problems.find((problem) => problem.line === line) ?? rootCauses.get(run)
-    if (same !== undefined) {
-      if (line !== (same.again.at(-1) ?? same.line)) same.again.push(line)
-    } else if (!isExplained) list.push(describeTraceFinding(trace, finding))
-    else if (cause && !cause.then.some((other) => other.rule === rule)) {
-      const { node, section, sentence } = describeTraceFinding(trace, finding)
-      cause.then.push({ line, node, rule, section, sentence })
-    }
-    if (severity !== 'warning' && !rootCauses.has(run))
-      rootCauses.set(run, same ? null : (problems.at(-1) ?? null))
-  }
+  const problems = groupFindings(
+    trace,
+    verdict.findings.filter(({ severity }) => severity !== 'warning'),
+  )
+  const warnings = groupFindings(
+    trace,
+    verdict.findings.filter(({ severity }) => severity === 'warning'),
+  )
   const notChecked = verdict.unchecked.map((unchecked) => describeUncheckedRules(unchecked, trace.format))
   return {
     servers: names.length,
@@ -94,6 +83,38 @@ export function buildTraceReport(trace: ParsedTrace, verdict: TraceVerdict = che
     unreadable,
     conventions,
   }
+}
+
+/**
+ * Lists the first violation of each rule, with the later ones under `again`. The first violation that has consequences
+ * is listed as well, with those under `then`, because an earlier one may have done no harm.
+ */
+function groupFindings(trace: ParsedTrace, findings: readonly TraceFinding[]): ReportedTraceProblem[] {
+  const rootCauses = findRootCauses(findings)
+  const harmful = new Set(rootCauses.values())
+  const items = new Map<TraceFinding, ReportedTraceProblem>()
+  const firstOfRule = new Map<TraceRuleId, ReportedTraceProblem>()
+  const rulesShownWithHarm = new Set<TraceRuleId>()
+  const propertiesShown = new Set<TraceRuleId>()
+  for (const finding of findings) {
+    const { rule, line } = finding
+    const root = rootCauses.get(finding)
+    const cause = root && items.get(root)
+    const first = firstOfRule.get(rule)
+    const isFirstWithHarm = harmful.has(finding) && !rulesShownWithHarm.has(rule)
+    if (root !== undefined && propertiesShown.has(rule)) continue
+    if (cause !== undefined) {
+      const { node, section, sentence } = describeTraceFinding(trace, finding)
+      cause.then.push({ line, node, rule, section, sentence })
+      propertiesShown.add(rule)
+    } else if (first === undefined || isFirstWithHarm) {
+      const item = describeTraceFinding(trace, finding)
+      items.set(finding, item)
+      firstOfRule.set(rule, first ?? item)
+      if (isFirstWithHarm) rulesShownWithHarm.add(rule)
+    } else if (line !== (first.again.at(-1) ?? first.line)) first.again.push(line)
+  }
+  return [...items.values()]
 }
 
 /** Explains one finding in the traced program's own server names and numbering. */
@@ -114,7 +135,7 @@ export function describeTraceFinding<Rule extends TraceRuleId>(
     section,
     sentence,
     detail,
-    hint,
+    hint: typeof hint === 'string' ? hint : hint(details),
     field,
     algorithmRule,
     again: [],
@@ -190,9 +211,12 @@ const MISSING_EVIDENCE_TEXT: Readonly<Record<MissingEvidence, readonly [reason: 
     ),
   ],
   order: [t('The order of lines from different servers is unknown.'), t('Add a “t” field to every line.')],
+  timestamps: [t('The heartbeat interval cannot be measured.'), t('Add a “t” field to every line.')],
   heartbeats: [
-    t('The heartbeat interval cannot be measured.'),
-    t('Add a “t” field to every line, and record heartbeats too.'),
+    t('Too few heartbeats arrived within one term to measure their interval.'),
+    t(
+      'Either the trace leaves heartbeats out, or leaders send them too rarely to keep followers from timing out.',
+    ),
   ],
 }
 

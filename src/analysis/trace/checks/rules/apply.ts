@@ -131,7 +131,7 @@ const appliesInOrder = defineRule({
     const goesBack = index <= lastIndex
     const stepsSince = listStepsAfter(lastApply, step)
     if (stepsSince.some(({ followsGap }) => followsGap)) return unchecked('previousLine')
-    if (goesBack && stepsSince.some(mayHideRestart)) return unchecked('previousLine')
+    if (goesBack && stepsSince.some((other) => mayHideRestart(other, index))) return unchecked('previousLine')
 
     const snapshotIndexes = listRestorableSnapshots({ lastApply, apply: step, stepsSince }, history)
     if (goesBack) return violates({ index, lastIndex }, { isHarmless: startsOver(index, snapshotIndexes) })
@@ -159,9 +159,14 @@ function listStepsAfter(start: TraceStep, end: TraceStep): TraceStep[] {
   return steps
 }
 
-/** commitIndex is volatile, so it falls at a restart that was not logged. */
-function mayHideRestart({ commit, oldCommit }: TraceStep): boolean {
-  return (commit ?? 0) < (oldCommit ?? 0)
+/**
+ * commitIndex is volatile, so it falls at a restart that was not logged. But a restarted server applies its log from
+ * the start. One that copies a lower leaderCommit and goes on right after it has only followed the request.
+ */
+function mayHideRestart({ commit, oldCommit, leaderCommit, log }: TraceStep, appliedIndex: number): boolean {
+  if (commit === null || oldCommit === null || commit >= oldCommit) return false
+  const skipsCommittedEntries = log !== null && commit > log.base && appliedIndex === commit + 1
+  return !(commit === leaderCommit && skipsCommittedEntries)
 }
 
 /** Two successive `apply` steps of a server, and its steps after the first up to the second. */

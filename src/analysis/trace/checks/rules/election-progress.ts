@@ -21,6 +21,7 @@ const heartbeatResetsTimer = defineRule({
   needs: ['isAfterHandling'],
   check({ event, lastLeaderContact }, history) {
     const interval = history.habits.heartbeatMicros
+    if (!history.hasTimestamps) return unchecked('timestamps')
     if (lastLeaderContact === null || interval === null) return unchecked('heartbeats')
     if (!hadSteadyHeartbeats(lastLeaderContact, event.at, interval)) return holds()
     const micros = event.at - lastLeaderContact.event.at
@@ -144,7 +145,8 @@ function mayResetTimer(step: TraceStep): boolean {
 /** Whether a step denies a vote, or receives a request from the leader of an earlier term. */
 function refusesRequest(step: TraceStep): boolean {
   if (receives(step, 'RequestVote')) return step.accepted === false
-  return isLeaderRequest(step.received) && (step.messageTerm ?? 0) < (step.term ?? 0)
+  const { received, messageTerm, term } = step
+  return isLeaderRequest(received) && messageTerm !== null && term !== null && messageTerm < term
 }
 
 /** Returns `null` if the run has too few undisturbed timeouts, or no timestamps. */

@@ -27,6 +27,7 @@ export type MissingEvidence =
   | 'members'
   | 'otherServers'
   | 'applies'
+  | 'timestamps'
   | 'heartbeats'
   | 'order'
 

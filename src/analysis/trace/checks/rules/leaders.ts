@@ -31,6 +31,26 @@ const showsEntryTerms = oncePerRun(({ steps }) =>
 )
 
 /**
+ * Only a term's leader sends AppendEntries and InstallSnapshot in it. A deposed leader that is still sending must not
+ * put its new term into a request. The sender's own lines have to show that it was a follower throughout that term.
+ */
+const onlyLeaderSendsRequests = defineRule({
+  section: '§5.2',
+  severity: 'problem',
+  when: ({ event }) => isLeaderRequest(event.message),
+  needs: ['messageTerm', 'peer'],
+  check(step, history) {
+    const { messageTerm: term } = step
+    const sender = step.received ? step.peer : step.node
+    const { steps, hasGap: mayLackLines } = history.inTerm(sender, term)
+    const wasDeposedByTerm = steps[0]?.oldRole === 'leader' && !steps[0].event.starts
+    if (!wasDeposedByTerm || !steps.every(({ role }) => role === 'follower')) return holds()
+    if (mayLackLines) return unchecked('previousLine')
+    return violates({ term, kind: step.event.message?.kind }, { server: sender })
+  },
+})
+
+/**
  * Send AppendEntries with the leader's own entries and commitIndex. A request is checked where it is sent, or
  * else where it is received. The leader may be further along than its lines have shown.
  */
@@ -228,6 +248,7 @@ function isOutsideReplyHandler(step: TraceStep, { recordedKinds }: TraceHistory)
 /** The rules about what a leader appends, sends and commits. */
 export const LEADER_RULES = {
   AppendsInOwnTerm: appendsInOwnTerm,
+  OnlyLeaderSendsRequests: onlyLeaderSendsRequests,
   RequestMatchesLeader: requestMatchesLeader,
   CommitsOwnTerm: commitsOwnTerm,
   CommitsOnMajority: commitsOnMajority,

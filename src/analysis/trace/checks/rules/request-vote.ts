@@ -213,7 +213,10 @@ const votesForUpToDateLog = defineRule({
     if (own === null) return unchecked('log')
     const isLogKnown = step.log !== null
     if (isLessUpToDate(theirs, own) && !mayRepeatValidVote(step, theirs, history))
-      return violates({ peer: step.peer, own, theirs, isLogKnown }, { at: step.decidingStep })
+      return violates(
+        { peer: step.peer, term: step.messageTerm ?? step.term, own, theirs, isLogKnown },
+        { at: step.decidingStep },
+      )
     return isLogKnown ? holds() : unchecked('log')
   },
 })

@@ -3,6 +3,7 @@ import { CONSISTENCY_CHECK_RULES } from './append-entries-consistency.ts'
 import { FOLLOWER_LOG_RULES } from './append-entries-log.ts'
 import { APPLY_RULES } from './apply.ts'
 import { CANDIDATE_RULES } from './candidates.ts'
+import { CLUSTER_PROGRESS_RULES } from './cluster-progress.ts'
 import { ELECTION_PROGRESS_RULES } from './election-progress.ts'
 import { SNAPSHOT_RULES } from './install-snapshot.ts'
 import { LEADER_RULES } from './leaders.ts'
@@ -25,4 +26,5 @@ export const TRACE_RULES = {
   ...SAFETY_RULES,
   ...ELECTION_PROGRESS_RULES,
   ...REPLICATION_PROGRESS_RULES,
+  ...CLUSTER_PROGRESS_RULES,
 }

@@ -30,7 +30,7 @@ export const ELECTION_FINDINGS = {
     name: t('the election restriction'),
     field: 'VoteGranted',
     hint: t(
-      'In the RequestVote handler, compare lastLogTerm first, and lastLogIndex only if the terms are equal.',
+      'Check that every path that grants a vote compares the logs: lastLogTerm first, and lastLogIndex only if the terms are equal.',
     ),
     describe: (server, { peer, own, theirs, isLogKnown }, f) => [
       t(

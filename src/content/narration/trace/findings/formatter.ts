@@ -42,8 +42,8 @@ interface TraceRuleText<Rule extends TraceRuleId> {
   readonly name: string
   /** The trace field to highlight, if a single one is at fault. */
   readonly field?: string
-  /** Which part of the implementation to inspect. */
-  readonly hint: string
+  /** Which part of the implementation to inspect. It names only causes that the evidence allows. */
+  readonly hint: string | ((details: TraceFindingDetails<Rule>) => string)
   /** `server` is the name of the server at fault. The detail gives the evidence or the consequence. */
   readonly describe: (
     server: string,

@@ -1,3 +1,4 @@
+import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { describeDuration } from '../../sentence.ts'
 import type { TraceRuleTexts } from './formatter.ts'
@@ -24,7 +25,7 @@ export const PROGRESS_FINDINGS = {
   HeartbeatResetsTimer: {
     name: t('heartbeats reset the election timer'),
     hint: t(
-      'Reset the election timer on every AppendEntries request from the current leader, even one that is rejected.',
+      'Either a request from the leader does not reset the election timer, or a timer that has already fired still starts an election after the reset. Check both.',
     ),
     describe: (server, { peer, micros, interval }, f) => [
       t('{server} timed out {duration} after hearing from its leader, {leader}.', {
@@ -55,9 +56,14 @@ export const PROGRESS_FINDINGS = {
   },
   ElectionsSucceed: {
     name: t('elections produce a leader'),
-    hint: t(
-      'Choose a new random timeout for each election, from a range much wider than the round-trip time. Also check how votes are counted.',
-    ),
+    hint: ({ cause }) =>
+      cause === 'splitVote'
+        ? t(
+            /* id: traceHintSplitVote */ 'Check that each election gets a new random timeout, from a range much wider than the round-trip time, and that votedFor is cleared in each new term.',
+          )
+        : t(
+            /* id: traceHintMajorityIgnored */ 'Check how votes are counted. A candidate wins as soon as a majority, including itself, has voted for it, without waiting for the other replies.',
+          ),
     describe: (_, { cause, term, count }, f) => [
       t('{count} elections in a row produced no leader, starting in term {term}.', {
         count,
@@ -66,6 +72,49 @@ export const PROGRESS_FINDINGS = {
       cause === 'splitVote'
         ? t('Each time, several candidates ran at once and split the vote.')
         : t('Each time, a candidate received votes from a majority but did not become leader.'),
+    ],
+  },
+  MajorityResponds: {
+    name: t('a majority keeps responding'),
+    hint: t(
+      'A server that is merely cut off would still time out, unless it leads. So these servers were stopped, lost their lines, or are blocked. If the test did not stop them, look for a deadlock after their last lines.',
+    ),
+    describe: (server, { count, lastActions }, f) => [
+      t(
+        'The run ends without progress: from here on, {server} held {count} elections, and nobody answered.',
+        {
+          server,
+          count,
+        },
+      ),
+      joinSentences(
+        ...lastActions.map(({ node, kind }) =>
+          t('{server} fell silent after a line of type “{event}”.', { server: f.server(node), event: kind }),
+        ),
+      ),
+    ],
+  },
+  LeadersStayInOffice: {
+    name: t('leaders stay in office'),
+    hint: ({ wasHeartbeatOverdue }) =>
+      wasHeartbeatOverdue
+        ? t(
+            'Either heartbeats are too rare for the election timeout, or the network lost or delayed them. Check that a leader keeps sending them, several times per timeout.',
+          )
+        : t(
+            'The next heartbeat was not even due. Check that every request from the leader resets the election timer, and that the timeout is several heartbeat intervals long.',
+          ),
+    describe: (_, { term, count, silence }, f) => [
+      t('{count} leaders in a row were deposed by their own followers, starting in term {term}.', {
+        count,
+        term: f.term(term),
+      }),
+      t(
+        'Each leader was running and within reach. The followers typically timed out {duration} after last hearing from it.',
+        {
+          duration: describeDuration(silence),
+        },
+      ),
     ],
   },
   LeaderMakesProgress: {

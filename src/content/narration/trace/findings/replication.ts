@@ -204,6 +204,19 @@ export const REPLICATION_FINDINGS = {
       t('Another leader may have created a different entry with the same index and term.'),
     ],
   },
+  OnlyLeaderSendsRequests: {
+    name: t('only a leader sends AppendEntries'),
+    field: 'Term',
+    hint: t('Build the whole request under the lock, after checking that the server is still the leader.'),
+    describe: (server, { term, kind }, f) => [
+      t('{server} sent {message} in term {term}, though it had stepped down on entering that term.', {
+        server,
+        message: f.message(kind),
+        term: f.term(term),
+      }),
+      t('The receiver takes it for that term’s leader, and can replace committed entries with the sender’s.'),
+    ],
+  },
   RequestMatchesLeader: {
     name: t('requests match the leader’s state'),
     hint: t('Build the whole request under the lock, after checking that the server is still the leader.'),

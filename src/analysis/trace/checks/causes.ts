@@ -1,0 +1,103 @@
+// Links a violation of a property in Figure 3 to the earlier mistake that explains it. Coming first is no
+// evidence: the two must be on one line, or concern the same election or the same entry.
+
+import type { TraceFinding, TraceFindingDetails, TraceRuleId } from './finding.ts'
+
+/** An inclusive range of terms or of log indexes. */
+type Range = readonly [first: number, last: number]
+
+/** What a finding puts at risk, or shows to be damaged. */
+interface Damage {
+  /** The terms that may have two leaders. */
+  readonly terms?: Range
+  /** A server that may lead a term without a committed entry. */
+  readonly election?: { readonly candidate: number; readonly term: number | null }
+  /** The entries that may be lost or differ. */
+  readonly indexes?: Range
+}
+
+type DamageByRule = {
+  readonly [Rule in TraceRuleId]?: (details: TraceFindingDetails<Rule>, node: number) => Damage
+}
+
+const inTerm = ({ term }: { term: number }): Damage => ({ terms: [term, term] })
+const atIndex = ({ index }: { index: number }): Damage => ({ indexes: [index, index] })
+const atIndexes = ({ first, last }: { first: number; last: number }): Damage => ({ indexes: [first, last] })
+
+const RISKS: DamageByRule = {
+  TermIncreases: ({ term, oldTerm }) => ({ terms: [term, oldTerm] }),
+  VoteIsKept: inTerm,
+  VotesOncePerTerm: inTerm,
+  RecordsVote: inTerm,
+  ElectedByMajority: ({ term }, candidate) => ({ ...inTerm({ term }), election: { candidate, term } }),
+  OnlyLeaderSendsRequests: inTerm,
+  ElectionSafety: inTerm,
+  VotesForUpToDateLog: ({ peer, term }) => ({ election: { candidate: peer, term } }),
+  LogIsKept: atIndexes,
+  DeletesOnlyConflicts: atIndexes,
+  LeaderAppendOnly: atIndexes,
+  ConsistencyCheck: ({ prev }) => ({ indexes: [prev.index, prev.index + 1] }),
+  StoresEntries: ({ entry }) => atIndex(entry),
+  AppendsOnlyLeaderEntries: atIndex,
+  AppendsInOwnTerm: atIndex,
+  FollowerCommitIndex: ({ limit, commit }) => ({ indexes: [limit + 1, commit] }),
+  CommitsOwnTerm: atIndex,
+  CommitsOnMajority: atIndex,
+  AppliesCommitted: atIndex,
+  LogMatching: atIndex,
+  LeaderCompleteness: atIndex,
+}
+
+const SYMPTOMS: DamageByRule = {
+  ElectionSafety: inTerm,
+  LogMatching: (entry) => ({ ...inTerm(entry), ...atIndex(entry) }),
+  LeaderCompleteness: ({ index, term }, candidate) => ({
+    ...atIndex({ index }),
+    election: { candidate, term },
+  }),
+  StateMachineSafety: atIndex,
+}
+
+/** Keeps the search linear in a run that is broken throughout. */
+const MAX_POSSIBLE_CAUSES = 500
+
+/**
+ * Maps each violation of a property in Figure 3 to the finding at the start of its chain of causes. One that nothing
+ * explains is left out.
+ * @param findings In causal order, run by run.
+ */
+export function findRootCauses(findings: readonly TraceFinding[]): Map<TraceFinding, TraceFinding> {
+  const roots = new Map<TraceFinding, TraceFinding>()
+  let earlier: TraceFinding[] = []
+  for (const finding of findings) {
+    if (earlier[0]?.run !== finding.run) earlier = []
+    const isConsequence = finding.severity === 'consequence'
+    const cause = isConsequence ? earlier.find((other) => explains(other, finding)) : undefined
+    if (cause !== undefined) roots.set(finding, roots.get(cause) ?? cause)
+    if (earlier.length < MAX_POSSIBLE_CAUSES) earlier.push(finding)
+  }
+  return roots
+}
+
+/** A repetition of the same violation is not its consequence. */
+function explains(earlier: TraceFinding, consequence: TraceFinding): boolean {
+  if (earlier.rule === consequence.rule) return false
+  if (earlier.line === consequence.line) return true
+  const risk = findDamage(RISKS, earlier)
+  const symptom = findDamage(SYMPTOMS, consequence)
+  return (
+    overlap(risk.terms, symptom.terms) ||
+    overlap(risk.indexes, symptom.indexes) ||
+    isSameElection(risk.election, symptom.election)
+  )
+}
+
+function findDamage<Rule extends TraceRuleId>(table: DamageByRule, finding: TraceFinding<Rule>): Damage {
+  return table[finding.rule]?.(finding.details, finding.node) ?? {}
+}
+
+const overlap = (a?: Range, b?: Range): boolean =>
+  a !== undefined && b !== undefined && a[0] <= b[1] && b[0] <= a[1]
+
+const isSameElection = (a: Damage['election'], b: Damage['election']): boolean =>
+  a !== undefined && a.candidate === b?.candidate && a.term === b.term
