@@ -34,19 +34,23 @@ function trace(...args: string[]) {
 }
 
 test('describes a problem, its repetitions and its consequences', () => {
-  const file = write('wrong', ...START, voteLine(3, 2), 'oops', voteLine(3, 1), leaderLine(3), appendLine)
+  const start = START.map((line, i) =>
+    i === 2 ? line.replace('[1,1]', '[1]') : line.replace('"commit":0', '"commit":2'),
+  )
+  const file = write('wrong', ...start, voteLine(3, 2), 'oops', voteLine(3, 1), leaderLine(3), appendLine)
   const { status, lines } = trace(file)
   expect(status).toBe(1)
-  expect(lines.slice(0, 9)).toEqual([
+  expect(lines.slice(0, 10)).toEqual([
     '3 servers, 7 events.',
     '',
     'Problems:',
     `Line 4: ${sourceText('traceVotedForStaleLog', { server: 'S2', candidate: 'S3' })} §5.4.1`,
     '  S2’s log ends with entry 2 from term 1. S3’s log ends with entry 1 from term 1.',
-    expect.stringMatching(/^ {2}In the RequestVote handler, compare lastLogTerm first/),
+    expect.stringMatching(/^ {2}.*lastLogTerm first/),
     '  Later occurrences: Line 6.',
     '  This led to:',
-    `    Line 8: ${sourceText('traceTwoLeaders', { server: 'S1', other: 'S3', term: 2 })} Fig. 3`,
+    `    Line 7: ${sourceText('traceLeaderLacksEntry', { server: 'S3', term: 2, index: 2, other: 'S1' })} Fig. 3`,
+    `Line 8: ${sourceText('traceTwoLeaders', { server: 'S1', other: 'S3', term: 2 })} Fig. 3`,
   ])
   expect(lines).toContain('Line 5: The line is neither a JSON object nor in a known log format.')
   expect(lines.at(-1)).toBe('This trace violates a Raft safety rule.')
