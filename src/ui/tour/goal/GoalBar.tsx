@@ -40,10 +40,17 @@ export function GoalBar() {
   useGoalClock()
   const question = useTour(({ entries, index }) => entries[index]?.step.question)
   const phase = useTour(({ attempt }) => attempt?.phase)
+  const isAnimating = useTour((tour) => tour.isAnimating)
   const isOpen = useTour(getOpenGoal) !== null
   const frame = useThrottledRunState((state) => state.frame)
   if (question?.kind !== 'goal' || phase === undefined || frame === null)
-    return <div className="action-bar goal-bar" />
+    return (
+      <div className="action-bar goal-bar">
+        {question?.kind === 'goal' && isAnimating && (
+          <p className="goal-status">{t('Watch first. Your turn is next.')}</p>
+        )}
+      </div>
+    )
   return (
     <div
       className="action-bar goal-bar"
@@ -83,10 +90,10 @@ function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAt
     if (isChoosing) return t('Choose an action.')
     if (hasTool) return ''
     if (phase === 'ready') return instruction || t('Make your move with a button here.')
-    if (playing) return instruction
+    if (playing) return instruction || t('Watch what happens…')
     if (hasEnded) return t(/* id: goalRunEnded */ 'The run has stopped. Reset to try again.')
     if (isStuck) return t(/* id: goalDeadEnd */ 'That is a dead end. Reset to try again.')
-    if (suggestsReset) return t(/* id: goalNotYet */ 'Not there yet. Keep going, or reset to start over.')
+    if (suggestsReset) return t(/* id: goalNotYet */ 'Not there yet. If you are stuck, reset and try again.')
     return needsSimultaneousMoves(question)
       ? t(/* id: goalFrozen */ 'Time stands still. Make your next move.')
       : t(/* id: goalPaused */ 'Time is paused. Make your next move, or press Play.')
