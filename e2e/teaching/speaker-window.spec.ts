@@ -100,7 +100,7 @@ test('a goal can be played from the speaker window, or shown with the clicker, a
   const places = await locatePlayButtons()
   await serverButton(speaker, 2).click()
   await expect(serverButton(page, 2, 'candidate')).toBeVisible()
-  await expect(page.locator('.goal-status')).toHaveText(sourceText('goalPaused'))
+  await expect(page.locator('.goal-status')).toHaveText(sourceText('goalFrozen'))
   expect(await locatePlayButtons()).toEqual(places)
   await serverButton(speaker, 3).click()
   await expectPhase('reached')
