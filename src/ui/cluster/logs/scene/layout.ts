@@ -6,7 +6,7 @@ import type { Box } from '../../scene/geometry.ts'
 import { columnX, type LogColumns, layOutColumns } from './columns.ts'
 import { type Erasure, type ErasureSpace, listErasureSpaces, listErasures } from './erasures.ts'
 import type { LogsSceneOptions } from './options.ts'
-import { easeInRequest, listRepairs, type Repair } from './repairs.ts'
+import { easeInRequest, findAbandonedRoom, listRepairs, type Repair, type RepairRoom } from './repairs.ts'
 import { clamp } from './shapes.ts'
 import type { SceneTiming } from './timing.ts'
 
@@ -72,7 +72,8 @@ export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsScene
   const fixedEm = HEIGHT_EM.title + HEIGHT_EM.indexes + HEIGHT_EM.tally
   const hasTitles = height / fontSize >= fixedEm + Math.max(4, frame.servers.length) * HEIGHT_EM.labeledRow
   const top = ((hasTitles ? HEIGHT_EM.title : 0.3) + HEIGHT_EM.indexes) * fontSize
-  const demands = frame.servers.map(({ id }) => measureRow(id, repairs, spaces, timing))
+  const rooms = [...repairs, ...findAbandonedRoom(frame, timing, repairs)]
+  const demands = frame.servers.map(({ id }) => measureRow(id, rooms, spaces, timing))
   const area = { y: top, height: height - top - HEIGHT_EM.tally * fontSize }
   const columns = layOutColumns({ frame, timing, repairs, options, fontSize })
   const { rows, bottom } = stackRows(demands, area, { fontSize, minFontSize, columns })
@@ -139,7 +140,7 @@ interface RowDemand extends Pick<RowLayout, 'emphasis' | 'presence'> {
 
 function measureRow(
   id: number,
-  repairs: readonly Repair[],
+  rooms: readonly RepairRoom[],
   spaces: readonly ErasureSpace[],
   timing: SceneTiming,
 ): RowDemand {
@@ -149,10 +150,10 @@ function measureRow(
     sides[side] = Math.max(sides[side], units)
   }
   let emphasis = 0
-  for (const { leader, focus } of repairs.filter(({ server }) => server === id)) {
+  for (const { leader, focus } of rooms.filter(({ server }) => server === id)) {
     reserve(leader < id, UNITS.lane * focus)
     reserve(leader > id, UNITS.marker * focus)
-    emphasis = focus
+    emphasis = Math.max(emphasis, focus)
   }
   for (const { isAbove, openness } of spaces.filter(({ server }) => server === id)) {
     reserve(isAbove, UNITS.erased * openness)

@@ -2,7 +2,7 @@
 
 import type { AppendEntries } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/network.ts'
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { FactRecord, MessageRecord } from '#core/simulation/records.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { lerp } from '../../scene/geometry.ts'
 import { Backlogs, isReconnection } from './backlogs.ts'
@@ -49,6 +49,38 @@ export function listRepairs(frame: Frame, timing: SceneTiming, selected: number 
     claimed += focus
     return activity === 0 && repair.requests.length === 0 ? [] : [{ ...repair, focus }]
   })
+}
+
+/** The room that a row has been given for a repair. */
+export type RepairRoom = Pick<Repair, 'server' | 'leader' | 'focus'>
+
+/** Returns the room that is still closing after a repair's request was dropped on its way, if there is any. */
+export function findAbandonedRoom(
+  frame: Frame,
+  timing: SceneTiming,
+  repairs: readonly Repair[],
+): RepairRoom[] {
+  const unclaimed = 1 - repairs.reduce((total, { focus }) => total + focus, 0)
+  for (const record of timing.facts.toReversed()) {
+    const remaining = timing.opacityOf(record, 0)
+    if (remaining === 0) break
+    if (record.fact.kind !== 'MessageLost' || record.fact.why !== 'Dropped') continue
+    const request = timing.findLostMessage(record)
+    if (request === undefined || !wasRepairRequest(frame, request)) continue
+    const openness = timing.easeBetween({ event: request.event, at: request.sentAt }, record)
+    return [{ server: request.to, leader: request.from, focus: unclaimed * openness * remaining }]
+  }
+  return []
+}
+
+/** Whether a request would have failed the consistency check, or have erased entries. */
+function wasRepairRequest({ servers }: Frame, { kind, tone, from, to, repairSize }: MessageRecord): boolean {
+  if (repairSize !== undefined) return true
+  const [leader, follower] = [servers[from - 1], servers[to - 1]]
+  if (kind !== 'AppendEntries' || tone === 'heartbeat' || !leader || !follower) return false
+  const index = Math.min(leader.lastIndex, follower.lastIndex)
+  const isCurrent = leader.currentTerm >= follower.currentTerm && follower.state === 'up'
+  return isCurrent && termsDiffer(findTerm(leader, index), findTerm(follower, index))
 }
 
 /** Whether a repair's last step at its follower came while another had the focus. It is then not shown late. */

@@ -1,6 +1,6 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { InFlightMessage } from '#core/simulation/network.ts'
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { FactRecord, MessageRecord } from '#core/simulation/records.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { smoothstep } from '../../scene/geometry.ts'
 import { clamp } from './shapes.ts'
@@ -59,6 +59,19 @@ export class SceneTiming {
     const arrives =
       reply?.event === event && reply.from === server && !reply.lost && reply.unseen === undefined
     return { event, at: arrives ? reply.endsAt : at }
+  }
+
+  /** Returns the message whose loss a fact reports. */
+  findLostMessage({ fact, at }: FactRecord): MessageRecord | undefined {
+    if (fact.kind !== 'MessageLost') return undefined
+    return this.moment.messages.findLast(
+      ({ lost, endsAt, from, to }) => lost && endsAt === at && from === fact.from && to === fact.to,
+    )
+  }
+
+  /** How far `easeAfter` had risen for one event when a later one happened. */
+  easeBetween(earlier: EventTime, later: EventTime): number {
+    return smoothstep((this.ageOf(earlier) - this.ageOf(later)) / EASE_MS)
   }
 
   /** How far a message has come. With reduced motion, it rests at `restingProgress`. */
