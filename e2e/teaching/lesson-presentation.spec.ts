@@ -22,6 +22,8 @@ async function presentLesson(page: Page, id: string, at = 1): Promise<void> {
 
 async function waitForStepText(page: Page): Promise<void> {
   await waitForTourStep(page)
+  // A press while a goal's solution plays would only skip to its end.
+  await expect(page.locator('.goal-bar[data-phase=showing]')).toHaveCount(0, { timeout: 45_000 })
   await expect(tourBar(page).locator('[aria-live=polite]')).toHaveText(/\w/)
 }
 
