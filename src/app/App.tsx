@@ -1,5 +1,6 @@
 import { type ReactElement, StrictMode, useLayoutEffect, useState } from 'react'
 import { setServerNames } from '#core/base/ids.ts'
+import { PAPER_NUMBERING, setDisplayNumbering } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { currentRoute, onNavigation } from '#services/routing/navigation.ts'
@@ -101,6 +102,7 @@ function AppRouter() {
         if (!hasFragmentChanged) return
         // The next page renders before the simulator's effects are cleaned up.
         if (route.kind !== 'cluster' && route.kind !== 'trace') setServerNames([])
+        if (route.kind !== 'trace') setDisplayNumbering(PAPER_NUMBERING)
         setPage(({ key }) => ({ route, key: key + 1 }))
       }),
     [],

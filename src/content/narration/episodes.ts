@@ -1,5 +1,6 @@
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { formatNodeName } from '#core/base/ids.ts'
+import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import { formatNodeList } from './sentence.ts'
@@ -29,7 +30,8 @@ export function describeEpisode(episode: Episode, othersInMark: number): string 
       : t('Replay {count} episodes ({label} and more)', { count: othersInMark + 1, label })
   switch (episode.kind) {
     case 'election': {
-      const { winner, term } = episode
+      const { winner } = episode
+      const term = displayTerm(episode.term)
       return winner === null
         ? t('Replay the undecided election in term {term}', { term })
         : t('Replay the election of {server} in term {term}', { server: formatNodeName(winner), term })

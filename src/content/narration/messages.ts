@@ -1,5 +1,6 @@
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName, type NodeId } from '#core/base/ids.ts'
+import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { msg, t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import type { ClientReply, Message, MessageKind } from '#core/raft/model/messages.ts'
@@ -50,20 +51,22 @@ export function describeMessageContents(message: Message): string {
     case 'RequestVote':
     case 'PreVote':
     case 'TimeoutNow':
-      return t('Term {term}', { term: message.term })
+      return t('Term {term}', { term: displayTerm(message.term) })
     case 'RequestVoteReply':
     case 'PreVoteReply':
       return message.voteGranted
-        ? t('Granted for term {term}', { term: message.requestTerm })
-        : t('Refused for term {term}', { term: message.requestTerm })
+        ? t('Granted for term {term}', { term: displayTerm(message.requestTerm) })
+        : t('Refused for term {term}', { term: displayTerm(message.requestTerm) })
     case 'InstallSnapshot':
-      return t('Up to entry {index}', { index: message.lastIncludedIndex })
+      return t('Up to entry {index}', { index: displayIndex(message.lastIncludedIndex) })
     case 'InstallSnapshotReply':
       return t('{count, plural, one {# byte} other {# bytes}} received', { count: message.received })
     case 'ReadIndex':
       return formatCommandAsInLog({ kind: 'Get', key: message.key })
     case 'ReadIndexReply':
-      return message.readIndex === null ? t('Refused') : t('Index {index}', { index: message.readIndex })
+      return message.readIndex === null
+        ? t('Refused')
+        : t('Index {index}', { index: displayIndex(message.readIndex) })
     case 'AppendEntries': {
       const first = message.entries[0]
       const last = message.entries.at(-1)
@@ -72,8 +75,8 @@ export function describeMessageContents(message: Message): string {
     }
     case 'AppendEntriesReply':
       return message.success
-        ? t('Accepted up to index {index}', { index: message.lastVouchedIndex })
-        : t('Rejected entries after index {index}', { index: message.prevLogIndex })
+        ? t('Accepted up to index {index}', { index: displayIndex(message.lastVouchedIndex) })
+        : t('Rejected entries after index {index}', { index: displayIndex(message.prevLogIndex) })
     case 'ClientRequest':
       return formatCommandAsInLog(message.command)
     case 'ClientReply':

@@ -1,4 +1,5 @@
 import { formatNodeName, type LogIndex, type NodeId } from '#core/base/ids.ts'
+import { displayIndex } from '#core/base/numbering.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { type MessageValues, t, tParts } from '#core/i18n/translate.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
@@ -78,7 +79,9 @@ export const formatPartitionGroups = (groups: readonly (readonly NodeId[])[]): s
 
 /** Formats an inclusive range of log indexes as `entry 5` or `entries 5–7`. */
 export const formatEntryRange = (first: LogIndex, last: LogIndex): string =>
-  first === last ? t('entry {index}', { index: first }) : t('entries {first}–{last}', { first, last })
+  first === last
+    ? t('entry {index}', { index: displayIndex(first) })
+    : t('entries {first}–{last}', { first: displayIndex(first), last: displayIndex(last) })
 
 /** Formats microseconds as milliseconds rounded to one decimal, such as `212.4 ms`. */
 export const describeDuration = (time: number): string => `${(Math.round(time / 100) / 10).toFixed(1)} ms`

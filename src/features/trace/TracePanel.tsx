@@ -9,7 +9,7 @@ import { CausalChainList } from '#ui/cluster/causes/CausalChainList.tsx'
 import { formatInteger, formatServerName } from '#ui/components/format.ts'
 import { tRich } from '#ui/components/rich-message.ts'
 import { useRun, useThrottledRunState } from '#ui/hooks/run-context.ts'
-import { TraceNumberingNote, TraceOutcome, UncheckedTraceParts } from './report/report-sections.tsx'
+import { TraceOutcome, UncheckedTraceParts } from './report/report-sections.tsx'
 import { splitAroundJsonField } from './report/TraceExcerpt.tsx'
 import { TraceConventionsForm } from './TraceConventionsForm.tsx'
 import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
@@ -30,7 +30,7 @@ export function TracePanel() {
   const [last, setLast] = useState(problem)
   if (problem !== null && problem !== last) setLast(problem)
   const followed = problem ?? (last !== null && events < last.events ? last : null)
-  const { playback, result } = useTrace()
+  const { playback } = useTrace()
   const locate = (line: number) => locateTraceLine(playback.metadata, line)
   const describeLocation = (merged: number, server: number) => {
     const { file, line } = locate(merged)
@@ -78,7 +78,6 @@ export function TracePanel() {
           )
         })}
       </ol>
-      {result !== null && <TraceNumberingNote result={result} />}
       {!playback.metadata.hasClock && (
         <p className="trace-note">
           {t('The trace has no usable timestamps, so events are shown 1 ms apart.')}

@@ -2,6 +2,7 @@ import { X } from 'lucide-react'
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
 import { setServerNames } from '#core/base/ids.ts'
+import { PAPER_NUMBERING, setDisplayNumbering } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
@@ -42,11 +43,16 @@ const PANELS: SidePanelTabs = [
 export function TracePlaybackView({ trace }: { trace: PlayableTrace }) {
   const mainRun = useRun()
   const { run, metadata } = trace.playback
-  // Set during render, so that the children use the trace's server names from their first render.
+  // Set during render, so that the children use the trace's server names and numbering from their first render.
   setServerNames(metadata.names)
+  setDisplayNumbering(metadata.numbering)
   useEffect(() => {
     setServerNames(metadata.names)
-    return () => setServerNames([])
+    setDisplayNumbering(metadata.numbering)
+    return () => {
+      setServerNames([])
+      setDisplayNumbering(PAPER_NUMBERING)
+    }
   }, [metadata])
   useEffect(() => {
     run.player.start()

@@ -1,4 +1,5 @@
 import { formatNodeName, serverId } from '#core/base/ids.ts'
+import { displayTerm } from '#core/base/numbering.ts'
 import { activeCatalog, t } from '#core/i18n/translate.ts'
 import type { PlaybackSlowdown } from '#core/scenario/scenario.ts'
 import { termColorToken } from './term-colors.ts'
@@ -29,6 +30,9 @@ export const formatInteger = (n: number): string => n.toLocaleString(activeCatal
 
 /** Returns a server's display name: 3 becomes "S3". */
 export const formatServerName = (id: number): string => formatNodeName(serverId(id))
+
+/** Formats the term of a log entry. Term 0 stands for a term that a trace does not record, and becomes "?". */
+export const formatEntryTerm = (term: number): string => (term === 0 ? '?' : String(displayTerm(term)))
 
 /** Returns the CSS color for a Raft term. Term 0 is gray. */
 export const termColor = (term: number): string =>

@@ -2,6 +2,7 @@
 // `caption-properties.test.ts` picks an oracle by the ID and checks the values, so the wording is free to change.
 
 import { formatNodeName, type LogIndex, type Micros, type NodeId } from '#core/base/ids.ts'
+import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClientCommand, CommandResult } from '#core/raft/model/commands.ts'
@@ -51,7 +52,7 @@ export const remark = (message: string): Claim => ({ id: null, message, values: 
 
 /** Translates a claim and fills in its values. */
 export function formatClaimParts({ message, values }: Claim): SentencePart[] {
-  const formats: Readonly<Record<string, ((value: never) => string) | undefined>> = VALUE_FORMATS
+  const formats: Readonly<Record<string, ((value: never) => string | number) | undefined>> = VALUE_FORMATS
   const printed = Object.entries(values).map(([name, value]) => [
     name,
     formats[name]?.(value as never) ?? value,
@@ -83,6 +84,18 @@ const VALUE_FORMATS = {
   followers: formatNodeList,
   laggingFollowers: formatNodeList,
   faultyServers: formatNodeList,
+  term: displayTerm,
+  oldTerm: displayTerm,
+  staleTerm: displayTerm,
+  currentTerm: displayTerm,
+  entryTerm: displayTerm,
+  leaderTerm: displayTerm,
+  candidateTerm: displayTerm,
+  index: displayIndex,
+  first: displayIndex,
+  last: displayIndex,
+  lastIndex: displayIndex,
+  lastApplied: displayIndex,
   groups: formatPartitionGroups,
   site: translateStoredName,
   otherSite: translateStoredName,
@@ -116,8 +129,7 @@ const VALUE_FORMATS = {
 }
 
 type NumberName =
-  | ('term' | 'oldTerm' | 'staleTerm' | 'currentTerm' | 'entryTerm' | 'leaderTerm' | 'candidateTerm')
-  | ('index' | 'first' | 'last' | 'from' | 'to' | 'lastIndex' | 'lastApplied' | 'length' | 'candidateLength')
+  | ('from' | 'to' | 'length' | 'candidateLength')
   | (
       | 'count'
       | 'votes'

@@ -82,7 +82,7 @@ export class TimelineImageRenderer {
     const part = {
       lanes,
       // A term that began before the viewport is labeled at its left edge.
-      termStarts: termStarts.map(({ at, term }) => ({ at: Math.max(at, view.start), term })),
+      termStarts: termStarts.map((start) => ({ ...start, at: Math.max(start.at, view.start) })),
       icons: this.icons.within(view.start, Math.min(end, now)),
     }
     const drawBackground = (context: Context2D) => {

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { displayCommitIndex, displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { ROLE_NAMES } from '#ui/cluster/selectors/roles.ts'
@@ -13,9 +14,9 @@ export function ServerStateCells({ server, children }: { server: ServerViewModel
   return (
     <>
       {state === 'down' ? <td>{t('crashed')}</td> : cell('role', ROLE_NAMES[role])}
-      {cell('term', currentTerm)}
+      {cell('term', displayTerm(currentTerm))}
       {cell('vote', votedFor === null ? '–' : formatServerName(votedFor))}
-      {cell('commit', commitIndex)}
+      {cell('commit', displayCommitIndex(commitIndex))}
       {cell('log', children)}
     </>
   )

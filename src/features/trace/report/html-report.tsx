@@ -16,11 +16,11 @@ import { pausePlayback } from '#services/actions/playback.ts'
 import { requestCauses } from '#services/actions/request-causes.ts'
 import { downloadFile } from '#services/persistence/files.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
-import { formatMillisWithoutUnit, formatServerName } from '#ui/components/format.ts'
+import { formatEntryTerm, formatMillisWithoutUnit, formatServerName } from '#ui/components/format.ts'
 import type { LoadedTrace } from '../state/trace-check.ts'
 import type { SeekableTraceProblem, TraceCheckResult } from '../worker/protocol.ts'
 import style from './report.css?inline'
-import { formatTraceSize, TraceNumberingNote, TraceOutcome, UncheckedTraceParts } from './report-sections.tsx'
+import { formatTraceSize, TraceOutcome, UncheckedTraceParts } from './report-sections.tsx'
 import { ServerStateCells } from './ServerStateCells.tsx'
 import { TraceExcerpt } from './TraceExcerpt.tsx'
 
@@ -164,7 +164,6 @@ function Explanation({ data }: { data: ReportData }) {
         <b>{hint}</b>
       </p>
 
-      <TraceNumberingNote result={result} />
       {steps.length > 0 && (
         <>
           <h2>{t('How it happened')}</h2>
@@ -225,7 +224,7 @@ function ServerRow({ server }: { server: ServerViewModel }) {
       <ServerStateCells server={server}>
         {entries.map((entry, i) => (
           <span key={i} className="entry">
-            <b>{entry.term || '?'}</b> {formatEntryPayload(entry.command)}
+            <b>{formatEntryTerm(entry.term)}</b> {formatEntryPayload(entry.command)}
           </span>
         ))}
       </ServerStateCells>

@@ -79,26 +79,3 @@ export function UncheckedTraceParts({ result, Heading }: Props) {
     </section>
   )
 }
-
-/** Points out that the replay numbers entries or terms differently from the program, if it does. */
-export function TraceNumberingNote({ result }: Pick<Props, 'result'>) {
-  const { firstIndex, firstTerm } = result.conventions
-  return (
-    <>
-      {firstIndex !== 1 && (
-        <p className="trace-note">
-          {t('The replay numbers entries from 1, so entry 1 in the replay is entry {index} in your trace.', {
-            index: firstIndex,
-          })}
-        </p>
-      )}
-      {firstTerm !== 1 && (
-        <p className="trace-note">
-          {t('The replay numbers terms from 1, so term 1 in the replay is term {term} in your trace.', {
-            term: firstTerm,
-          })}
-        </p>
-      )}
-    </>
-  )
-}

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { PAPER_NUMBERING } from '#core/base/numbering.ts'
 import { type FakeWorker, stubWorkers } from '#engine/client/workers/testing/fake-worker.ts'
 import type { TraceCheckResult, TraceWorkerResponse } from '../worker/protocol.ts'
 import { startTraceCheck, traceCheckStore, unloadTraceFile } from './trace-check.ts'
@@ -28,6 +29,7 @@ test('a trace is playable during the check, then seeks to the first problem', ()
   const metadata = {
     names: ['0', '1', '2'],
     files: [],
+    numbering: PAPER_NUMBERING,
     events: 9,
     latencyMicros: 3000,
     hasSends: true,

@@ -6,6 +6,7 @@ import type {
   TraceReport,
 } from '#content/narration/trace/report.ts'
 import type { Micros, ServerId } from '#core/base/ids.ts'
+import type { Numbering } from '#core/base/numbering.ts'
 import type { SafetyPropertyId } from '#core/check/properties.ts'
 
 /** Tells the trace worker what to check. Sent with a MessagePort for playback requests. */
@@ -35,6 +36,7 @@ export type TraceWorkerResponse =
 export interface TraceMetadata extends Pick<ParsedTrace, 'files'> {
   /** The servers' display names. */
   readonly names: readonly string[]
+  readonly numbering: Numbering
   readonly events: number
   /** The median message latency, or 0 if unknown. */
   readonly latencyMicros: number

@@ -63,6 +63,7 @@ export class TraceReplaySession implements TraceWorkerApi {
     const { recording, timeline, medianLatency, length } = this.replay
     return {
       names: shortenServerNames(recording.names),
+      numbering: recording.conventions,
       files: recording.files,
       events: length,
       latencyMicros: medianLatency,

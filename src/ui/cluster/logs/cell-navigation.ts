@@ -1,5 +1,6 @@
 import { type KeyboardEvent, type MouseEvent, useState } from 'react'
 import { logIndex, serverId } from '#core/base/ids.ts'
+import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -84,7 +85,7 @@ function activateLogCell(
   if (entry !== undefined && listFeatureModules().some((feature) => feature.onLogEntryClick?.(run, entry)))
     return
   const isSnapshot = index === servers[server - 1]?.snapshot?.lastCompactedIndex
-  const description = isSnapshot ? t('its snapshot') : t('entry {index}', { index })
+  const description = isSnapshot ? t('its snapshot') : t('entry {index}', { index: displayIndex(index) })
   void seekToLogEntryAppend(run, serverId(server), logIndex(index), description)
 }
 

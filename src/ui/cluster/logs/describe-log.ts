@@ -1,5 +1,6 @@
 // The accessible names of the rows and cells of the logs. They double as tooltips.
 
+import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatEntryPayload } from '#core/raft/model/format-command.ts'
@@ -26,13 +27,18 @@ export function describeLog({
     lastIndex === 0
       ? t('no entries')
       : joinPhrases(
-          snapshot !== null && t('snapshot up to {index}', { index: snapshot.lastIncludedIndex }),
-          first <= lastIndex && t('entries {first} to {last}', { first, last: lastIndex }),
+          snapshot !== null &&
+            t('snapshot up to {index}', { index: displayIndex(snapshot.lastIncludedIndex) }),
+          first <= lastIndex &&
+            t('entries {first} to {last}', { first: displayIndex(first), last: displayIndex(lastIndex) }),
           unknown.includes('commit')
             ? t('commitIndex unknown')
-            : t('known to be committed up to {index}', { index: commitIndex }),
+            : t('known to be committed up to {index}', { index: displayIndex(commitIndex) }),
         )
-  const peerIndexes = peer === null ? [] : [`nextIndex ${peer.nextIndex}`, `matchIndex ${peer.matchIndex}`]
+  const peerIndexes =
+    peer === null
+      ? []
+      : [`nextIndex ${displayIndex(peer.nextIndex)}`, `matchIndex ${displayIndex(peer.matchIndex)}`]
   const log = unknown.includes('log') ? t('log unknown') : joinPhrases(contents, ...peerIndexes)
   return t('{server}: {log}', { server: name, log })
 }
@@ -61,8 +67,12 @@ export function describeCell(
         ? t('members {members}', { members: text })
         : text
   return joinPhrases(
-    t('{server}, entry {index}: {command}', { server: formatServerName(server), index, command }),
-    term === 0 ? t('term unknown') : t('term {term}', { term }),
+    t('{server}, entry {index}: {command}', {
+      server: formatServerName(server),
+      index: displayIndex(index),
+      command,
+    }),
+    term === 0 ? t('term unknown') : t('term {term}', { term: displayTerm(term) }),
     STATUS_LABELS[status],
     !isWritten && t('not on its disk yet'),
     isRetained && t('covered by the snapshot but retained'),
@@ -72,10 +82,11 @@ export function describeCell(
 
 /** Describes a server's snapshot. */
 export const describeSnapshot = (server: number, snapshot: SnapshotViewModel): string =>
-  t('{server}: snapshot of entries 1 to {index}, the last from term {term}, {bytes} bytes', {
+  t('{server}: snapshot of entries {first} to {index}, the last from term {term}, {bytes} bytes', {
     server: formatServerName(server),
-    index: snapshot.lastIncludedIndex,
-    term: snapshot.lastIncludedTerm,
+    first: displayIndex(1),
+    index: displayIndex(snapshot.lastIncludedIndex),
+    term: displayTerm(snapshot.lastIncludedTerm),
     bytes: snapshot.bytes,
   })
 

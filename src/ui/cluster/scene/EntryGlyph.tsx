@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { termColor } from '../../components/format.ts'
+import { formatEntryTerm, termColor } from '../../components/format.ts'
 import { estimateLabelWidth, truncateLabel } from './geometry.ts'
 import './scene.css'
 
@@ -46,8 +46,7 @@ const MIN_LABEL_WIDTH_EM = { below: 1.8, beside: 3 } as const
 
 function EntryText(props: Props) {
   const { look, term, label, width, height, minFontSize } = props
-  // Term 0 stands for a term that a trace does not record.
-  const termText = look === 'probe' ? `${term || ''}?` : String(term || '?')
+  const termText = look === 'probe' && term > 0 ? `${formatEntryTerm(term)}?` : formatEntryTerm(term)
   if (look === 'command')
     return <CenteredText {...props} text={truncateLabel(label, minFontSize, width - 5)} />
   if (look === 'probe') {

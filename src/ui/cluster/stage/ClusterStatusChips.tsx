@@ -2,6 +2,7 @@ import { Check, Pencil, X } from 'lucide-react'
 import type { ReactNode, Ref } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { listLeaders, type ServerStatus } from '#analysis/queries/cluster.ts'
+import { displayTerm } from '#core/base/numbering.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { isAnyRuleBroken } from '#core/scenario/settings/unsafe-settings.ts'
@@ -149,7 +150,7 @@ export function describeLeadership(servers: Frame['servers']): { term: string; l
     ({ id, unknown, members }) => unknown?.includes('role') && members.voters.includes(id),
   )
   return {
-    term: isTermUnknown ? '?' : `${term}`,
+    term: isTermUnknown ? '?' : `${displayTerm(term)}`,
     leaders: mayHideLeader && listLeaders(servers).length === 0 ? '?' : formatLeaders(servers, term),
   }
 }
@@ -158,7 +159,7 @@ export function describeLeadership(servers: Frame['servers']): { term: string; l
 export function formatLeaders(servers: readonly ServerStatus[], term: number): string {
   const texts = listLeaders(servers).map(({ id, currentTerm }) =>
     currentTerm < term
-      ? t('{server} (term {term})', { server: formatServerName(id), term: currentTerm })
+      ? t('{server} (term {term})', { server: formatServerName(id), term: displayTerm(currentTerm) })
       : formatServerName(id),
   )
   return texts.length === 0 ? t('none') : joinPhrases(...texts)

@@ -232,7 +232,7 @@ describe('server status index', () => {
     const index = new ServerStatusHistory()
     index.update([change(0, 1, 0), change(0, 2, 0), change(5, 2, 1), change(9, 1, 1)])
     expect(index.forServer(2).map(({ at }) => at)).toEqual([0, 5])
-    expect(index.termStarts).toEqual([
+    expect(index.termStarts).toMatchObject([
       { at: 0, term: 0 },
       { at: 5, term: 1 },
     ])
@@ -243,7 +243,7 @@ describe('server status index', () => {
     const index = new ServerStatusHistory()
     index.update(all)
     index.update([...all.slice(0, 1), change(7, 1, 1)])
-    expect(index.termStarts.at(-1)).toEqual({ at: 7, term: 1 })
+    expect(index.termStarts.at(-1)).toMatchObject({ at: 7, term: 1 })
     expect(index.forServer(1)).toHaveLength(2)
   })
 

@@ -2,6 +2,7 @@
 
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import type { ServerId } from '#core/base/ids.ts'
+import { displayCommitIndex, displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { LeaderVariableName, ServerVariableName } from '#core/simulation/variables.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -75,6 +76,13 @@ export function buildVariableCells(
   )
 }
 
+const VARIABLE_FORMATS = {
+  currentTerm: displayTerm,
+  votedFor: formatServerName,
+  commitIndex: displayCommitIndex,
+  lastApplied: displayIndex,
+}
+
 const TRACE_FIELDS = { currentTerm: 'term', votedFor: 'vote', commitIndex: 'commit' } as const
 
 function serverCell(
@@ -89,7 +97,7 @@ function serverCell(
   if (isUnknown && !isLost) return placeholder(UNKNOWN)
   const format = (value: number | null): StateCell => {
     if (value === null) return placeholder(isVolatile ? LOST : NO_VALUE)
-    return valueCell(name === 'votedFor' ? formatServerName(value) : value)
+    return valueCell(VARIABLE_FORMATS[name](value))
   }
   const change = changes.find((other) => other.server === server.id && other.name === name)
   return {

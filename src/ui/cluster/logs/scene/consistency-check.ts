@@ -1,5 +1,6 @@
 // The comparison that a follower makes when a request of the followed repair arrives (§5.3).
 
+import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { FactRecord } from '#core/simulation/records.ts'
 import { type Box, smoothstep } from '../../scene/geometry.ts'
@@ -167,11 +168,14 @@ function buildVerdict(
   const style = { fontSize, tone: matches ? 'granted' : 'refused', opacity } as const
   const { y } = centerOf(probe)
   const gap = 0.7 * fontSize
-  const terms = { leaderTerm: leaderTerm ?? '', followerTerm: followerTerm ?? '' }
+  const terms = {
+    leaderTerm: leaderTerm === null ? '' : displayTerm(leaderTerm),
+    followerTerm: followerTerm === null ? '' : displayTerm(followerTerm),
+  }
   const texts = matches
     ? [t('same up to here')]
     : followerTerm === null
-      ? [t('no entry {index}', { index })]
+      ? [t('no entry {index}', { index: displayIndex(index) })]
       : [
           t('terms differ: {leaderTerm} ≠ {followerTerm}', terms),
           t('term {leaderTerm} ≠ {followerTerm}', terms),

@@ -1,5 +1,6 @@
 // A commitIndex is volatile (Figure 2), so a crash can leave a committed entry that no log shows as committed.
 
+import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -29,7 +30,7 @@ export function buildForgottenCommit(layout: LogsLayout): ForgottenCommit | null
   const entry = findUndisputedEntry(frame, index)
   const opacity = 1 - sumFocus(layout)
   const anchor = { x: cellBox(layout, rowOf(layout, 1), index).x, y, align: 'left' } as const
-  const note = [nameEntry(layout, index, entry?.command), `#${index}`]
+  const note = [nameEntry(layout, index, entry?.command), `#${displayIndex(index)}`]
     .map((name) => t('{entry} is committed, but no running server knows it', { entry: name }))
     .map((text) => textShape(text, anchor, { fontSize, style: 'note', opacity }))
     .find(({ box }) => box.width <= options.width - 2)

@@ -1,4 +1,5 @@
 import { listLeaders } from '#analysis/queries/cluster.ts'
+import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { estimateLabelWidth } from '../../scene/geometry.ts'
@@ -128,7 +129,7 @@ function buildIndexes({
   minFontSize,
 }: LogsLayout): LogsScene['indexes'] {
   const { first, last, pitch, cellWidth } = columns
-  const widthEm = 0.6 * String(last).length + 0.2
+  const widthEm = 0.6 * String(displayIndex(last)).length + 0.2
   const fontSize = Math.max(minFontSize, Math.min(preferred, pitch / widthEm))
   // Long indexes label only every other column.
   const step = Math.ceil((widthEm * fontSize) / pitch - 0.001)
@@ -136,7 +137,10 @@ function buildIndexes({
     const index = first + i
     const anchor = { x: columnX(columns, index) + cellWidth / 2, y, align: 'center' } as const
     const opacity = index % step === 0 ? columnOpacity(columns, index) : 0
-    return { index, label: textShape(String(index), anchor, { fontSize, style: 'note', opacity }) }
+    return {
+      index,
+      label: textShape(String(displayIndex(index)), anchor, { fontSize, style: 'note', opacity }),
+    }
   })
 }
 

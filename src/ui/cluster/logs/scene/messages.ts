@@ -1,9 +1,11 @@
 // The messages between a leader and its followers, drawn between their rows.
 
+import { displayCommitIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { AppendEntries, AppendEntriesReply } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/network.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
+import { formatEntryTerm } from '../../../components/format.ts'
 import { smoothstep, truncateLabel } from '../../scene/geometry.ts'
 import { buildTrail, fromEdges, planArc, pointOnArc } from './arcs.ts'
 import type { Obstacles } from './clearance.ts'
@@ -140,7 +142,7 @@ function buildDetailed(layout: LogsLayout, flight: InFlightMessage, { obstacles,
   const { term } = message
   const label = keepInside(
     labelShape(
-      t('commit {index}', { index }),
+      t('commit {index}', { index: displayCommitIndex(index) }),
       { ...anchor, x: anchor.x - 0.5 * fontSize, align: 'left' },
       { fontSize, tone: 'plain', term, opacity },
     ),
@@ -178,7 +180,7 @@ function buildCopies(
     timing.survivalOf(flight) * (follower.state === 'up' ? 1 : smoothstep((1 - progress) / 0.2))
   const fontSize = Math.max(minFontSize, 0.95 * layout.fontSize)
   const text = entries
-    .map(({ command, term }) => (columns.hasLabels && formatEntryLabel(command)) || String(term || '?'))
+    .map(({ command, term }) => (columns.hasLabels && formatEntryLabel(command)) || formatEntryTerm(term))
     .map((label) => truncateLabel(label, fontSize, MAX_COPY_WIDTH_EM * fontSize))
     .join(' · ')
   const opacity = survival * smoothstep(progress / 0.05) * columnOpacity(columns, last.index)

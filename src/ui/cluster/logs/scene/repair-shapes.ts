@@ -1,5 +1,6 @@
 // The followed repair: its requests and replies, drawn in the columns that they concern (§5.3).
 
+import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { AppendEntries } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/network.ts'
@@ -118,7 +119,10 @@ function buildQuestion(layout: LogsLayout, request: AppendEntries, band: Band, o
   const probe = cellBox(layout, band, index)
   const end = rightOf(cellBox(layout, band, index + request.entries.length))
   const { y } = centerOf(probe)
-  const text = t('is your entry {index} from term {term}?', { index, term })
+  const text = t('is your entry {index} from term {term}?', {
+    index: displayIndex(index),
+    term: displayTerm(term),
+  })
   const style = { fontSize, style: 'strong', opacity } as const
   return [
     textShape(text, { x: probe.x - 0.9 * fontSize, y, align: 'right' }, style),
@@ -142,7 +146,7 @@ export const buildProbe = (
     look: 'probe',
     index,
     term,
-    label: term === 0 ? '' : t('term {term}?', { term }),
+    label: term === 0 ? '' : t('term {term}?', { term: displayTerm(term) }),
     box: cellBox(layout, band, index),
     opacity: opacity * columnOpacity(layout.columns, index),
   }) as const

@@ -1,6 +1,7 @@
 // What is drawn beside a row: the entries that left it, the leader's markers, and notes.
 
 import { listLeaders } from '#analysis/queries/cluster.ts'
+import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PeerViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
@@ -211,7 +212,9 @@ export function buildRowNote(
   if (gap.length > 0) return gap
   const isUnknown = unknown?.includes('log') === true
   if (!isUnknown && (lastIndex === 0 || lastIndex >= columns.first)) return []
-  const text = isUnknown ? t('log unknown') : t('← ends with entry {index}', { index: lastIndex })
+  const text = isUnknown
+    ? t('log unknown')
+    : t('← ends with entry {index}', { index: displayIndex(lastIndex) })
   const anchor = {
     x: columns.left,
     y: centerOf(cellBox(layout, rowOf(layout, id), 1)).y,

@@ -1,3 +1,4 @@
+import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { SnapshotViewModel } from '#engine/protocol/protocol.ts'
 import { type Box, estimateLabelWidth } from '../../scene/geometry.ts'
@@ -28,9 +29,10 @@ export function layOutSnapshotFace(
 ): SnapshotFace {
   const fontSize = clamp(Math.min(0.24 * height, width / 14), minFontSize, 2 * minFontSize)
   if (height < 0.9 * fontSize) return { title: null, state: null }
+  const range = { first: displayIndex(1), index: displayIndex(index) }
   const titles = [
-    t('snapshot of entries 1–{index}', { index }),
-    t('snapshot 1–{index}', { index }),
+    t('snapshot of entries {first}–{index}', range),
+    t('snapshot {first}–{index}', range),
     t('snapshot'),
   ]
   const placeTitle = (area: Box, texts: readonly string[]) => {
@@ -53,7 +55,7 @@ export function layOutSnapshotFace(
   const [title, state] = [placeTitle(titleArea, titles), placeState(store, stateArea, fontSize)]
   return title !== null && state !== null
     ? { title, state }
-    : { title: placeTitle(whole, [...titles, `…${index}`]), state: null }
+    : { title: placeTitle(whole, [...titles, `…${range.index}`]), state: null }
 }
 
 function placeState(store: Contents['store'], area: Box, fontSize: number): SnapshotFace['state'] {

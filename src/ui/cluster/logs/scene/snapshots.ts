@@ -1,6 +1,7 @@
 // Snapshots (§7). A server folds the start of its log into one block that holds the state which those entries
 // produced. A follower that needs entries which the leader has discarded receives a copy of that block instead.
 
+import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { InstallSnapshot } from '#core/raft/model/messages.ts'
 import type { FactRecord } from '#core/simulation/records.ts'
@@ -201,7 +202,12 @@ function listReasons({ frame }: LogsLayout, repair: Repair): string[] {
   const first = (frame.servers[repair.server - 1]?.lastIndex ?? 0) + 1
   const last = frame.servers[repair.leader - 1]?.snapshot?.lastCompactedIndex ?? 0
   if (first > last) return []
-  const values = { leader: formatServerName(repair.leader), first, last, count: last - first + 1 }
+  const values = {
+    leader: formatServerName(repair.leader),
+    first: displayIndex(first),
+    last: displayIndex(last),
+    count: last - first + 1,
+  }
   return [
     t(
       '{leader} has discarded {count, plural, one {entry {first}} other {entries {first}–{last}}}, so it sends its snapshot',
@@ -223,7 +229,7 @@ export function buildSnapshotGap(layout: LogsLayout, server: ServerViewModel): S
   if (box.width <= 0) return []
   const { opacity } = transfer
   const [first, last] = [server.lastIndex + 1, transfer.lastIncludedIndex]
-  const values = { first, last, count: last - first + 1 }
+  const values = { first: displayIndex(first), last: displayIndex(last), count: last - first + 1 }
   const text = t('needs {count, plural, one {entry {first}} other {entries {first}–{last}}}', values)
   const size = clamp((box.width - 6) / estimateLabelWidth(text, 1), layout.minFontSize, fontSize)
   const anchor = { ...centerOf(box), align: 'center' } as const

@@ -1,5 +1,6 @@
 // The count of copies under the column that a leader is waiting to commit (§5.3, §5.4.2).
 
+import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { EntryPayload } from '#core/raft/model/commands.ts'
 import { formatServerName } from '../../../components/format.ts'
@@ -45,7 +46,7 @@ export function nameEntry(
   index: number,
   payload: EntryPayload | undefined,
 ): string {
-  if (payload === undefined || !columns.hasLabels) return `#${index}`
+  if (payload === undefined || !columns.hasLabels) return `#${displayIndex(index)}`
   return payload.kind === 'Configuration'
     ? t('The configuration')
     : truncateLabel(formatEntryLabel(payload), fontSize, 5 * fontSize)
@@ -53,8 +54,8 @@ export function nameEntry(
 
 /** Returns an index with a pointer toward its column if that is scrolled out of view, and otherwise `null`. */
 function pointToHiddenColumn({ columns }: LogsLayout, index: number): string | null {
-  if (index < columns.first) return `« #${index}`
-  return index > columns.last ? `#${index} »` : null
+  if (index < columns.first) return `« #${displayIndex(index)}`
+  return index > columns.last ? `#${displayIndex(index)} »` : null
 }
 
 /** Returns the possible labels of a tally, longest first. Each says where the entry is if it is out of view. */
@@ -67,13 +68,13 @@ function listLabels(
   const payload = servers[leader - 1]?.entries.find((one) => one.index === index)?.command
   const pointer = pointToHiddenColumn(layout, index)
   const entry = pointer ?? nameEntry(layout, index, payload)
-  const short = pointer ?? (payload?.kind === 'Configuration' ? `#${index}` : entry)
+  const short = pointer ?? (payload?.kind === 'Configuration' ? `#${displayIndex(index)}` : entry)
   const locate = (label: string) => (pointer === null ? label : `${pointer} · ${label}`)
   if (status === 'held')
     return [
       t('{entry} is from an earlier term: it commits only with an entry of term {term}', {
         entry,
-        term: servers[leader - 1]?.currentTerm ?? 0,
+        term: displayTerm(servers[leader - 1]?.currentTerm ?? 0),
       }),
       locate(t('earlier term: not committed')),
       locate(t('earlier term')),

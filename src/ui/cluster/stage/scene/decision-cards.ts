@@ -1,4 +1,5 @@
 import type { ServerId } from '#core/base/ids.ts'
+import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ComparedLogs } from '#core/raft/model/election-facts.ts'
 import { type Fact, isForcedTimeout } from '#core/simulation/facts.ts'
@@ -189,4 +190,8 @@ export function formatRefusalReason({ why, term, candidate }: VoteRefusal): stri
 
 /** Compares a request's term with that of the server that refused it. */
 export const formatStaleTerm = (stale: number, current: number): string =>
-  t('term {stale} {relation} {current}', { stale, relation: formatOrder(stale - current), current })
+  t('term {stale} {relation} {current}', {
+    stale: displayTerm(stale),
+    relation: formatOrder(stale - current),
+    current: displayTerm(current),
+  })

@@ -1,5 +1,6 @@
 // The contents of a label on the ring: rows of words and glyphs, with an optional frame around them.
 
+import { displayTerm } from '#core/base/numbering.ts'
 import type { EntryLook } from '../../scene/EntryGlyph.tsx'
 import { estimateLabelWidth } from '../../scene/geometry.ts'
 import { type LabelTone, measureLabel } from '../../scene/LabelGlyph.tsx'
@@ -58,7 +59,7 @@ function measurePart(part: LabelPart, em: number): Size {
     case 'pill':
       return measureLabel({ ...part, fontSize: em })
     case 'entry': {
-      const text = part.label === '' ? String(part.term) : part.label
+      const text = part.label === '' ? String(displayTerm(part.term)) : part.label
       const width = estimateLabelWidth(text, em) + 0.5 * em + 6
       if (part.label === '') return { width: Math.max(1.6 * em, width), height: 1.55 * em }
       return { width: Math.max(3.4 * em, width), height: part.look === 'command' ? 2.2 * em : 2.2 * em + 6 }

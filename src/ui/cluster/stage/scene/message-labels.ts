@@ -2,6 +2,7 @@
 
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
+import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClientCommand, CommandResult } from '#core/raft/model/commands.ts'
 import { formatCommandAsInLog, formatEntryPayload } from '#core/raft/model/format-command.ts'
@@ -62,7 +63,7 @@ export function listMessageLabels(flight: InFlightMessage, context: MessageConte
       if (message.term > message.requestTerm)
         return reply('refused', formatStaleTerm(message.requestTerm, message.term))
       return message.done
-        ? reply('granted', t('has #{index}', { index: message.lastIncludedIndex }))
+        ? reply('granted', t('has #{index}', { index: displayIndex(message.lastIncludedIndex) }))
         : notice(t('has {bytes} bytes', { bytes: message.received }), message.term)
     case 'TimeoutNow':
       return [
@@ -74,7 +75,7 @@ export function listMessageLabels(flight: InFlightMessage, context: MessageConte
     case 'ReadIndexReply':
       return message.readIndex === null
         ? reply('refused', t('refused'))
-        : reply('granted', `readIndex ${message.readIndex}`)
+        : reply('granted', `readIndex ${displayIndex(message.readIndex)}`)
     case 'ClientRequest':
       return [
         row({ kind: 'entry', term: 0, label: formatCommand(message.command), look: 'command' }),
@@ -182,19 +183,23 @@ function describeHeartbeat(message: AppendEntries, { servers }: MessageContext):
     return notice(t('Still leader?'), term)
   if (term !== receiver.currentTerm || receiver.role !== 'follower')
     return [
-      { rows: [[{ kind: 'crown' }, strong(t('term {term}', { term }))]], isFramed: true, color: term },
+      {
+        rows: [[{ kind: 'crown' }, strong(t('term {term}', { term: displayTerm(term) }))]],
+        isFramed: true,
+        color: term,
+      },
       { ...row(DOT), color: term },
     ]
   const termThere = receiver.tail.at(prevLogIndex - receiver.lastIndex - 1)
   if (prevLogIndex > receiver.lastIndex || (termThere ?? message.prevLogTerm) !== message.prevLogTerm) {
     const probe: LabelPart = { kind: 'entry', term: message.prevLogTerm, label: '', look: 'probe' }
     return [
-      { ...row(words(`#${prevLogIndex}`), probe), isFramed: true, color: term },
+      { ...row(words(`#${displayIndex(prevLogIndex)}`), probe), isFramed: true, color: term },
       { ...row(DOT), color: term },
     ]
   }
   const isNews = Math.min(leaderCommit, prevLogIndex) > receiver.commitIndex
-  return isNews ? notice(t('commit #{index}', { index: leaderCommit }), term) : []
+  return isNews ? notice(t('commit #{index}', { index: displayIndex(leaderCommit) }), term) : []
 }
 
 /** Whether a read at the leader still lacks a peer's confirmation, and the reply to this RPC would give it. */
@@ -217,13 +222,15 @@ function describeAppendReply(message: AppendEntriesReply, { servers }: MessageCo
     if (conflict === null) return reply('refused', t('refused'))
     return reply(
       'refused',
-      conflict.conflictTerm === null ? t('lacks #{index}', { index }) : t('#{index} differs', { index }),
+      conflict.conflictTerm === null
+        ? t('lacks #{index}', { index: displayIndex(index) })
+        : t('#{index} differs', { index: displayIndex(index) }),
     )
   }
   const leader = servers[message.to - 1]
   const peer = leader?.role === 'leader' ? leader.peers.find(({ id }) => id === message.from) : undefined
   if (lastVouchedIndex > Math.min(index, peer?.matchIndex ?? index))
-    return reply('granted', t('has #{index}', { index: lastVouchedIndex }))
+    return reply('granted', t('has #{index}', { index: displayIndex(lastVouchedIndex) }))
   return isConfirmingRead(leader, message.from, message.rpcId) ? reply('granted', t('still leader')) : []
 }
 
@@ -235,7 +242,7 @@ function describeSnapshot({
   snapshot,
 }: InstallSnapshot): Label[] {
   const icon: LabelPart = { kind: 'snapshot' }
-  const range = words(`#1–${lastIncludedIndex}`)
+  const range = words(`#${displayIndex(1)}–${displayIndex(lastIncludedIndex)}`)
   const percent = Math.round((100 * (offset + bytes)) / snapshot.bytes)
   const detail = bytes < snapshot.bytes ? [range, words(`${percent}%`)] : [range]
   const style = { isFramed: true, color: lastIncludedTerm }

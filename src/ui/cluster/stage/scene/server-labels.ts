@@ -1,6 +1,7 @@
 // The text below a server on the stage, and the server's accessible name.
 
 import type { ServerId } from '#core/base/ids.ts'
+import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -36,7 +37,7 @@ export function describeServerForScreenReader(source: ServerLabelSource): string
     ...(state === 'down' ? [t('crashed'), membership === 'learner' && t('learner')] : [phrase, ...notes]),
     vote !== null && t('voted for {candidate}', { candidate: formatServerName(vote) }),
     VOTER_SET_LABELS[membership] ?? false,
-    unknown.includes('term') ? t('term unknown') : t('term {term}', { term: currentTerm }),
+    unknown.includes('term') ? t('term unknown') : t('term {term}', { term: displayTerm(currentTerm) }),
     describeLog(server),
   )
 }
@@ -51,8 +52,11 @@ function describeLog({ lastIndex, commitIndex, unknown = [] }: ServerViewModel):
   if (unknown.includes('log')) return t('log unknown')
   if (lastIndex === 0) return t('empty log')
   return unknown.includes('commit')
-    ? t('log ends at {lastIndex}, commitIndex unknown', { lastIndex })
-    : t('log ends at {lastIndex}, known to be committed to {commitIndex}', { lastIndex, commitIndex })
+    ? t('log ends at {lastIndex}, commitIndex unknown', { lastIndex: displayIndex(lastIndex) })
+    : t('log ends at {lastIndex}, known to be committed to {commitIndex}', {
+        lastIndex: displayIndex(lastIndex),
+        commitIndex: displayIndex(commitIndex),
+      })
 }
 
 /** What a running server is. `title` starts a label, and `phrase` says the same after other text. */

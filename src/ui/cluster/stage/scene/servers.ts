@@ -1,5 +1,6 @@
 import { findServerWithCurrentMembership } from '#analysis/queries/cluster.ts'
 import type { ServerId } from '#core/base/ids.ts'
+import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Settings } from '#core/simulation/settings.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -53,7 +54,7 @@ export function describeDisc(
 ): ServerDisc {
   const { id, state, role, currentTerm: term, unknown } = source.server
   const name = formatServerName(id)
-  const termText = unknown?.includes('term') ? '?' : String(term)
+  const termText = unknown?.includes('term') ? '?' : String(displayTerm(term))
   const small = Math.max(minFontSize, 0.29 * radius)
   const large = Math.max(minFontSize, Math.min(0.56 * radius, (1.5 * radius) / estimateLabelWidth(name, 1)))
   const texts = state === 'down' ? [t('crashed'), '✕'] : [t('term {term}', { term: termText }), termText]

@@ -1,6 +1,7 @@
 // The label beside a server: its role, its tally of votes or confirmations, and what it is waiting for.
 
 import type { ServerId } from '#core/base/ids.ts'
+import { displayTerm } from '#core/base/numbering.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
@@ -120,7 +121,7 @@ function describeRunning(source: StatusSource): LabelPart[] {
 function describeCrashed({ currentTerm: term, votedFor, unknown }: ServerViewModel): LabelPart[] {
   if (unknown !== undefined) return []
   return [
-    words(t('disk: term {term}', { term })),
+    words(t('disk: term {term}', { term: displayTerm(term) })),
     ...(votedFor === null ? [] : [words(formatVote(votedFor))]),
   ]
 }

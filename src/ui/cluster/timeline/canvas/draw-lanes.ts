@@ -5,6 +5,7 @@ import {
   type TimelineEventIcon,
   type TimelineEventIconKind,
   type TimelineLaneData,
+  type TimelineTermStart,
 } from '../model/lane-indexes.ts'
 import { serverLaneY, type TimelineLayout, type TimelineViewport, timeToViewportX } from '../model/layout.ts'
 import { type TimelinePalette, timelineTermColor } from './palette.ts'
@@ -135,7 +136,8 @@ export function drawTimelineTermBand(
   context.textAlign = 'left'
   context.textBaseline = 'middle'
   for (let i = findLastIndexAtOrBeforeTime(termStarts, view.start); i < termStarts.length; i++) {
-    const { at, term } = termStarts[i] as { at: number; term: number }
+    const start = termStarts[i] as TimelineTermStart
+    const { at, term } = start
     const from = timeToViewportX(view, at)
     const x1 = Math.max(from, -8)
     if (x1 > view.width) return
@@ -147,7 +149,7 @@ export function drawTimelineTermBand(
     context.roundRect(x1, bandTop, x2 - x1, bandHeight, Math.min(4, (x2 - x1) / 2))
     context.fill()
     context.fillStyle = term === 0 ? palette['ink-2'] : palette.surface
-    const text = fitTermLabel(context, term, to - from - TERM_LABEL_INSET_PX - 5)
+    const text = fitTermLabel(context, start, to - from - TERM_LABEL_INSET_PX - 5)
     if (text !== '') context.fillText(text, from + TERM_LABEL_INSET_PX, bandTop + bandHeight / 2 + 0.5)
   }
 }

@@ -16,16 +16,18 @@ export const termLabelFont = (bandHeight: number, palette: TimelinePalette): str
 /** An upper bound on a term label's width, as a multiple of the height of the band that contains it. */
 const MAX_LABEL_ASPECT_RATIO = 16
 
-const fullLabel = (term: number): string => (term === 0 ? t('no term yet') : t('term {term}', { term }))
+const fullLabel = ({ term, displayed }: TimelineTermStart): string =>
+  term === 0 ? t('no term yet') : t('term {term}', { term: displayed })
 
 /**
  * Returns the longest label that fits in `maxWidth` pixels in the current font: `term 3`, `3` or an empty
  * string.
  */
-export function fitTermLabel(context: Context2D, term: number, maxWidth: number): string {
-  const name = fullLabel(term)
+export function fitTermLabel(context: Context2D, start: TimelineTermStart, maxWidth: number): string {
+  const name = fullLabel(start)
   if (context.measureText(name).width <= maxWidth) return name
-  return term > 0 && context.measureText(`${term}`).width <= maxWidth ? `${term}` : ''
+  const number = String(start.displayed)
+  return start.term > 0 && context.measureText(number).width <= maxWidth ? number : ''
 }
 
 interface Times {
@@ -82,10 +84,9 @@ export class StickyTermLabel {
     if (termStart === undefined || termStart.at >= view.start) return null
     const end = timeToViewportX(view, Math.min(termStarts[i + 1]?.at ?? Infinity, simulatedUntil)) - 1.5
     // Avoids measuring text in most frames.
-    if (end > MAX_LABEL_ASPECT_RATIO * bandHeight)
-      return { text: fullLabel(termStart.term), term: termStart.term }
+    if (end > MAX_LABEL_ASPECT_RATIO * bandHeight) return { text: fullLabel(termStart), term: termStart.term }
     this.measureContext.font = termLabelFont(bandHeight, palette)
-    const text = fitTermLabel(this.measureContext, termStart.term, end - TERM_LABEL_INSET_PX - 5)
+    const text = fitTermLabel(this.measureContext, termStart, end - TERM_LABEL_INSET_PX - 5)
     return text === '' ? null : { text, term: termStart.term }
   }
 }
