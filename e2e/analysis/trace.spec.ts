@@ -64,7 +64,7 @@ test('the example trace shows its first violation, the offending line and the se
   await expect(now(page)).toContainText(
     sourceText('traceViolation', { time: '344.2', finding: `${VOTED_FOR_STALE_LOG} §5.4.1` }),
   )
-  await expect(lines(page).locator('mark')).toHaveText('"VoteGranted":true')
+  await expect(lines(page).locator('mark')).toHaveText('VoteGranted true')
   await expect(page.getByRole('button', { name: 'S3, candidate, term 2, log ends at 1' })).toBeVisible()
   await expectNoAxeViolations(page, 'the problem')
   const variables = page.getByRole('tabpanel', { name: 'Variables' })
@@ -108,6 +108,7 @@ test('the standalone report escapes HTML from the trace', async ({ page }, info)
   await (await download).saveAs(file)
   await page.goto(pathToFileURL(file).href)
   await expect(page.getByRole('heading', { level: 1 })).toContainText(inOrder('Line 3: ', VOTED_TWICE))
+  await page.getByText('Raw text').first().click()
   await expect(page.getByText(hostile).first()).toBeVisible()
   await expect(page.locator('img, script')).toHaveCount(0)
   await expect(page).toHaveTitle('Raft trace report')
@@ -203,7 +204,9 @@ test('several files, plain or gzipped, are checked as one trace', async ({ page 
   await page.goto('/#/trace')
   await openFiles(page, { 'a.log': first, 'b.gz': gzipSync(second) })
   await expect(page.getByText('Line 1 of b.gz')).toBeVisible()
-  await expect(lines(page)).toContainText(second)
+  await expect(page.getByText(second)).toBeHidden()
+  await page.getByText('Raw text').click()
+  await expect(page.getByText(second)).toBeVisible()
   await expect(page.getByRole('region', { name: 'Problems' })).toContainText(inOrder('b.gz:1: ', VOTED_TWICE))
 })
 

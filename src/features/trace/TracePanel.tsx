@@ -10,7 +10,7 @@ import { formatInteger, formatServerName } from '#ui/components/format.ts'
 import { tRich } from '#ui/components/rich-message.ts'
 import { useRun, useThrottledRunState } from '#ui/hooks/run-context.ts'
 import { TraceOutcome, UncheckedTraceParts } from './report/report-sections.tsx'
-import { splitAroundJsonField } from './report/TraceExcerpt.tsx'
+import { TraceLines } from './report/TraceLines.tsx'
 import { TraceConventionsForm } from './TraceConventionsForm.tsx'
 import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
 import type { SeekableTraceProblem, SeekableTraceProblemSummary } from './worker/protocol.ts'
@@ -41,6 +41,12 @@ export function TracePanel() {
   }
   const lines = useLines(events)
   const currentLine = lines.find((line) => line.events === events)
+  const rows = lines.map(({ line, text, events: at }) => ({
+    number: locate(line).line,
+    text,
+    isCurrent: line === currentLine?.line,
+    onSelect: at === null ? undefined : () => seekToEvent(run, at),
+  }))
   return (
     <div className="panel trace-panel">
       <p className="trace-location">
@@ -49,35 +55,9 @@ export function TracePanel() {
           : describeLocation(currentLine.line, currentLine.server)}
       </p>
       {followed !== null && <p className="trace-hint">{followed.hint}</p>}
-      <ol className="trace-lines" aria-label={t('Lines of the trace')}>
-        {lines.map(({ line, text, events: at }) => {
-          const isCurrent = line === currentLine?.line
-          const [before, marked, after] = splitAroundJsonField(
-            text,
-            isCurrent ? (problem?.field ?? null) : null,
-          )
-          return (
-            <li
-              key={line}
-              aria-current={isCurrent || undefined}
-              data-violation={isCurrent ? problem?.severity : undefined}
-            >
-              <button
-                type="button"
-                disabled={at === null}
-                onClick={() => at !== null && seekToEvent(run, at)}
-              >
-                <span className="trace-number">{formatInteger(locate(line).line)}</span>
-                <code>
-                  {before}
-                  {marked !== '' && <mark>{marked}</mark>}
-                  {after}
-                </code>
-              </button>
-            </li>
-          )
-        })}
-      </ol>
+      <div data-violation={problem?.severity}>
+        <TraceLines rows={rows} finding={problem} />
+      </div>
       {!playback.metadata.hasClock && (
         <p className="trace-note">
           {t('The trace has no usable timestamps, so events are shown 1 ms apart.')}

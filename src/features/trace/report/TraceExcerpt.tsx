@@ -1,7 +1,6 @@
 import { locateTraceLine } from '#analysis/trace/parsing/parser.ts'
-import { t } from '#core/i18n/translate.ts'
-import { formatInteger } from '#ui/components/format.ts'
 import type { TraceCheckResult } from '../worker/protocol.ts'
+import { TraceLines } from './TraceLines.tsx'
 
 interface Props {
   readonly line: number
@@ -12,25 +11,12 @@ interface Props {
 
 /** Shows a trace line with up to two lines of context on each side. */
 export function TraceExcerpt({ line, result, field = null }: Props) {
-  return (
-    <ol className="trace-excerpt" aria-label={t('Lines of the trace')}>
-      {getSurroundingTraceLines(line, result.texts).map((row) => {
-        const place = locateTraceLine(result, row.line)
-        if (place.file !== locateTraceLine(result, line).file) return null
-        const [before, marked, after] = splitAroundJsonField(row.text, row.line === line ? field : null)
-        return (
-          <li key={row.line} aria-current={row.line === line || undefined}>
-            <span className="trace-number">{formatInteger(place.line)}</span>
-            <code>
-              {before}
-              {marked !== '' && <mark>{marked}</mark>}
-              {after}
-            </code>
-          </li>
-        )
-      })}
-    </ol>
-  )
+  const { file } = locateTraceLine(result, line)
+  const rows = getSurroundingTraceLines(line, result.texts).flatMap((row) => {
+    const place = locateTraceLine(result, row.line)
+    return place.file === file ? [{ number: place.line, text: row.text, isCurrent: row.line === line }] : []
+  })
+  return <TraceLines rows={rows} finding={{ field }} />
 }
 
 interface NumberedLine {
@@ -45,18 +31,4 @@ export function getSurroundingTraceLines(line: number, texts: ReadonlyMap<number
     const text = texts.get(lineNumber)
     return text === undefined ? [] : [{ line: lineNumber, text }]
   })
-}
-
-/**
- * Splits `text` into `[before, match, after]` around `"field": value`. Returns `[text, '', '']` if it is
- * absent.
- */
-export function splitAroundJsonField(text: string, field: string | null): readonly [string, string, string] {
-  if (field === null) return [text, '', '']
-  // Match `VoteGranted`, `voteGranted` and `vote_granted` alike.
-  const name = field.replace(/(?<=[a-z])(?=[A-Z])/g, '_?')
-  const found = new RegExp(`"${name}"\\s*:\\s*("[^"]*"|[^\\s,}\\]]+)`, 'i').exec(text)
-  if (found === null) return [text, '', '']
-  const end = found.index + found[0].length
-  return [text.slice(0, found.index), found[0], text.slice(end)]
 }

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
+import { locateTraceLine } from '#analysis/trace/parsing/parser.ts'
 import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatCitation } from '#content/narration/paper-sections.ts'
 import { type EventSentence, formatEventSentenceAsText } from '#content/narration/sentence.ts'
@@ -23,6 +24,8 @@ import style from './report.css?inline'
 import { formatTraceSize, TraceOutcome, UncheckedTraceParts } from './report-sections.tsx'
 import { ServerStateCells } from './ServerStateCells.tsx'
 import { TraceExcerpt } from './TraceExcerpt.tsx'
+import { TraceLines } from './TraceLines.tsx'
+import linesStyle from './trace-lines.css?inline'
 
 /**
  * Downloads a self-contained HTML report without scripts. It explains `problem`, if given, and then lists
@@ -81,7 +84,7 @@ function renderReportHtml(report: ReactNode): string {
     `<!doctype html><html lang="${activeCatalog().locale}"><head><meta charset="utf-8">`,
     `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">`,
     `<meta name="viewport" content="width=device-width">${title.outerHTML}`,
-    `<style>${style}</style></head><body>${box.innerHTML}</body></html>`,
+    `<style>${style}${linesStyle}</style></head><body>${box.innerHTML}</body></html>`,
   ]
   root.unmount()
   return page.join('\n')
@@ -177,7 +180,16 @@ function Explanation({ data }: { data: ReportData }) {
               time: formatMillisWithoutUnit(at),
               text: joinSentences(...sentences.map(formatEventSentenceAsText)),
             })}
-            {line !== null && <code>{prefixWithLine(result, line.line, line.text)}</code>}
+            {line !== null && (
+              <details>
+                <summary>{formatTraceLines(result, [line.line])}</summary>
+                <TraceLines
+                  rows={[
+                    { number: locateTraceLine(result, line.line).line, text: line.text, isCurrent: true },
+                  ]}
+                />
+              </details>
+            )}
           </li>
         ))}
       </ol>
