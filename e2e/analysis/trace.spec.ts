@@ -269,3 +269,24 @@ test('unknown state is shown as unknown, and a corrected convention is applied a
     fields: { aye: 'voteGranted' },
   })
 })
+
+test('a trace keeps its program’s numbering, and the simulator returns to the paper’s', async ({ page }) => {
+  const leader = { node: 1, term: 0, vote: 1, role: 'leader' }
+  const fromZero = [
+    { node: 1, event: 'start', term: -1, vote: null, role: 'follower', commit: -1, log: [] },
+    { ...leader, event: 'timeout', commit: -1, log: [] },
+    { ...leader, event: 'propose', index: 0, commit: 0, log: [0] },
+    { node: 1, event: 'apply', index: 0 },
+  ]
+  await page.goto('/#/trace')
+  await openFiles(page, { 'from-zero.log': fromZero.map((line) => JSON.stringify(line)).join('\n') })
+  const variables = page.getByRole('tabpanel', { name: 'Variables' }).locator('.state-value')
+  await expect(variables).toHaveText(['-1', '-1'])
+  await lines(page).getByRole('button', { name: /^3/ }).click()
+  await expect(variables).toHaveText(['0', 'S1', '0'])
+  await expect(page.getByRole('button', { name: 'S1, leader, term 0, log ends at 0' })).toBeVisible()
+  const firstIndex = page.getByRole('grid', { name: 'Logs' }).getByText(/^\d+$/).first()
+  await expect(firstIndex).toHaveText('0')
+  await page.getByRole('link', { name: 'Explore' }).click()
+  await expect(firstIndex).toHaveText('1')
+})
