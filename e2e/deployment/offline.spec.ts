@@ -230,7 +230,8 @@ test.describe('under Vary: Origin', () => {
 
 test.describe('after a redeploy without a service worker', () => {
   test.use({ serviceWorkers: 'block', expectedErrors: /404|dynamically imported|preload CSS|MIME type/ })
-  const reloadButton = (page: Page) => page.getByRole('button', { name: 'Reload', exact: true })
+  // A redeploy also removes the files that the page has yet to load, and each failure may offer a reload.
+  const reloadButton = (page: Page) => page.getByRole('button', { name: 'Reload', exact: true }).first()
 
   for (const [what, open] of [
     ['dialog', (page: Page) => page.keyboard.press('s')],
