@@ -3,8 +3,8 @@ import { TraceHistory } from '../history/history.ts'
 import type { TraceStep } from '../history/step.ts'
 import type { TraceFinding, TraceRuleId, TraceVerdict, UncheckedRules } from './finding.ts'
 import type { MissingEvidence, StepEvidence, StepWith } from './rules/evidence.ts'
-import { holds, type Judgment, unchecked } from './rules/judgment.ts'
 import type { TraceRule } from './rules/rule.ts'
+import { holds, type RuleResult, unchecked } from './rules/rule-result.ts'
 import { TRACE_RULES } from './rules/rules.ts'
 
 type AnyRule = TraceRule<StepEvidence, object>
@@ -68,12 +68,12 @@ function checkStep(step: TraceStep, { history, run, found, uncheckedSteps }: Run
   const { message } = step.event
   if (message?.kind === 'Other' && !message.isKnown) uncheckedSteps.add(step, 'messageType')
   for (const rule of RULES) {
-    const judgment = judge(rule, step, history)
-    if (judgment.kind === 'unchecked') uncheckedSteps.add(step, judgment.missing, rule.id)
-    if (judgment.kind !== 'violates') continue
-    const { at = step, server = at.node, isHarmless = false } = judgment
+    const result = applyRule(rule, step, history)
+    if (result.kind === 'unchecked') uncheckedSteps.add(step, result.missing, rule.id)
+    if (result.kind !== 'violates') continue
+    const { at = step, server = at.node, isHarmless = false } = result
     const severity = isHarmless ? 'warning' : rule.severity
-    const details = judgment.details as TraceFinding['details']
+    const details = result.details as TraceFinding['details']
     found.push({
       rule: rule.id,
       severity,
@@ -86,7 +86,7 @@ function checkStep(step: TraceStep, { history, run, found, uncheckedSteps }: Run
   }
 }
 
-function judge(rule: AnyRule, step: TraceStep, history: TraceHistory): Judgment<object> {
+function applyRule(rule: AnyRule, step: TraceStep, history: TraceHistory): RuleResult<object> {
   if (!rule.when(step)) return holds()
   const unknown = rule.needs.find((need) => step[need] === null)
   if (unknown !== undefined) return unchecked(explainUnknown(unknown, step))

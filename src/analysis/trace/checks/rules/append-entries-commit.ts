@@ -8,8 +8,8 @@ import { showsRequests } from './append-entries-log.ts'
 import { appliesInHandlers } from './apply.ts'
 import type { StepWith } from './evidence.ts'
 import { findSnapshotRequest } from './install-snapshot.ts'
-import { holds, unchecked, violates } from './judgment.ts'
 import { changes, defineRule, MAX_HANDLER_MICROS, receives } from './rule.ts'
+import { holds, unchecked, violates } from './rule-result.ts'
 
 const NO_REQUEST = { peer: null, leaderCommit: null }
 

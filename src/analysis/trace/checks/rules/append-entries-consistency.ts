@@ -7,8 +7,8 @@ import { findTerm, lacksEntry } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
 import type { RecordedEntryId } from '../../parsed-line.ts'
 import type { StepWith } from './evidence.ts'
-import { holds, type Judgment, unchecked, violates } from './judgment.ts'
 import { defineRule, receives } from './rule.ts'
+import { holds, type RuleResult, unchecked, violates } from './rule-result.ts'
 
 /** Whether a step receives an AppendEntries, other than a heartbeat without prevLogIndex, which claims nothing. */
 export function namesPreviousEntry(step: TraceStep): boolean {
@@ -83,7 +83,7 @@ const acceptsMatchingEntries = defineRule({
   severity: 'warning',
   when: (step) => namesPreviousEntry(step) && step.accepted === false && step.role !== 'candidate',
   needs: ['entryId', 'messageTerm', 'peer', 'isAfterHandling'],
-  check(step, history): Judgment<NeedlessRefusal> {
+  check(step, history): RuleResult<NeedlessRefusal> {
     const { entryId: prev, messageTerm, peer, oldLog, log, acknowledged, decidingStep } = step
     if (isFromEarlierTerm(step)) return holds()
 

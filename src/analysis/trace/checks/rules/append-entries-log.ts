@@ -16,8 +16,8 @@ import type { RecordedEntryId } from '../../parsed-line.ts'
 import { namesPreviousEntry } from './append-entries-consistency.ts'
 import type { StepWith } from './evidence.ts'
 import { findSnapshotRequest } from './install-snapshot.ts'
-import { holds, type Judgment, unchecked, violates } from './judgment.ts'
 import { changes, defineRule } from './rule.ts'
+import { holds, type RuleResult, unchecked, violates } from './rule-result.ts'
 
 /** Whether a request that caused a step's change would show in the trace, and would have been understood. */
 export function showsRequests(step: TraceStep, history: TraceHistory): boolean {
@@ -161,7 +161,7 @@ const storesEntries = defineRule({
   severity: 'problem',
   when: (step) => namesPreviousEntry(step) && step.accepted === true,
   needs: ['entryId', 'entries', 'log', 'peer', 'isAfterHandling'],
-  check(step): Judgment<StorageFault> {
+  check(step): RuleResult<StorageFault> {
     const { peer, log } = step
     const logsUntilReply = [log, step.stateAfterHandler.log ?? log, step.replyStep?.log ?? log]
     const isNeverStored = (entry: RecordedEntryId) => logsUntilReply.every((each) => lacksEntry(each, entry))

@@ -2,8 +2,8 @@
 
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'
-import { holds, unchecked, violates } from './judgment.ts'
 import { defineRule, oncePerRun } from './rule.ts'
+import { holds, unchecked, violates } from './rule-result.ts'
 
 /** How many of a restarted server's lines can come before an `apply` line from its previous life. */
 const MAX_OVERTAKING_LINES = 100

@@ -5,9 +5,9 @@ import type { TraceHistory } from '../../history/history.ts'
 import { hasRepliesFromUnknownPeer, tallyVotes } from '../../history/quorum.ts'
 import type { TraceStep } from '../../history/step.ts'
 import type { StepWith } from './evidence.ts'
-import { holds, unchecked, violates } from './judgment.ts'
 import { showsVotes } from './request-vote.ts'
 import { becomesLeader, changes, defineRule, oncePerRun, receives } from './rule.ts'
+import { holds, unchecked, violates } from './rule-result.ts'
 
 /**
  * On conversion to candidate, and at each election timeout, increment currentTerm. The new term may show on a

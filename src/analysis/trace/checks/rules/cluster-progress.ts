@@ -4,8 +4,8 @@ import { median } from 'd3'
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'
 import { isLeaderRequest } from '../../parsed-line.ts'
-import { holds, unchecked, violates } from './judgment.ts'
 import { defineRule, oncePerRun } from './rule.ts'
+import { holds, unchecked, violates } from './rule-result.ts'
 
 const MIN_UNANSWERED_ELECTIONS = 8
 

@@ -6,8 +6,8 @@ import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'
 import { isLeaderRequest } from '../../parsed-line.ts'
 import type { StepWith } from './evidence.ts'
-import { holds, unchecked, violates } from './judgment.ts'
 import { defineRule, oncePerRun, receives } from './rule.ts'
+import { holds, unchecked, violates } from './rule-result.ts'
 
 /**
  * A follower does not time out while it receives AppendEntries from the current leader.

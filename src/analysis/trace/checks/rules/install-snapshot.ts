@@ -4,8 +4,8 @@ import { rollup } from 'd3'
 import type { TraceHistory } from '../../history/history.ts'
 import { findTerm, termsDiffer } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
-import { holds, type Judgment, violates } from './judgment.ts'
 import { changes, defineRule, oncePerRun, receives } from './rule.ts'
+import { holds, type RuleResult, violates } from './rule-result.ts'
 
 /** What is wrong with a snapshot. */
 type SnapshotFault = {
@@ -28,7 +28,7 @@ const snapshotIsCommitted = defineRule({
   severity: 'problem',
   when: (step) => changes(step, 'snapshot') && (step.after.snapshot ?? 0) > (step.before.snapshot ?? 0),
   needs: ['log', 'oldLog', 'commit', 'isAfterHandling'],
-  check(step, history): Judgment<SnapshotFault> {
+  check(step, history): RuleResult<SnapshotFault> {
     const { log, oldLog, commit } = step
     const index: number = log.base
     const term: number = log.baseTerm

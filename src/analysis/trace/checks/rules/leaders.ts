@@ -6,8 +6,8 @@ import { hasRepliesFromUnknownPeer, tallyCopies } from '../../history/quorum.ts'
 import type { TraceStep } from '../../history/step.ts'
 import { isLeaderRequest } from '../../parsed-line.ts'
 import type { StepWith } from './evidence.ts'
-import { holds, type Judgment, unchecked, violates } from './judgment.ts'
 import { changes, defineRule, MAX_HANDLER_MICROS, oncePerRun, receives } from './rule.ts'
+import { holds, type RuleResult, unchecked, violates } from './rule-result.ts'
 
 /** If a command is received from a client, append an entry with the current term. */
 const appendsInOwnTerm = defineRule({
@@ -199,7 +199,7 @@ const commitsOnMajority = defineRule({
     const voters = history.votersAt(step)
     if (voters === null) return unchecked('members')
     if (hasRepliesFromUnknownPeer(history, step)) return unchecked('peer')
-    return judgeCopies(step, voters, history)
+    return checkCopies(step, voters, history)
   },
 })
 
@@ -212,11 +212,11 @@ type CommitShortfall = {
   readonly isAheadOfReplies: boolean
 }
 
-function judgeCopies(
+function checkCopies(
   step: StepWith<'commit'>,
   voters: readonly number[],
   history: TraceHistory,
-): Judgment<CommitShortfall> {
+): RuleResult<CommitShortfall> {
   const index = step.commit
   const copies = tallyCopies(history, step, { term: leaderTermOf(step), index, voters })
   const { servers, majority, proven, possible, heard, possiblyHeard } = copies

@@ -8,8 +8,8 @@ import type { TraceStep } from '../../history/step.ts'
 import { isLeaderRequest } from '../../parsed-line.ts'
 import { appliedIndexes } from './apply.ts'
 import type { StepWith } from './evidence.ts'
-import { holds, unchecked, violates } from './judgment.ts'
 import { becomesLeader, defineRule, oncePerRun, receives } from './rule.ts'
+import { holds, unchecked, violates } from './rule-result.ts'
 
 /** How often something has to happen, and for how many heartbeat intervals, before it counts as stuck. */
 const MIN_REPEATS = 5
@@ -129,7 +129,7 @@ function isInformedRetry({ heardRefusals, informedRetries }: Mismatch, history: 
 /**
  * A leader sends its entries to the followers, and commits those of its own term that a majority stores.
  *
- * Each term is judged once, by the first entry of that term that the leader never committed. It is at fault only
+ * Each term is checked once, by the first entry of that term that the leader never committed. It is at fault only
  * if successful replies kept arriving.
  */
 const leaderMakesProgress = defineRule({

@@ -6,8 +6,8 @@ import { isLessUpToDate, lastEntryOf, outcomeOf, termsDiffer } from '../../histo
 import type { TraceStep } from '../../history/step.ts'
 import type { RecordedEntryId } from '../../parsed-line.ts'
 import type { StepWith } from './evidence.ts'
-import { holds, unchecked, violates } from './judgment.ts'
 import { defineRule, oncePerRun, receives } from './rule.ts'
+import { holds, unchecked, violates } from './rule-result.ts'
 
 /**
  * Arguments: lastLogIndex and lastLogTerm describe the candidate's last entry. They may describe any log that

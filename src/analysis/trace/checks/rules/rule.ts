@@ -1,7 +1,7 @@
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'
 import type { StepEvidence, StepWith } from './evidence.ts'
-import type { Judgment } from './judgment.ts'
+import type { RuleResult } from './rule-result.ts'
 
 /** A rule of Raft, and how to check a trace against it. */
 export interface TraceRule<Needs extends StepEvidence, Details> {
@@ -13,8 +13,8 @@ export interface TraceRule<Needs extends StepEvidence, Details> {
   readonly when: (step: TraceStep) => boolean
   /** At a step where any of these is unknown, the rule is suspended and listed as not checked. */
   readonly needs: readonly Needs[]
-  /** Judges a step that `when` has selected. */
-  check(step: StepWith<Needs>, history: TraceHistory): Judgment<Details>
+  /** Checks a step that `when` has selected. */
+  check(step: StepWith<Needs>, history: TraceHistory): RuleResult<Details>
 }
 
 /** A `state` line that is written inside a handler is assumed to precede the handler's line by at most this. */

@@ -5,8 +5,8 @@ import type { TraceHistory } from '../../history/history.ts'
 import { commandOf, countCommonEntries, findTerm, lacksEntry, termsDiffer } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
 import type { StepWith } from './evidence.ts'
-import { holds, type Judgment, unchecked, violates } from './judgment.ts'
 import { becomesLeader, changes, defineRule, oncePerRun } from './rule.ts'
+import { holds, type RuleResult, unchecked, violates } from './rule-result.ts'
 
 /** At most one leader can be elected in a given term. Sending AppendEntries counts as leading. */
 const electionSafety = defineRule({
@@ -159,7 +159,7 @@ const stateMachineSafety = defineRule({
   when: (step) => step.appliedIndex > 0 || changes(step, 'commit') || changes(step, 'log'),
   needs: [],
   check: (step, history) =>
-    step.appliedIndex > 0 ? judgeAppliedCommand(step, history) : judgeCommittedEntries(step, history),
+    step.appliedIndex > 0 ? checkAppliedCommand(step, history) : checkCommittedEntries(step, history),
 })
 
 /** Two servers' commands or entry terms at one index, with this server's first. */
@@ -173,7 +173,7 @@ const firstAppliesByIndex = oncePerRun(
 )
 
 /** Compares an applied command with the first one that any server applied at that index. */
-function judgeAppliedCommand(step: TraceStep, history: TraceHistory): Judgment<Divergence> {
+function checkAppliedCommand(step: TraceStep, history: TraceHistory): RuleResult<Divergence> {
   const { node, appliedIndex: index } = step
   const { command } = step.event
   if (command === null) return holds()
@@ -187,7 +187,7 @@ function judgeAppliedCommand(step: TraceStep, history: TraceHistory): Judgment<D
 const comparedLengths = oncePerRun(() => new Map<number, number>())
 
 /** Compares the entries that a server has newly committed, or replaced, with the first that were committed. */
-function judgeCommittedEntries(step: TraceStep, history: TraceHistory): Judgment<Divergence> {
+function checkCommittedEntries(step: TraceStep, history: TraceHistory): RuleResult<Divergence> {
   const { node, log, commit, unchangedLength } = step
   if (log === null) return unchecked('log')
   if (commit === null) return unchecked('commit')

@@ -5,8 +5,8 @@ import { mayKnowLeader } from '../../history/habits.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'
 import type { StepWith } from './evidence.ts'
-import { holds, unchecked, violates } from './judgment.ts'
 import { changes, defineRule, receives, restarts } from './rule.ts'
+import { holds, unchecked, violates } from './rule-result.ts'
 
 /** currentTerm increases monotonically and is persistent. A crash may lose a term that nobody has seen. */
 const termIncreases = defineRule({

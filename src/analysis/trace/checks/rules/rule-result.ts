@@ -2,7 +2,7 @@ import type { TraceStep } from '../../history/step.ts'
 import type { MissingEvidence } from './evidence.ts'
 
 /** What a rule concludes about one step. `Details` are the values that the description of a violation needs. */
-export type Judgment<Details> =
+export type RuleResult<Details> =
   | { readonly kind: 'holds' }
   | { readonly kind: 'unchecked'; readonly missing: MissingEvidence }
   | ({ readonly kind: 'violates'; readonly details: Details } & ViolationOptions)
@@ -20,13 +20,13 @@ export interface ViolationOptions {
 const HOLDS = { kind: 'holds' } as const
 
 /** The step shows no violation: it obeys the rule, or a correct program could have written it. */
-export const holds = (): Judgment<never> => HOLDS
+export const holds = (): RuleResult<never> => HOLDS
 
 /** The trace lacks what the rule needs at this step. The report lists the rule as not checked. */
-export const unchecked = (missing: MissingEvidence): Judgment<never> => ({ kind: 'unchecked', missing })
+export const unchecked = (missing: MissingEvidence): RuleResult<never> => ({ kind: 'unchecked', missing })
 
 /** The step breaks the rule. */
 export const violates = <Details extends object>(
   details: Details,
   options: ViolationOptions = {},
-): Judgment<Details> => ({ kind: 'violates', details, ...options })
+): RuleResult<Details> => ({ kind: 'violates', details, ...options })
