@@ -290,3 +290,32 @@ test('a trace keeps its program’s numbering, and the simulator returns to the 
   await page.getByRole('link', { name: 'Explore' }).click()
   await expect(firstIndex).toHaveText('1')
 })
+
+test('a hang lists what each server did last, below the field that the trace lacks', async ({ page }) => {
+  const state = { term: 0, vote: null, role: 'follower', commit: 0, log: [] }
+  const timeout = (term: number) => ({
+    t: 300_000 * term,
+    node: 1,
+    event: 'timeout',
+    term,
+    vote: 1,
+    role: 'candidate',
+  })
+  const msg = { round: 1, lastLogIndex: 0, lastLogTerm: 0 }
+  const trace = [
+    ...[1, 2, 3].map((node) => ({ t: 0, node, event: 'start', ...state })),
+    timeout(1),
+    { t: 301_000, node: 2, event: 'recv', peer: 1, type: 'RequestVote', msg, term: 1, vote: 1 },
+    ...Array.from({ length: 10 }, (_, i) => timeout(i + 2)),
+  ]
+  await page.goto('/#/trace')
+  await openFiles(page, { 'hang.ndjson': trace.map((line) => JSON.stringify(line)).join('\n') })
+  await expect(page.getByRole('region', { name: 'Missing fields' })).toContainText(
+    '{"fields":{"round":"term"}}',
+  )
+  const ending = page.getByRole('region', { name: 'How the run ended' })
+  await expect(ending).toContainText(sourceText('traceStalled'))
+  await ending.getByRole('button', { name: /^Line 5:/ }).click()
+  await expect(page.getByText(lineHeading(5))).toBeVisible()
+  await expectNoAxeViolations(page, 'a hang')
+})

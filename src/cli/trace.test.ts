@@ -69,6 +69,7 @@ test('--json prints an object for each file', () => {
     events: 3,
     problems: [],
     warnings: [],
+    progress: [expect.objectContaining({ run: 1, status: 'unknown' })],
     notChecked: expect.any(Array),
     unreadable: [],
     conventions: expect.objectContaining({ firstIndex: 1 }),

@@ -11,6 +11,7 @@ import {
   type TraceProblemSummary,
   type TraceReport,
 } from '#content/narration/trace/report.ts'
+import type { ReportedProgress } from '#content/narration/trace/run-progress.ts'
 import {
   describeTraceConventions,
   formatTraceLines,
@@ -104,16 +105,29 @@ function locateInFiles(trace: ParsedTrace, report: TraceReport): object {
     ...report,
     problems: report.problems.map(locateFinding),
     warnings: report.warnings.map(locateFinding),
+    progress: report.progress.map((run) => ({
+      ...run,
+      since: run.since.map(withFile),
+      lastActions: run.lastActions.map(withFile),
+    })),
     notChecked: report.notChecked.map((item) => ({ ...withFile(item), lines: item.lines.map(locate) })),
     unreadable: report.unreadable.map(withFile),
   }
 }
 
 function formatReport(prefix: string, trace: ParsedTrace, report: TraceReport): string {
-  const { servers, events, problems, warnings, notChecked, unreadable, conventions } = report
+  const { servers, events, problems, warnings, progress, notChecked, unreadable, conventions } = report
   const runs = trace.runs.length > 1 ? `, ${formatCount(trace.runs.length, 'run')}` : ''
+  const listUnchecked = (areEssential: boolean) =>
+    notChecked
+      .filter(({ isEssential }) => isEssential === areEssential)
+      .flatMap(({ sentence, hint, lines, count }) => [
+        sentence,
+        ...indent([`${formatTraceLines(trace, lines, count)}.`, hint]),
+      ])
   const lines = [
     `${prefix}${formatCount(servers, 'server')}, ${formatCount(events, 'event')}${runs}.`,
+    ...titled('Missing fields', listUnchecked(true)),
     ...titled(
       'Problems',
       problems.flatMap((problem) => formatFinding(trace, problem)),
@@ -123,12 +137,10 @@ function formatReport(prefix: string, trace: ParsedTrace, report: TraceReport): 
       warnings.flatMap((warning) => formatFinding(trace, warning)),
     ),
     ...titled(
-      'Not checked',
-      notChecked.flatMap(({ sentence, hint, lines, count }) => [
-        sentence,
-        ...indent([`${formatTraceLines(trace, lines, count)}.`, hint]),
-      ]),
+      'Progress',
+      progress.flatMap((run) => formatProgress(trace, run)),
     ),
+    ...titled('Not checked', listUnchecked(false)),
     ...titled(
       'Unreadable lines',
       listFirstFew(unreadable, ({ line, why }) => `${formatTraceLines(trace, [line])}: ${why}`),
@@ -156,6 +168,19 @@ function formatFinding(trace: ParsedTrace, finding: ReportedTraceProblem): strin
       hint,
       ...(again.length > 0 ? [`Later occurrences: ${formatTraceLines(trace, again)}.`] : []),
       ...(then.length > 0 ? ['This led to:', ...indent(listFirstFew(then, headline))] : []),
+    ]),
+  ]
+}
+
+function formatProgress(trace: ParsedTrace, { sentence, since, lastActions }: ReportedProgress): string[] {
+  const formatNote = (note: (typeof since)[number]) =>
+    `${formatTraceLines(trace, [note.line])}: ${note.sentence}`
+  return [
+    sentence,
+    ...indent([
+      ...listFirstFew(since, formatNote),
+      'What each server did last:',
+      ...indent(listFirstFew(lastActions, formatNote)),
     ]),
   ]
 }

@@ -8,8 +8,14 @@ import { tRich } from '#ui/components/rich-message.ts'
 
 import { PaperSectionLink } from '#ui/components/rich-text.tsx'
 import { saveTraceReport } from './report/html-report.tsx'
-import { formatTraceSize, TraceOutcome, UncheckedTraceParts } from './report/report-sections.tsx'
+import {
+  formatTraceSize,
+  MissingTraceFields,
+  TraceOutcome,
+  UncheckedTraceParts,
+} from './report/report-sections.tsx'
 import { TraceExcerpt } from './report/TraceExcerpt.tsx'
+import { TraceProgress } from './report/TraceProgress.tsx'
 import type { LoadedTrace } from './state/trace-check.ts'
 import { TraceConventionsForm } from './TraceConventionsForm.tsx'
 import { TraceFormatGuide } from './TraceFormatGuide.tsx'
@@ -41,6 +47,7 @@ export function TraceCheckResults({ trace, result }: { trace: LoadedTrace; resul
           </Button>
         </p>
       )}
+      <MissingTraceFields result={result} />
       {first === undefined ? (
         <section className="trace-card">
           <TraceOutcome result={result} Heading="h2" />
@@ -66,6 +73,7 @@ export function TraceCheckResults({ trace, result }: { trace: LoadedTrace; resul
           </section>
         ),
       )}
+      <TraceProgress result={result} Heading="h2" />
       <UncheckedTraceParts result={result} Heading="h2" />
       {events === 0 ? <TraceFormatGuide /> : <TraceConventionsForm trace={trace} result={result} />}
     </>

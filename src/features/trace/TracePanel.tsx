@@ -9,11 +9,12 @@ import { CausalChainList } from '#ui/cluster/causes/CausalChainList.tsx'
 import { formatInteger, formatServerName } from '#ui/components/format.ts'
 import { tRich } from '#ui/components/rich-message.ts'
 import { useRun, useThrottledRunState } from '#ui/hooks/run-context.ts'
-import { TraceOutcome, UncheckedTraceParts } from './report/report-sections.tsx'
+import { MissingTraceFields, TraceOutcome, UncheckedTraceParts } from './report/report-sections.tsx'
 import { TraceLines } from './report/TraceLines.tsx'
+import { TraceProgress } from './report/TraceProgress.tsx'
 import { TraceConventionsForm } from './TraceConventionsForm.tsx'
 import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
-import type { SeekableTraceProblem, SeekableTraceProblemSummary } from './worker/protocol.ts'
+import type { SeekableLineNote, SeekableTraceProblem } from './worker/protocol.ts'
 import '#ui/cluster/safety/safety.css'
 
 const CONTEXT_LINES = 2
@@ -30,7 +31,7 @@ export function TracePanel() {
   const [last, setLast] = useState(problem)
   if (problem !== null && problem !== last) setLast(problem)
   const followed = problem ?? (last !== null && events < last.events ? last : null)
-  const { playback } = useTrace()
+  const { playback, result } = useTrace()
   const locate = (line: number) => locateTraceLine(playback.metadata, line)
   const describeLocation = (merged: number, server: number) => {
     const { file, line } = locate(merged)
@@ -49,6 +50,7 @@ export function TracePanel() {
   }))
   return (
     <div className="panel trace-panel">
+      {result !== null && <MissingTraceFields result={result} />}
       <p className="trace-location">
         {currentLine?.server == null
           ? t('The beginning of your trace')
@@ -135,7 +137,7 @@ function ProblemDetails({ problem, events }: ProblemDetailsProps) {
 }
 
 /** Lists the trace checker's findings with their line numbers. Clicking one seeks to its event. */
-function LineList({ lines }: { lines: readonly SeekableTraceProblemSummary[] }) {
+function LineList({ lines }: { lines: readonly SeekableLineNote[] }) {
   const run = useRun()
   const { metadata } = useTrace().playback
   return (
@@ -171,6 +173,7 @@ function CheckSummary() {
           <LineList lines={result.warnings} />
         </section>
       )}
+      <TraceProgress result={result} Heading="h4" renderLines={(lines) => <LineList lines={lines} />} />
       <UncheckedTraceParts result={result} Heading="h4" />
       <TraceConventionsForm trace={trace} result={result} />
     </section>

@@ -47,7 +47,7 @@ export function TraceProblemBar() {
         </p>
       ) : problems.length === 0 ? (
         <Button onClick={() => showInPanel('.trace-verdict')}>
-          {getTraceOutcome(result) === 'clean' ? t('No problems found') : t('See what was not checked')}
+          {RESULT_LABELS[getTraceOutcome(result)] ?? t('See what was not checked')}
         </Button>
       ) : next === undefined ? null : (
         <Button onClick={() => seekToEvent(run, next.events)}>
@@ -56,6 +56,11 @@ export function TraceProblemBar() {
       )}
     </section>
   )
+}
+
+const RESULT_LABELS: { readonly [Outcome in ReturnType<typeof getTraceOutcome>]?: string } = {
+  clean: t('No problems found'),
+  stalled: t('See how the run ended'),
 }
 
 const SEEK_LABELS = {
@@ -78,6 +83,7 @@ export function TraceOutcomeChip() {
       TriangleAlert,
       t('{count, plural, one {# warning} other {# warnings}}', { count: result.warnings.length }),
     ],
+    stalled: ['warn', TriangleAlert, t('Stalled at the end')],
     empty: ['partial', CircleHelp, t('Not checked')],
     partial: ['partial', CircleHelp, t('Partly checked')],
     clean: ['good', Check, t('No problems')],

@@ -40,6 +40,7 @@ describe('gives neither a problem nor a warning for', () => {
         ...S1_LEADS,
         timeoutLine(3, 5),
         receiveLine(3, 1, appendEntries(2), { reply: appendReply(5, false).msg }),
+        stateLine(1, { role: 'follower' }),
         ...electionLines(1, 2, 3),
         receiveLine(1, 3, appendReply(5, false)),
         stateLine(1),
@@ -75,22 +76,34 @@ describe('gives neither a problem nor a warning for', () => {
       'logging new entries only after sending them',
       [...S1_LEADS, sendLine(1, 3, appendEntries(2, [0, 0], [2])), stateLine(1, { log: [2] })],
     ],
+    [
+      'a successful reply that leaves its term unset',
+      [...S1_LEADS, receiveLine(2, 1, appendEntries(2), { reply: appendReply(0).msg })],
+    ],
+    [
+      'keeping an old vote that does not prevent a new one',
+      [
+        ...S1_LEADS,
+        receiveLine(2, 3, voteReply(3, false), { term: 3 }),
+        acceptLine(2, 3, requestVote(3), { vote: 3 }),
+      ],
+    ],
     ['repeating a vote for the same candidate', [...S1_LEADS, acceptLine(2, 1, requestVote(2))]],
   ])('%s', (_, lines) => expect(listTraceFindings(lines)).toEqual([]))
+})
 
-  test('a vote for the same candidate as in the previous term, whatever the reply’s term', () => {
-    const election = (term: number) => [
-      timeoutLine(1, term),
-      ...[2, 3].flatMap((voter) => [
-        sendLine(1, voter, requestVote(term)),
-        receiveLine(voter, 1, requestVote(term), { term, vote: 1 }),
-        sendLine(voter, 1, voteReply(term - 1)),
-      ]),
-    ]
-    expect(
-      listTraceFindings([...EMPTY, ...[2, 3, 4].flatMap(election), stateLine(1, { role: 'leader' })]),
-    ).toEqual([])
-  })
+test('a reply with an outdated term is not taken for a second vote in that term', () => {
+  const election = (term: number) => [
+    timeoutLine(1, term),
+    ...[2, 3].flatMap((voter) => [
+      sendLine(1, voter, requestVote(term)),
+      receiveLine(voter, 1, requestVote(term), { term, vote: 1 }),
+      sendLine(voter, 1, voteReply(term - 1)),
+    ]),
+  ]
+  expect(
+    listTraceProblems([...EMPTY, ...[2, 3, 4].flatMap(election), stateLine(1, { role: 'leader' })]),
+  ).toEqual([])
 })
 
 describe('gives no problem for the harmless departure of', () => {
@@ -101,15 +114,6 @@ describe('gives no problem for the harmless departure of', () => {
         ...EMPTY,
         rejectLine(2, 3, requestVote(2), { term: 2 }),
         rejectLine(2, 3, appendEntries(2, [0, 0], [2])),
-      ],
-    ],
-    [
-      'committing an old entry that an earlier leader committed',
-      [
-        startLine(1, { log: [1, 1], commit: 2 }),
-        ...clusterStartLines({ log: [1, 1] }).slice(1),
-        ...electionLines(2, 3, 2, [2, 1]),
-        stateLine(2, { commit: 2 }),
       ],
     ],
     [

@@ -12,8 +12,10 @@ interface Damage {
   readonly terms?: Range
   /** A server that may lead a term without a committed entry. */
   readonly election?: { readonly candidate: number; readonly term: number | null }
-  /** The entries that may be lost or differ. */
-  readonly indexes?: Range
+  /** The entries that may differ between logs, although their index and term agree. */
+  readonly stored?: Range
+  /** The entries that may be lost after they were taken for committed. */
+  readonly committed?: Range
 }
 
 type DamageByRule = {
@@ -21,26 +23,29 @@ type DamageByRule = {
 }
 
 const inTerm = ({ term }: { term: number }): Damage => ({ terms: [term, term] })
-const atIndex = ({ index }: { index: number }): Damage => ({ indexes: [index, index] })
-const atIndexes = ({ first, last }: { first: number; last: number }): Damage => ({ indexes: [first, last] })
+const storedAt = (first: number, last = first): Damage => ({
+  stored: [first, last],
+  committed: [first, last],
+})
+const atIndex = ({ index }: { index: number }): Damage => ({ committed: [index, index] })
+const atIndexes = ({ first, last }: { first: number; last: number }): Damage => ({ committed: [first, last] })
 
+/** A vote that is cleared or not recorded does harm only through a second vote, which is a finding of its own. */
 const RISKS: DamageByRule = {
   TermIncreases: ({ term, oldTerm }) => ({ terms: [term, oldTerm] }),
-  VoteIsKept: inTerm,
   VotesOncePerTerm: inTerm,
-  RecordsVote: inTerm,
   ElectedByMajority: ({ term }, candidate) => ({ ...inTerm({ term }), election: { candidate, term } }),
   OnlyLeaderSendsRequests: inTerm,
   ElectionSafety: inTerm,
   VotesForUpToDateLog: ({ peer, term }) => ({ election: { candidate: peer, term } }),
   LogIsKept: atIndexes,
   DeletesOnlyConflicts: atIndexes,
-  LeaderAppendOnly: atIndexes,
-  ConsistencyCheck: ({ prev }) => ({ indexes: [prev.index, prev.index + 1] }),
-  StoresEntries: ({ entry }) => atIndex(entry),
-  AppendsOnlyLeaderEntries: atIndex,
-  AppendsInOwnTerm: atIndex,
-  FollowerCommitIndex: ({ limit, commit }) => ({ indexes: [limit + 1, commit] }),
+  LeaderAppendOnly: ({ first, last }) => storedAt(first, last),
+  ConsistencyCheck: ({ prev }) => storedAt(prev.index, prev.index + 1),
+  StoresEntries: ({ entry }) => storedAt(entry.index),
+  AppendsOnlyLeaderEntries: ({ index }) => storedAt(index),
+  AppendsInOwnTerm: ({ index }) => storedAt(index),
+  FollowerCommitIndex: ({ limit, commit }) => ({ committed: [limit + 1, commit] }),
   CommitsOwnTerm: atIndex,
   CommitsOnMajority: atIndex,
   AppliesCommitted: atIndex,
@@ -50,7 +55,7 @@ const RISKS: DamageByRule = {
 
 const SYMPTOMS: DamageByRule = {
   ElectionSafety: inTerm,
-  LogMatching: (entry) => ({ ...inTerm(entry), ...atIndex(entry) }),
+  LogMatching: ({ term, index }) => ({ terms: [term, term], stored: [index, index] }),
   LeaderCompleteness: ({ index, term }, candidate) => ({
     ...atIndex({ index }),
     election: { candidate, term },
@@ -82,12 +87,13 @@ export function findRootCauses(findings: readonly TraceFinding[]): Map<TraceFind
 /** A repetition of the same violation is not its consequence. */
 function explains(earlier: TraceFinding, consequence: TraceFinding): boolean {
   if (earlier.rule === consequence.rule) return false
-  if (earlier.line === consequence.line) return true
+  if (earlier.line === consequence.line) return earlier.rule !== 'VoteIsKept'
   const risk = findDamage(RISKS, earlier)
   const symptom = findDamage(SYMPTOMS, consequence)
   return (
     overlap(risk.terms, symptom.terms) ||
-    overlap(risk.indexes, symptom.indexes) ||
+    overlap(risk.stored, symptom.stored) ||
+    overlap(risk.committed, symptom.committed) ||
     isSameElection(risk.election, symptom.election)
   )
 }

@@ -1,7 +1,9 @@
 import type { TraceRun } from '../event.ts'
 import { TraceHistory } from '../history/history.ts'
 import type { TraceStep } from '../history/step.ts'
+import type { RunProgress, StallSymptom } from '../progress/progress.ts'
 import type { TraceFinding, TraceRuleId, TraceVerdict, UncheckedRules } from './finding.ts'
+import { progressAtEnd } from './rules/cluster-progress.ts'
 import type { MissingEvidence, StepEvidence, StepWith } from './rules/evidence.ts'
 import type { TraceRule } from './rules/rule.ts'
 import { holds, type RuleResult, unchecked } from './rules/rule-result.ts'
@@ -39,6 +41,7 @@ export function* checkTraceIncrementally({
   readonly runs: readonly TraceRun[]
 }): Generator<void, TraceVerdict> {
   const findings: TraceFinding[][] = []
+  const progress: RunProgress[] = []
   const uncheckedSteps = new UncheckedSteps()
   for (const [run, events] of runs.entries()) {
     const history = new TraceHistory(events)
@@ -47,9 +50,11 @@ export function* checkTraceIncrementally({
       if (step.place % STEPS_PER_SLICE === 0) yield
       checkStep(step, { history, run, found, uncheckedSteps })
     }
-    findings.push(removeExplained(found.sort((a, b) => a.place - b.place)))
+    found.sort((a, b) => a.place - b.place)
+    findings.push(removeExplained(found.filter((finding) => !hasSpecificWarning(finding, found))))
+    progress.push(progressAtEnd(history))
   }
-  return { findings: findings.flat(), unchecked: uncheckedSteps.list() }
+  return { findings: findings.flat(), unchecked: uncheckedSteps.list(), progress }
 }
 
 /** A finding with its position in the causal order of its run. */
@@ -71,8 +76,8 @@ function checkStep(step: TraceStep, { history, run, found, uncheckedSteps }: Run
     const result = applyRule(rule, step, history)
     if (result.kind === 'unchecked') uncheckedSteps.add(step, result.missing, rule.id)
     if (result.kind !== 'violates') continue
-    const { at = step, server = at.node, isHarmless = false } = result
-    const severity = isHarmless ? 'warning' : rule.severity
+    const { at = step, server = at.node, isSafeVariant = false } = result
+    const severity = isSafeVariant ? 'warning' : rule.severity
     const details = result.details as TraceFinding['details']
     found.push({
       rule: rule.id,
@@ -120,8 +125,26 @@ function removeExplained(findings: readonly TraceFinding[]): TraceFinding[] {
     if (hasLostTerm && severity !== 'consequence' && !RULES_AFTER_TERM_LOSS.includes(rule)) return false
     if (severity !== 'problem') return true
     hasLostTerm ||= rule === 'TermIncreases'
-    return !problemLines.has(line) && problemLines.add(line)
+    if (problemLines.has(line)) return false
+    // Clearing votedFor explains nothing else that the same handler does wrong.
+    if (rule !== 'VoteIsKept') problemLines.add(line)
+    return true
   })
+}
+
+/** The rules that describe a stall more precisely than its symptom does. */
+const SPECIFIC_RULES: { readonly [Symptom in StallSymptom]?: readonly TraceRuleId[] } = {
+  electionsFail: ['ElectionsSucceed'],
+  leadersDeposed: ['LeadersStayInOffice'],
+  uncommitted: ['LeaderMakesProgress', 'NextIndexBacksOff'],
+  unapplied: ['AppliesCommittedEntries'],
+}
+
+/** Whether a general warning about progress only repeats a more specific one from the same run. */
+function hasSpecificWarning({ details }: TraceFinding, findings: readonly TraceFinding[]): boolean {
+  const hasAny = (rules: readonly TraceRuleId[] = []) => findings.some((other) => rules.includes(other.rule))
+  if ('symptom' in details) return hasAny(SPECIFIC_RULES[details.symptom])
+  return 'obstacle' in details && details.obstacle === 'rejected' && hasAny(['NextIndexBacksOff'])
 }
 
 /** A handler that applies entries writes their lines before its own, which shows the cause of a bad one. */

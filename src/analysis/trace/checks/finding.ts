@@ -1,3 +1,4 @@
+import type { RunProgress } from '../progress/progress.ts'
 import type { MissingEvidence } from './rules/evidence.ts'
 import type { TRACE_RULES } from './rules/rules.ts'
 
@@ -36,4 +37,6 @@ export interface UncheckedRules {
 export interface TraceVerdict {
   readonly findings: readonly TraceFinding[]
   readonly unchecked: readonly UncheckedRules[]
+  /** How each run ended. */
+  readonly progress: readonly RunProgress[]
 }

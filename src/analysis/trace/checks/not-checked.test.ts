@@ -8,6 +8,7 @@ import {
   applyLine,
   clusterStartLines,
   electionLines,
+  installSnapshot,
   listTraceFindings,
   receiveLine,
   reportOnTrace,
@@ -101,4 +102,32 @@ test('10,000 servers get a verdict on the first 100', () => {
 test('10,000 peers get a verdict that is not an all-clear', () => {
   const requests = Array.from({ length: 10_000 }, (_, i) => sendLine(1, i + 2, requestVote(2)))
   expect(getTraceOutcome(reportOnTrace([startLine(1), timeoutLine(1, 2), ...requests]))).toBe('partial')
+})
+
+test.each([
+  ['Term', 'messageTerm', 'term'],
+  ['LeaderCommit', 'leaderCommit', 'leaderCommit'],
+  ['LastLogIndex', 'entryId', 'lastLogIndex'],
+] as const)(
+  'an unknown name for %s leads the report, with a mapping that works',
+  (field, missing, meaning) => {
+    const lines = without().map((line) => line.replaceAll(`"${field}"`, '"zork"'))
+    const mapping = { fields: { zork: meaning } }
+    const { problems, warnings, notChecked } = reportOnTrace(lines)
+    expect([...problems, ...warnings]).toEqual([])
+    const hint = sourceText('traceSuggestedMapping', { names: '“zork”', mapping: JSON.stringify(mapping) })
+    expect(notChecked[0]).toMatchObject({ missing, isEssential: true, hint })
+    expect(getTraceOutcome(reportOnTrace(lines, mapping))).toBe('clean')
+  },
+)
+
+test('a log that continues after a new snapshot is not taken for missing lines', () => {
+  const install = acceptLine(3, 1, installSnapshot(1, [1, 1]), {
+    term: 1,
+    commit: 1,
+    snap: [1, 1],
+    logFrom: 2,
+    log: [],
+  })
+  expect(reportOnTrace([...COMPLETE, install]).notChecked).toEqual([])
 })

@@ -1,6 +1,6 @@
 // Raft leaves implementations some choices. These functions infer which ones a program made, from a whole run.
 
-import { median, min } from 'd3'
+import { max, median, min } from 'd3'
 import { isLessUpToDate, lastEntryOf } from './logs.ts'
 import type { TraceStep } from './step.ts'
 
@@ -27,6 +27,8 @@ export interface ProgramHabits {
   readonly ignoredReplyKinds: ReadonlySet<string | undefined>
   /** The median time between heartbeats in µs, or `null` without enough heartbeats or without timestamps. */
   readonly heartbeatMicros: number | null
+  /** The longest time in µs that a server with committed entries to apply took to apply the next one. */
+  readonly longestApplyMicros: number
 }
 
 /** Infers a program's habits from the steps of one run, whose requests and replies are already paired. */
@@ -57,6 +59,7 @@ export function inferHabits(steps: readonly TraceStep[]): ProgramHabits {
     ignoresCandidates: inferIgnoresCandidates(steps, heartbeatMicros ?? 0),
     ignoredReplyKinds: findIgnoredReplyKinds(steps),
     heartbeatMicros,
+    longestApplyMicros: measureLongestApply(steps),
   }
 }
 
@@ -78,9 +81,24 @@ function measureHeartbeats(appends: readonly TraceStep[]): number | null {
     const isHeartbeat = !step.entries?.length || !step.accepted
     if (!isHeartbeat || last === undefined || last.messageTerm !== step.messageTerm) continue
     const pause = step.event.at - last.event.at
-    if (Math.abs(pause) > 0) pauses.push(pause)
+    if (pause > 0) pauses.push(pause)
   }
   return pauses.length < MIN_HEARTBEAT_SAMPLES ? null : (median(pauses) ?? null)
+}
+
+function measureLongestApply(steps: readonly TraceStep[]): number {
+  const measure = (apply: TraceStep) => {
+    let due = apply
+    while (due.previous?.appliedIndex === 0 && (due.previous.commit ?? 0) >= apply.appliedIndex)
+      due = due.previous
+    return apply.event.at - due.event.at
+  }
+  return (
+    max(
+      steps.filter(({ appliedIndex }) => appliedIndex > 0),
+      measure,
+    ) ?? 0
+  )
 }
 
 /** Whether a step's server leads, or has reason to believe that another one does. */

@@ -6,7 +6,7 @@ import { ServerClocks } from './clocks.ts'
 import { recordCommitments } from './commitments.ts'
 import { findGaps } from './gaps.ts'
 import { inferHabits, type ProgramHabits } from './habits.ts'
-import { findTerm, termsDiffer } from './logs.ts'
+import { findTerm } from './logs.ts'
 import { findLateServers, membershipSeemsToChange } from './membership.ts'
 import { pairRequestsWithReplies } from './replies.ts'
 import { TraceStep } from './step.ts'
@@ -23,6 +23,8 @@ export class TraceHistory {
   readonly recordedKinds = new Set<string>()
   /** For each index, the term of the entry that was first committed there, and the step that showed it. */
   readonly committed = new Map<number, { readonly term: number; readonly step: TraceStep }>()
+  /** The indexes that any server applies. */
+  readonly appliedIndexes = new Set<number>()
   /** The servers that are assumed to be voters, but may have joined during the run. */
   readonly lateServers: ReadonlySet<number>
   /** Whether the file or its timestamps order the lines of different servers. */
@@ -49,6 +51,7 @@ export class TraceHistory {
     for (const step of steps) {
       this.lastSteps[step.node] = step
       this.recordKinds(step)
+      this.appliedIndexes.add(step.appliedIndex)
       this.recordCommittedEntries(step)
     }
 
@@ -102,13 +105,6 @@ export class TraceHistory {
     const { matches } = this.inTerm(node, term)
     const earlierMatches = countLeadingMatches(matches, (match) => this.mayPrecede(match.step, step))
     return matches[earlierMatches - 1]?.index ?? 0
-  }
-
-  /** Whether another step, in a term below `beforeTerm`, may have committed this entry by the time of `step`. */
-  isCommitted(index: number, term: number, step: TraceStep, beforeTerm = Number.POSITIVE_INFINITY): boolean {
-    const first = this.committed.get(index)
-    if (first === undefined || first.step === step || termsDiffer(first.term, term)) return false
-    return (first.step.term ?? 0) < beforeTerm && this.mayPrecede(first.step, step)
   }
 
   /** Whether step `a` can have happened before step `b`, given what is known about the servers' clocks. */

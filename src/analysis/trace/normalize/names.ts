@@ -5,6 +5,7 @@ import type { Role } from '#core/raft/model/server.ts'
 import { normalizeName } from '../formats/fields.ts'
 import type { NumberedTraceLine, RawFieldValue, RawTraceMessage, TraceMessage } from '../parsed-line.ts'
 import type { TraceConventions, TraceMapping } from './conventions.ts'
+import { hasTypeOf, type MessageExample, type MissingField, suggestFields } from './missing-fields.ts'
 
 type MessageType = NonNullable<TraceConventions['types'][string]>
 type FieldMeaning = NonNullable<TraceConventions['fields'][string]>
@@ -72,7 +73,11 @@ interface MessageSchema {
   readonly type: string
   readonly samples: Map<string, FieldValue>
   readonly names: Partial<Record<FieldMeaning, string>>
+  /** The first few messages. */
+  readonly examples: MessageExample[]
 }
+
+const MAX_EXAMPLES = 1000
 
 /** Replaces raw messages with Raft messages, and returns the names that it inferred. Numbers are unchanged. */
 export function interpretMessages(
@@ -82,24 +87,31 @@ export function interpretMessages(
   const types = new Map<string, MessageType | null>()
   const schemas = new Map<string, MessageSchema>()
   let omitsZeros = true
-  const register = (raw: TraceMessage | RawTraceMessage | null, request?: MessageSchema) => {
+  const register = (
+    { state, node, peer }: (typeof lines)[number],
+    raw: TraceMessage | RawTraceMessage | null,
+    request?: MessageSchema,
+  ) => {
     if (raw?.kind !== 'Raw') return undefined
     const { type, kind } = request
       ? { ...request, kind: replyTo(request.kind) }
       : classify(raw, types, mapping)
     const key = `${kind} ${type}`
-    const schema = schemas.get(key) ?? { kind, type, samples: new Map(), names: {} }
-    schemas.set(key, schema)
-    for (const name in raw.fields) {
-      const value = raw.fields[name]
-      if ((schema.samples.get(name) ?? null) === null) schema.samples.set(name, value)
-      if (value === 0 || value === false) omitsZeros = false
+    const schema: MessageSchema = schemas.get(key) ?? {
+      kind,
+      type,
+      samples: new Map(),
+      names: {},
+      examples: [],
     }
+    schemas.set(key, schema)
+    addExample(schema, { fields: raw.fields, term: state.term, node, peer })
+    omitsZeros &&= Object.values(raw.fields).every((value) => value !== 0 && value !== false)
     return schema
   }
-  const lineSchemas = lines.map(({ message, reply }) => {
-    const request = register(message)
-    return [request, request && register(reply, request)]
+  const lineSchemas = lines.map((line) => {
+    const request = register(line, line.message)
+    return [request, request && register(line, line.reply, request)]
   })
   // A name that is understood only through the fields is listed if it always stands for the same type.
   for (const [type, requests] of group(
@@ -111,18 +123,25 @@ export function interpretMessages(
     else types.delete(type)
   }
   const fields = new Map<string, FieldMeaning | null>()
-  for (const schema of schemas.values()) findFields(schema, fields, mapping)
+  const missingFields = [...schemas.values()].flatMap((schema) => findFields(schema, fields, mapping))
   const convert = (raw: TraceMessage | RawTraceMessage | null, schema: MessageSchema | undefined) =>
     raw?.kind === 'Raw' ? (schema?.kind === undefined ? null : toTraceMessage(raw, schema, omitsZeros)) : raw
   return {
     types,
     fields,
+    missingFields,
     lines: lines.map((line, i): NumberedTraceLine => {
       const reply = convert(line.reply, lineSchemas[i]?.[1])
       const message = convert(line.message, lineSchemas[i]?.[0])
       return Object.assign(line, { message, reply: reply?.kind === 'Other' ? null : reply })
     }),
   }
+}
+
+function addExample({ examples, samples }: MessageSchema, example: MessageExample): void {
+  if (examples.length < MAX_EXAMPLES) examples.push(example)
+  for (const name in example.fields)
+    if ((samples.get(name) ?? null) === null) samples.set(name, example.fields[name])
 }
 
 const replyTo = (kind: MessageType | null): MessageType =>
@@ -182,14 +201,14 @@ const EQUIVALENT_MEANINGS: readonly (readonly FieldMeaning[])[] = [
   ['voteGranted', 'success'],
 ]
 
-/** Fills in `schema.names`, and adds the schema's names to `fields`. */
+/** Fills in `schema.names`, adds the schema's names to `fields`, and returns the fields that it lacks. */
 function findFields(
   schema: MessageSchema,
   fields: Map<string, FieldMeaning | null>,
   mapping: TraceMapping,
-): void {
-  const { kind, samples, names } = schema
-  if (kind === null || kind === 'ignore') return
+): MissingField[] {
+  const { kind, samples, names, examples } = schema
+  if (kind === null || kind === 'ignore') return []
   const wanted = Object.entries(FIELD_PATTERNS[kind]) as [FieldMeaning, readonly RegExp[]][]
   const unused = new Set([...samples.keys()].filter((name) => !lookUp(mapping.fields, name)))
   for (const [meaning, patterns] of wanted) {
@@ -200,8 +219,9 @@ function findFields(
     if (!fields.get(name)) fields.set(name, meaning)
   }
   const needed = wanted.filter(([meaning]) => meaning !== 'rejected' && meaning !== 'matchIndex')
-  if (needed.some(([meaning]) => !names[meaning] && !(names.rejected && meaning !== 'term')))
-    for (const name of unused) fields.set(name, fields.get(name) ?? null)
+  const missing = needed.filter(([meaning]) => !names[meaning] && !(names.rejected && meaning !== 'term'))
+  if (missing.length > 0) for (const name of unused) fields.set(name, fields.get(name) ?? null)
+  return missing.map(([meaning]) => ({ meaning, candidates: suggestFields(meaning, [...unused], examples) }))
 }
 
 const equivalentsOf = (meaning: FieldMeaning): readonly FieldMeaning[] =>
@@ -226,10 +246,7 @@ function guessField(
 ): string | undefined {
   const isOutcome = equivalentsOf(meaning).includes('success')
   const isFlag = isOutcome || meaning === 'rejected'
-  const fits = (value: FieldValue) => {
-    if (meaning === 'entries') return Array.isArray(value)
-    return typeof value === (isFlag ? 'boolean' : 'number')
-  }
+  const fits = (value: FieldValue) => hasTypeOf(meaning, value)
   const candidates = [...unused].filter(
     (name) => isFlag || samples.get(name) === null || fits(samples.get(name)),
   )

@@ -17,6 +17,7 @@ import {
 import { DEFAULT_TRACE_CONVENTIONS, type TraceConventions, type TraceMapping } from './conventions.ts'
 import type { TraceLogBuilder } from './log-builder.ts'
 import { LogConverter } from './log-converter.ts'
+import type { MissingField } from './missing-fields.ts'
 import { inferRoles, interpretMessages } from './names.ts'
 import { compactsWithoutSnap, inferNumbering } from './numbering.ts'
 import { renumberCommit, renumberMessage, renumberTerm } from './renumber.ts'
@@ -31,6 +32,7 @@ export interface NormalizedTrace {
   readonly runs: readonly TraceRun[]
   readonly logs: TraceLogBuilder
   readonly conventions: TraceConventions
+  readonly missingFields: readonly MissingField[]
 }
 
 /** A garbled trace can have a different name on every line. */
@@ -47,7 +49,7 @@ export function normalizeTrace(
   mapping: TraceMapping,
   isNative: boolean,
 ): NormalizedTrace {
-  const { lines, types, fields } = interpretMessages(parsed, mapping)
+  const { lines, types, fields, missingFields } = interpretMessages(parsed, mapping)
   const roles = inferRoles(lines, mapping)
   const conventions = {
     ...(isNative
@@ -71,7 +73,7 @@ export function normalizeTrace(
     return { events, servers: [...servers].sort((a, b) => a - b), recordsMembers }
   })
   const events = runs.flatMap((run) => run.events).sort((a, b) => a.line - b.line)
-  return { names, events, runs, logs: converter.logConverter.logs, conventions }
+  return { names, events, runs, logs: converter.logConverter.logs, conventions, missingFields }
 }
 
 const listNames = <Meaning>(names: ReadonlyMap<string, Meaning>) =>
@@ -161,10 +163,11 @@ class LineConverter {
     const { linesLost, firstIndex } = this.conventions
     if (linesLost || line.followsGap === true) return true
     if (line.event === 'start') return false
-    const { log } = line.state
+    const { log, snapshot } = line.state
     const skipsEntries =
       typeof log?.from === 'number' &&
       log.previousTerm === undefined &&
+      (snapshot === undefined || log.from > snapshot.index + 1) &&
       log.from - firstIndex > (before.log?.length ?? log.from)
     return wasDown || skipsEntries
   }

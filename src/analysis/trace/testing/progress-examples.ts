@@ -34,6 +34,27 @@ const everyHeartbeat = (count: number, linesOf: (round: number) => TestTraceLine
 const S1_LEADS = at(0, ...clusterStartLines(), ...electionLines(1, 2, 2))
 const S1_PROPOSES = [...S1_LEADS, { node: 1, event: 'propose', log: [2] }]
 
+const S1_REPLACES_S3 = at(
+  0,
+  ...clusterStartLines({ term: 0 }),
+  ...electionLines(3, 2, 1),
+  ...electionLines(1, 2, 2),
+)
+
+const heartbeats = (count: number) =>
+  everyHeartbeat(count, () => [acceptLine(2, 1, appendEntries(2)), receiveLine(1, 2, appendReply(2))])
+
+const unheardHeartbeats = (count: number) =>
+  everyHeartbeat(count, () => [2, 3].map((node) => acceptLine(node, 1, appendEntries(2), { term: 2 })))
+
+/** In nine lines, S1 commits an entry with S2. Then a follower receives the same request `count` times. */
+const afterCommit = (count: number, request: TestTraceLine) => [
+  ...S1_PROPOSES,
+  acceptLine(2, 1, appendEntries(2, [0, 0], [2]), { log: [2] }),
+  receiveLine(1, 2, appendReply(2), { commit: 1 }),
+  ...everyHeartbeat(count, () => [request]),
+]
+
 const loneElections = (count: number) => everyHeartbeat(count, (round) => [timeoutLine(3, round + 3)])
 
 /** S1 and S2 depose each other in turn, each time long after the leader's only heartbeat, if there is one. */
@@ -41,9 +62,9 @@ const takeTurns = (count: number, hasHeartbeat: boolean) => [
   ...S1_LEADS,
   ...range(count).flatMap((round) => {
     const [leader, follower] = round % 2 === 0 ? [1, 2] : [2, 1]
-    const heartbeats = hasHeartbeat ? [acceptLine(follower, leader, appendEntries(round + 2))] : []
+    const requests = hasHeartbeat ? [acceptLine(follower, leader, appendEntries(round + 2))] : []
     return [
-      ...at(500 * round + 10, ...heartbeats),
+      ...at(500 * round + 10, ...requests),
       ...at(500 * (round + 1), ...electionLines(follower, leader, round + 3)),
     ]
   }),
@@ -96,14 +117,14 @@ const grantedVote = (term: number) => [
 const acknowledgments = (commit: number) => [
   ...S1_PROPOSES,
   ...everyHeartbeat(12, (round) => [
-    acceptLine(2, 1, round === 0 ? appendEntries(2, [0, 0], [2]) : appendEntries(2, [1, 2]), { log: [2] }),
+    acceptLine(2, 1, round === 0 ? appendEntries(2, [0, 0], [2]) : appendEntries(2, [1, 2], [], commit), {
+      log: [2],
+      commit: Math.min(round, commit),
+    }),
     receiveLine(1, 2, appendReply(2), { commit }),
   ]),
 ]
-const emptyHeartbeats = (count: number) => [
-  ...S1_PROPOSES,
-  ...everyHeartbeat(count, () => [acceptLine(2, 1, appendEntries(2)), receiveLine(1, 2, appendReply(2))]),
-]
+const emptyHeartbeats = (count: number) => [...S1_PROPOSES, ...heartbeats(count)]
 
 /** S2 has two entries, and receives heartbeats that match up to `prevLogIndex` and say that both are committed. */
 const commitNotices = (count: number, prevLogIndex: number, commit: number, ...applies: TestTraceLine[]) => [
@@ -152,10 +173,10 @@ export const PROGRESS_EXAMPLES: { readonly [Rule in TraceRuleId]?: readonly Prog
       innocent: { 'a timer that fires on time despite a refused vote': refusals(1, 1200) },
     },
   ],
-  MajorityResponds: [
+  ClusterMakesProgress: [
     {
       finding:
-        '7 warning: The run ends without progress: from here on, S3 held 9 elections, and nobody answered.',
+        '6 warning: From here on, no leader reached a majority, and too many servers fell silent to form one.',
       lines: [...S1_LEADS, ...loneElections(9)],
       innocent: {
         'a few unanswered elections': [...S1_LEADS, ...loneElections(3)],
@@ -172,14 +193,70 @@ export const PROGRESS_EXAMPLES: { readonly [Rule in TraceRuleId]?: readonly Prog
       },
     },
   ],
+  ServerKeepsRunning: [
+    {
+      finding: '3 warning: S3 fell silent after this line, while the others went on.',
+      lines: [...S1_LEADS, ...heartbeats(20)],
+      innocent: {
+        'a short silence': [...S1_LEADS, ...heartbeats(8)],
+        'a server that has crashed': [...S1_LEADS, ...at(1, { node: 3, event: 'crash' }), ...heartbeats(20)],
+      },
+    },
+    {
+      finding: '6 warning: S3 fell silent after this line, while the others went on.',
+      lines: [
+        ...S1_REPLACES_S3,
+        receiveLine(2, 3, appendEntries(1), { reply: appendReply(2, false).msg }),
+        ...heartbeats(20),
+      ],
+      innocent: { 'a leader that is cut off': [...S1_REPLACES_S3, ...heartbeats(20)] },
+    },
+  ],
+  ServerReceivesMessages: [
+    {
+      finding: '8 warning: S1 received nothing after this line, though it kept sending requests.',
+      lines: [...S1_LEADS, ...heartbeats(1), ...unheardHeartbeats(20)],
+      innocent: {
+        'a few lost replies': [...S1_LEADS, ...heartbeats(1), ...unheardHeartbeats(8)],
+        'a trace that does not record the arrival of replies': [...S1_LEADS, ...unheardHeartbeats(20)],
+      },
+    },
+  ],
+  FollowerCatchesUp: [
+    {
+      finding: '10 warning: S3 never caught up with its leader, S1.',
+      lines: afterCommit(12, acceptLine(3, 1, appendEntries(2, [0, 0], [], 1), { term: 2 })),
+      innocent: {
+        'a follower that has only just been reached': afterCommit(
+          3,
+          acceptLine(3, 1, appendEntries(2, [0, 0], [], 1), { term: 2 }),
+        ),
+        'a follower that gets the entry': afterCommit(
+          12,
+          acceptLine(3, 1, appendEntries(2, [0, 0], [2], 1), { term: 2, log: [2], commit: 1 }),
+        ),
+      },
+    },
+  ],
+  LeaderSendsCommit: [
+    {
+      finding: '10 warning: S1 committed entry 1, but never told S2, which stores it.',
+      lines: afterCommit(8, acceptLine(2, 1, appendEntries(2, [1, 2]))),
+      innocent: { 'a few late requests': afterCommit(2, acceptLine(2, 1, appendEntries(2, [1, 2]))) },
+    },
+  ],
   LeadersStayInOffice: [
     {
       finding: '8 warning: 5 leaders in a row were deposed by their own followers, starting in term 2.',
       lines: takeTurns(5, true),
       innocent: {
         'two changes of leader': takeTurns(2, true),
-        'followers that the leader never reached': takeTurns(5, false),
       },
+    },
+    {
+      finding: '7 warning: 4 leaders in a row were deposed by their own followers, starting in term 2.',
+      lines: takeTurns(4, false),
+      innocent: { 'three leaders whose first heartbeat is lost': takeTurns(3, false) },
     },
   ],
   ElectionsSucceed: [

@@ -29,6 +29,10 @@ const COMPACTED = clusterStartLines({ term: 3, commit: 4, snap: [4, 3] })
 /** In six lines, S1 becomes leader of term 2 with the vote of S2. */
 const S1_LEADS = [...EMPTY, ...electionLines(1, 2, 2)]
 const S1_LEADS_WITH_ENTRY = [...ONE_ENTRY, ...electionLines(1, 2, 2, [1, 1])]
+const ALL_MATCH_OLD_ENTRY = [
+  ...S1_LEADS_WITH_ENTRY,
+  ...[2, 3].map((node) => acceptLine(node, 1, appendEntries(2, [1, 1]), { term: 2 })),
+]
 const S2_VOTES_FOR_S3 = acceptLine(2, 3, requestVote(2), { term: 2, vote: 3 })
 const S1_PROPOSES = { node: 1, event: 'propose', log: [2] }
 const S2_STORES = acceptLine(2, 1, appendEntries(2, [0, 0], [2]), { log: [2] })
@@ -46,6 +50,14 @@ export const SERVER_RULE_EXAMPLES = {
     ],
   ],
   VoteIsKept: [
+    [
+      '7 problem: S2 cleared its vote for S1 without leaving term 2.',
+      [...S1_LEADS, rejectLine(2, 3, requestVote(2), { vote: null })],
+    ],
+    [
+      '7 warning: S2 cleared its vote for S1 without leaving term 2.',
+      [...S1_LEADS, acceptLine(2, 1, appendEntries(2), { vote: null })],
+    ],
     [
       '6 problem: S2 lost its vote for S3 in term 2 when it restarted.',
       [...EMPTY, S2_VOTES_FOR_S3, { node: 2, event: 'crash' }, startLine(2, { term: 2 })],
@@ -68,6 +80,10 @@ export const SERVER_RULE_EXAMPLES = {
     ],
   ],
   AdoptsHigherTerm: [
+    [
+      '7 problem: S1 stayed in term 2, though S3’s AppendEntries reply has term 4.',
+      [...S1_LEADS, receiveLine(1, 3, appendReply(4, false), { role: 'follower', vote: null })],
+    ],
     [
       '4 problem: S2 stayed in term 1, though S1’s AppendEntries has term 2.',
       [...EMPTY, receiveLine(2, 1, appendEntries(2), { reply: appendReply(1).msg })],
@@ -169,8 +185,38 @@ export const SERVER_RULE_EXAMPLES = {
   ],
   VotesForItself: [
     [
-      '4 warning: S3 asked for votes in term 2, but did not record its own vote in votedFor.',
+      '4 problem: S3 asked for votes in term 2, but did not record its own vote in votedFor.',
       [...EMPTY, { ...timeoutLine(3, 2), vote: null }, sendLine(3, 2, requestVote(2)), S2_VOTES_FOR_S3],
+    ],
+    [
+      '5 problem: S3 asked for votes in term 2, but did not record its own vote in votedFor.',
+      [...EMPTY, stateLine(1), { ...timeoutLine(3, 2), vote: null }, S2_VOTES_FOR_S3],
+    ],
+    [
+      '4 warning: S3 asked for votes in term 2, but did not record its own vote in votedFor.',
+      [...EMPTY, { ...timeoutLine(3, 2), vote: null }, S2_VOTES_FOR_S3, rejectLine(3, 1, requestVote(2))],
+    ],
+  ],
+  LeaderStartsNoElection: [
+    [
+      '7 warning: S1 started an election while it was the leader of term 2.',
+      [...S1_LEADS, timeoutLine(1, 3)],
+    ],
+  ],
+  NewTermClearsVote: [
+    [
+      '7 warning: S2 entered term 3, but its votedFor still names S1, from an earlier term.',
+      [...S1_LEADS, rejectLine(2, 3, requestVote(3), { term: 3 })],
+    ],
+  ],
+  RepliesWithCurrentTerm: [
+    [
+      '4 warning: S2’s RequestVote reply to S3 has term 1, though S2 was in term 2.',
+      [...EMPTY, { ...S2_VOTES_FOR_S3, reply: voteReply(1).msg }],
+    ],
+    [
+      '7 warning: S2’s AppendEntries reply to S3 has term 1, though S2 was in term 2.',
+      [...S1_LEADS, rejectLine(2, 3, appendEntries(1))],
     ],
   ],
   RequestVoteMatchesLog: [
@@ -314,6 +360,27 @@ export const LOG_RULE_EXAMPLES = {
     ],
   ],
   CommitsOwnTerm: [
+    [
+      '7 problem: S2 committed entry 3 from term 1 directly, though it is the leader of term 2.',
+      [
+        ...COMMITTED.slice(0, 1),
+        ...THREE_ENTRIES.slice(1),
+        ...electionLines(2, 3, 2, [3, 1]),
+        stateLine(2, { commit: 3 }),
+      ],
+    ],
+    [
+      '10 warning: S1 committed entry 1 from term 1 directly, though it is the leader of term 2.',
+      [
+        ...ALL_MATCH_OLD_ENTRY,
+        receiveLine(1, 3, appendReply(2)),
+        receiveLine(1, 2, appendReply(2), { commit: 1 }),
+      ],
+    ],
+    [
+      '9 problem: S1 committed entry 1 from term 1 directly, though it is the leader of term 2.',
+      [...ALL_MATCH_OLD_ENTRY, receiveLine(1, 2, appendReply(2), { commit: 1 })],
+    ],
     [
       '8 problem: S1 committed entry 1 from term 1 directly, though it is the leader of term 2.',
       [

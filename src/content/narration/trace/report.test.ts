@@ -5,12 +5,15 @@ import {
   appendEntries,
   clusterStartLines,
   electionLines,
+  receiveLine,
+  rejectLine,
   reportOnTrace,
   requestVote,
   startLine,
   stateLine,
   type TestTraceLine,
   timeoutLine,
+  voteReply,
 } from '#analysis/trace/testing/trace-builders.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 
@@ -77,4 +80,43 @@ test('a message’s term is recognized as term_number', () => {
   expect(reportOnTrace([...clusterStartLines(), line]).conventions.fields).toMatchObject({
     term_number: 'term',
   })
+})
+
+test.each([
+  [
+    'traceHintSplitVote',
+    (term: number) => [
+      timeoutLine(2, term),
+      rejectLine(2, 1, requestVote(term)),
+      rejectLine(1, 2, requestVote(term)),
+    ],
+  ],
+  ['traceHintOutdatedCandidate', (term: number) => [rejectLine(3, 1, requestVote(term), { term })]],
+  ['traceHintRefused', (term: number) => [rejectLine(2, 1, requestVote(term), { term })]],
+  [
+    'traceHintLateVotes',
+    (term: number) => [
+      acceptLine(2, 1, requestVote(term), { term, vote: 1 }),
+      receiveLine(1, 2, voteReply(term - 1)),
+    ],
+  ],
+  [
+    'traceHintTermIgnored',
+    (term: number) => [
+      receiveLine(3, 1, requestVote(term), { role: 'candidate', reply: voteReply(1, false).msg }),
+    ],
+  ],
+] as const)('failed elections get the advice that fits them: %s', (id, answers) => {
+  const elections = range(2, 10).flatMap((term) => [timeoutLine(1, term), ...answers(term)])
+  const { warnings } = reportOnTrace([startLine(1), startLine(2), startLine(3, { log: [1] }), ...elections])
+  expect(warnings.find(({ rule }) => rule === 'ElectionsSucceed')?.hint).toBe(sourceText(id))
+})
+
+test('two bugs that break the same property are each listed with it', () => {
+  const secondVote = [...clusterStartLines(), ...electionLines(1, 2, 2), ...electionLines(3, 2, 2)]
+  const noVotes = [...electionLines(1, 2, 3), timeoutLine(3, 3), stateLine(3, { role: 'leader' })]
+  expect(listChains([...secondVote, ...noVotes])).toEqual([
+    ['VotesOncePerTerm', 'ElectionSafety'],
+    ['ElectedByMajority', 'ElectionSafety'],
+  ])
 })

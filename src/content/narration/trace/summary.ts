@@ -9,6 +9,7 @@ export const TRACE_OUTCOME_TEXT = {
   empty: t('No events were found, so nothing was checked'),
   problems: t('This trace violates a Raft safety rule'),
   warnings: t('No safety problems were found, but there are warnings'),
+  stalled: t('No safety problems were found, but not all servers were making progress at the end'),
   partial: t(/* id: tracePartlyChecked */ 'No problems were found, but not everything could be checked'),
   clean: t('No problems were found in this trace'),
 } as const
@@ -18,7 +19,11 @@ export function getTraceOutcome(report: TraceReport): keyof typeof TRACE_OUTCOME
   if (report.events === 0) return 'empty'
   if (report.problems.length > 0) return 'problems'
   if (report.warnings.length > 0) return 'warnings'
-  return report.notChecked.length + report.unreadable.length > 0 ? 'partial' : 'clean'
+  const statuses = report.progress.map(({ status }) => status)
+  if (statuses.includes('stalled') || statuses.includes('partial')) return 'stalled'
+  return report.notChecked.length + report.unreadable.length > 0 || statuses.includes('unknown')
+    ? 'partial'
+    : 'clean'
 }
 
 const MAX_LISTED_LINES = 8

@@ -12,7 +12,7 @@ const TRACES = [
     .flat()
     .map(({ lines }) => lines),
 ]
-const PROSE_KEYS = ['sentence', 'detail', 'hint']
+const PROSE_KEYS = ['reason', 'sentence', 'detail', 'hint']
 
 test('in Chinese, a report’s prose is translated and everything else is the same', async () => {
   const chinese = await importInChinese(() => import('#analysis/trace/testing/trace-builders.ts'))

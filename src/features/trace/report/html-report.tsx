@@ -21,10 +21,11 @@ import { formatEntryTerm, formatMillisWithoutUnit, formatServerName } from '#ui/
 import type { LoadedTrace } from '../state/trace-check.ts'
 import type { SeekableTraceProblem, TraceCheckResult } from '../worker/protocol.ts'
 import style from './report.css?inline'
-import { formatTraceSize, TraceOutcome, UncheckedTraceParts } from './report-sections.tsx'
+import { formatTraceSize, MissingTraceFields, TraceOutcome, UncheckedTraceParts } from './report-sections.tsx'
 import { ServerStateCells } from './ServerStateCells.tsx'
 import { TraceExcerpt } from './TraceExcerpt.tsx'
 import { TraceLines } from './TraceLines.tsx'
+import { TraceProgress } from './TraceProgress.tsx'
 import linesStyle from './trace-lines.css?inline'
 
 /**
@@ -108,6 +109,7 @@ function Report({
       <p className="about">
         <b>{name}</b> · {formatTraceSize(result.servers, result.events, result.runStarts.length)}
       </p>
+      <MissingTraceFields result={result} />
       {data === undefined ? <TraceOutcome result={result} Heading="h1" /> : <Explanation data={data} />}
       {[
         { title: t('All problems'), findings: result.problems },
@@ -132,6 +134,7 @@ function Report({
           </section>
         ),
       )}
+      <TraceProgress result={result} Heading="h2" />
       <UncheckedTraceParts result={result} Heading="h2" />
       <h2>{t('Conventions')}</h2>
       <ul>

@@ -1,4 +1,5 @@
 import { CircleCheck } from 'lucide-react'
+import { formatRuleNames } from '#content/narration/trace/not-checked.ts'
 import { formatTraceLines, getTraceOutcome, TRACE_OUTCOME_TEXT } from '#content/narration/trace/summary.ts'
 import { t } from '#core/i18n/translate.ts'
 import { tRich } from '#ui/components/rich-message.ts'
@@ -36,12 +37,38 @@ export const formatTraceSize = (servers: number, events: number, runs: number): 
     ...(runs > 1 ? [t('{count, plural, one {# run} other {# runs}}', { count: runs })] : []),
   ].join(' · ')
 
+/** Names the essential fields that a trace lacks. It belongs above the findings, which it makes incomplete. */
+export function MissingTraceFields({ result }: Pick<Props, 'result'>) {
+  const items = result.notChecked.filter(({ isEssential }) => isEssential)
+  if (items.length === 0) return null
+  return (
+    <section className="trace-missing" aria-label={t('Missing fields')}>
+      {items.map(({ reason, hint, rules }) => (
+        <div key={reason}>
+          <p>
+            <b>{reason}</b> {hint}
+          </p>
+          <details>
+            <summary>
+              {t('{count, plural, one {# rule was} other {# rules were}} not checked', {
+                count: rules.length,
+              })}
+            </summary>
+            {formatRuleNames(rules)}
+          </details>
+        </div>
+      ))}
+    </section>
+  )
+}
+
 /** This many unreadable lines are always shown. The others start out collapsed. */
 const FEW_LINES = 3
 
-/** Lists the rules that could not be checked and the lines that could not be read, each with the reason. */
+/** Lists the other rules that could not be checked and the lines that could not be read, each with the reason. */
 export function UncheckedTraceParts({ result, Heading }: Props) {
-  const { notChecked, unreadable, unreadableLines } = result
+  const { unreadable, unreadableLines } = result
+  const notChecked = result.notChecked.filter(({ isEssential }) => !isEssential)
   if (notChecked.length + unreadable.length === 0) return null
   const more = unreadableLines - unreadable.length
   const items = unreadable.map(({ line, why }) => (

@@ -5,6 +5,7 @@ import type {
   TraceProblemSummary,
   TraceReport,
 } from '#content/narration/trace/report.ts'
+import type { LineNote, ReportedProgress } from '#content/narration/trace/run-progress.ts'
 import type { Micros, ServerId } from '#core/base/ids.ts'
 import type { Numbering } from '#core/base/numbering.ts'
 import type { SafetyPropertyId } from '#core/check/properties.ts'
@@ -57,6 +58,7 @@ export interface TraceCheckResult extends TraceReport, Pick<ParsedTrace, 'files'
     readonly rule: SafetyPropertyId
     readonly line: number
   })[]
+  readonly progress: readonly ReportedProgress<SeekableLineNote>[]
   readonly warnings: readonly SeekableTraceProblem[]
   readonly problems: readonly SeekableTraceProblem[]
   /** The total number of trace lines that could not be parsed, which may exceed `unreadable.length`. */
@@ -84,3 +86,6 @@ export interface SeekableTraceProblem extends ReportedTraceProblem, TraceLinePos
 export interface SeekableTraceProblemSummary extends TraceProblemSummary {
   readonly events: number
 }
+
+/** A sentence about a line, with the playback position just after that line's event. */
+export type SeekableLineNote = LineNote & { readonly events: number }

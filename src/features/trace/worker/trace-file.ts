@@ -9,6 +9,7 @@ import {
   type ReportedTraceProblem,
   type TraceReport,
 } from '#content/narration/trace/report.ts'
+import type { LineNote } from '#content/narration/trace/run-progress.ts'
 import { type Micros, serverId } from '#core/base/ids.ts'
 import { FIGURE_3_PROPERTIES } from '#core/check/properties.ts'
 import type { SeekableTraceProblem, TraceCheckResult, TraceFileData, TraceLinePosition } from './protocol.ts'
@@ -74,11 +75,15 @@ export function buildTraceCheckResult(
 ): TraceCheckResult {
   // Use the same server names as the stage.
   const report = buildTraceReport({ ...trace, names: shortenServerNames(trace.names) }, verdict)
+  const withEvents = <Note extends LineNote>(note: Note) => ({
+    ...note,
+    events: positionOf(note.line).events,
+  })
   const locate = (finding: ReportedTraceProblem, severity: SeekableTraceProblem['severity']) => ({
     ...finding,
     ...positionOf(finding.line),
     severity,
-    consequences: finding.then.map((other) => ({ ...other, events: positionOf(other.line).events })),
+    consequences: finding.then.map(withEvents),
   })
   return {
     ...report,
@@ -86,6 +91,11 @@ export function buildTraceCheckResult(
     runStarts: trace.runs.map(({ events }) => events[0]?.line ?? 1),
     problems: report.problems.map((problem) => locate(problem, 'problem')),
     warnings: report.warnings.map((warning) => locate(warning, 'warning')),
+    progress: report.progress.map((run) => ({
+      ...run,
+      since: run.since.map(withEvents),
+      lastActions: run.lastActions.map(withEvents),
+    })),
     violations: FIGURE_3_PROPERTIES.flatMap((rule) => {
       const line = verdict.findings.find((finding) => finding.rule === rule)?.line
       return line === undefined ? [] : [{ rule, line, ...positionOf(line) }]

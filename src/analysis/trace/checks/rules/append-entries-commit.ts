@@ -2,7 +2,7 @@
 
 import { max } from 'd3'
 import type { TraceHistory } from '../../history/history.ts'
-import { findTerm, lastCoveredIndex } from '../../history/logs.ts'
+import { lastCoveredIndex } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
 import { showsRequests } from './append-entries-log.ts'
 import { appliesInHandlers } from './apply.ts'
@@ -39,7 +39,7 @@ const followerCommitIndex = defineRule({
     const [{ peer, leaderCommit } = NO_REQUEST] = requests
     return violates(
       { commit, limit, peer, leaderCommit },
-      { isHarmless: isCommittedElsewhere(step, leaderCommit, history) },
+      { isSafeVariant: knowsEntryIsCommitted(step, leaderCommit, history) },
     )
   },
 })
@@ -94,15 +94,15 @@ function findCommitLimit({ leaderCommit, received, accepted, entryId }: TraceSte
   return Math.min(leaderCommit ?? lastNewEntry, lastNewEntry)
 }
 
-/** Whether another step had committed the same entry. Without the log, leaderCommit has to show that. */
-function isCommittedElsewhere(
+/** A follower may trust leaderCommit as far as earlier requests of the same leader have matched its log. */
+function knowsEntryIsCommitted(
   step: StepWith<'commit'>,
   leaderCommit: number | null,
   history: TraceHistory,
 ): boolean {
-  const { commit, log } = step
-  if (log === null) return commit <= (leaderCommit ?? 0)
-  return commit <= log.length && history.isCommitted(commit, findTerm(log, commit), step)
+  const { node, term, commit } = step
+  if (leaderCommit === null || commit > leaderCommit) return false
+  return term === null || commit <= history.findMatch(node, term, step)
 }
 
 /** The rule about how a follower's commitIndex changes. */

@@ -40,7 +40,7 @@ const consistencyCheck = defineRule({
     const ownTerm = prev.index > logBefore.length ? null : findTerm(logBefore, prev.index)
     return violates(
       { peer, prev, ownTerm, length: logBefore.length },
-      { at: step.decidingStep, isHarmless: isHeartbeatWithoutEffect(step, logBefore, logAfter) },
+      { at: step.decidingStep, isSafeVariant: isHeartbeatWithoutEffect(step, logBefore, logAfter) },
     )
   },
 })

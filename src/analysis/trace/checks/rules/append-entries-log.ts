@@ -46,10 +46,11 @@ const deletesOnlyConflicts = defineRule({
     if (mayBeLostInUnloggedRestart(deletion, history)) return holds()
 
     const wereUnneeded = deletesUnneededEntries(deletion, history)
+    const dropsEntriesNobodyCounted = wereUnneeded && request === undefined
     const peer = request?.peer ?? null
     return violates(
       { first, last: step.oldLog.length, trigger: nameTrigger(deletion), peer, wereUnneeded },
-      { isHarmless: wereUnneeded },
+      { isSafeVariant: dropsEntriesNobodyCounted },
     )
   },
 })

@@ -9,12 +9,6 @@ import { holds, unchecked, violates } from './rule-result.ts'
 const MAX_OVERTAKING_LINES = 100
 /** An `apply` line may belong to the next line's handler unless it is this many times closer to the previous line. */
 const MAX_HANDLER_DELAY_RATIO = 100
-const UNKNOWN_TERM = 0
-
-/** The indexes that any server of a run applies. */
-export const appliedIndexes = oncePerRun(
-  ({ steps }) => new Set(steps.map(({ appliedIndex }) => appliedIndex)),
-)
 
 /** A server's nearest steps before and after a series of `apply` steps. */
 interface Neighbors {
@@ -75,8 +69,7 @@ const appliesCommitted = defineRule({
     }
 
     if (!acceptsAsUncommitted(previous, index) || appliesInHandlers(history)) return holds()
-    const isCommittedElsewhere = history.isCommitted(index, UNKNOWN_TERM, step)
-    return violates({ index, commit }, { isHarmless: isCommittedElsewhere })
+    return violates({ index, commit })
   },
 })
 
@@ -134,7 +127,7 @@ const appliesInOrder = defineRule({
     if (goesBack && stepsSince.some((other) => mayHideRestart(other, index))) return unchecked('previousLine')
 
     const snapshotIndexes = listRestorableSnapshots({ lastApply, apply: step, stepsSince }, history)
-    if (goesBack) return violates({ index, lastIndex }, { isHarmless: startsOver(index, snapshotIndexes) })
+    if (goesBack) return violates({ index, lastIndex }, { isSafeVariant: startsOver(index, snapshotIndexes) })
     if (maySkip(index - 1, snapshotIndexes, history)) return holds()
     return violates({ index, lastIndex })
   },
@@ -201,7 +194,7 @@ function startsOver(index: number, snapshotIndexes: readonly number[]): boolean 
 function maySkip(skippedIndex: number, snapshotIndexes: readonly number[], history: TraceHistory): boolean {
   const mayBeInSnapshot =
     history.recordedKinds.has('recv InstallSnapshot') || snapshotIndexes.some((last) => last >= skippedIndex)
-  return mayBeInSnapshot || !appliedIndexes(history).has(skippedIndex)
+  return mayBeInSnapshot || !history.appliedIndexes.has(skippedIndex)
 }
 
 /** The rules about applying entries to the state machine. */

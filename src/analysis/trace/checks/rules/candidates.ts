@@ -1,7 +1,9 @@
 // Figure 2 of the Raft paper: "Rules for Servers: Candidates".
 
+import { group } from 'd3'
 import { NO_VOTE } from '../../event.ts'
 import type { TraceHistory } from '../../history/history.ts'
+import { isLessUpToDate, lastEntryOf } from '../../history/logs.ts'
 import { hasRepliesFromUnknownPeer, tallyVotes } from '../../history/quorum.ts'
 import type { TraceStep } from '../../history/step.ts'
 import type { StepWith } from './evidence.ts'
@@ -49,29 +51,61 @@ const timeoutsShowElections = oncePerRun(({ recordedKinds, steps }) => {
 
 /**
  * On conversion to candidate, vote for self. The vote may be logged a few lines later, even after the requests.
- * An empty votedFor breaks safety only when the server votes again, so this is a warning.
+ * Some programs instead send RequestVote to the candidate too, which then votes like any other server.
  */
 const votesForItself = defineRule({
   section: '§5.2',
-  severity: 'warning',
+  severity: 'problem',
   when: (step) => step.role === 'candidate' && changes(step, 'term'),
   needs: ['term', 'vote', 'isAfterHandling'],
-  check({ node, term, vote }, history) {
-    if (vote !== NO_VOTE) return holds()
+  check({ node, term }, history) {
     const { steps, hasGap: mayLackLines } = history.inTerm(node, term)
-    const showsOwnVoteElsewhere = steps.some((other) => other.vote === node)
-    const asksForVotes = steps.some(({ sent }) => sent?.kind === 'RequestVote')
-    if (showsOwnVoteElsewhere || !asksForVotes) return holds()
+    if (steps.some(({ vote }) => vote === node) || candidatesAskThemselves(history)) return holds()
+    const asksForVotes = voteRequests(history).get(node)?.has(term) ?? false
+    const mayEndBeforeVote = steps.length === 1 && steps[0]?.event.kind !== 'timeout'
+    if (!asksForVotes || mayEndBeforeVote) return holds()
     if (mayLackLines) return unchecked('previousLine')
     if (!showsVotes(history)) return unchecked('vote')
-    return violates({ term })
+    return violates({ term }, { isSafeVariant: roleStandsInForVote(history) })
   },
 })
 
-/**
- * If votes are received from a majority of servers, become leader. It is harmless if a majority had voted, but
- * not all of their replies had arrived.
- */
+/** The steps that send or receive RequestVote, by candidate and term. */
+const voteRequests = oncePerRun(({ steps }) =>
+  group(
+    steps.filter(({ event }) => event.message?.kind === 'RequestVote'),
+    ({ sender }) => sender,
+    ({ messageTerm }) => messageTerm,
+  ),
+)
+
+const candidatesAskThemselves = oncePerRun(({ steps }) =>
+  steps.some(({ event, node, peer }) => event.message?.kind === 'RequestVote' && peer === node),
+)
+
+/** Whether a candidate with an empty votedFor refuses a rival whose log would deserve the vote. */
+const roleStandsInForVote = oncePerRun(({ steps }) =>
+  steps.some((step) => {
+    const { role, vote, accepted, isInOwnTerm, entryId: theirs, log } = step
+    const refusesRival = receives(step, 'RequestVote') && isInOwnTerm && accepted === false
+    if (!refusesRival || role !== 'candidate' || vote !== NO_VOTE) return false
+    return theirs !== null && log !== null && !isLessUpToDate(theirs, lastEntryOf(log))
+  }),
+)
+
+/** Only followers and candidates time out: Figure 4 has no arrow from leader to candidate. */
+const leaderStartsNoElection = defineRule({
+  section: '§5.2',
+  severity: 'warning',
+  when: (step) => step.role === 'candidate' && step.oldRole === 'leader' && !step.event.starts,
+  needs: ['term', 'oldTerm', 'isAfterHandling'],
+  check({ term, oldTerm, received }) {
+    const mayHaveSeenHigherTerm = term > oldTerm + 1 || received !== null
+    return mayHaveSeenHigherTerm ? holds() : violates({ term: oldTerm })
+  },
+})
+
+/** If votes are received from a majority of servers, become leader. A vote that is still on its way does not count. */
 const electedByMajority = defineRule({
   section: '§5.2',
   severity: 'problem',
@@ -89,8 +123,7 @@ const electedByMajority = defineRule({
       return violates({ ...details, supporters: proven, isAheadOfReplies: false })
     if (proven.length < majority) return unchecked('otherServers')
     const isAheadOfReplies = possiblyHeard.length < majority && followsAllCountedVotes(step, history)
-    if (isAheadOfReplies)
-      return violates({ ...details, supporters: heard, isAheadOfReplies }, { isHarmless: isAheadOfReplies })
+    if (isAheadOfReplies) return violates({ ...details, supporters: heard, isAheadOfReplies })
     return history.hasOrder ? holds() : unchecked('order')
   },
 })
@@ -148,6 +181,7 @@ function adoptsSendersTerm({ node, term, oldTerm, vote }: StepWith<'term'>): boo
 export const CANDIDATE_RULES = {
   ElectionIncrementsTerm: electionIncrementsTerm,
   VotesForItself: votesForItself,
+  LeaderStartsNoElection: leaderStartsNoElection,
   ElectedByMajority: electedByMajority,
   ElectedAsCandidate: electedAsCandidate,
   CandidateStepsDown: candidateStepsDown,

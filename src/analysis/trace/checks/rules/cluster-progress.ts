@@ -4,54 +4,102 @@ import { median } from 'd3'
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'
 import { isLeaderRequest } from '../../parsed-line.ts'
+import { listDepositionStreaks, MIN_DEPOSED_LEADERS } from '../../progress/depositions.ts'
+import { assessProgress } from '../../progress/progress.ts'
+import { createWaitMeter, LONG_WAIT_TIMEOUTS } from '../../progress/waiting.ts'
 import { defineRule, oncePerRun } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
 
-const MIN_UNANSWERED_ELECTIONS = 8
+/** Whether a run's cluster was making progress at its last line. */
+export const progressAtEnd = oncePerRun(assessProgress)
 
 /**
  * A cluster is available as long as a majority of its servers are running and can communicate (§2).
  *
- * The evidence is a server that ends the run with one election after another, while too many of the others write no
- * line at all. A running server would at least time out. Servers that log a crash explain the silence.
+ * The evidence is a run whose last several election timeouts pass without a leader that reaches a majority, or
+ * without its entries being committed and applied. Servers that log a crash explain that.
  */
-const majorityResponds = defineRule({
+const clusterMakesProgress = defineRule({
   section: '§5.6',
   severity: 'warning',
-  when: ({ next, role }) => next === null && role === 'candidate',
+  when: ({ place }) => place === 0,
   needs: [],
-  check(end, history) {
-    const elections = listFinalElections(end)
-    const first = elections[0]
-    const reference = elections.at(-MIN_UNANSWERED_ELECTIONS)
-    if (first === undefined || reference === undefined) return holds()
-    if (!history.hasOrder) return unchecked('order')
-    const voters = history.votersAt(end)
-    if (voters === null) return unchecked('members')
-    const lastSteps = voters.flatMap((voter) => history.lastSteps[voter] ?? [])
-    const silent = lastSteps.filter(({ place, event }) => place < reference.place && event.kind !== 'crash')
-    const leavesMajority = 2 * (voters.length - silent.length) > voters.length
-    if (leavesMajority) return holds()
-    const lastActions = silent.map(({ node, event }) => ({ node, kind: event.kind }))
-    return violates({ count: elections.length, lastActions }, { at: first })
+  check(_, history) {
+    const progress = progressAtEnd(history)
+    if (progress.status !== 'stalled') return holds()
+    const { symptom, since, wait, isLasting } = progress.stall
+    if (!isLasting || symptom === 'majorityDown') return holds()
+    return violates({ symptom, micros: wait.micros }, { at: since })
   },
 })
 
-/** Lists, oldest first, the timeouts of a server since it last received a message or started. */
-function listFinalElections(end: TraceStep): TraceStep[] {
-  const timeouts: TraceStep[] = []
-  for (let step: TraceStep | null = end; step?.received === null && !step.event.starts; step = step.previous)
-    if (step.event.kind === 'timeout') timeouts.push(step)
-  return timeouts.reverse()
+/**
+ * A follower or candidate that hears nothing for an election timeout starts an election.
+ *
+ * The evidence is a server that writes no line for several timeouts, while the others go on. A leader that is
+ * cut off has nothing to record, so it counts only if it fell silent just as it had to step down.
+ */
+const serverKeepsRunning = defineRule({
+  section: '§5.2',
+  severity: 'warning',
+  when: ({ next }) => next === null,
+  needs: ['role'],
+  check({ node }, history) {
+    const progress = progressAtEnd(history)
+    if (progress.status !== 'progressing') return holds()
+    const straggler = progress.stragglers.find((each) => each.node === node)
+    if (straggler?.symptom !== 'silent') return holds()
+    const { since, wait } = straggler
+    const wasLeader = since.role === 'leader'
+    if (wasLeader && !isSentHigherTerm(since, history)) return holds()
+    return violates({ micros: wait.micros, wasLeader }, { at: since })
+  },
+})
+
+/** Whether, after a leader's last step, another server answers one of its requests with a higher term. */
+function isSentHigherTerm(last: TraceStep, history: TraceHistory): boolean {
+  const { term } = last
+  const replies = listRepliesAfter(last, history)
+  return replies.some(({ sent }) => term !== null && (sent?.term ?? term) > term)
 }
 
-const MIN_DEPOSED_LEADERS = 4
+const MIN_UNHEARD_REPLIES = 10
+
+/**
+ * Servers respond to RPCs, and handle the replies to their own (§5.1).
+ *
+ * The evidence is a server that receives nothing during the run's last several election timeouts, while others keep
+ * replying to its requests. Only kinds of replies whose arrival the trace records are counted.
+ */
+const serverReceivesMessages = defineRule({
+  section: '§5.1',
+  severity: 'warning',
+  when: ({ next }) => next === null,
+  needs: [],
+  check(end, history) {
+    let lastReceipt: TraceStep = end
+    while (lastReceipt.previous !== null && lastReceipt.received === null && !lastReceipt.event.starts)
+      lastReceipt = lastReceipt.previous
+    const replies = listRepliesAfter(lastReceipt, history).filter(({ sent }) =>
+      history.recordedKinds.has(`recv ${sent?.kind}`),
+    )
+    const lastReply = replies.at(-1)
+    if (lastReply === undefined || replies.length < MIN_UNHEARD_REPLIES || !history.hasOrder) return holds()
+    const waitSince = createWaitMeter(history)
+    const timeouts = waitSince(replies[0] ?? lastReply).timeouts - waitSince(lastReply).timeouts
+    return timeouts < LONG_WAIT_TIMEOUTS ? holds() : violates({ count: replies.length }, { at: lastReceipt })
+  },
+})
+
+/** Lists the later steps at which other servers reply to a step's server. */
+const listRepliesAfter = ({ node, place }: TraceStep, { steps }: TraceHistory): TraceStep[] =>
+  steps.slice(place).filter(({ peer, requestStep }) => peer === node && requestStep !== null)
 
 /**
  * A leader sends heartbeats often enough to keep its followers from timing out: broadcastTime ≪ electionTimeout.
  *
- * The evidence is a streak of terms, each ended by a follower that had heard from the leader, timed out, and then
- * reached that leader, still in office, with its RequestVote. So the leader had neither crashed nor been cut off.
+ * The evidence is a streak of leaders, each deposed by a follower that had heard from it, timed out, and then
+ * reached it with RequestVote. So the leader had neither crashed nor been cut off.
  */
 const leadersStayInOffice = defineRule({
   section: '§5.6',
@@ -59,52 +107,29 @@ const leadersStayInOffice = defineRule({
   when: ({ event }) => event.kind === 'timeout',
   needs: ['term'],
   check(step, history) {
-    const byTerm = depositions(history)
-    const term = step.term - 1
-    const startsStreak = byTerm.get(term)?.timeout === step && !byTerm.has(term - 1)
-    if (!startsStreak) return holds()
-    const streak: Deposition[] = []
-    for (let next = byTerm.get(term); next !== undefined; next = byTerm.get(term + streak.length))
-      streak.push(next)
+    const streak = streaksByFirstTimeout(history).get(step) ?? []
     if (streak.length < MIN_DEPOSED_LEADERS) return holds()
     if (!history.hasTimestamps) return unchecked('timestamps')
     const silence = median(streak, ({ timeout, lastContact }) => timeout.event.at - lastContact.event.at) ?? 0
     const interval = history.habits.heartbeatMicros
-    const wasHeartbeatOverdue = interval === null || silence > interval
-    return violates({ term, count: streak.length, silence, wasHeartbeatOverdue })
+    return violates({
+      term: step.term - 1,
+      count: streak.length,
+      silence,
+      hadHeartbeats: streak.some(({ lastContact }) => isLeaderRequest(lastContact.received)),
+      wasHeartbeatOverdue: interval === null || silence > interval,
+    })
   },
 })
 
-/** A follower's timeout that ended a leader's term, and its last request from that leader. */
-interface Deposition {
-  readonly timeout: TraceStep
-  readonly lastContact: TraceStep
-}
-
-/** By term, the first timeout that deposed a leader which was alive and within reach. */
-const depositions = oncePerRun((history) => {
-  const byTerm = new Map<number, Deposition>()
-  for (const step of history.steps) {
-    const deposition = findDeposition(step, history)
-    if (deposition !== null && step.oldTerm !== null) byTerm.set(step.oldTerm, deposition)
-  }
-  return byTerm
-})
-
-/** Returns the timeout behind a step, if the step is a leader's receipt of RequestVote from one of its followers. */
-function findDeposition(step: TraceStep, history: TraceHistory): Deposition | null {
-  const { received, oldRole, oldTerm, term, peer } = step
-  const isDeposed = oldRole === 'leader' && oldTerm !== null && term === oldTerm + 1
-  if (received?.kind !== 'RequestVote' || !isDeposed) return null
-  const [timeout] = history.inTerm(peer, term).steps
-  const lastContact = timeout?.lastLeaderContact ?? null
-  if (timeout?.event.kind !== 'timeout' || lastContact === null) return null
-  const hadHeardFromLeader = isLeaderRequest(lastContact.received) && lastContact.messageTerm === oldTerm
-  return hadHeardFromLeader ? { timeout, lastContact } : null
-}
+const streaksByFirstTimeout = oncePerRun(
+  (history) => new Map(listDepositionStreaks(history).map((streak) => [streak[0]?.timeout, streak])),
+)
 
 /** The rules about the availability of the whole cluster. */
 export const CLUSTER_PROGRESS_RULES = {
-  MajorityResponds: majorityResponds,
   LeadersStayInOffice: leadersStayInOffice,
+  ServerKeepsRunning: serverKeepsRunning,
+  ServerReceivesMessages: serverReceivesMessages,
+  ClusterMakesProgress: clusterMakesProgress,
 }

@@ -1,199 +1,21 @@
-// Why a cluster has no stable leader (§5.2). A single occurrence can be chance, so each rule waits for a pattern.
-// Durations are measured against the trace's own heartbeats and timeouts.
+// Why elections produce no leader (§5.2). A single failure can be chance, so the rule waits for a streak.
 
-import { extent } from 'd3'
+import { greatest, group } from 'd3'
 import type { TraceHistory } from '../../history/history.ts'
+import { isLessUpToDate, lastEntryOf } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
 import { isLeaderRequest } from '../../parsed-line.ts'
 import type { StepWith } from './evidence.ts'
 import { defineRule, oncePerRun, receives } from './rule.ts'
-import { holds, unchecked, violates } from './rule-result.ts'
-
-/**
- * A follower does not time out while it receives AppendEntries from the current leader.
- *
- * Only a timeout within half a heartbeat interval of a request counts, and only if requests were arriving steadily.
- */
-const heartbeatResetsTimer = defineRule({
-  section: '§5.2',
-  severity: 'warning',
-  when: (step) => step.event.kind === 'timeout' && followedLeader(step),
-  needs: ['isAfterHandling'],
-  check({ event, lastLeaderContact }, history) {
-    const interval = history.habits.heartbeatMicros
-    if (!history.hasTimestamps) return unchecked('timestamps')
-    if (lastLeaderContact === null || interval === null) return unchecked('heartbeats')
-    if (!hadSteadyHeartbeats(lastLeaderContact, event.at, interval)) return holds()
-    const micros = event.at - lastLeaderContact.event.at
-    if (micros > interval / 2) return holds()
-    return violates({ peer: lastLeaderContact.peer, micros, interval })
-  },
-})
-
-/** Whether, until this step, the server was following a leader that it had heard from in its current term. */
-function followedLeader({ lastLeaderContact, oldRole, oldTerm }: TraceStep): boolean {
-  if (oldRole === 'candidate' || lastLeaderContact === null) return false
-  return lastLeaderContact.messageTerm === (oldTerm ?? lastLeaderContact.term)
-}
-
-/**
- * A timer can fire just as the first heartbeat after a silence arrives. So the leader's requests must reach back a
- * whole interval before the timeout, without a heartbeat missing between them.
- */
-function hadSteadyHeartbeats(lastContact: TraceStep, timeoutAt: number, interval: number): boolean {
-  let contact = lastContact
-  while (timeoutAt - contact.event.at < interval) {
-    const earlier = contact.lastLeaderContact
-    if (!earlier?.received) return false
-    const missesHeartbeat = contact.event.at - earlier.event.at >= 2 * interval
-    if (missesHeartbeat) return false
-    contact = earlier
-  }
-  return true
-}
-
-const MIN_TIMEOUT_SAMPLES = 3
-/** A pattern is this many postponed timeouts, or one that this many refusals postponed very far. */
-const MIN_POSTPONEMENTS = 3
-/** The samples may miss the longest possible timeout, so a wait must exceed them by these factors. */
-const POSTPONED_FACTOR = 1.4
-const FAR_POSTPONED_FACTOR = 2
-/** Timers are imprecise, so a timeout can lie this fraction outside the measured range. */
-const TIMEOUT_TOLERANCE = 0.1
-
-/**
- * Only a current leader's request or a granted vote resets the election timer. A refused request does not.
- *
- * A trace does not show timers. The evidence is that servers which keep refusing requests wait much longer than
- * any undisturbed timeout in the run.
- */
-const timerResetsOnlyForCause = defineRule({
-  section: '§5.2',
-  severity: 'warning',
-  when: ({ event }) => event.kind === 'recv' || event.kind === 'timeout',
-  needs: ['isAfterHandling'],
-  check(step, history) {
-    const postponed = postponedTimeouts(history).get(step)
-    if (postponed === undefined) return holds()
-    const { micros, count, longest } = postponed
-    return violates({ micros, count, longest })
-  },
-})
-
-/** A server's stretch from one reason to reset its timer to the next, with the requests that it refused meanwhile. */
-interface TimerWait {
-  readonly start: TraceStep
-  end: TraceStep
-  readonly refusals: TraceStep[]
-}
-
-/** The range of a run's undisturbed election timeouts, in µs. */
-interface TimeoutRange {
-  readonly shortest: number
-  readonly longest: number
-}
-
-/** By `step`, a server had waited `micros` and refused `count` requests, though timeouts take at most `longest`. */
-interface PostponedTimeout {
-  readonly step: TraceStep
-  readonly micros: number
-  readonly count: number
-  readonly longest: number
-}
-
-/** The postponed timeouts of a run by the step that shows them, or none if they form no pattern. */
-const postponedTimeouts = oncePerRun(({ steps, recordedKinds }): Map<TraceStep, PostponedTimeout> => {
-  const waits = listTimerWaits(steps)
-  const range = measureTimeouts(waits)
-  // A PreVote that fails resets the timer without a `timeout` line.
-  if (range === null || recordedKinds.has('recv PreVote')) return new Map()
-  // After the run's last timeout, a test may have stopped the timers.
-  const lastTimeoutPlace = steps.findLast(({ event }) => event.kind === 'timeout')?.place ?? 0
-  const postponed = waits
-    .filter(({ start }) => start.place < lastTimeoutPlace)
-    .map((wait) => findPostponement(wait, range))
-    .filter((timeout) => timeout !== null)
-  if (!formsPattern(postponed)) return new Map()
-  return new Map(postponed.map((timeout) => [timeout.step, timeout]))
-})
-
-function listTimerWaits(steps: readonly TraceStep[]): TimerWait[] {
-  const waits: TimerWait[] = []
-  const currentWaits = new Map<number, TimerWait>()
-  for (const step of steps) {
-    const current = currentWaits.get(step.node)
-    if (current !== undefined) current.end = step
-    if (mayResetTimer(step)) {
-      const wait = { start: step, end: step, refusals: [] }
-      currentWaits.set(step.node, wait)
-      waits.push(wait)
-    } else if (refusesRequest(step)) current?.refusals.push(step)
-  }
-  return waits
-}
-
-/** Whether a correct server may reset its election timer at a step, or has none that the trace can follow. */
-function mayResetTimer(step: TraceStep): boolean {
-  const { event, received, role, oldRole } = step
-  const startsElection = event.kind === 'timeout' || (role === 'candidate' && step.term !== step.oldTerm)
-  const changesRoleByItself = event.kind === 'state' && role !== oldRole
-  const hasNoKnownTimer = event.starts || step.followsGap || role === 'leader' || oldRole === 'leader'
-  const heedsRequest = received !== null && !received.kind.endsWith('Reply') && !refusesRequest(step)
-  return startsElection || changesRoleByItself || hasNoKnownTimer || heedsRequest
-}
-
-/** Whether a step denies a vote, or receives a request from the leader of an earlier term. */
-function refusesRequest(step: TraceStep): boolean {
-  if (receives(step, 'RequestVote')) return step.accepted === false
-  const { received, messageTerm, term } = step
-  return isLeaderRequest(received) && messageTerm !== null && term !== null && messageTerm < term
-}
-
-/** Returns `null` if the run has too few undisturbed timeouts, or no timestamps. */
-function measureTimeouts(waits: readonly TimerWait[]): TimeoutRange | null {
-  const samples = waits.filter(({ refusals, end }) => refusals.length === 0 && end.event.kind === 'timeout')
-  const [shortest = 0, longest = 0] = extent(samples, ({ start, end }) => end.event.at - start.event.at)
-  return samples.length >= MIN_TIMEOUT_SAMPLES && longest > 0 ? { shortest, longest } : null
-}
-
-/** Returns `null` unless a wait with refusals lasted too long. A server that is not a voter never times out. */
-function findPostponement(wait: TimerWait, range: TimeoutRange): PostponedTimeout | null {
-  const { start, refusals, end } = wait
-  const lastRefusal = refusals.at(-1)
-  if (lastRefusal === undefined || mayHaveBeenPaused(wait, range)) return null
-  const step = isOneTimeoutAfter(lastRefusal, end, range) ? end : lastRefusal
-  const micros = step.event.at - start.event.at
-  const isVoter = step.after.members?.includes(step.node) ?? true
-  if (!isVoter || micros <= POSTPONED_FACTOR * range.longest) return null
-  return { step, micros, count: refusals.length, longest: range.longest }
-}
-
-/** A silence longer than any timeout can mean that the server's process was paused. */
-function mayHaveBeenPaused({ start, refusals }: TimerWait, { longest }: TimeoutRange): boolean {
-  return refusals.some(({ event }, i) => event.at - (refusals[i - 1] ?? start).event.at > longest)
-}
-
-/** Whether `end` is a timeout that came just when it would if the refusal had reset the timer. */
-function isOneTimeoutAfter(refusal: TraceStep, end: TraceStep, { shortest, longest }: TimeoutRange): boolean {
-  if (end.event.kind !== 'timeout') return false
-  const micros = end.event.at - refusal.event.at
-  return micros >= (1 - TIMEOUT_TOLERANCE) * shortest && micros <= (1 + TIMEOUT_TOLERANCE) * longest
-}
-
-function formsPattern(postponed: readonly PostponedTimeout[]): boolean {
-  if (postponed.length >= MIN_POSTPONEMENTS) return true
-  return postponed.some(
-    ({ micros, count, longest }) => count >= MIN_POSTPONEMENTS && micros > FAR_POSTPONED_FACTOR * longest,
-  )
-}
+import { holds, violates } from './rule-result.ts'
 
 const MIN_FAILED_ELECTIONS = 6
 
 /**
  * Randomized timeouts resolve split votes quickly, and a candidate with a majority becomes leader.
  *
- * Only a streak of terms that fail for the same cause counts, and it is reported at its first request. An election
- * that reaches no majority of the servers does not count, since a partition explains it.
+ * A streak of failed terms counts if enough of them share a cause, and is reported once. An election that reaches no
+ * majority of the servers does not count, since a partition explains it.
  */
 const electionsSucceed = defineRule({
   section: '§5.2',
@@ -205,14 +27,19 @@ const electionsSucceed = defineRule({
     const failures = failedElections(history)
     const failure = failures.get(term)
     if (failure?.firstRequest !== step) return holds()
-    const { cause } = failure
-    const continuesStreak = failures.get(term - 1)?.cause === cause
+    const continuesStreak = failures.has(term - 1)
     if (continuesStreak) return holds()
 
-    let count = 1
-    while (failures.get(term + count)?.cause === cause) count++
-    if (count < MIN_FAILED_ELECTIONS) return holds()
-    return violates({ cause, term, count }, { server: candidate })
+    const streak: FailedElection[] = []
+    for (let next = failures.get(term); next !== undefined; next = failures.get(term + streak.length))
+      streak.push(next)
+    const alike = greatest(group(streak, ({ cause }) => cause).values(), ({ length }) => length) ?? streak
+    if (alike.length < MIN_FAILED_ELECTIONS) return holds()
+    const [{ cause, firstRequest } = failure] = alike
+    return violates(
+      { cause, term, count: streak.length, countWithCause: alike.length },
+      { at: firstRequest, server: firstRequest.peer ?? candidate },
+    )
   },
 })
 
@@ -222,14 +49,21 @@ interface Election {
   readonly firstRequest: TraceStep
   readonly candidates: Set<number>
   readonly receivers: Set<number>
+  readonly refusals: TraceStep[]
 }
 
-type FailureCause = 'splitVote' | 'majorityIgnored'
+type FailureCause =
+  'splitVote' | 'majorityIgnored' | 'lateVotes' | 'termIgnored' | 'outdatedCandidate' | 'refused'
+
+interface FailedElection {
+  readonly firstRequest: TraceStep
+  readonly cause: FailureCause
+}
 
 /** By term, the elections that produced no leader for a cause that the network does not explain. */
 const failedElections = oncePerRun((history) => {
   const ledTerms = findLedTerms(history.steps)
-  const failures = new Map<number, { firstRequest: TraceStep; cause: FailureCause }>()
+  const failures = new Map<number, FailedElection>()
   for (const election of listElections(history.steps)) {
     if (ledTerms.has(election.term)) continue
     const cause = findFailureCause(election, history)
@@ -257,10 +91,12 @@ function listElections(steps: readonly TraceStep[]): Election[] {
       firstRequest: step,
       candidates: new Set(),
       receivers: new Set(),
+      refusals: [],
     }
     elections.set(term, election)
     election.candidates.add(peer)
     election.receivers.add(node)
+    if (step.accepted === false) election.refusals.push(step)
   }
   return [...elections.values()]
 }
@@ -276,34 +112,51 @@ function receivesTimelyVoteRequest(step: TraceStep): step is StepWith<'messageTe
 function findFailureCause(election: Election, history: TraceHistory): FailureCause | null {
   const { term, receivers } = election
   const candidates = [...election.candidates]
-  const isMajority = (count: number) => 2 * count > history.servers.length
+  const voters = history.votersAt(election.firstRequest) ?? history.servers
+  const isMajority = (count: number) => 2 * count > voters.length
   const participants = new Set([...candidates, ...receivers])
   if (!isMajority(participants.size)) return null
-  if (candidates.some((node) => isMajority(countVotesReceived(node, term, history)))) return 'majorityIgnored'
+  const winner = candidates.find((node) => isMajority(countVotesCast(node, term, history)))
+  if (winner !== undefined) {
+    const arrivals = [...history.inTerm(winner, term).grants.values()].filter(({ peer }) => peer !== winner)
+    const timely = arrivals.filter((step) => step.role === 'candidate' && step.term === term)
+    if (isMajority(1 + timely.length)) return 'majorityIgnored'
+    const late = arrivals.filter((step) => step.term !== null && step.term > term)
+    return isMajority(1 + timely.length + late.length) ? 'lateVotes' : null
+  }
+  const abstention = election.refusals.find(
+    (step) => step.ignoresTerm || !takesPart(step.node, election, history),
+  )
+  if (abstention !== undefined) return explainAbstention(abstention, history)
   const hasRivals = candidates.some((node) => receivers.has(node))
-  const hasWinner = candidates.some((node) => isMajority(countVotesCast(node, term, history)))
-  return hasRivals && !hasWinner ? 'splitVote' : null
+  return hasRivals ? 'splitVote' : null
 }
 
-/** Counts a candidate's own vote, and those that reached it while it was still a candidate in the term. */
-function countVotesReceived(candidate: number, term: number, history: TraceHistory): number {
-  const receipts = [...history.inTerm(candidate, term).grants.values()]
-  const fromOthers = receipts.filter(
-    (step) => step.peer !== candidate && step.role === 'candidate' && step.term === term,
-  )
-  return 1 + fromOthers.length
+/** Whether a server runs in an election, or grants its vote to a candidate. */
+function takesPart(server: number, { term, candidates }: Election, history: TraceHistory): boolean {
+  const { steps, votes } = history.inTerm(server, term)
+  if (steps[0]?.role === 'candidate') return true
+  return [...candidates].some((candidate) => candidate === server || votes.has(candidate))
+}
+
+/** Says why a server voted for nobody. One that still has a leader may ignore candidates (Thesis §4.2.3). */
+function explainAbstention(refusal: TraceStep, { habits }: TraceHistory): FailureCause | null {
+  const { ignoresTerm, entryId: theirs, log } = refusal
+  if (ignoresTerm) return habits.ignoresCandidates === 'no' ? 'termIgnored' : null
+  if (theirs === null || log === null) return null
+  return isLessUpToDate(theirs, lastEntryOf(log)) ? 'outdatedCandidate' : 'refused'
 }
 
 /** Counts the servers that voted for a candidate, including itself, whether or not their replies arrived. */
 function countVotesCast(candidate: number, term: number, history: TraceHistory): number {
   const votedForIt = (voter: number) =>
-    voter === candidate || history.inTerm(voter, term).votes.has(candidate)
+    voter === candidate ||
+    history.inTerm(voter, term).votes.has(candidate) ||
+    history.inTerm(candidate, term).grants.has(voter)
   return history.servers.filter(votedForIt).length
 }
 
-/** The rules about election timers and failed elections. */
+/** The rule about failed elections. */
 export const ELECTION_PROGRESS_RULES = {
-  HeartbeatResetsTimer: heartbeatResetsTimer,
-  TimerResetsOnlyForCause: timerResetsOnlyForCause,
   ElectionsSucceed: electionsSucceed,
 }

@@ -45,11 +45,7 @@ const snapshotIsCommitted = defineRule({
       return violates({ fault: 'keptAfterConflict', index, term, other: termInOldLog })
 
     if (isFromLeader || index <= commit) return holds()
-    const isCommittedElsewhere = history.isCommitted(index, term, step)
-    return violates(
-      { fault: 'uncommitted', index, term, other: commit },
-      { isHarmless: isCommittedElsewhere },
-    )
+    return violates({ fault: 'uncommitted', index, term, other: commit })
   },
 })
 

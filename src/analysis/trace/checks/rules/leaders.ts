@@ -136,7 +136,7 @@ const commitsOwnTerm = defineRule({
     if (!commitsEntryOfOtherTerm(step) || commitsOnlySnapshot(step)) return holds()
     return violates(
       { index, entryTerm: findTerm(log, index), term: leaderTermOf(step) },
-      { isHarmless: isStoredEverywhere(step, history) || wasCommittedInEarlierTerm(step, history) },
+      { isSafeVariant: knowsAllStoreEntry(step, history) },
     )
   },
 })
@@ -169,23 +169,17 @@ function commitsOnlySnapshot({ commit, before }: StepWith<'commit'>): boolean {
   return commit <= (before.snapshot ?? 0)
 }
 
-/** An entry that every server stores can no longer be overwritten. */
-function isStoredEverywhere(step: StepWith<'commit'>, history: TraceHistory): boolean {
-  const term = leaderTermOf(step)
-  return history.servers.every(
-    (server) => server === step.node || history.findMatch(server, term, step) >= step.commit,
-  )
-}
-
-/** An entry that an earlier leader committed can no longer be overwritten. */
-function wasCommittedInEarlierTerm(step: StepWith<'commit' | 'log'>, history: TraceHistory): boolean {
-  const { commit: index, log } = step
-  return history.isCommitted(index, findTerm(log, index), step, leaderTermOf(step))
+/** §5.4.2 allows for committing an older entry that is stored on every server, but the leader has to know that. */
+function knowsAllStoreEntry(step: StepWith<'commit'>, history: TraceHistory): boolean {
+  const voters = history.votersAt(step) ?? history.servers
+  const copies = tallyCopies(history, step, { term: leaderTermOf(step), index: step.commit, voters })
+  const known = followsAllCountedReplies(step, history) ? copies.possiblyHeard : copies.possible
+  return known.length === copies.servers
 }
 
 /**
- * Set commitIndex = N only if a majority of matchIndex[i] ≥ N. It is harmless if a majority had the entry, but
- * not all of their replies had arrived. An entry of another term is left to the rule above.
+ * Set commitIndex = N only if a majority of matchIndex[i] ≥ N. A copy whose acknowledgment is still on its way does
+ * not count. An entry of another term is left to the rule above.
  */
 const commitsOnMajority = defineRule({
   section: '§5.3',
@@ -224,8 +218,7 @@ function checkCopies(
     return violates({ index, servers, supporters: proven, isAheadOfReplies: false })
   if (proven.length < majority) return unchecked('otherServers')
   const isAheadOfReplies = possiblyHeard.length < majority && followsAllCountedReplies(step, history)
-  if (isAheadOfReplies)
-    return violates({ index, servers, supporters: heard, isAheadOfReplies }, { isHarmless: isAheadOfReplies })
+  if (isAheadOfReplies) return violates({ index, servers, supporters: heard, isAheadOfReplies })
   return history.hasOrder ? holds() : unchecked('order')
 }
 

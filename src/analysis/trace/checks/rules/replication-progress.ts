@@ -1,4 +1,4 @@
-// Why entries are not replicated, committed or applied (§5.3). Each rule waits for a pattern that lasts.
+// Why a leader does not replicate or commit entries (§5.3). Each rule waits for a pattern that lasts.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Log } from '#core/raft/model/log.ts'
@@ -6,22 +6,10 @@ import type { TraceHistory } from '../../history/history.ts'
 import { findTerm, lacksEntry, lastCoveredIndex, outcomeOf } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
 import { isLeaderRequest } from '../../parsed-line.ts'
-import { appliedIndexes } from './apply.ts'
 import type { StepWith } from './evidence.ts'
+import { isStuck, MIN_BACKGROUND_REPEATS, MIN_REPEATS } from './is-stuck.ts'
 import { becomesLeader, defineRule, oncePerRun, receives } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
-
-/** How often something has to happen, and for how many heartbeat intervals, before it counts as stuck. */
-const MIN_REPEATS = 5
-const MIN_HEARTBEATS = 4
-/** Work that programs often leave to a background thread gets more time. */
-const MIN_BACKGROUND_REPEATS = 2 * MIN_REPEATS
-
-/** Whether steps of one server are numerous and far enough apart not to be one burst of messages. */
-function isStuck(steps: readonly TraceStep[], minCount: number, { habits }: TraceHistory): boolean {
-  const duration = (steps.at(-1)?.event.at ?? 0) - (steps[0]?.event.at ?? 0)
-  return steps.length >= minCount && duration >= MIN_HEARTBEATS * (habits.heartbeatMicros ?? 0)
-}
 
 /**
  * If AppendEntries fails because of log inconsistency, decrement nextIndex and retry.
@@ -238,98 +226,8 @@ function certainlyAcknowledges(reply: Reply, { term, index }: StalledEntry, hist
   return reply.ordinal > sentWithoutEntry && Number.isFinite(matchIndex) && matchIndex >= index
 }
 
-/**
- * If leaderCommit > commitIndex, a follower advances its commitIndex to min(leaderCommit, index of last new entry).
- *
- * Some followers wait for an entry of the current term. A commitIndex is reported once, when it becomes stuck.
- */
-const followerLearnsCommit = defineRule({
-  section: '§5.3',
-  severity: 'warning',
-  when: (step) => receives(step, 'AppendEntries') && step.accepted === true && step.entryId !== null,
-  needs: ['commit', 'leaderCommit', 'log', 'isAfterHandling'],
-  check(step, history) {
-    const { commit, leaderCommit, log } = step
-    const allowedCommit = Math.min(leaderCommit, step.coveredIndex)
-    if (allowedCommit <= Math.max(commit, log.base)) return holds()
-    const mayAwaitCurrentTerm = findTerm(log, allowedCommit) !== step.term
-    if (mayAwaitCurrentTerm) return holds()
-
-    const missedChances = openMissedChances(step, history)
-    const isAlreadyReported = isStuck(missedChances, MIN_REPEATS, history)
-    missedChances.push(step)
-    if (isAlreadyReported || !isStuck(missedChances, MIN_REPEATS, history)) return holds()
-    return violates({ commit, leaderCommit, count: missedChances.length })
-  },
-})
-
-const missedChancesByServer = oncePerRun((): TraceStep[][] => [])
-
-/** Returns the growing list of requests that allowed a step's server to advance the commitIndex that it still has. */
-function openMissedChances({ node, commit }: StepWith<'commit'>, history: TraceHistory): TraceStep[] {
-  const byServer = missedChancesByServer(history)
-  const earlier = byServer[node]
-  if (earlier?.[0]?.commit === commit) return earlier
-  byServer[node] = []
-  return byServer[node]
-}
-
-/**
- * If commitIndex > lastApplied, apply the next entry. This is checked when a server stops or the run ends.
- *
- * No-ops need not be applied, and the server must have handled many events since it committed the entry.
- */
-const appliesCommittedEntries = defineRule({
-  section: '§5.3',
-  severity: 'warning',
-  when: ({ next, commit }) => (next === null || next.event.starts) && commit !== 0,
-  needs: ['commit', 'log'],
-  check(end, history) {
-    if (!history.recordedKinds.has('apply')) return unchecked('applies')
-    const { lastApplied, stepsSince } = findLastApplied(end)
-    if (stepsSince.some(({ followsGap }) => followsGap)) return unchecked('previousLine')
-    const index = findNextToApply(end, lastApplied, history)
-    if (index > end.log.length) return holds()
-
-    const stepsWhileDue = stepsSince.filter(({ commit }) => (commit ?? 0) >= index)
-    if (!isStuck(stepsWhileDue, MIN_BACKGROUND_REPEATS, history)) return holds()
-    const [commitStep = end, ...laterSteps] = stepsWhileDue
-    return violates({ index, count: laterSteps.length }, { at: commitStep })
-  },
-})
-
-/** Returns lastApplied as of a step, and the server's steps since it last applied an entry or started. */
-function findLastApplied(end: TraceStep): { lastApplied: number; stepsSince: TraceStep[] } {
-  const latestFirst: TraceStep[] = []
-  let step = end
-  while (step.previous !== null && step.appliedIndex === 0 && !step.event.starts) {
-    latestFirst.push(step)
-    step = step.previous
-  }
-  return { lastApplied: step.appliedIndex, stepsSince: latestFirst.reverse() }
-}
-
-/** Returns the first index beyond lastApplied, the snapshot, and any committed no-ops that follow them. */
-function findNextToApply(
-  { log, commit }: StepWith<'log' | 'commit'>,
-  lastApplied: number,
-  history: TraceHistory,
-): number {
-  let index = Math.max(lastApplied, log.base) + 1
-  while (index <= Math.min(commit, log.length) && mayBeNoOp(log, index, history)) index++
-  return index
-}
-
-/** The first entry of a term may be a no-op if no server applies it. */
-function mayBeNoOp(log: Log, index: number, history: TraceHistory): boolean {
-  const isFirstOfTerm = findTerm(log, index) !== findTerm(log, index - 1)
-  return isFirstOfTerm && !appliedIndexes(history).has(index)
-}
-
-/** The rules about entries that get stuck on their way to the state machine. */
+/** The rules about entries that get stuck at their leader. */
 export const REPLICATION_PROGRESS_RULES = {
   NextIndexBacksOff: nextIndexBacksOff,
   LeaderMakesProgress: leaderMakesProgress,
-  FollowerLearnsCommit: followerLearnsCommit,
-  AppliesCommittedEntries: appliesCommittedEntries,
 }

@@ -28,7 +28,7 @@ const requestVoteMatchesLog = defineRule({
     const own = lastEntryOf(candidacy.log)
     return violates(
       { own, claimed },
-      { at: step.received ? candidacy : step, isHarmless: cannotWinExtraVotes(step, own) },
+      { at: step.received ? candidacy : step, isSafeVariant: cannotWinExtraVotes(step, own) },
     )
   },
 })
@@ -104,7 +104,7 @@ const votesOncePerTerm = defineRule({
       {
         at: (step.requestStep ?? step).decidingStep,
         server: voter,
-        isHarmless: replacesUnusedOwnVote(step, { voter, candidate: first, term }, history),
+        isSafeVariant: replacesUnusedOwnVote(step, { voter, candidate: first, term }, history),
       },
     )
   },
@@ -283,16 +283,14 @@ const grantsVote = defineRule({
   when: (step) => receives(step, 'RequestVote') && step.accepted === false && step.isInOwnTerm,
   needs: ['messageTerm', 'term', 'vote', 'entryId', 'log', 'peer', 'isAfterHandling'],
   check(step, history) {
-    const { term, vote, entryId: theirs, peer } = step
+    const { term, entryId: theirs, peer } = step
     const own = lastEntryOf(step.log)
     if (!canCompareLogs(own, theirs)) return unchecked('entryId')
     if (isLessUpToDate(theirs, own)) return holds()
     if (hasNoUseForCandidate(step) || mayWaitForLeader(step, history)) return holds()
     if (mayBeReplyToEarlierRequest(step)) return holds()
-    if (keepsVoteFromEarlierTerm(step))
-      return violates({ peer, term, staleVote: vote === peer ? null : vote })
     if (hasVotedForAnother(step, history)) return holds()
-    return violates({ peer, term, staleVote: null })
+    return violates({ peer, term })
   },
 })
 
@@ -317,12 +315,6 @@ function mayWaitForLeader({ term, oldTerm }: TraceStep, { habits, recordedKinds 
 /** A refusal that is logged neither at the same time nor on the next line may belong to another request. */
 function mayBeReplyToEarlierRequest({ replyStep, event, next }: TraceStep): boolean {
   return replyStep?.event.at !== event.at && replyStep !== next
-}
-
-/** Whether a follower enters the request's term without clearing votedFor. */
-function keepsVoteFromEarlierTerm({ term, oldTerm, role, vote, before }: StepWith<'term' | 'vote'>): boolean {
-  const entersTerm = oldTerm !== null && term > oldTerm
-  return entersTerm && role === 'follower' && vote !== NO_VOTE && vote === before.vote
 }
 
 function hasVotedForAnother({ node, term, peer, place }: TraceStep, history: TraceHistory): boolean {

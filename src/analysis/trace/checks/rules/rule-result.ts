@@ -13,8 +13,11 @@ export interface ViolationOptions {
   readonly at?: TraceStep
   /** The server at fault, if it is not that step's. */
   readonly server?: number
-  /** The departure cannot have harmed safety here, so it is only a warning. */
-  readonly isHarmless?: boolean
+  /**
+   * A safe variant of Raft would do the same, given what the server knew, so this is only a warning. It is not
+   * enough that the run happened to come to no harm.
+   */
+  readonly isSafeVariant?: boolean
 }
 
 const HOLDS = { kind: 'holds' } as const

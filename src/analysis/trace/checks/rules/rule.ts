@@ -1,3 +1,4 @@
+import type { PaperSection } from '#core/raft/model/paper-section.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'
 import type { StepEvidence, StepWith } from './evidence.ts'
@@ -6,7 +7,7 @@ import type { RuleResult } from './rule-result.ts'
 /** A rule of Raft, and how to check a trace against it. */
 export interface TraceRule<Needs extends StepEvidence, Details> {
   /** Where the paper states the rule. */
-  readonly section: string
+  readonly section: PaperSection
   /** A `consequence` is a safety property that a correct server can violate because of another server's bug. */
   readonly severity: 'problem' | 'consequence' | 'warning'
   /** Selects the steps to which the rule applies. They are checked in causal order. */

@@ -5,6 +5,8 @@ import { APPLY_RULES } from './apply.ts'
 import { CANDIDATE_RULES } from './candidates.ts'
 import { CLUSTER_PROGRESS_RULES } from './cluster-progress.ts'
 import { ELECTION_PROGRESS_RULES } from './election-progress.ts'
+import { ELECTION_TIMER_RULES } from './election-timers.ts'
+import { FOLLOWER_PROGRESS_RULES } from './follower-progress.ts'
 import { SNAPSHOT_RULES } from './install-snapshot.ts'
 import { LEADER_RULES } from './leaders.ts'
 import { REPLICATION_PROGRESS_RULES } from './replication-progress.ts'
@@ -24,7 +26,9 @@ export const TRACE_RULES = {
   ...LEADER_RULES,
   ...APPLY_RULES,
   ...SAFETY_RULES,
+  ...ELECTION_TIMER_RULES,
   ...ELECTION_PROGRESS_RULES,
   ...REPLICATION_PROGRESS_RULES,
+  ...FOLLOWER_PROGRESS_RULES,
   ...CLUSTER_PROGRESS_RULES,
 }

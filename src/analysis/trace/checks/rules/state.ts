@@ -5,7 +5,7 @@ import { mayKnowLeader } from '../../history/habits.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'
 import type { StepWith } from './evidence.ts'
-import { changes, defineRule, receives, restarts } from './rule.ts'
+import { changes, defineRule, oncePerRun, receives, restarts } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
 
 /** currentTerm increases monotonically and is persistent. A crash may lose a term that nobody has seen. */
@@ -23,7 +23,7 @@ const termIncreases = defineRule({
     if (fallsAcrossMissingLines(step)) return unchecked('previousLine')
     if (term >= oldTerm) return holds()
     const losesUnseenTermInRestart = event.starts
-    return violates(details, { isHarmless: losesUnseenTermInRestart })
+    return violates(details, { isSafeVariant: losesUnseenTermInRestart })
   },
 })
 
@@ -72,7 +72,7 @@ const voteIsKept = defineRule({
       return history.habits.logsReplies ? holds() : unchecked('accepted')
     return violates(
       { term, candidate, isRestart: event.starts },
-      { isHarmless: isClearedVoteHarmless(step, candidate, history) },
+      { isSafeVariant: canDoWithoutVote(step, candidate, history) },
     )
   },
 })
@@ -84,12 +84,50 @@ function mustHaveSavedVote(step: TraceStep, candidate: number, history: TraceHis
   return steps.some((other) => other.place < step.place && other.sentVote === candidate && other.isInOwnTerm)
 }
 
-/** Clearing votedFor is a latent bug, which breaks safety only when the server votes again. */
-function isClearedVoteHarmless(step: TraceStep, candidate: number, history: TraceHistory): boolean {
-  const isStillRunning = !step.event.starts
+/**
+ * A server that leads the term, or has heard from its leader, can refuse candidates for that reason. A candidate that
+ * has given up no longer uses its vote.
+ */
+function canDoWithoutVote(step: TraceStep, candidate: number, history: TraceHistory): boolean {
   const isUnusedOwnVote = candidate === step.node && !history.inTerm(step.node, step.term).hasLed
-  return isStillRunning || isUnusedOwnVote || mayHaveStoppedWhileSaving(step, history)
+  if (isUnusedOwnVote) return true
+  if (step.event.starts) return mayHaveStoppedWhileSaving(step, history)
+  const leaderRequests = [...step.possibleCauses, step.lastLeaderContact]
+  return step.role === 'leader' || leaderRequests.some((request) => request?.messageTerm === step.term)
 }
+
+/**
+ * votedFor is the candidate that received the vote in the current term, so a new term begins without one. The
+ * server may at once vote for the same candidate again, or note that term's leader there.
+ */
+const newTermClearsVote = defineRule({
+  section: '§5.2',
+  severity: 'warning',
+  when: (step) => step.received !== null && changes(step, 'term'),
+  needs: ['term', 'oldTerm', 'vote', 'peer', 'isAfterHandling'],
+  check(step, history) {
+    if (!keepsVoteIntoNewTerm(step) || disregardsOldVotes(history)) return holds()
+    return violates({ candidate: step.vote, term: step.term })
+  },
+})
+
+function keepsVoteIntoNewTerm(step: TraceStep): boolean {
+  const { node, peer, term, oldTerm, vote, role, before, received } = step
+  const adoptsTerm = received !== null && term !== null && oldTerm !== null && term > oldTerm
+  if (!adoptsTerm || vote === null || vote === NO_VOTE) return false
+  const mayBeNewVote = vote === node ? role !== 'follower' : vote === peer
+  return vote === before.vote && vote === step.stateAfterHandler.vote && !mayBeNewVote
+}
+
+/** Some programs store the term of a vote instead of clearing it. That shows when a kept vote prevents no new one. */
+const disregardsOldVotes = oncePerRun((history) =>
+  history.steps.filter(keepsVoteIntoNewTerm).some(({ node, term, vote }) => {
+    const { steps } = history.inTerm(node, term)
+    return steps.some(
+      (later) => later.sentVote !== null && later.sentVote !== vote && later.before.vote === vote,
+    )
+  }),
+)
 
 /** The log is persistent: a server saves entries before it acknowledges them. A crash may lose the others. */
 const logIsKept = defineRule({
@@ -104,7 +142,7 @@ const logIsKept = defineRule({
     if (!mustHaveSaved) return history.habits.logsReplies ? holds() : unchecked('accepted')
     return violates(
       { first: keptLength + 1, last: oldLog.length, isCounted: losesCountedEntry(step) },
-      { isHarmless: isLostLogHarmless(step, history) },
+      { isSafeVariant: !losesCountedEntry(step) || mayHaveStoppedWhileSaving(step, history) },
     )
   },
 })
@@ -117,10 +155,6 @@ function losesAcknowledgedEntry({ unchangedLength: keptLength, acknowledged }: T
 function losesCountedEntry(step: TraceStep): boolean {
   const losesCommittedEntry = step.unchangedLength < (step.oldCommit ?? 0)
   return losesAcknowledgedEntry(step) || losesCommittedEntry
-}
-
-function isLostLogHarmless(step: TraceStep, history: TraceHistory): boolean {
-  return !losesCountedEntry(step) || mayHaveStoppedWhileSaving(step, history)
 }
 
 /** A server can be stopped after it has logged a change and its message, but before it saves and sends them. */
@@ -180,13 +214,17 @@ const adoptsHigherTerm = defineRule({
     const { term, messageTerm, peer, received, ignoresTerm: staysInLowerTerm } = step
     if (!staysInLowerTerm) return holds()
     if (mayDropOutdatedReply(step, history) || mayIgnoreCandidate(step, history)) return holds()
-    return violates({ peer, kind: received?.kind, term, messageTerm }, { isHarmless: isAsIfLost(step) })
+    return violates({ peer, kind: received?.kind, term, messageTerm }, { isSafeVariant: isAsIfLost(step) })
   },
 })
 
-/** A reply may answer a request from an earlier term, unless the program also ignores replies that it awaits. */
-function mayDropOutdatedReply({ received }: TraceStep, { habits }: TraceHistory): boolean {
-  if (!received?.kind.endsWith('Reply')) return false
+/**
+ * A reply may answer a request from an earlier term, unless the program also ignores replies that it awaits. A server
+ * that steps down has not dropped the reply.
+ */
+function mayDropOutdatedReply({ received, role, oldRole }: TraceStep, { habits }: TraceHistory): boolean {
+  const stepsDown = role === 'follower' && (oldRole === 'leader' || oldRole === 'candidate')
+  if (!received?.kind.endsWith('Reply') || stepsDown) return false
   return !habits.ignoredReplyKinds.has(received.kind)
 }
 
@@ -197,8 +235,9 @@ function mayIgnoreCandidate(step: TraceStep, { habits }: TraceHistory): boolean 
 }
 
 /** Ignoring a message is as safe as losing it. Acting on it in the old term is not. */
-function isAsIfLost({ accepted }: TraceStep): boolean {
-  return !accepted
+function isAsIfLost({ accepted, before, vote }: TraceStep): boolean {
+  const changesVote = before.vote !== null && before.vote !== vote
+  return !accepted && !changesVote
 }
 
 /** Every RPC: reply false if term < currentTerm. */
@@ -221,13 +260,46 @@ function lowestTermOnArrival({ term, oldTerm, announcedTerm, event }: TraceStep)
   return event.isLoggedBeforeHandling ? term : Math.min(term, oldTerm ?? 0)
 }
 
+/**
+ * Results: term is currentTerm, for the sender to update itself. A sender in the same term has nothing to learn,
+ * so a reply to it may leave the field at 0.
+ */
+const repliesWithCurrentTerm = defineRule({
+  section: '§5.1',
+  severity: 'warning',
+  when: (step) =>
+    receives(step, 'RequestVote', 'AppendEntries', 'InstallSnapshot') && step.replyStep !== null,
+  needs: ['term', 'messageTerm', 'peer', 'isAfterHandling'],
+  check(step, history) {
+    const { term, messageTerm, peer, replyStep, next } = step
+    const mayAnswerEarlierRequest =
+      replyStep !== step && (replyStep !== next || next?.event.at !== step.event.at)
+    if (!replyStep?.sent || mayAnswerEarlierRequest) return holds()
+    const { term: replyTerm, kind } = replyStep.sent
+    const isSenderBehind = messageTerm < term
+    const isLeftUnset = replyTerm === 0 && !isSenderBehind && !fillsInTermTooEarly(history)
+    if (replyTerm === null || replyTerm >= term || isLeftUnset) return holds()
+    return violates({ peer, kind, term, replyTerm, isSenderBehind }, { at: replyStep })
+  },
+})
+
+/** Whether some reply has the term, other than 0, that its server left while handling the request. */
+const fillsInTermTooEarly = oncePerRun(({ steps }) =>
+  steps.some(
+    ({ event, term, oldTerm }) =>
+      oldTerm !== null && oldTerm > 0 && oldTerm !== term && event.reply?.term === oldTerm,
+  ),
+)
+
 /** The rules about terms, and about what survives a restart. */
 export const STATE_RULES = {
   TermIncreases: termIncreases,
+  AdoptsHigherTerm: adoptsHigherTerm,
   VoteIsKept: voteIsKept,
+  NewTermClearsVote: newTermClearsVote,
   LogIsKept: logIsKept,
   StartsAsFollower: startsAsFollower,
   CommitIndexIncreases: commitIndexIncreases,
-  AdoptsHigherTerm: adoptsHigherTerm,
   RejectsStaleTerm: rejectsStaleTerm,
+  RepliesWithCurrentTerm: repliesWithCurrentTerm,
 }

@@ -10,6 +10,9 @@ export const ELECTION_FINDINGS = {
     hint: t(
       'Check how the RequestVote handler tests votedFor, and where votedFor is cleared, saved and restored.',
     ),
+    safeVariant: t(
+      'This is safe only if a candidate that gives its vote away never goes on to win that term.',
+    ),
     describe: (server, details, f) => {
       const [candidate, first] = [f.server(details.candidate), f.server(details.first)]
       const values = { server, candidate, first, term: f.term(details.term) }
@@ -65,21 +68,17 @@ export const ELECTION_FINDINGS = {
     name: t('votes are not refused without reason'),
     field: 'VoteGranted',
     hint: t(
-      'Clear votedFor in each new term. Do not refuse a vote just because the logs are equally up-to-date or because the same candidate asks again.',
+      'Check the conditions for a vote. Compare lastLogTerm before lastLogIndex, and grant the vote even if the logs are equally up-to-date or the same candidate asks again.',
     ),
-    describe: (server, { peer, term, staleVote }, f) => [
+    describe: (server, { peer, term }, f) => [
       t('{server} refused to vote for {candidate} in term {term}, though Figure 2 says to grant the vote.', {
         server,
         candidate: f.server(peer),
         term: f.term(term),
       }),
-      staleVote === null
-        ? t(
-            'The server had not voted for anyone else in this term, and the candidate’s log is at least as up-to-date as its own.',
-          )
-        : t('Its votedFor still names {candidate}, from an earlier term.', {
-            candidate: f.server(staleVote),
-          }),
+      t(
+        'The server had not voted for anyone else in this term, and the candidate’s log is at least as up-to-date as its own.',
+      ),
     ],
   },
   ElectionIncrementsTerm: {
@@ -97,6 +96,7 @@ export const ELECTION_FINDINGS = {
     name: t('a candidate votes for itself'),
     field: 'vote',
     hint: t('Set votedFor to the server’s own ID when it starts an election.'),
+    safeVariant: t('This is safe only if the server refuses other candidates for the rest of the term.'),
     describe: (server, { term }, f) => [
       t('{server} asked for votes in term {term}, but did not record its own vote in votedFor.', {
         server,
@@ -105,12 +105,27 @@ export const ELECTION_FINDINGS = {
       t('The server can now vote again in the same term, which can produce two leaders.'),
     ],
   },
+  LeaderStartsNoElection: {
+    name: t('a leader starts no election'),
+    field: 'role',
+    hint: t(
+      'Ignore the election timer while the server leads. If it stepped down or restarted first, record that with a “state” or “start” line.',
+    ),
+    describe: (server, { term }, f) => [
+      t('{server} started an election while it was the leader of term {term}.', {
+        server,
+        term: f.term(term),
+      }),
+      t('This ends its own term, and the cluster has no leader until the election is over.'),
+    ],
+  },
   RequestVoteMatchesLog: {
     name: t('RequestVote describes the candidate’s log'),
     field: 'LastLogIndex',
     hint: t(
       'Take lastLogIndex and lastLogTerm from the last entry in the log, or from the snapshot if the log is empty.',
     ),
+    safeVariant: t('These values cannot win extra votes, but they may cost some.'),
     describe: (server, { own, claimed }, f) => {
       const values = {
         server,

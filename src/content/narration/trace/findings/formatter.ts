@@ -7,7 +7,10 @@ import { t, tInContext } from '#core/i18n/translate.ts'
 const MAX_COMMAND_LENGTH = 40
 
 /** Formats servers, indexes and terms the way the traced program writes them. */
-export function createTraceFormatter(names: readonly string[], { firstIndex, firstTerm }: TraceConventions) {
+export function createTraceFormatter(
+  names: readonly string[],
+  { firstIndex, firstCommitIndex, firstTerm }: TraceConventions,
+) {
   const server = (node: number | null) => (names[node ?? -1] ?? '?').replace(/^\d+$/, 'S$&')
   const index = (value: number) => value + firstIndex - 1
   const term = (value: number) => value + firstTerm - 1
@@ -18,6 +21,7 @@ export function createTraceFormatter(names: readonly string[], { firstIndex, fir
   return {
     server,
     index,
+    commitIndex: (value: number) => value + firstCommitIndex - 1,
     term,
     entry,
     servers: (nodes: readonly number[]) =>
@@ -37,6 +41,9 @@ export function createTraceFormatter(names: readonly string[], { firstIndex, fir
   }
 }
 
+/** The functions that `createTraceFormatter` returns. */
+export type TraceFormatter = ReturnType<typeof createTraceFormatter>
+
 /** How a rule is named, and how a violation of it is explained to the program's author. */
 interface TraceRuleText<Rule extends TraceRuleId> {
   readonly name: string
@@ -44,11 +51,13 @@ interface TraceRuleText<Rule extends TraceRuleId> {
   readonly field?: string
   /** Which part of the implementation to inspect. It names only causes that the evidence allows. */
   readonly hint: string | ((details: TraceFindingDetails<Rule>) => string)
+  /** Why a violation of this safety rule is only a warning, where a safe variant of Raft would do the same. */
+  readonly safeVariant?: string
   /** `server` is the name of the server at fault. The detail gives the evidence or the consequence. */
   readonly describe: (
     server: string,
     details: TraceFindingDetails<Rule>,
-    format: ReturnType<typeof createTraceFormatter>,
+    format: TraceFormatter,
   ) => readonly [sentence: string, detail: string]
 }
 

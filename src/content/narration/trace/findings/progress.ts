@@ -1,7 +1,60 @@
-import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { describeDuration } from '../../sentence.ts'
 import type { TraceRuleTexts } from './formatter.ts'
+import { describeWait, STALL_TEXT } from './stalls.ts'
+
+/** How `count` elections of a streak failed, and what to check. */
+const FAILED_ELECTION_TEXT = {
+  splitVote: {
+    describe: (count: number) =>
+      t('In {count} of them, several candidates ran at once and split the vote.', { count }),
+    hint: t(
+      /* id: traceHintSplitVote */ 'Check that each election gets a new random timeout, from a range much wider than the round-trip time.',
+    ),
+  },
+  majorityIgnored: {
+    describe: (count: number) =>
+      t('In {count} of them, a candidate received votes from a majority but did not become leader.', {
+        count,
+      }),
+    hint: t(
+      /* id: traceHintMajorityIgnored */ 'Check how votes are counted. A candidate wins as soon as a majority, including itself, has voted for it, without waiting for the other replies.',
+    ),
+  },
+  lateVotes: {
+    describe: (count: number) =>
+      t('In {count} of them, a majority’s votes arrived only after the candidate had given up.', { count }),
+    hint: t(
+      /* id: traceHintLateVotes */ 'Either the network was too slow for the election timeout, or the candidate sends its requests or handles the replies too late.',
+    ),
+  },
+  termIgnored: {
+    describe: (count: number) =>
+      t('In {count} of them, a server refused its vote and stayed in an earlier term.', { count }),
+    hint: t(
+      /* id: traceHintTermIgnored */ 'Adopt a higher term even when refusing the vote. Otherwise, the servers with the best logs run in terms that are already over.',
+    ),
+  },
+  outdatedCandidate: {
+    describe: (count: number) =>
+      t('In {count} of them, a server with a more up-to-date log refused its vote, but did not run itself.', {
+        count,
+      }),
+    hint: t(
+      /* id: traceHintOutdatedCandidate */ 'This can be chance. If it persists, check why that server does not time out first. A vote that it refuses should not reset its timer.',
+    ),
+  },
+  refused: {
+    describe: (count: number) =>
+      t(
+        'In {count} of them, a server refused its vote, though it had not voted for any of that term’s candidates.',
+        { count },
+      ),
+    hint: t(
+      /* id: traceHintRefused */ 'Check the conditions for a vote, and that votedFor is cleared in each new term.',
+    ),
+  },
+}
 
 /** The text of the findings about a lack of progress. */
 export const PROGRESS_FINDINGS = {
@@ -24,9 +77,14 @@ export const PROGRESS_FINDINGS = {
   },
   HeartbeatResetsTimer: {
     name: t('heartbeats reset the election timer'),
-    hint: t(
-      'Either a request from the leader does not reset the election timer, or a timer that has already fired still starts an election after the reset. Check both.',
-    ),
+    hint: ({ looksLikeRace }) =>
+      looksLikeRace
+        ? t(
+            'The timer may have expired just as the request arrived. Check whether a timer that has already fired can still start an election after a reset, and whether the timeout is several heartbeat intervals long.',
+          )
+        : t(
+            'Either a request from the leader does not reset the election timer, or a timer that has already fired still starts an election after the reset. Check both.',
+          ),
     describe: (server, { peer, micros, interval }, f) => [
       t('{server} timed out {duration} after hearing from its leader, {leader}.', {
         server,
@@ -56,54 +114,60 @@ export const PROGRESS_FINDINGS = {
   },
   ElectionsSucceed: {
     name: t('elections produce a leader'),
-    hint: ({ cause }) =>
-      cause === 'splitVote'
-        ? t(
-            /* id: traceHintSplitVote */ 'Check that each election gets a new random timeout, from a range much wider than the round-trip time, and that votedFor is cleared in each new term.',
-          )
-        : t(
-            /* id: traceHintMajorityIgnored */ 'Check how votes are counted. A candidate wins as soon as a majority, including itself, has voted for it, without waiting for the other replies.',
-          ),
-    describe: (_, { cause, term, count }, f) => [
+    hint: ({ cause }) => FAILED_ELECTION_TEXT[cause].hint,
+    describe: (_, { cause, term, count, countWithCause }, f) => [
       t('{count} elections in a row produced no leader, starting in term {term}.', {
         count,
         term: f.term(term),
       }),
-      cause === 'splitVote'
-        ? t('Each time, several candidates ran at once and split the vote.')
-        : t('Each time, a candidate received votes from a majority but did not become leader.'),
+      FAILED_ELECTION_TEXT[cause].describe(countWithCause),
     ],
   },
-  MajorityResponds: {
-    name: t('a majority keeps responding'),
+  ClusterMakesProgress: {
+    name: t('the cluster makes progress'),
+    hint: ({ symptom }) => STALL_TEXT[symptom].hint ?? '',
+    describe: (_, { symptom, micros }) => [STALL_TEXT[symptom].sentence, describeWait(micros)],
+  },
+  ServerKeepsRunning: {
+    name: t('servers keep running'),
+    hint: ({ wasLeader }) =>
+      wasLeader
+        ? t(
+            'It was leading, and a reply with a higher term was on its way. Either it was cut off or stopped at just that moment, or it blocked while stepping down.',
+          )
+        : t(
+            'A server that is merely cut off would keep timing out. If the test stopped it, add a “crash” line. Otherwise, look for a deadlock after this line, or an election timer that is not restarted.',
+          ),
+    describe: (server, { micros }) => [
+      t('{server} fell silent after this line, while the others went on.', { server }),
+      describeWait(micros),
+    ],
+  },
+  ServerReceivesMessages: {
+    name: t('servers keep receiving messages'),
     hint: t(
-      'A server that is merely cut off would still time out, unless it leads. So these servers were stopped, lost their lines, or are blocked. If the test did not stop them, look for a deadlock after their last lines.',
+      'Either the network was cut in one direction, or the code that receives messages has died or is blocked. Check what happened right after this line.',
     ),
-    describe: (server, { count, lastActions }, f) => [
-      t(
-        'The run ends without progress: from here on, {server} held {count} elections, and nobody answered.',
-        {
-          server,
-          count,
-        },
-      ),
-      joinSentences(
-        ...lastActions.map(({ node, kind }) =>
-          t('{server} fell silent after a line of type “{event}”.', { server: f.server(node), event: kind }),
-        ),
-      ),
+    describe: (server, { count }) => [
+      t('{server} received nothing after this line, though it kept sending requests.', { server }),
+      t('Other servers replied to {count} of them.', { count }),
     ],
   },
   LeadersStayInOffice: {
     name: t('leaders stay in office'),
-    hint: ({ wasHeartbeatOverdue }) =>
-      wasHeartbeatOverdue
+    hint: ({ hadHeartbeats, wasHeartbeatOverdue }) => {
+      if (!hadHeartbeats)
+        return t(
+          'No AppendEntries had reached those followers. Unless the network lost them all, check that a new leader sends heartbeats at once, and to every server.',
+        )
+      return wasHeartbeatOverdue
         ? t(
             'Either heartbeats are too rare for the election timeout, or the network lost or delayed them. Check that a leader keeps sending them, several times per timeout.',
           )
         : t(
             'The next heartbeat was not even due. Check that every request from the leader resets the election timer, and that the timeout is several heartbeat intervals long.',
-          ),
+          )
+    },
     describe: (_, { term, count, silence }, f) => [
       t('{count} leaders in a row were deposed by their own followers, starting in term {term}.', {
         count,
@@ -135,6 +199,46 @@ export const PROGRESS_FINDINGS = {
       ]
     },
   },
+  FollowerCatchesUp: {
+    name: t('followers catch up'),
+    hint: ({ obstacle }) =>
+      ({
+        snapshotIgnored: t(
+          'Snapshots kept arriving without changing the log. Check when the follower installs one, and that the leader then moves nextIndex past it.',
+        ),
+        snapshotNotSent: t(
+          'The leader has discarded the next entry, but no snapshot arrived. Unless messages were lost, check when the leader sends InstallSnapshot.',
+        ),
+        rejected: t(
+          'The follower rejected requests, but prevLogIndex stopped falling. Unless the replies were lost, check how the leader updates nextIndex.',
+        ),
+        entriesIgnored: t(
+          'Entries kept arriving, but the trace shows no reply to them. Check every path on which the follower’s handler returns early.',
+        ),
+        entriesNotSent: t(
+          'The follower was not rejecting them. Unless messages were lost, check which entries the leader sends, and that it sends them again until they are acknowledged.',
+        ),
+      })[obstacle],
+    describe: (server, { leader, count }, f) => [
+      t('{server} never caught up with its leader, {leader}.', { server, leader: f.server(leader) }),
+      t('It lacked a committed entry, and its last {count} requests left its log unchanged.', { count }),
+    ],
+  },
+  LeaderSendsCommit: {
+    name: t('leaders send their commitIndex'),
+    field: 'LeaderCommit',
+    hint: t(
+      'Set leaderCommit to the current commitIndex in every AppendEntries request, including heartbeats.',
+    ),
+    describe: (server, { follower, index, count }, f) => [
+      t('{server} committed entry {index}, but never told {follower}, which stores it.', {
+        server,
+        index: f.index(index),
+        follower: f.server(follower),
+      }),
+      t('The next {count} requests to arrive all had a lower leaderCommit.', { count }),
+    ],
+  },
   FollowerLearnsCommit: {
     name: t('followers learn the leader’s commitIndex'),
     field: 'commit',
@@ -144,8 +248,8 @@ export const PROGRESS_FINDINGS = {
     describe: (server, { commit, leaderCommit, count }, f) => [
       t('{server} left its commitIndex at {index}, though leaderCommit was {leaderCommit}.', {
         server,
-        index: f.index(commit),
-        leaderCommit: f.index(leaderCommit),
+        index: f.commitIndex(commit),
+        leaderCommit: f.commitIndex(leaderCommit),
       }),
       t('It accepted {count} requests that allowed it to advance its commitIndex.', { count }),
     ],

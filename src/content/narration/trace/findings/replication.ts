@@ -9,6 +9,9 @@ export const REPLICATION_FINDINGS = {
     hint: t(
       'Reject AppendEntries requests, including heartbeats, unless the log has an entry at prevLogIndex whose term is prevLogTerm.',
     ),
+    safeVariant: t(
+      'This heartbeat changed nothing, which is safe only if the leader does not take the reply as a match.',
+    ),
     describe: (server, { peer, prev, ownTerm, length }, f) => {
       const values = { server, index: f.index(prev.index), term: f.term(prev.term) }
       return [
@@ -132,8 +135,16 @@ export const REPLICATION_FINDINGS = {
     hint: t(
       'A follower advances commitIndex to min(leaderCommit, prevLogIndex + number of entries), and only if it accepts the request.',
     ),
+    safeVariant: t(
+      'This is safe only if the follower checks that its log matches the leader’s that far, as it does here.',
+    ),
     describe: (server, { commit, limit, peer, leaderCommit }, f) => {
-      const values = { server, index: f.index(commit), leader: f.server(peer), limit: f.index(limit) }
+      const values = {
+        server,
+        index: f.commitIndex(commit),
+        leader: f.server(peer),
+        limit: f.commitIndex(limit),
+      }
       if (peer === null)
         return [
           t('{server} advanced its commitIndex to {index} without a request from a leader.', values),
@@ -150,7 +161,7 @@ export const REPLICATION_FINDINGS = {
               values,
             ),
         leaderCommit !== null && leaderCommit < commit
-          ? t('leaderCommit is {index}.', { index: f.index(leaderCommit) })
+          ? t('leaderCommit is {index}.', { index: f.commitIndex(leaderCommit) })
           : t('Entries that the request has not verified can differ from the leader’s.'),
       ]
     },
@@ -184,7 +195,7 @@ export const REPLICATION_FINDINGS = {
       return [
         t('{server} took a snapshot through entry {index}, though its commitIndex was {commitIndex}.', {
           ...values,
-          commitIndex: f.index(other),
+          commitIndex: f.commitIndex(other),
         }),
         t('A new leader can still replace an entry that is not committed.'),
       ]
@@ -239,7 +250,7 @@ export const REPLICATION_FINDINGS = {
         : [
             t(
               '{server} sent {follower} a leaderCommit of {index}, though its own commitIndex was at most {commitIndex}.',
-              { server, follower, index: f.index(index), commitIndex: f.index(own) },
+              { server, follower, index: f.commitIndex(index), commitIndex: f.commitIndex(own) },
             ),
             t('{follower} may apply entries that a later leader replaces.', { follower }),
           ]
@@ -249,6 +260,9 @@ export const REPLICATION_FINDINGS = {
     name: t('leaders commit entries of their own term'),
     field: 'commit',
     hint: t('Advance commitIndex to N only if log[N].term equals currentTerm.'),
+    safeVariant: t(
+      'This is safe only if the leader always waits, as it seems to here, until every server stores the entry.',
+    ),
     describe: (server, { index, entryTerm, term }, f) => [
       t('{server} committed {entry} directly, though it is the leader of term {term}.', {
         server,

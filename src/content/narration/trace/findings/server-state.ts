@@ -9,6 +9,9 @@ export const SERVER_STATE_FINDINGS = {
     hint: t(
       'Check all code that sets currentTerm, and make sure that the term is saved before the server sends a message.',
     ),
+    safeVariant: t(
+      'No other server had seen the lost term, so this is safe if terms are always saved before they are sent.',
+    ),
     describe: (server, { term, oldTerm, isRestart }, f) => {
       const values = { server, term: f.term(term), oldTerm: f.term(oldTerm) }
       return [
@@ -30,6 +33,9 @@ export const SERVER_STATE_FINDINGS = {
     hint: t(
       'Clear votedFor only when currentTerm increases, and save votedFor before the server sends a message.',
     ),
+    safeVariant: t(
+      'This is safe only if the vote can no longer be counted, or the server refuses other candidates for the rest of the term.',
+    ),
     describe: (server, { term, candidate, isRestart }, f) => {
       const name = f.server(candidate)
       const values = { server, candidate: name, isSelf: name === server, term: f.term(term) }
@@ -46,6 +52,21 @@ export const SERVER_STATE_FINDINGS = {
         t('The server can now vote again in the same term, which can produce two leaders.'),
       ]
     },
+  },
+  NewTermClearsVote: {
+    name: t('a new term clears votedFor'),
+    field: 'vote',
+    hint: t(
+      'Clear votedFor wherever the server adopts a higher term, unless you store the term of each vote.',
+    ),
+    describe: (server, { candidate, term }, f) => [
+      t('{server} entered term {term}, but its votedFor still names {candidate}, from an earlier term.', {
+        server,
+        term: f.term(term),
+        candidate: f.server(candidate),
+      }),
+      t('A server that seems to have voted already refuses other candidates, so elections can fail.'),
+    ],
   },
   LogIsKept: {
     name: t('the log survives a restart'),
@@ -78,6 +99,7 @@ export const SERVER_STATE_FINDINGS = {
     name: t('higher terms are adopted'),
     field: 'term',
     hint: t('Compare the term of every request and every reply with currentTerm before doing anything else.'),
+    safeVariant: t('Ignoring the message is as safe as losing it, but it can delay or prevent elections.'),
     describe: (server, { peer, kind, term, messageTerm }, f) => [
       t('{server} stayed in term {term}, though {peer}’s {message} has term {messageTerm}.', {
         server,
@@ -96,8 +118,8 @@ export const SERVER_STATE_FINDINGS = {
     describe: (server, { commit, oldCommit }, f) => [
       t(/* id: traceCommitLowered */ '{server} lowered its commitIndex from {from} to {to}.', {
         server,
-        from: f.index(oldCommit),
-        to: f.index(commit),
+        from: f.commitIndex(oldCommit),
+        to: f.commitIndex(commit),
       }),
       t('A committed entry stays committed, even if a delayed or shorter request does not include it.'),
     ],
@@ -110,7 +132,7 @@ export const SERVER_STATE_FINDINGS = {
       t('{server} applied entry {index}, though its commitIndex was {commitIndex}.', {
         server,
         index: f.index(index),
-        commitIndex: f.index(commit),
+        commitIndex: f.commitIndex(commit),
       }),
       t('A new leader can still replace an entry that is not committed.'),
     ],
@@ -121,6 +143,7 @@ export const SERVER_STATE_FINDINGS = {
     hint: t(
       'Check how lastApplied is updated, including by snapshots, and make sure that only one thread applies entries.',
     ),
+    safeVariant: t('This is safe only if the state machine was first reset or restored from the snapshot.'),
     describe: (server, { index, lastIndex }, f) => {
       const values = { server, index: f.index(index), previous: f.index(lastIndex) }
       return [
@@ -148,5 +171,25 @@ export const SERVER_STATE_FINDINGS = {
       ),
       t('The sender’s term is over, and a later leader may have made different decisions.'),
     ],
+  },
+  RepliesWithCurrentTerm: {
+    name: t('replies carry currentTerm'),
+    field: 'Term',
+    hint: t('Set the reply’s term on every return path, after currentTerm has been updated.'),
+    describe: (server, { peer, kind, term, replyTerm, isSenderBehind }, f) => {
+      const values = {
+        server,
+        peer: f.server(peer),
+        message: f.message(kind),
+        term: f.term(term),
+        replyTerm: f.term(replyTerm),
+      }
+      return [
+        t('{server}’s {message} to {peer} has term {replyTerm}, though {server} was in term {term}.', values),
+        isSenderBehind
+          ? t('{peer} is in an earlier term, and cannot learn the current one from this reply.', values)
+          : t('If {peer} discards replies from earlier terms, it will discard this one.', values),
+      ]
+    },
   },
 } satisfies Partial<TraceRuleTexts>

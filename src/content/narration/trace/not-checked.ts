@@ -1,0 +1,159 @@
+import type { UncheckedRules } from '#analysis/trace/checks/finding.ts'
+import type { MissingEvidence } from '#analysis/trace/checks/rules/evidence.ts'
+import type { MissingField } from '#analysis/trace/normalize/missing-fields.ts'
+import type { ParsedTrace } from '#analysis/trace/parsing/parser.ts'
+import { formatList, joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { TRACE_RULE_TEXT } from './findings/findings.ts'
+
+/** Rules that could not be checked at `count` lines, starting at `line`. `hint` says what to add to the trace. */
+export interface ReportedUncheckedRules extends UncheckedRules {
+  readonly line: number
+  /** What is missing. `sentence` adds the names of the rules. */
+  readonly reason: string
+  readonly sentence: string
+  readonly hint: string
+  /** Whether a field that many rules need is missing throughout. A report leads with these. */
+  readonly isEssential: boolean
+}
+
+/** Explains what a trace lacks, with the essential fields first. */
+export function describeUncheckedRules(
+  trace: ParsedTrace,
+  items: readonly UncheckedRules[],
+): ReportedUncheckedRules[] {
+  return items
+    .map((item) => describeItem(trace, item))
+    .sort((a, b) => Number(b.isEssential) - Number(a.isEssential))
+}
+
+/** Lists the quoted names of rules. */
+export const formatRuleNames = (rules: UncheckedRules['rules']): string =>
+  formatList(rules.map((rule) => t('“{name}”', { name: TRACE_RULE_TEXT[rule].name })))
+
+/** The fields of Figure 2's messages that give each kind of evidence. */
+const MESSAGE_FIELDS: { readonly [Missing in MissingEvidence]?: readonly MissingField['meaning'][] } = {
+  messageTerm: ['term'],
+  entryId: ['prevLogIndex', 'prevLogTerm', 'lastLogIndex', 'lastLogTerm'],
+  entries: ['entries'],
+  leaderCommit: ['leaderCommit'],
+  accepted: ['success', 'voteGranted'],
+}
+
+function describeItem(trace: ParsedTrace, unchecked: UncheckedRules): ReportedUncheckedRules {
+  const { missing, rules, lines } = unchecked
+  const [reason, advice] = MISSING_EVIDENCE_TEXT[missing]
+  const fields = trace.missingFields.filter(({ meaning }) => MESSAGE_FIELDS[missing]?.includes(meaning))
+  const isFixable = trace.format === 'native' || missing === 'otherServers'
+  const hint = isFixable
+    ? (suggestMapping(fields) ?? advice)
+    : t('This format does not record that information, but Whitewater’s own trace format does.')
+  const names = formatRuleNames(rules)
+  const sentence = names === '' ? reason : joinSentences(reason, t('Not checked: {rules}.', { rules: names }))
+  const isEssential = isFixable && (fields.length > 0 || lacksStateThroughout(trace, missing))
+  return { ...unchecked, line: lines[0] ?? 0, reason, sentence, hint, isEssential }
+}
+
+/** A trace that has nothing but messages leaves out the servers' state on purpose. */
+function lacksStateThroughout({ events }: ParsedTrace, missing: MissingEvidence): boolean {
+  const field = (['term', 'vote', 'role', 'commit', 'log'] as const).find((name) => name === missing)
+  if (field === undefined || events.some(({ after }) => after[field] !== null)) return false
+  return events.some(({ stated }) => stated.length > 0)
+}
+
+/** Returns `null` if the messages have no field that could stand for a missing one. */
+function suggestMapping(fields: readonly MissingField[]): string | null {
+  const names = [...new Set(fields.flatMap(({ candidates }) => candidates))]
+  if (names.length === 0) return null
+  const list = formatList(
+    names.map((name) => t('“{name}”', { name })),
+    'disjunction',
+  )
+  if (fields.some(({ candidates }) => candidates.length > 1))
+    return t('Your name for it may be {names}. Map the right field under “fields”.', { names: list })
+  const pairs = fields.flatMap(({ meaning, candidates }) => candidates.map((name) => [name, meaning]))
+  return t(
+    /* id: traceSuggestedMapping */ 'Your name for it may be {names}. If so, use this mapping: {mapping}',
+    {
+      names: list,
+      mapping: JSON.stringify({ fields: Object.fromEntries(pairs) }),
+    },
+  )
+}
+
+const addState = (name: string, field: string) =>
+  [
+    t('The trace does not record {name}.', { name }),
+    t('Add “{field}” to each line on which the value changes.', { field }),
+  ] as const
+const addField = (...names: string[]) =>
+  [
+    t('Some messages have no recognizable {field}.', { field: formatList(names, 'disjunction') }),
+    t('Add the field to “msg”, or map your own field name to it under “fields”.'),
+  ] as const
+
+const MISSING_EVIDENCE_TEXT: Readonly<Record<MissingEvidence, readonly [reason: string, hint: string]>> = {
+  term: addState('currentTerm', 'term'),
+  vote: [
+    t('The trace does not record {name}.', { name: 'votedFor' }),
+    t('Add a “vote” field that uses the same server names as “node”.'),
+  ],
+  role: [
+    t('The trace does not show a recognizable role.'),
+    t('Add a “role” field, or map your role names under “roles”.'),
+  ],
+  commit: addState('commitIndex', 'commit'),
+  log: [
+    t('The trace does not show the log.'),
+    t('Add a “log” field, and also a “snap” field if your servers take snapshots.'),
+  ],
+  peer: [
+    t('Some messages do not name their sender or recipient.'),
+    t('Add a “peer” field to every “send” and “recv” line.'),
+  ],
+  messageTerm: addField('term'),
+  entryId: addField('prevLogIndex', 'lastLogIndex'),
+  entries: [
+    t('Some entries, or their terms, are not recognizable.'),
+    t('Give each entry a nonzero “term”, and under “fields”, map the field that holds the list of entries.'),
+  ],
+  leaderCommit: addField('leaderCommit'),
+  accepted: [
+    t('The outcome of some requests is unknown.'),
+    t('Add a “reply” field, or map the reply’s outcome field to success or voteGranted under “fields”.'),
+  ],
+  isAfterHandling: [
+    t('The lines show the state from before each message was handled.'),
+    t('Write each line after the state has changed.'),
+  ],
+  previousLine: [
+    t('The state before some lines is unknown, because lines are missing or the trace begins mid-run.'),
+    t('Begin with a “start” line for each server, and write a line on every return path of every handler.'),
+  ],
+  messageType: [
+    t('Some messages are missing or were not understood.'),
+    t('Record every RPC, and map your RPC names under “types”.'),
+  ],
+  members: [
+    t('The voters are unknown or are changing.'),
+    t('Add a “members” field to each line on which the configuration changes.'),
+  ],
+  otherServers: [
+    t('Some servers’ votes or logs are not in the trace.'),
+    t('Include the lines from every server. Use --merge if they are in several files.'),
+  ],
+  applies: [
+    t('The trace has no “apply” lines, though entries were committed.'),
+    t(
+      'Add these lines. If your program already has code to write them, then the program never applied an entry.',
+    ),
+  ],
+  order: [t('The order of lines from different servers is unknown.'), t('Add a “t” field to every line.')],
+  timestamps: [t('The heartbeat interval cannot be measured.'), t('Add a “t” field to every line.')],
+  heartbeats: [
+    t('Too few heartbeats arrived within one term to measure their interval.'),
+    t(
+      'Either the trace leaves heartbeats out, or leaders send them too rarely to keep followers from timing out.',
+    ),
+  ],
+}

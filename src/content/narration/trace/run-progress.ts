@@ -1,0 +1,155 @@
+import type { TraceEvent } from '#analysis/trace/event.ts'
+import type { ParsedTrace } from '#analysis/trace/parsing/parser.ts'
+import type { RunProgress, Straggler } from '#analysis/trace/progress/progress.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { createTraceFormatter, type TraceFormatter } from './findings/formatter.ts'
+import { describeWait, STALL_TEXT } from './findings/stalls.ts'
+
+/** Whether a cluster was making progress when its run ended. */
+export interface ReportedProgress<Note = LineNote> {
+  /** Counts from 1. */
+  readonly run: number
+  /** `partial` means that a majority was making progress, but another running server was not. */
+  readonly status: 'progressing' | 'partial' | 'stalled' | 'unknown'
+  readonly sentence: string
+  /** Where the cluster, or each server that was left out, stopped making progress. */
+  readonly since: readonly Note[]
+  /** What each server did last. */
+  readonly lastActions: readonly (Note & { readonly node: string })[]
+}
+
+/** A sentence about a 1-based line of the trace. */
+export interface LineNote {
+  readonly line: number
+  readonly sentence: string
+}
+
+const MAX_EARLIER_RUNS = 3
+
+/** Describes the end of a trace's last run, preceded by the first few earlier runs that hung. */
+export function describeProgress(
+  { names, conventions }: Pick<ParsedTrace, 'names' | 'conventions'>,
+  runs: readonly RunProgress[],
+): ReportedProgress[] {
+  const f = createTraceFormatter(names, conventions)
+  const numbered = runs.map((progress, i) => ({ progress, run: i + 1 }))
+  const hung = numbered
+    .slice(0, -1)
+    .filter(({ progress }) => progress.status === 'stalled' && progress.stall.isLasting)
+  return [...hung.slice(0, MAX_EARLIER_RUNS), ...numbered.slice(-1)].map(({ progress, run }) => {
+    const { status, sentence, since } = describeStatus(progress, f)
+    return {
+      run,
+      status,
+      sentence:
+        runs.length > 1
+          ? t('Run {run} of {count}: {text}', { run, count: runs.length, text: sentence })
+          : sentence,
+      since,
+      lastActions: progress.lastEvents.map((event) => ({
+        line: event.line,
+        node: names[event.node] ?? '',
+        sentence: joinSentences(describeAction(event, f), describeRole(event, f)),
+      })),
+    }
+  })
+}
+
+function describeStatus(
+  progress: RunProgress,
+  f: TraceFormatter,
+): Pick<ReportedProgress, 'status' | 'sentence' | 'since'> {
+  if (progress.status === 'unknown') {
+    const sentence = t(
+      'Progress was not checked. That needs the voters, and the messages that a majority of them received, in order.',
+    )
+    return { status: 'unknown', sentence, since: [] }
+  }
+  if (progress.status === 'stalled') {
+    const { symptom, since, wait, isLasting } = progress.stall
+    const sentence = joinSentences(
+      t(/* id: traceStalled */ 'The cluster was not making progress at the end.'),
+      isLasting ? '' : t('The trace ends too soon to tell whether it would have recovered.'),
+    )
+    const onset = joinSentences(STALL_TEXT[symptom].sentence, describeWait(wait.micros))
+    return { status: 'stalled', sentence, since: [{ line: since.event.line, sentence: onset }] }
+  }
+  const { leader, commitIndex, showsEnd, stragglers } = progress
+  return {
+    status: stragglers.length > 0 ? 'partial' : 'progressing',
+    sentence: joinSentences(
+      t('The cluster was making progress at the end: its leader, {server}, was in contact with a majority.', {
+        server: f.server(leader),
+      }),
+      commitIndex > 0
+        ? t('Entries were committed through index {index}.', { index: f.index(commitIndex) })
+        : t('The trace shows no committed entry.'),
+      showsEnd ? '' : t('A deadlock that silenced all servers after their last lines would not show.'),
+    ),
+    since: stragglers.map((straggler) => ({
+      line: straggler.since.event.line,
+      sentence: describeStraggler(straggler, f),
+    })),
+  }
+}
+
+function describeStraggler({ node, symptom, since }: Straggler, f: TraceFormatter): string {
+  const values = { server: f.server(node) }
+  switch (symptom) {
+    case 'silent':
+      return since.role === 'follower' || since.role === 'candidate'
+        ? t(
+            '{server} fell silent here. It was stopped, is blocked, or has no election timer running.',
+            values,
+          )
+        : t('{server} fell silent here. It was stopped, is blocked, or was cut off.', values)
+    case 'noLeader':
+      return t(
+        'From here on, no leader’s request reached {server}. Either it was cut off, or none was sent.',
+        values,
+      )
+    case 'behind':
+      return t('From here on, {server}’s commitIndex stood still, behind the cluster’s.', values)
+    case 'unapplied':
+      return t('From here on, {server} had a committed entry that it did not apply.', values)
+  }
+}
+
+function describeAction({ node, kind, peer, message, index }: TraceEvent, f: TraceFormatter): string {
+  const server = f.server(node)
+  const rpc = {
+    server,
+    peer: f.server(peer),
+    message: message?.kind === 'Other' ? message.name : f.message(message?.kind),
+  }
+  switch (kind) {
+    case 'start':
+      return t('{server} started.', { server })
+    case 'crash':
+      return t('{server} was stopped.', { server })
+    case 'timeout':
+      return t('{server} timed out.', { server })
+    case 'send':
+      return t('{server} sent its {message} to {peer}.', rpc)
+    case 'recv':
+      return t('{server} received {peer}’s {message}.', rpc)
+    case 'propose':
+      return t('{server} appended a command.', { server })
+    case 'apply':
+      return t('{server} was applying entry {index}.', {
+        server,
+        index: index === null ? '?' : f.index(index),
+      })
+    case 'state':
+      return t('{server} recorded its state.', { server })
+  }
+}
+
+function describeRole({ after: { role, term } }: TraceEvent, f: TraceFormatter): string {
+  if (role === null || term === null) return ''
+  return t(
+    'It was {role, select, leader {the leader} candidate {a candidate} follower {a follower} other {a pre-candidate}} in term {term}.',
+    { role, term: f.term(term) },
+  )
+}

@@ -1,0 +1,42 @@
+import { Fragment, type ReactNode } from 'react'
+import { formatTraceLines } from '#content/narration/trace/summary.ts'
+import { t } from '#core/i18n/translate.ts'
+import { tRich } from '#ui/components/rich-message.ts'
+import type { SeekableLineNote, TraceCheckResult } from '../worker/protocol.ts'
+
+interface Props {
+  readonly result: TraceCheckResult
+  readonly Heading: 'h2' | 'h4'
+  /** Draws sentences about lines of the trace. The default is a plain list. */
+  readonly renderLines?: (lines: readonly SeekableLineNote[]) => ReactNode
+}
+
+/** Says whether the cluster was making progress at the end, and if not, since when and what each server did last. */
+export function TraceProgress({ result, Heading, renderLines }: Props) {
+  if (result.progress.length === 0) return null
+  const renderPlainLines = (lines: readonly SeekableLineNote[]) => (
+    <ul>
+      {lines.map(({ line, sentence }) => (
+        <li key={`${line} ${sentence}`}>
+          {tRich('<b>{line}:</b> {text}', { line: formatTraceLines(result, [line]), text: sentence })}
+        </li>
+      ))}
+    </ul>
+  )
+  const render = renderLines ?? renderPlainLines
+  return (
+    <section className="trace-run-end" aria-label={t('How the run ended')}>
+      <Heading>{t('How the run ended')}</Heading>
+      {result.progress.map(({ run, status, sentence, since, lastActions }) => (
+        <Fragment key={run}>
+          <p>{sentence}</p>
+          {since.length > 0 && render(since)}
+          <details open={status === 'stalled'}>
+            <summary>{t('What each server did last')}</summary>
+            {render(lastActions)}
+          </details>
+        </Fragment>
+      ))}
+    </section>
+  )
+}
