@@ -50,7 +50,7 @@ const RISKS: DamageByRule = {
   CommitsOnMajority: atIndex,
   AppliesCommitted: atIndex,
   LogMatching: atIndex,
-  LeaderCompleteness: atIndex,
+  LeaderCompleteness: atIndexes,
 }
 
 const SYMPTOMS: DamageByRule = {

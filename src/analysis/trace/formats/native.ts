@@ -78,7 +78,7 @@ export class NativeTraceReader implements TraceLineReader {
       value === undefined ? undefined : (convert(value) ?? null)
     const hasVote = fields.has('vote') || fields.has('votedfor')
     return {
-      term: read(fields.get('term', 'currentterm'), coerceToNumber),
+      term: read(fields.get('term', 'currentterm', 'termnumber'), coerceToNumber),
       vote: hasVote ? readCommand(fields.get('vote', 'votedfor')) : undefined,
       role: read(fields.get('role') ?? fields.text('state'), readRole),
       commit: read(fields.get('commit', 'commitindex'), coerceToNumber),

@@ -14,6 +14,7 @@ import {
   reportOnTrace,
   requestVote,
   startLine,
+  stateLine,
   type TestTraceLine,
   timeoutLine,
 } from '../testing/trace-builders.ts'
@@ -62,6 +63,11 @@ const HANGS = [
       ...repeatedly((term) => [timeoutLine(2, term), acceptLine(3, 2, requestVote(term), { term, vote: 2 })]),
     ],
   ],
+  [
+    'leadersDeposed',
+    19,
+    [...HEALTHY, ...repeatedly((term) => [...electionLines(2, 3, term), stateLine(2, { role: 'follower' })])],
+  ],
   ['noElections', 16, [...HEALTHY, ...at(9000, crash(1), crash(2), crash(3))]],
   [
     'uncommitted',
@@ -77,10 +83,13 @@ const HANGS = [
 ] as const
 
 describe.each(HANGS)('a run that ends with %s from line %i', (symptom, line, lines) => {
-  test('gets one warning, and is reported as stalled', () => {
+  test('gets a warning, and is reported as stalled', () => {
     expect(checkTrace(parseTraceLines(lines)).progress).toMatchObject([{ stall: { symptom } }])
     const { problems, warnings, progress } = reportOnTrace(lines)
-    expect([problems.length, warnings.length]).toEqual([0, 1])
+    expect(problems).toEqual([])
+    expect(warnings.map(({ rule }) => rule)).toContain(
+      symptom === 'unapplied' ? 'AppliesCommittedEntries' : 'ClusterMakesProgress',
+    )
     expect(progress).toMatchObject([{ status: 'stalled', since: [{ line }] }])
   })
 
@@ -105,6 +114,10 @@ test.each([
   ['is stopped by its test', [...HEALTHY, ...at(550, crash(1), crash(2), crash(3))]],
   ['has only just committed', COMMITTED],
   [
+    'is stopped while applying',
+    [...COMMITTED, ...at(501, applyLine(2, 1), applyLine(3, 1), crash(1), crash(2), crash(3))],
+  ],
+  [
     'has a clock that is a minute ahead',
     HEALTHY.map((line: TestTraceLine) =>
       line['node'] === 3 ? { ...line, t: Number(line['t']) + 60e6 } : line,
@@ -124,7 +137,7 @@ const MAJORITY_DOWN = [
 
 test.each([
   ['during an election', 'stalled', [...HEALTHY, ...at(800, timeoutLine(2, 3), timeoutLine(3, 3))]],
-  ['in a short partition', 'stalled', HANGS[1][2].slice(0, -14)],
+  ['in a short partition', 'stalled', HANGS[1][2].slice(0, -16)],
   ['with a majority stopped', 'stalled', MAJORITY_DOWN],
   ['just after a majority is back', 'stalled', [...MAJORITY_DOWN, ...at(5100, startLine(3, { term: 2 }))]],
   [
@@ -139,6 +152,12 @@ test.each([
   const report = reportOnTrace(lines, { timeUnit: 'us' })
   expect(report).toMatchObject({ warnings: [], progress: [{ status }] })
   expect(getTraceOutcome(report)).toBe('stalled')
+})
+
+test('without timestamps, the leader’s requests measure a stall', () => {
+  const lines = [...HEALTHY, { node: 1, event: 'propose', log: [2] }, ...range(60).map(() => heartbeat(2))]
+  const { progress } = checkTrace(parseTraceLines(lines.map((line) => ({ ...line, t: undefined }))))
+  expect(progress).toMatchObject([{ stall: { symptom: 'uncommitted', isLasting: true } }])
 })
 
 test('each server’s last action is its last line before it was stopped', () => {

@@ -7,7 +7,7 @@ import type { TraceHistory } from '../history/history.ts'
 import type { TraceStep } from '../history/step.ts'
 import { isLeaderRequest } from '../parsed-line.ts'
 import { listDepositionStreaks, MIN_DEPOSED_LEADERS } from './depositions.ts'
-import { Milestones, type QuorumContact } from './milestones.ts'
+import { MIN_CONTACTS_TO_COMMIT, Milestones, type QuorumContact } from './milestones.ts'
 import { findUnappliedEntry } from './unapplied.ts'
 import { createWaitMeter, LONG_WAIT_TIMEOUTS, listStepsSince, type Wait } from './waiting.ts'
 
@@ -45,12 +45,14 @@ export interface Stall {
   readonly wait: Wait
   /** Whether it is more than an ordinary election or repair that the end of the trace cut short. */
   readonly isLasting: boolean
+  /** Whether a test may well have caused it, by stopping servers or with a short partition. */
+  readonly mayBeIntended: boolean
 }
 
 /** A server that has long taken no part in the others' progress, although it logged no crash. */
 export interface Straggler {
   readonly node: number
-  readonly symptom: 'silent' | 'noLeader' | 'behind' | 'unapplied'
+  readonly symptom: 'silent' | 'silentOrCutOff' | 'noLeader' | 'behind' | 'unapplied'
   readonly since: TraceStep
   readonly wait: Wait
 }
@@ -59,7 +61,7 @@ export interface Straggler {
 const NOTICEABLE_WAIT_TIMEOUTS = 2
 
 /** Many tests end with a partition on purpose, so what looks like one gets more time. */
-const LONG_PARTITION_TIMEOUTS = 12
+const LONG_PARTITION_TIMEOUTS = 8
 /** A follower that has had this many requests from a leader gets less time. */
 const MIN_REQUESTS_TO_CATCH_UP = 10
 
@@ -81,7 +83,10 @@ export function assessProgress(history: TraceHistory): RunProgress {
   if (end === null) return { status: 'unknown', lastEvents }
   const { lastQuorum, commitIndex } = end.milestones
   const hasLeader = lastQuorum !== null && isStillLeading(lastQuorum, end)
-  const stall = findUnstableLeadership(end) ?? (hasLeader ? findStuckEntry(end) : describeLackOfLeader(end))
+  const stall =
+    findUnstableLeadership(end) ??
+    findFruitlessWins(end) ??
+    (hasLeader ? findStuckEntry(end) : describeLackOfLeader(end))
   if (stall !== null) return { status: 'stalled', stall, lastEvents }
   if (lastQuorum === null) return { status: 'unknown', lastEvents }
   const stragglers = end.lastSteps.flatMap((last) => findStraggler(last, lastQuorum, end) ?? [])
@@ -89,7 +94,7 @@ export function assessProgress(history: TraceHistory): RunProgress {
     status: 'progressing',
     leader: lastQuorum.leader,
     commitIndex,
-    showsEnd: end.lastSteps.every(hasCrashed),
+    showsEnd: history.hasTimestamps && end.lastSteps.every(hasCrashed),
     stragglers,
     lastEvents,
   }
@@ -140,7 +145,7 @@ function isStillLeading({ step, leader, term }: QuorumContact, end: RunEnd): boo
 
 function createStall(symptom: StallSymptom, since: TraceStep, { waitSince }: RunEnd): Stall {
   const wait = waitSince(since)
-  return { symptom, since, wait, isLasting: wait.timeouts >= LONG_WAIT_TIMEOUTS }
+  return { symptom, since, wait, isLasting: wait.timeouts >= LONG_WAIT_TIMEOUTS, mayBeIntended: false }
 }
 
 /** Finds leaders being deposed one after another up to the end, with nothing committed meanwhile. */
@@ -154,11 +159,19 @@ function findUnstableLeadership(end: RunEnd): Stall | null {
   return hasSettled ? null : { ...createStall('leadersDeposed', first, end), isLasting: true }
 }
 
+/** Finds the same where lost messages hide who deposed each leader, which takes more of them. */
+function findFruitlessWins(end: RunEnd): Stall | null {
+  const wins = end.milestones.fruitlessWins
+  const [first, last] = [wins[0], wins.at(-1)]
+  if (first === undefined || last === undefined || wins.length < 2 * MIN_DEPOSED_LEADERS) return null
+  return end.waitSince(last).timeouts >= LONG_WAIT_TIMEOUTS ? null : createStall('leadersDeposed', first, end)
+}
+
 function describeLackOfLeader(end: RunEnd): Stall {
   const since = end.milestones.lastQuorum?.step ?? end.first
   const stall = createStall('noLeader', since, end)
   const isDown = (last: TraceStep) => hasCrashed(last) && isLongAgo(last, end)
-  if (blocksMajority(end, isDown)) return { ...stall, symptom: 'majorityDown' }
+  if (blocksMajority(end, isDown)) return { ...stall, symptom: 'majorityDown', mayBeIntended: true }
 
   // A server that has only just started may be the one that the others were waiting for.
   const lastStart = end.history.steps.findLast(({ event }) => event.starts) ?? since
@@ -168,7 +181,7 @@ function describeLackOfLeader(end: RunEnd): Stall {
   return {
     ...stall,
     symptom,
-    isLasting: !mayBePartition(symptom, end) || stall.wait.timeouts >= LONG_PARTITION_TIMEOUTS,
+    mayBeIntended: mayBePartition(symptom, end) && stall.wait.timeouts < LONG_PARTITION_TIMEOUTS,
   }
 }
 
@@ -185,12 +198,18 @@ function nameLackOfLeader(since: TraceStep, end: RunEnd): StallSymptom {
 
 const isSilent = (last: TraceStep, end: RunEnd): boolean => isLongAgo(findLastAction(last), end)
 
-/** Whether a cluster that once worked now behaves as if it was partitioned, which silences only leaders. */
+/** Whether a cluster that once worked now behaves as if it was partitioned. */
 function mayBePartition(symptom: StallSymptom, end: RunEnd): boolean {
   if (end.milestones.lastQuorum === null) return false
   if (symptom !== 'electionsUnanswered' && symptom !== 'majoritySilent') return false
-  return end.lastSteps.every((last) => findLastAction(last).role === 'leader' || !isSilent(last, end))
+  return end.lastSteps.every(
+    (last) => isSilentWhenCutOff(findLastAction(last), end.history) || !isSilent(last, end),
+  )
 }
+
+/** A leader has no timeouts to record, and neither has a server whose PreVote reaches nobody (Thesis §9.6). */
+const isSilentWhenCutOff = ({ role }: TraceStep, { recordedKinds }: TraceHistory): boolean =>
+  role === null || role === 'leader' || recordedKinds.has('recv PreVote')
 
 function startsElection({ event, role, term, oldTerm }: TraceStep): boolean {
   const asksForVotes = event.message?.kind === 'RequestVote' || event.message?.kind === 'PreVote'
@@ -199,9 +218,11 @@ function startsElection({ event, role, term, oldTerm }: TraceStep): boolean {
 
 /** Finds an entry that the leader does not commit, or that too many servers do not apply. */
 function findStuckEntry(end: RunEnd): Stall | null {
-  const { pendingSince } = end.milestones
-  if (pendingSince !== null && isLongAgo(pendingSince, end))
-    return createStall('uncommitted', pendingSince, end)
+  const { pendingSince, pendingContacts } = end.milestones
+  if (pendingSince !== null && isLongAgo(pendingSince, end)) {
+    const stall = createStall('uncommitted', pendingSince, end)
+    return { ...stall, isLasting: stall.isLasting && pendingContacts >= MIN_CONTACTS_TO_COMMIT }
+  }
   const blocked = findMajorityOnset(end, (last) => findInterruptedApply(last, end))
   if (blocked !== null) return { ...createStall('stoppedApplying', blocked, end), isLasting: true }
   const overdue = findMajorityOnset(end, (last) => findOverdueApply(last, end))
@@ -218,8 +239,10 @@ function findMajorityOnset(
 }
 
 /** Returns a server's last step if it applies an entry there, and has more to apply. */
-function findInterruptedApply(last: TraceStep, { history }: RunEnd): TraceStep | null {
-  return last.appliedIndex > 0 && findUnappliedEntry(last, history) !== null ? last : null
+function findInterruptedApply(last: TraceStep, end: RunEnd): TraceStep | null {
+  const isStoppedByTest = last.next !== null && !isLongAgo(last, end)
+  if (isStoppedByTest) return null
+  return last.appliedIndex > 0 && findUnappliedEntry(last, end.history) !== null ? last : null
 }
 
 /** Returns the step since which a server has had a committed entry to apply, if that was too long ago. */
@@ -237,8 +260,8 @@ function findStraggler(last: TraceStep, { leader }: QuorumContact, end: RunEnd):
   if (overdue !== null) return { node, symptom: 'unapplied', since: overdue, wait: end.waitSince(overdue) }
   if (node === leader) return null
   const onsets = [
-    ['silent', action],
-    ['noLeader', findLastTimeWithLeader(action, leader)],
+    [isSilentWhenCutOff(action, end.history) ? 'silentOrCutOff' : 'silent', action],
+    ['noLeader', findLastTimeWithLeader(action)],
     ['behind', findMissedCommit(action, leader, end)],
   ] as const
   for (const [symptom, since] of onsets) {
@@ -253,10 +276,10 @@ function findStraggler(last: TraceStep, { leader }: QuorumContact, end: RunEnd):
   return null
 }
 
-/** Returns the last step at which a server started, received a leader's request, or heard from `leader` at all. */
-function findLastTimeWithLeader(last: TraceStep, leader: number): TraceStep {
-  const isInContact = ({ event, received, peer }: TraceStep) =>
-    event.starts || isLeaderRequest(received) || (received !== null && peer === leader)
+/** Returns the last step at which a server started, stepped down as leader, or received a leader's request. */
+function findLastTimeWithLeader(last: TraceStep): TraceStep {
+  const isInContact = ({ event, received, role, oldRole }: TraceStep) =>
+    event.starts || isLeaderRequest(received) || (oldRole === 'leader' && role !== 'leader')
   let step = last
   while (step.previous !== null && !isInContact(step)) step = step.previous
   return step

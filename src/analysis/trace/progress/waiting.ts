@@ -3,10 +3,12 @@
 import { max, quantile, sum } from 'd3'
 import type { TraceHistory } from '../history/history.ts'
 import type { TraceStep } from '../history/step.ts'
+import { isLeaderRequest } from '../parsed-line.ts'
 
 /** A wait of this many election timeouts is too long for chance. */
 export const LONG_WAIT_TIMEOUTS = 5
 const MIN_HEARTBEATS_PER_TIMEOUT = 3
+const MAX_HEARTBEATS_PER_TIMEOUT = 10
 /** Assumed if a run shows neither timeouts nor heartbeats. */
 const DEFAULT_TIMEOUT_MICROS = 1_000_000
 
@@ -41,14 +43,16 @@ export function listStepsSince(since: TraceStep, last: TraceStep | undefined): T
 }
 
 /** Returns the length in µs of one of a run's longer election timeouts, from the silences before them. */
-function estimateElectionTimeout({ steps, habits }: TraceHistory): number {
+export function estimateElectionTimeout({ steps, habits }: TraceHistory): number {
   const silences = steps.filter(({ event }) => event.kind === 'timeout').map(measurePause)
   const byHeartbeats = MIN_HEARTBEATS_PER_TIMEOUT * (habits.heartbeatMicros ?? 0)
   return Math.max(quantile(silences, 0.75) ?? 0, byHeartbeats) || DEFAULT_TIMEOUT_MICROS
 }
 
+/** Without timestamps, a server's timeouts and its leader's requests are the only clock. */
 const countTimeouts = (steps: readonly TraceStep[]): number =>
-  steps.filter(({ event }) => event.kind === 'timeout').length
+  steps.filter(({ event }) => event.kind === 'timeout').length +
+  steps.filter(({ received }) => isLeaderRequest(received)).length / MAX_HEARTBEATS_PER_TIMEOUT
 
 /** Returns the µs since the server's previous line. A restarted server may have a new clock. */
 const measurePause = ({ event, previous }: TraceStep): number =>

@@ -92,6 +92,13 @@ test.each([
     ],
   ],
   ['traceHintOutdatedCandidate', (term: number) => [rejectLine(3, 1, requestVote(term), { term })]],
+  [
+    'traceHintOutdatedVotes',
+    (term: number) => [
+      receiveLine(2, 1, requestVote(term), { term, vote: 1, reply: voteReply(term - 1).msg }),
+      receiveLine(1, 2, voteReply(term - 1)),
+    ],
+  ],
   ['traceHintRefused', (term: number) => [rejectLine(2, 1, requestVote(term), { term })]],
   [
     'traceHintLateVotes',

@@ -67,12 +67,14 @@ function describeStatus(
     return { status: 'unknown', sentence, since: [] }
   }
   if (progress.status === 'stalled') {
-    const { symptom, since, wait, isLasting } = progress.stall
+    const { symptom, since, wait, isLasting, mayBeIntended } = progress.stall
     const sentence = joinSentences(
       t(/* id: traceStalled */ 'The cluster was not making progress at the end.'),
       isLasting ? '' : t('The trace ends too soon to tell whether it would have recovered.'),
     )
-    const onset = joinSentences(STALL_TEXT[symptom].sentence, describeWait(wait.micros))
+    const { sentence: observation, hint = '' } = STALL_TEXT[symptom]
+    // Other stalls have a warning, which gives the hint.
+    const onset = joinSentences(observation, describeWait(wait.micros), mayBeIntended ? hint : '')
     return { status: 'stalled', sentence, since: [{ line: since.event.line, sentence: onset }] }
   }
   const { leader, commitIndex, showsEnd, stragglers } = progress
@@ -84,7 +86,7 @@ function describeStatus(
       }),
       commitIndex > 0
         ? t('Entries were committed through index {index}.', { index: f.index(commitIndex) })
-        : t('The trace shows no committed entry.'),
+        : '',
       showsEnd ? '' : t('A deadlock that silenced all servers after their last lines would not show.'),
     ),
     since: stragglers.map((straggler) => ({
@@ -94,16 +96,16 @@ function describeStatus(
   }
 }
 
-function describeStraggler({ node, symptom, since }: Straggler, f: TraceFormatter): string {
+function describeStraggler({ node, symptom }: Straggler, f: TraceFormatter): string {
   const values = { server: f.server(node) }
   switch (symptom) {
     case 'silent':
-      return since.role === 'follower' || since.role === 'candidate'
-        ? t(
-            '{server} fell silent here. It was stopped, is blocked, or has no election timer running.',
-            values,
-          )
-        : t('{server} fell silent here. It was stopped, is blocked, or was cut off.', values)
+      return t(
+        '{server} fell silent here. It was stopped, is blocked, or has no election timer running.',
+        values,
+      )
+    case 'silentOrCutOff':
+      return t('{server} fell silent here. It was stopped, is blocked, or was cut off.', values)
     case 'noLeader':
       return t(
         'From here on, no leader’s request reached {server}. Either it was cut off, or none was sent.',

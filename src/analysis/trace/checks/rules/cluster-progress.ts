@@ -17,7 +17,7 @@ export const progressAtEnd = oncePerRun(assessProgress)
  * A cluster is available as long as a majority of its servers are running and can communicate (§2).
  *
  * The evidence is a run whose last several election timeouts pass without a leader that reaches a majority, or
- * without its entries being committed and applied. Servers that log a crash explain that.
+ * without its entries being committed and applied. `crash` lines or a short partition can explain that.
  */
 const clusterMakesProgress = defineRule({
   section: '§5.6',
@@ -27,8 +27,8 @@ const clusterMakesProgress = defineRule({
   check(_, history) {
     const progress = progressAtEnd(history)
     if (progress.status !== 'stalled') return holds()
-    const { symptom, since, wait, isLasting } = progress.stall
-    if (!isLasting || symptom === 'majorityDown') return holds()
+    const { symptom, since, wait, isLasting, mayBeIntended } = progress.stall
+    if (!isLasting || mayBeIntended) return holds()
     return violates({ symptom, micros: wait.micros }, { at: since })
   },
 })
@@ -36,8 +36,9 @@ const clusterMakesProgress = defineRule({
 /**
  * A follower or candidate that hears nothing for an election timeout starts an election.
  *
- * The evidence is a server that writes no line for several timeouts, while the others go on. A leader that is
- * cut off has nothing to record, so it counts only if it fell silent just as it had to step down.
+ * The evidence is a server that logs no crash, but writes no line for five timeouts while the others make progress. If
+ * they do not, the rule above reports it. A leader that is cut off has nothing to record, nor has a server with
+ * PreVote. So a leader counts only if it fell silent just as it had to step down.
  */
 const serverKeepsRunning = defineRule({
   section: '§5.2',
@@ -48,10 +49,11 @@ const serverKeepsRunning = defineRule({
     const progress = progressAtEnd(history)
     if (progress.status !== 'progressing') return holds()
     const straggler = progress.stragglers.find((each) => each.node === node)
-    if (straggler?.symptom !== 'silent') return holds()
-    const { since, wait } = straggler
+    if (straggler === undefined) return holds()
+    const { symptom, since, wait } = straggler
     const wasLeader = since.role === 'leader'
-    if (wasLeader && !isSentHigherTerm(since, history)) return holds()
+    const failsToStepDown = symptom === 'silentOrCutOff' && wasLeader && isSentHigherTerm(since, history)
+    if (symptom !== 'silent' && !failsToStepDown) return holds()
     return violates({ micros: wait.micros, wasLeader }, { at: since })
   },
 })

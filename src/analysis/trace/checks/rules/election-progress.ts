@@ -53,7 +53,13 @@ interface Election {
 }
 
 type FailureCause =
-  'splitVote' | 'majorityIgnored' | 'lateVotes' | 'termIgnored' | 'outdatedCandidate' | 'refused'
+  | 'splitVote'
+  | 'majorityIgnored'
+  | 'outdatedVotes'
+  | 'lateVotes'
+  | 'termIgnored'
+  | 'outdatedCandidate'
+  | 'refused'
 
 interface FailedElection {
   readonly firstRequest: TraceStep
@@ -117,19 +123,29 @@ function findFailureCause(election: Election, history: TraceHistory): FailureCau
   const participants = new Set([...candidates, ...receivers])
   if (!isMajority(participants.size)) return null
   const winner = candidates.find((node) => isMajority(countVotesCast(node, term, history)))
-  if (winner !== undefined) {
-    const arrivals = [...history.inTerm(winner, term).grants.values()].filter(({ peer }) => peer !== winner)
-    const timely = arrivals.filter((step) => step.role === 'candidate' && step.term === term)
-    if (isMajority(1 + timely.length)) return 'majorityIgnored'
-    const late = arrivals.filter((step) => step.term !== null && step.term > term)
-    return isMajority(1 + timely.length + late.length) ? 'lateVotes' : null
-  }
+  if (winner !== undefined)
+    return explainUnusedVotes(history.inTerm(winner, term).grants.values(), term, isMajority)
   const abstention = election.refusals.find(
     (step) => step.ignoresTerm || !takesPart(step.node, election, history),
   )
   if (abstention !== undefined) return explainAbstention(abstention, history)
   const hasRivals = candidates.some((node) => receivers.has(node))
   return hasRivals ? 'splitVote' : null
+}
+
+/** Says why a candidate for which a majority voted did not win, given the steps at which it received those votes. */
+function explainUnusedVotes(
+  grants: Iterable<TraceStep>,
+  term: number,
+  isMajority: (count: number) => boolean,
+): FailureCause | null {
+  const arrivals = [...grants].filter(({ node, peer }) => peer !== node)
+  const timely = arrivals.filter((step) => step.role === 'candidate' && step.term === term)
+  const late = arrivals.filter((step) => step.term !== null && step.term > term)
+  if (!isMajority(1 + timely.length)) return isMajority(1 + timely.length + late.length) ? 'lateVotes' : null
+  const hasEarlierTerm = ({ messageTerm }: TraceStep) =>
+    messageTerm !== null && messageTerm > 0 && messageTerm < term
+  return timely.some(hasEarlierTerm) ? 'outdatedVotes' : 'majorityIgnored'
 }
 
 /** Whether a server runs in an election, or grants its vote to a candidate. */

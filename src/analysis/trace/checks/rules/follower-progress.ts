@@ -64,8 +64,10 @@ const appliesCommittedEntries = defineRule({
     if (unapplied === null) return holds()
     const { index, stepsWhileDue, mayLackLines, isOverdue } = unapplied
     if (mayLackLines) return unchecked('previousLine')
-    if (!isOverdue && !isStuck(stepsWhileDue, MIN_BACKGROUND_REPEATS, history)) return holds()
     const [commitStep = end, ...laterSteps] = stepsWhileDue
+    const isUsualDelay = end.event.at - commitStep.event.at < 2 * history.habits.longestApplyMicros
+    if (isUsualDelay || (!isOverdue && !isStuck(stepsWhileDue, MIN_BACKGROUND_REPEATS, history)))
+      return holds()
     return violates({ index, count: laterSteps.length }, { at: commitStep })
   },
 })

@@ -1,5 +1,6 @@
 // Figure 3 of the Raft paper: the properties that hold at all times.
 
+import { extent } from 'd3'
 import type { Log } from '#core/raft/model/log.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import { commandOf, countCommonEntries, findTerm, lacksEntry, termsDiffer } from '../../history/logs.ts'
@@ -132,13 +133,15 @@ const leaderCompleteness = defineRule({
   check(step, history) {
     const { term, log } = step
     if (!noteNewElection(step, history)) return holds()
-    for (const [index, { step: commitStep, term: entryTerm }] of history.committed) {
+    const lacking = [...history.committed].filter(([index, { step: commitStep, term: entryTerm }]) => {
       const isFromEarlierTerm = commitStep.term !== null && commitStep.term < term
       const wasCommittedBefore = isFromEarlierTerm && commitStep.place < step.place
-      if (wasCommittedBefore && lacksEntry(log, { index, term: entryTerm }))
-        return violates({ term, index, other: commitStep.node })
-    }
-    return holds()
+      return wasCommittedBefore && lacksEntry(log, { index, term: entryTerm })
+    })
+    if (lacking[0] === undefined) return holds()
+    const [index, { step: commitStep }] = lacking[0]
+    const [first = index, last = index] = extent(lacking, ([each]) => each)
+    return violates({ term, index, other: commitStep.node, first, last })
   },
 })
 

@@ -129,7 +129,10 @@ const disregardsOldVotes = oncePerRun((history) =>
   }),
 )
 
-/** The log is persistent: a server saves entries before it acknowledges them. A crash may lose the others. */
+/**
+ * The log is persistent: a server saves entries before it acknowledges them. A crash may lose the others if the
+ * program saves in the background. One that replies at once does not seem to, so there such a loss is a warning.
+ */
 const logIsKept = defineRule({
   section: 'Fig. 2',
   severity: 'problem',

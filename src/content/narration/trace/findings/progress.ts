@@ -21,6 +21,16 @@ const FAILED_ELECTION_TEXT = {
       /* id: traceHintMajorityIgnored */ 'Check how votes are counted. A candidate wins as soon as a majority, including itself, has voted for it, without waiting for the other replies.',
     ),
   },
+  outdatedVotes: {
+    describe: (count: number) =>
+      t(
+        'In {count} of them, a candidate received votes from a majority, but the replies carried an earlier term.',
+        { count },
+      ),
+    hint: t(
+      /* id: traceHintOutdatedVotes */ 'If the candidate discards such replies, set a reply’s term after updating currentTerm. Otherwise, check that it counts each vote as it arrives.',
+    ),
+  },
   lateVotes: {
     describe: (count: number) =>
       t('In {count} of them, a majority’s votes arrived only after the candidate had given up.', { count }),

@@ -12,6 +12,9 @@ export const STALL_TEXT: Readonly<
   },
   leadersDeposed: {
     sentence: t('From here on, one leader after another was deposed, and nothing was committed.'),
+    hint: t(
+      'Either heartbeats are too rare for the election timeout, or the network lost or delayed them. Check that a leader keeps sending them, several times per timeout.',
+    ),
   },
   majoritySilent: {
     sentence: t('From here on, no leader reached a majority, and too many servers fell silent to form one.'),
