@@ -60,7 +60,7 @@ const movesSyntax: Syntax<readonly GoalMove[]> = {
         wait = micros(wait + timeSyntax.read({ ...item, value: text.slice('wait '.length) }))
         continue
       }
-      const isLink = /^(cut|restore|mend)-link /.test(text)
+      const isLink = /^(cut|restore)-link /.test(text)
       const act = interventionSyntax.read(isLink ? { ...item, value: text.replace('-link', '') } : item)
       moves.push({ wait, act })
       wait = micros(0)

@@ -166,10 +166,8 @@ export const interventionSyntax: Syntax<Intervention> = {
   },
 }
 
-/** Also reads `mend`, the former name of `restore`, because links and assignments hold a lesson's text. */
 const findKind = (line: number, name: string) =>
-  KINDS_BY_NAME.get(name === 'mend' ? 'restore' : name) ??
-  unknownName(line, name, [...KINDS_BY_NAME.keys(), ...COMMAND_VERBS])
+  KINDS_BY_NAME.get(name) ?? unknownName(line, name, [...KINDS_BY_NAME.keys(), ...COMMAND_VERBS])
 
 function readWords(node: YamlNode, text: string): unknown {
   const word = (value = '') => ({ line: node.line, value })

@@ -121,8 +121,8 @@ test.for<[from: string, to: string, line: number, id: string]>([
   }),
 )
 
-test.for(['restore', 'mend'])('%s-link restores both directions, and is written as restore-link', (name) => {
-  const goal = `> at: 90 ms\n> goal: {leader: S1}\n> solution: [${name}-link S1 S2]`
+test('restore-link restores both directions, and is written as one move', () => {
+  const goal = '> at: 90 ms\n> goal: {leader: S1}\n> solution: [restore-link S1 S2]'
   const lesson = parse(EXAMPLE.replace('> at: 90 ms', goal))
   expect(lesson.scenes[0]?.scenario.stops[0]?.question).toMatchObject({
     solution: [{ act: { kind: 'Mend', from: 1, to: 2 } }, { act: { kind: 'Mend', from: 2, to: 1 } }],
