@@ -15,6 +15,7 @@ import type { Settings } from './settings.ts'
 /** A harmful or notable change that an intervention can make. *Why?* searches the script by these. */
 export type InterventionEffect =
   | 'crash'
+  | 'restart'
   | 'pause'
   /** A server loses log entries, its vote or its term. */
   | 'dataLoss'
@@ -54,9 +55,9 @@ const EDIT = { ...FAULT, assumptions: 'depends', mark: 'major', effects: ['edit'
 /** The traits of every kind of intervention. */
 export const INTERVENTION_TRAITS: Readonly<Record<Intervention['kind'], InterventionTraits>> = {
   Crash: { ...FAULT, effects: ['crash', 'dataLoss'] },
-  Restart: { ...HARMLESS, effects: [] },
-  RestartWithout: { ...STORAGE_FAULT, effects: ['dataLoss'] },
-  RestartWithoutTail: { ...STORAGE_FAULT, effects: ['dataLoss'] },
+  Restart: { ...HARMLESS, effects: ['restart'] },
+  RestartWithout: { ...STORAGE_FAULT, effects: ['restart', 'dataLoss'] },
+  RestartWithoutTail: { ...STORAGE_FAULT, effects: ['restart', 'dataLoss'] },
   Pause: { ...FAULT, effects: ['pause'] },
   Resume: { ...HARMLESS, effects: [] },
   TimeOut: { ...HARMLESS, effects: [] },
@@ -89,7 +90,7 @@ export const INTERVENTION_TRAITS: Readonly<Record<Intervention['kind'], Interven
   MoveServer: { ...LASTING_FAULT, effects: ['linkSettings', 'linkCut'] },
   SetSiteLatency: { ...FAULT, effects: ['linkSettings'] },
   CrashSite: { ...FAULT, effects: ['crash', 'dataLoss'] },
-  RestartSite: { ...HARMLESS, effects: [] },
+  RestartSite: { ...HARMLESS, effects: ['restart'] },
   DisconnectSite: { ...FAULT, effects: ['linkCut'] },
   ReconnectSite: { ...HARMLESS, effects: [] },
   PlaceClient: { ...HARMLESS, effects: ['linkCut'] },

@@ -12,6 +12,7 @@ import {
   clientRequest,
   crashServer,
   expireElectionTimer,
+  restartServer,
 } from '#core/scenario/script-builders.ts'
 import type { TourStep } from '#core/scenario/tour-step.ts'
 import { Run } from '#engine/client/run/run.ts'
@@ -245,6 +246,13 @@ test('when every button needs a server that is down, the attempt is called a dea
   expect(getStatus()).toBe(sourceText('goalPaused'))
   await click('Crash S3')
   expect(getStatus()).toBe(sourceText('goalDeadEnd'))
+})
+
+test('a crash is no dead end if a button restarts the server', async () => {
+  const buttons = [crashServer(1), restartServer(1)]
+  const { click } = await renderGoal(buildGoal({ goal: { down: [2] }, allow: [], buttons, solution: [] }))
+  await click('Crash S1')
+  expect(getStatus()).not.toBe(sourceText('goalDeadEnd'))
 })
 
 test('giving up on an impossible goal leaves the attempt on screen', async () => {

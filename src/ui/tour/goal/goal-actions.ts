@@ -7,6 +7,7 @@ import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import { GOAL_KEY, type GoalControl, type GoalQuestion, groupMovesByClick } from '#core/scenario/goal.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
+import { canHaveEffect } from '#core/simulation/intervention-traits.ts'
 import type { Intervention } from '#core/simulation/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -113,7 +114,7 @@ export const hasNoMoveLeft = ({ allow, buttons }: GoalQuestion, { servers }: Fra
   allow.length === 0 &&
   buttons.every(
     (act) =>
-      'server' in act && !act.kind.startsWith('Restart') && servers[(act.server ?? 0) - 1]?.state === 'down',
+      'server' in act && !canHaveEffect(act, 'restart') && servers[(act.server ?? 0) - 1]?.state === 'down',
   )
 
 /** Words a goal's solution on one line, one move after another. It is empty if the goal is impossible. */
