@@ -2,9 +2,10 @@ import type { Page } from '@playwright/test'
 import type { CourseChallenge } from '#content/challenges/challenges.ts'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { openApp, serverButton } from '../support/app.ts'
+import { openApp, scenarioLinkAt, serverButton } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import {
   chooseLessonOption,
@@ -153,6 +154,16 @@ test('a search result links to the step that answers it', async ({ page }) => {
   const { text, lesson, step } = getFaqEntry('timeouts random')
   await page.getByRole('link', { name: text }).click()
   await expect(stepPanel(page)).toContainText(getStepText(lesson, step))
+})
+
+test('an old link to a challenge shows its task, and leads to the challenge', async ({ page }) => {
+  const { question } = COURSE_CHALLENGES.find(({ id }) => id === 'elect-s4') as CourseChallenge
+  await page.goto(`/${await scenarioLinkAt({ ...DEFAULT_SCENARIO, name: 'Elect S4' }, 20)}`)
+  const note = page.getByRole('region', { name: 'Challenge' })
+  await expect(note).toContainText(question.text)
+  await expectNoAxeViolations(page, 'an old link to a challenge')
+  await note.getByRole('link').click()
+  await expect(stepPanel(page)).toContainText(question.text)
 })
 
 test('a challenge gives hints, is played on the picture and is then marked as solved', async ({ page }) => {
