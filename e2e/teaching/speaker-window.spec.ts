@@ -125,6 +125,7 @@ test('the speaker enters the class’s decision, shows its harm and returns with
   await expectNoAxeViolations(speaker, 'a decision in the speaker window')
   await button(speaker, 'Check answer').click()
   await button(speaker, 'Watch this mistake').click()
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('Your answer')
   await expect(button(page, 'Back to the lesson')).toBeVisible()
   await speaker.keyboard.press('PageUp')
   await expect(button(page, 'Watch this mistake')).toBeVisible()

@@ -9,6 +9,7 @@ import {
   getTourStore,
   goToAdjacentTourStep,
   isAtOrSeekingTourStep,
+  jumpToTourStep,
   type Tour,
 } from './tour.ts'
 
@@ -54,6 +55,10 @@ export function clearTourAnswer(run: Run): void {
   const tour = getTourStore(run)
   if (!tour.getState().isAnswerRevealed) tour.setState({ chosenAnswers: [] })
 }
+
+/** Rewinds to the current step and asks its question again. Resolves when the step is displayed. */
+export const retryTourQuestion = (run: Run): Promise<void> =>
+  jumpToTourStep(run, getTourStore(run).getState().index, { isRetry: true })
 
 /** Answers the current tour question and reveals the solution. It also brings back an earlier answer. */
 export function submitTourAnswer(run: Run, chosenAnswers: readonly number[]): void {

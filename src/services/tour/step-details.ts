@@ -16,8 +16,13 @@ export function getStepDetails(
 export const isPredictionStep = (tour: Tour): boolean =>
   getStepDetails(tour, tour.index)?.isPrediction === true
 
-/** Lists what the current step leaves out of the picture. The list keeps its identity while the step does. */
-export const getOmittedDetails = (tour: Tour): readonly OmittableDetail[] =>
-  getStepDetails(tour, tour.index)?.omits ?? NO_DETAILS
+/**
+ * Lists what the current step leaves out of the picture, as does a detour that follows up on its answer. The list
+ * keeps its identity while the step does.
+ */
+export function getOmittedDetails(tour: Tour): readonly OmittableDetail[] {
+  const source = tour.detourFrom?.answer?.isAnswerRevealed ? tour.detourFrom : tour
+  return getStepDetails(source, source.index)?.omits ?? source.entries[source.index]?.omits ?? NO_DETAILS
+}
 
 const NO_DETAILS: readonly OmittableDetail[] = []

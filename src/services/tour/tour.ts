@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
-import type { Lesson, LessonSource } from '#content/lessons/lesson.ts'
+import type { Lesson, LessonSource, OmittableDetail } from '#content/lessons/lesson.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
@@ -31,6 +31,8 @@ export interface Tour {
   readonly chosenAnswers: readonly number[]
   /** Whether the answer to the current step's question has been revealed. */
   readonly isAnswerRevealed: boolean
+  /** Whether the user has reopened the question after a wrong answer. The first answer is the one that is scored. */
+  readonly isRetry: boolean
   /** Each server's simulated election result for a "who can win?" question; `null` until revealed. */
   readonly electionForecasts: readonly ElectionForecast[] | null
   /** The user's attempt at the current step's goal, or `null` if the cluster is not live. */
@@ -57,13 +59,15 @@ export const ATTEMPT_SCENE = -1
 export const isLiveGoalStep = ({ entries, index }: Tour): boolean =>
   entries[index]?.step.question?.kind === 'goal' && entries[index].part.lesson !== undefined
 
-type StepAnswer = Pick<Tour, 'chosenAnswers' | 'isAnswerRevealed' | 'electionForecasts'>
+type StepAnswer = Pick<Tour, 'chosenAnswers' | 'isAnswerRevealed' | 'isRetry' | 'electionForecasts'>
 
 /** A tour step, together with the scenario and the tour part that it belongs to. */
 interface TourEntry {
   readonly scene: number
   readonly part: TourPart
   readonly step: TourStep
+  /** What the picture leaves out, if the step is shown apart from its lesson. */
+  readonly omits?: readonly OmittableDetail[]
 }
 
 /** A titled section of a tour: one lesson, or the steps of one scenario. */
@@ -91,6 +95,7 @@ export interface TourPartWithScenarios extends TourPart {
 const INITIAL_STEP_STATE = {
   chosenAnswers: [],
   isAnswerRevealed: false,
+  isRetry: false,
   electionForecasts: null,
   attempt: null,
   isFinished: false,
@@ -187,8 +192,9 @@ export function startTour(run: Run, parts: readonly TourPartWithScenarios[], ind
 /** Shows a scenario's own tour. Stepping past either of its ends returns to the current step. */
 export function startTourDetour(run: Run, scenario: Scenario): void {
   const tour = getTourStore(run)
-  const { scenes, entries, index, chosenAnswers, isAnswerRevealed, electionForecasts } = tour.getState()
-  const answer = { chosenAnswers, isAnswerRevealed, electionForecasts }
+  const { scenes, entries, index, chosenAnswers, isAnswerRevealed, isRetry, electionForecasts } =
+    tour.getState()
+  const answer = { chosenAnswers, isAnswerRevealed, isRetry, electionForecasts }
   const detour = createScenarioTour(scenario)
   tour.setState({ ...detour, opened: null, detourFrom: { scenes, entries, index, answer } }, true)
   void jumpToTourStep(run, 0)
@@ -302,7 +308,7 @@ export function goToAdjacentTourStep(run: Run, by: 1 | -1): boolean {
 }
 
 /** Seeks to tour step `index` without animation and resets its question, or gives it `answer`. Resolves when it is displayed. */
-export async function jumpToTourStep(run: Run, index: number, answer?: StepAnswer): Promise<void> {
+export async function jumpToTourStep(run: Run, index: number, answer?: Partial<StepAnswer>): Promise<void> {
   const tour = getTourStore(run)
   const { entries } = tour.getState()
   const entry = entries[index]

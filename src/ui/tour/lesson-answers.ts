@@ -29,10 +29,11 @@ export function useLessonAnswers(
   )
   const saved = id === undefined ? undefined : answers?.[id]
   const isOpen = useTour((tour) => !tour.isAnswerRevealed && !tour.isAnimating && !tour.isSeeking)
+  const isRetry = useTour((tour) => tour.isRetry)
   const hasAudience = useUiState(() => isPresenting())
   useLayoutEffect(() => {
-    if (isOpen && !hasAudience && saved !== undefined) submitTourAnswer(run, saved)
-  }, [run, isOpen, hasAudience, saved])
+    if (isOpen && !isRetry && !hasAudience && saved !== undefined) submitTourAnswer(run, saved)
+  }, [run, isOpen, isRetry, hasAudience, saved])
   useEffect(() => {
     if (id === undefined || saved !== undefined) return
     return getTourStore(run).subscribe(({ isAnswerRevealed, chosenAnswers }, before) => {

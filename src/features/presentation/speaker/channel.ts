@@ -1,3 +1,4 @@
+import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { TourQuestion, TourStep } from '#core/scenario/tour-step.ts'
 import type { EditOperation } from '#engine/client/run/edit-history.ts'
@@ -12,6 +13,7 @@ import type { GoalClock, GoalClockCommand } from '#ui/tour/goal/goal-clock.ts'
 export interface MirroredStep
   extends Pick<Tour, 'chosenAnswers' | 'isAnswerRevealed' | 'isAnimating' | 'attempt'> {
   readonly step: TourStep
+  readonly omits: readonly OmittableDetail[]
 }
 
 /**

@@ -9,6 +9,7 @@ import { createRandomId } from '#services/persistence/random.ts'
 import { speakerWindowUrlFragment } from '#services/routing/routes.ts'
 import { createSafeStorage } from '#services/storage/safe-storage.ts'
 import { presentedTourStore } from '#services/tour/outline.ts'
+import { getOmittedDetails } from '#services/tour/step-details.ts'
 import {
   getCurrentTourPart,
   getTourStepPosition,
@@ -141,7 +142,8 @@ function getMirroredStep(tour: Tour): PresentationStatus['current'] {
   if (step === undefined) return null
   // A task is done with Next, which a tour of one step cannot do.
   const question = step.question?.kind === 'do' ? null : step.question
-  return { step: { ...step, question }, chosenAnswers, isAnswerRevealed, isAnimating, attempt }
+  const omits = getOmittedDetails(tour)
+  return { step: { ...step, question }, omits, chosenAnswers, isAnswerRevealed, isAnimating, attempt }
 }
 
 function getStatus(run: Run, position: PresentationStatus['position']): Omit<PresentationStatus, 'scenario'> {

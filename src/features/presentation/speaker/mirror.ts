@@ -73,12 +73,14 @@ function showStep(run: Run, mirrored: MirroredStep | null): void {
   const tour = getTourStore(run)
   const rest = { opened: null, detourFrom: null }
   if (mirrored === null) return tour.setState({ ...rest, entries: [], index: -1, attempt: null })
-  const { step, ...progress } = mirrored
+  const { step, omits, ...progress } = mirrored
   const { scenario } = run.state.getState()
   const { entries, scenes } = tour.getState()
   // Every status message brings a new copy.
   const isShown = entries.length === 1 && scenes[0] === scenario && dequal(entries[0]?.step, step)
-  const shown = isShown ? {} : { scenes: [scenario], entries: [{ scene: 0, part: UNNAMED_PART, step }] }
+  const shown = isShown
+    ? {}
+    : { scenes: [scenario], entries: [{ scene: 0, part: UNNAMED_PART, step, omits }] }
   tour.setState({ ...rest, ...shown, ...progress, index: 0 })
 }
 

@@ -1,10 +1,9 @@
 import { useMemo } from 'react'
-import type { Decision } from '#analysis/decisions/decision.ts'
-import { findNextDecision } from '#analysis/decisions/next-decision.ts'
+import { type DecisionInRun, findNextDecision } from '#analysis/decisions/next-decision.ts'
 import { useTour } from '../../hooks/use-tour.ts'
 
 /** Returns the decision that the current tour step asks for. It is `null` if an edit has removed its message. */
-export function useDecision(): Decision | null {
+export function useDecision(): DecisionInRun | null {
   const step = useTour(({ entries, index }) => entries[index]?.step)
   const scenario = useTour(({ entries, index, scenes }) => scenes[entries[index]?.scene ?? 0])
   return useMemo(
