@@ -81,7 +81,7 @@ export function TourNavigation({
         (isAtStep || endAction !== null) && (
           <Button
             variant="primary"
-            className={isTrying ? 'goal-skip' : undefined}
+            className={isTrying ? 'task-skip' : undefined}
             disabled={endAction === null}
             onClick={endAction?.onSelect}
           >
@@ -91,7 +91,7 @@ export function TourNavigation({
       ) : (
         <Button
           variant="primary"
-          className={isTrying ? 'goal-skip' : undefined}
+          className={isTrying ? 'task-skip' : undefined}
           disabledReason={isBlocked ? ANSWER_REQUIRED_MESSAGE : null}
           onClick={() => revealAnswerOrAdvanceTour(run)}
           hotkey={hotkey}
