@@ -5,7 +5,7 @@ import type { DecisionInRun } from '#analysis/decisions/next-decision.ts'
 import { WatchedRun } from '#analysis/goals/watched-run.ts'
 import { formatNodeName, logIndex } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
+import { formatEntryPayload } from '#core/raft/model/format-command.ts'
 import { entryAt } from '#core/raft/model/log.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { UnsafeRaftVariant } from '#core/scenario/settings/unsafe-variants.ts'
@@ -56,7 +56,7 @@ function findCommittedConflict(scenario: Scenario, { message, until }: DecisionI
   if (own === undefined || other === undefined) return null
   const index = logIndex(Math.min(own.commitIndex, other.commitIndex))
   if (index <= Math.max(own.log.base, other.log.base)) return null
-  const ownCommand = formatCommandAsInLog(entryAt(own.log, index).command)
-  const command = formatCommandAsInLog(entryAt(other.log, index).command)
+  const ownCommand = formatEntryPayload(entryAt(own.log, index).command)
+  const command = formatEntryPayload(entryAt(other.log, index).command)
   return ownCommand === command ? null : { index, ownCommand, command }
 }
