@@ -102,6 +102,17 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
   },
 }
 
+const describeRequest = (
+  values: { client: ClientId } & Pick<FactOfKind<'ClientSent'>, 'command' | 'server'>,
+): Claim =>
+  values.command.kind === 'ChangeMembers'
+    ? claim(
+        'clientSent',
+        /* id: clientAskedForChange */ '{client} <b>asked {server} for the membership change</b> {command}.',
+        values,
+      )
+    : claim('clientSent', '{client} <b>sent {command}</b> to {server}.', values)
+
 const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost'> = {
   ClientSent: ({ command, server, attempt }, client) => {
     const values = { client, command, server, attempt }
@@ -114,11 +125,7 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost'> = {
             values,
           ),
         ],
-        statement: claim(
-          'clientSent',
-          /* id: clientAskedForChange */ '{client} <b>asked {server} for the membership change</b> {command}.',
-          values,
-        ),
+        statement: describeRequest(values),
       }
     return {
       ...(attempt === 1 && {
@@ -127,11 +134,11 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost'> = {
       statement:
         attempt > 1
           ? claim('clientResent', '{client} <b>sent {command}</b> to {server} (attempt {attempt}).', values)
-          : claim('clientSent', '{client} <b>sent {command}</b> to {server}.', values),
+          : describeRequest(values),
     }
   },
   ClientSentOn: ({ command, server, leader }, client) => ({
-    statement: claim('clientSent', '{client} <b>sent {command}</b> to {server}.', {
+    statement: describeRequest({
       client,
       command,
       server: leader,
@@ -139,7 +146,7 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost'> = {
     explanation: [claim('wasRedirected', '{server} said that {leader} is the leader.', { server, leader })],
   }),
   ClientIgnoredRedirect: ({ command, leader, next }, client) => ({
-    statement: claim('clientSent', '{client} <b>sent {command}</b> to {server}.', {
+    statement: describeRequest({
       client,
       command,
       server: next,

@@ -37,7 +37,10 @@ export const CLIENT_FACT_SAMPLES = {
     { ...c1, command: add, attempt: 1 },
   ],
   ClientIgnoredRedirect: [{ ...c1, leader: 2, next: 4 }],
-  ClientSentOn: [{ ...c1, leader: 2 }],
+  ClientSentOn: [
+    { ...c1, leader: 2 },
+    { ...c1, command: add, leader: 2 },
+  ],
   ClientToldNoLeader: [c1],
   ClientToldToWait: [c1],
   ClientNeedsSession: [c1],
