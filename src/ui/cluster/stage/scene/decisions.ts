@@ -20,6 +20,8 @@ export interface SceneDecision extends PlacedLabel {
 
 /** How long the cards of an election outlast the arrival of the crown, in milliseconds of viewing time. */
 const AFTER_VICTORY_MS = 1500
+/** A card fades in from this opacity and out to it. A fainter one would be a smudge if playback paused on it. */
+const MIN_OPACITY = 0.3
 
 /**
  * Places the servers' latest decisions, the newest first. One grant stands for all, and a decision that another
@@ -41,7 +43,8 @@ export function placeDecisions(
       fadeOut(ageMs, MARK_DURATION_MS.decision),
       fadeOut(sinceVictoryMs, AFTER_VICTORY_MS),
     )
-    if (opacity === 0 || startsNewSubject(fact) || placed.length === (isRoomy(space.layout) ? 3 : 2)) break
+    if (opacity < MIN_OPACITY || startsNewSubject(fact) || placed.length === (isRoomy(space.layout) ? 3 : 2))
+      break
     if (fact.kind === 'BecameLeader') sinceVictoryMs = ageMs
     const cards = listCards(fact, null)
     if (!('rule' in fact) || cards.length === 0 || decided.has(fact.server)) continue
@@ -55,7 +58,7 @@ export function placeDecisions(
       .find(({ box }) => space.isFree(box))
     if (card === undefined) continue
     space.take(card.box)
-    placed.push({ ...card, server, opacity: Math.min(0.3 + 2 * transition, opacity) })
+    placed.push({ ...card, server, opacity: Math.min(MIN_OPACITY + 2 * transition, opacity) })
   }
   return placed
 }
