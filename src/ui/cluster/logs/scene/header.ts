@@ -86,7 +86,7 @@ function buildKey(layout: LogsLayout, rows: readonly LogRow[], { x: left, y }: P
   ]
   if (rows.some(({ cells }) => cells.some(({ isWritten }) => !isWritten)))
     items.push([t('not on disk yet'), swatch('unwritten')])
-  if (markedLeader !== undefined)
+  if (markedLeader !== undefined && !omits(options, 'names'))
     items.unshift(['nextIndex', marker('next')], ['matchIndex', marker('matched')])
   const end = clientBox(layout).x
   let x = left

@@ -77,7 +77,9 @@ test('a lesson can leave out commitment and the names of Figure 2', () => {
   const countMentions = (omitted: readonly OmittableDetail[]) => {
     const counts = { commitment: 0, names: 0 }
     for (const moment of playRun(run, 300))
-      for (const { shapes } of listShapeGroups(buildRunScene(run, moment, { omitted })))
+      for (const { shapes } of listShapeGroups(
+        buildRunScene(run, moment, { omitted, hasIndexMarkers: true }),
+      ))
         for (const { text } of shapes.filter((shape) => shape.kind === 'text')) {
           counts.commitment += Number(text.includes('committed'))
           counts.names += Number(text.includes('nextIndex'))
