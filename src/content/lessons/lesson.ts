@@ -100,6 +100,8 @@ export interface LessonStepDetails {
   readonly isPrediction: boolean
   /** What the picture leaves out, because the lesson has not explained it yet. */
   readonly omits?: readonly OmittableDetail[]
+  /** Once these conditions have held, no further move reaches the step's goal. */
+  readonly deadEnd?: ClusterConditions
 }
 
 /** What a lesson's step claims about its run. `findLessonProblems` checks it. */

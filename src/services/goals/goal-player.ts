@@ -17,6 +17,7 @@ import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { pausePlayback, setPlaying } from '../actions/playback.ts'
 import { safeSessionStorage } from '../persistence/tab-state.ts'
 import { resetStageTool, setSelection } from '../selection/selection.ts'
+import { getStepDetails } from '../tour/step-details.ts'
 import {
   ATTEMPT_SCENE,
   type GoalAttempt,
@@ -47,6 +48,8 @@ class GoalPlayer {
   /** The scenario that `outcome` is for. */
   private scenario: Scenario | null = null
   private outcome: GoalOutcome = { kind: 'missed' }
+  /** When `scenario` runs into the step's dead end, or `null` until that is needed. */
+  private deadEndOutcome: GoalOutcome | null = null
   /** The playback that this player has started and that has not ended. */
   private playback: Promise<void> | null = null
   /** Whether the user has pressed Pause, after which their moves do not start the clock. */
@@ -115,7 +118,19 @@ class GoalPlayer {
       this.setAttempt({ phase: 'reached', resumeAt: at })
       this.saveScript(null)
       getTourStore(run).setState({ isAnswerRevealed: true })
-    }
+    } else this.checkDeadEnd(current, frame.events)
+  }
+
+  /** Marks an attempt that has run into its dead end within `events` events, and reveals the first hint. */
+  private checkDeadEnd({ scene, step }: GoalStep, events: number): void {
+    const tour = getTourStore(this.run).getState()
+    const { attempt } = tour
+    if (attempt?.phase !== 'trying' || attempt.isAtDeadEnd || this.outcome.kind === 'reached') return
+    const deadEnd = getStepDetails(tour, tour.index)?.deadEnd
+    if (deadEnd === undefined || this.scenario === null) return
+    this.deadEndOutcome ??= findGoalOutcome(this.scenario, deadEnd, findAttemptStart(scene, step))
+    if (this.deadEndOutcome.kind === 'reached' && events >= this.deadEndOutcome.events)
+      this.setAttempt({ isAtDeadEnd: true, hintCount: Math.max(1, attempt.hintCount) })
   }
 
   /** Begins an attempt. The first one continues from the last move of a saved attempt, if there is one. */
@@ -131,6 +146,7 @@ class GoalPlayer {
   private onMove({ scene, step, question }: GoalStep): void {
     const { scenario } = this.run.state.getState()
     this.scenario = scenario
+    this.deadEndOutcome = null
     this.outcome = findGoalOutcome(scenario, question.goal, findAttemptStart(scene, step))
     this.saveScript(scenario.script)
     this.proceed('move')
@@ -143,7 +159,7 @@ class GoalPlayer {
     this.isChoosing = false
     setSelection(run, null)
     resetStageTool(run)
-    this.setAttempt({ phase: 'trying' })
+    this.setAttempt({ phase: 'trying', isAtDeadEnd: false })
     const { scenario, positionAfterEdit } = run.state.getState()
     const now = cause === 'move' ? positionAfterEdit.at : micros(Math.floor(run.player.now))
     const pace = this.isHeld ? ({ ...question, time: 'manual' } as const) : question
@@ -181,12 +197,13 @@ class GoalPlayer {
   private openAt(scene: Scenario, { at, skip }: StepPosition, phase: GoalAttempt['phase']): Scenario {
     const scenario = { ...scene, stops: [], view: { ...scene.view, at, skip, selection: null } }
     this.scenario = scenario
+    this.deadEndOutcome = null
     this.outcome = { kind: 'missed' }
     this.isHeld = false
     this.isChoosing = false
     getTourStore(this.run).setState({
       opened: { scene: ATTEMPT_SCENE, scenario },
-      attempt: { phase, hintCount: this.getAttempt()?.hintCount ?? 0, resumeAt: null },
+      attempt: { phase, hintCount: this.getAttempt()?.hintCount ?? 0, isAtDeadEnd: false, resumeAt: null },
     })
     pausePlayback(this.run)
     void this.run.open(scenario)

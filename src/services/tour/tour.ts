@@ -48,6 +48,8 @@ export interface GoalAttempt {
   /** The user has not started, is trying or has reached the goal, or else the solution is playing or has played. */
   readonly phase: 'ready' | 'trying' | 'reached' | 'showing' | 'shown'
   readonly hintCount: number
+  /** Whether the attempt has run into the step's `deadEnd`. */
+  readonly isAtDeadEnd: boolean
   /** Once the user has reached the goal, the time at which the scene's own solution does. */
   readonly resumeAt: Micros | null
 }

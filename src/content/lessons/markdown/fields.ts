@@ -2,6 +2,7 @@
 
 import type { Micros } from '#core/base/ids.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
+import type { ClusterConditions } from '#core/scenario/conditions.ts'
 import type { HighlightTarget, TourPanelId } from '#core/scenario/tour-step.ts'
 import { RULE_IDS } from '../../algorithm/rule-text.ts'
 import {
@@ -13,7 +14,7 @@ import {
   type LessonStepDetails,
   OMITTABLE_DETAILS,
 } from '../lesson.ts'
-import { claimsSyntax } from './claims.ts'
+import { claimsSyntax, conditionsSyntax } from './claims.ts'
 import { QUESTION_FIELD_SYNTAXES, type QuestionFields } from './questions.ts'
 import {
   booleanSyntax,
@@ -82,6 +83,7 @@ export interface StepFields extends QuestionFields {
   readonly rules?: readonly RuleId[]
   readonly teaches?: readonly string[]
   readonly predict?: boolean
+  readonly deadEnd?: ClusterConditions
   readonly expect?: LessonStepAssertions
 }
 
@@ -95,6 +97,7 @@ const STEP_FIELD_SYNTAXES: FieldSyntaxes<StepFields> = {
   teaches: listSyntax(textSyntax),
   predict: booleanSyntax,
   ...QUESTION_FIELD_SYNTAXES,
+  deadEnd: conditionsSyntax,
   expect: claimsSyntax,
 }
 

@@ -29,7 +29,7 @@ export function formatLesson(lesson: Lesson): string {
 }
 
 function formatStep(step: TourStep, details: LessonStepDetails) {
-  const { id, title, claims, rules, teaches, isPrediction, omits } = details
+  const { id, title, claims, rules, teaches, isPrediction, omits, deadEnd } = details
   const { at, skip, text, targets, shows, question, notes } = step
   const { fields: questionFields, ...questionText } = question === null ? {} : writeQuestion(question)
   const fields = stepFieldsSyntax.write({
@@ -42,6 +42,7 @@ function formatStep(step: TourStep, details: LessonStepDetails) {
     ...(teaches.length > 0 && { teaches }),
     ...(isPrediction && { predict: true }),
     ...questionFields,
+    ...(deadEnd && { deadEnd }),
     ...(Object.keys(claims).length > 0 && { expect: claims }),
   })
   return formatSection(

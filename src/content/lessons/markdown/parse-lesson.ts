@@ -118,5 +118,6 @@ function readStep(section: Section, scenario: Scenario): { step: TourStep; detai
   checkLastStep(addStep(scenario, step), step, section)
   const { expect: claims = {}, rules = [], teaches = [], predict: isPrediction = false } = fields
   const details = { id, title, section: group, claims, rules, teaches, isPrediction }
-  return { step, details: { ...details, ...(fields.omit && { omits: fields.omit }) } }
+  const { omit: omits, deadEnd } = fields
+  return { step, details: { ...details, ...(omits && { omits }), ...(deadEnd && { deadEnd }) } }
 }

@@ -3,7 +3,7 @@ import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { findSolutionEnd, withGoalMoves } from '#analysis/goals/attempt.ts'
 import { buildGoal, buildMoves } from '#analysis/goals/testing/build-goal.ts'
-import type { Lesson } from '#content/lessons/lesson.ts'
+import type { Lesson, LessonStepDetails } from '#content/lessons/lesson.ts'
 import { millis } from '#core/base/ids.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
@@ -44,7 +44,11 @@ afterEach(() => {
 })
 
 /** Plays a lesson with a goal at 300 ms, when S3 leads, and a second step at which its solution has reached it. */
-async function renderGoal(question: GoalQuestion, settings = {}, part: Partial<TourPart> = {}) {
+async function renderGoal(
+  question: GoalQuestion,
+  settings = {},
+  { deadEnd, ...part }: Partial<TourPart> & Pick<LessonStepDetails, 'deadEnd'> = {},
+) {
   const step: TourStep = {
     at: millis(300),
     skip: null,
@@ -58,12 +62,12 @@ async function renderGoal(question: GoalQuestion, settings = {}, part: Partial<T
   const solved = withGoalMoves(cluster, step, question.solution)
   const next = { ...step, ...findSolutionEnd(solved, step, question), question: null }
   const scene = { ...solved, stops: [step, next] }
+  const scenes: Lesson['scenes'] = [{ scenario: scene, steps: [{ deadEnd } as LessonStepDetails] }]
+  const lesson = { scenes } as Lesson
   const port = new InProcessSimulationWorker()
   run = new Run({ ...scene })
   run.state.setState({ playing: false, autoRate: 4 })
-  void startTour(run, [
-    { title: '', notes: '', fragment: null, scenes: [scene], lesson: {} as Lesson, ...part },
-  ])
+  void startTour(run, [{ title: '', notes: '', fragment: null, scenes: [scene], lesson, ...part }])
   run.player.start()
   run.start(() => port)
   const onReached = vi.fn()
@@ -247,6 +251,32 @@ test('when every button needs a server that is down, the attempt is called a dea
   await click('Crash S3')
   expect(getStatus()).toBe(sourceText('goalDeadEnd'))
 })
+
+test.for([
+  [false, 'goalDeadEnd'],
+  [true, 'goalAttemptFailed'],
+] as const)(
+  'a step’s dead end is announced with its hint until a reset (impossible: %s)',
+  async ([isImpossible, status]) => {
+    const question = buildGoal({
+      goal: { down: [2, 4] },
+      allow: [],
+      buttons: [1, 2, 4].map((id) => crashServer(id)),
+      solution: [],
+      hints: ['Spare S1.'],
+      isImpossible,
+    })
+    const { click } = await renderGoal(question, {}, { deadEnd: { down: [1, 2] } })
+    await click('Crash S2')
+    expect(screen.queryByText('Spare S1.')).toBeNull()
+    await click('Crash S1')
+    expect(getStatus()).toBe(sourceText(status))
+    expect(screen.queryByText('Spare S1.')).not.toBeNull()
+    await click('Reset')
+    await click('Crash S4')
+    expect(getStatus()).toBe(sourceText('goalPaused'))
+  },
+)
 
 test('a crash is no dead end if a button restarts the server', async () => {
   const buttons = [crashServer(1), restartServer(1)]

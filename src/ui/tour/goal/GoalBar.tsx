@@ -75,12 +75,18 @@ const picksMessages = ({ allow }: GoalQuestion) => allow.some((control) => MESSA
 const needsSimultaneousMoves = ({ solution }: GoalQuestion): boolean =>
   solution.length > 1 && solution.every(({ wait }) => wait === 0)
 
+/** Whether the user has to reset before they can get any closer to the goal. */
+function useIsStuck(question: GoalQuestion): boolean {
+  const isAtDeadEnd = useTour(({ attempt }) => attempt?.isAtDeadEnd === true)
+  return useRunState(({ frame }) => frame !== null && hasNoMoveLeft(question, frame)) || isAtDeadEnd
+}
+
 function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAttempt['phase'] }) {
   const { playing, suggestsReset } = useGoalClock()
   const isChoosing = useRunState(({ selection }) => selection !== null)
   const hasTool = useRunState(({ tool }) => tool !== 'select')
   const hasEnded = useRunState(({ frame }) => frame?.end != null)
-  const isStuck = useRunState(({ frame }) => frame !== null && hasNoMoveLeft(question, frame))
+  const isStuck = useIsStuck(question)
   const instruction = joinSentences(...listGoalInstructions(question, picksMessages(question)))
   function describe(): string {
     if (phase === 'reached') return t(/* id: goalReached */ 'You did it!')
@@ -92,6 +98,8 @@ function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAt
     if (phase === 'ready') return instruction || t('Make your move with a button here.')
     if (playing) return instruction || t('Watch what happens…')
     if (hasEnded) return t(/* id: goalRunEnded */ 'The run has stopped. Reset to try again.')
+    if (isStuck && question.isImpossible)
+      return t(/* id: goalAttemptFailed */ 'That attempt failed. Reset, or give up.')
     if (isStuck) return t(/* id: goalDeadEnd */ 'That is a dead end. Reset to try again.')
     if (suggestsReset) return t(/* id: goalNotYet */ 'Not there yet. If you are stuck, reset and try again.')
     return needsSimultaneousMoves(question)
@@ -159,6 +167,7 @@ function GoalButtons({ question, frame }: ControlsProps) {
   const { allow, buttons } = question
   const heals = allowsKind(question, 'Heal') && !buttons.some(({ kind }) => kind === 'Heal')
   const hasEnded = frame.end !== null
+  const isStuck = useIsStuck(question)
   return (
     <div className="action-row goal-actions" role="toolbar" aria-label={t('Actions')}>
       {[...buttons, ...(heals ? [{ kind: 'Heal' } as const] : [])]
@@ -175,10 +184,7 @@ function GoalButtons({ question, frame }: ControlsProps) {
           {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
           <span>{playing ? t('Pause') : t('Play')}</span>
         </Button>
-        <ResetButton
-          label={t('Reset')}
-          isPrimary={(hasEnded || hasNoMoveLeft(question, frame)) && !playing}
-        />
+        <ResetButton label={t('Reset')} isPrimary={(hasEnded || isStuck) && !playing} />
       </span>
     </div>
   )
