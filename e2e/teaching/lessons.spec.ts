@@ -156,6 +156,21 @@ test('a search result links to the step that answers it', async ({ page }) => {
   await expect(stepPanel(page)).toContainText(getStepText(lesson, step))
 })
 
+test('electing the wrong server in the introduction is a dead end, from which Reset recovers', async ({
+  page,
+}) => {
+  await page.clock.install()
+  await page.goto('/#/learn/raft-in-ten-minutes/wrong-leader')
+  const bar = page.locator('.goal-bar')
+  await expect(bar).toHaveAttribute('data-phase', 'ready')
+  await serverButton(page, 3).first().click()
+  await runClockUntilVisible(page, bar.getByText(sourceText('goalDeadEnd')))
+  await bar.getByRole('button', { name: 'Reset' }).click()
+  await expect(serverButton(page, 3, 'follower').first()).toBeVisible()
+  await serverButton(page, 2).first().click()
+  await runClockUntilVisible(page, bar.getByText(sourceText('goalReached')))
+})
+
 test('an old link to a challenge shows its task, and leads to the challenge', async ({ page }) => {
   const { question } = COURSE_CHALLENGES.find(({ id }) => id === 'elect-s4') as CourseChallenge
   await page.goto(`/${await scenarioLinkAt({ ...DEFAULT_SCENARIO, name: 'Elect S4' }, 20)}`)
