@@ -80,6 +80,9 @@ export const createViolationKindFilter = (
   continueAfterDuplicate = true,
 ): ViolationFilter => ({ kinds: new Set([kind]), continueAfterDuplicate })
 
+/** What the search needs to drive a run, however that run is checked. */
+export type SteppedSimulation = Pick<SafetyCheckedSimulation, 'world' | 'advance' | 'advanceTo'>
+
 /** A simulation that is checked after every event and stops at the first violation that matches a filter. */
 export class SafetyCheckedSimulation {
   readonly world: World

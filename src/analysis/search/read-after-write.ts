@@ -5,7 +5,7 @@ import { MANUAL_CLIENT_ID } from '#core/simulation/clients.ts'
 import type { Host } from '#core/simulation/host.ts'
 import type { Intervention } from '#core/simulation/script.ts'
 import { isLeaderHost } from '../queries/world.ts'
-import type { SafetyCheckedSimulation } from './counterexample.ts'
+import type { SteppedSimulation } from './counterexample.ts'
 import type { CounterexampleSearchRng } from './random-actions.ts'
 
 /** How many events to wait for a second leader, and then for the reply to the write. */
@@ -19,7 +19,7 @@ const KEY = 'x'
  * @returns Whether the run goes on.
  */
 export function readAfterWrite(
-  run: SafetyCheckedSimulation,
+  run: SteppedSimulation,
   random: CounterexampleSearchRng,
   intervene: (intervention: Intervention) => boolean,
 ): boolean {

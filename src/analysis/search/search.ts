@@ -12,6 +12,7 @@ import {
   SafetyCheckedSimulation,
   SEARCHABLE_VIOLATION_KINDS,
   type SearchableViolationKind,
+  type SteppedSimulation,
   type ViolationFilter,
 } from './counterexample.ts'
 import { transferLate } from './late-transfer.ts'
@@ -111,7 +112,7 @@ export class CounterexampleSearch extends RandomScenarioSearch<Counterexample> {
   constructor(options: CounterexampleSearchOptions) {
     const filter = createFilter(options)
     super(options, (plan, random) => {
-      const { world, finding } = executePlan(plan, random, filter)
+      const { world, finding } = executeSearchPlan(plan, random, checkedBy(filter))
       const found = finding && {
         setup: world.setup,
         finding,
@@ -144,7 +145,7 @@ function planRecoveryFaults(
 ): { readonly setup: SimulationConfig; readonly events: number; readonly leavesMinorityDown: boolean } {
   // A latency of the search's own choosing could be too long for the cluster's timeouts.
   const settings = { ...plan.settings, latencyMin, latencyMax }
-  const { world } = executePlan({ ...plan, settings }, random, IGNORE_VIOLATIONS)
+  const { world } = executeSearchPlan({ ...plan, settings }, random, checkedBy(IGNORE_VIOLATIONS))
   // Likewise, its own range of timeouts could be too narrow for a bare majority to agree on one candidate.
   const leavesMinorityDown =
     settings.electionTimeoutMax === electionTimeoutMax && random.chance(MINORITY_DOWN_PERCENT)
@@ -219,16 +220,23 @@ const isEnabledByFaults = (
 /** The durations that the search's `Wait` action picks from, on the order of an election timeout. */
 const WAIT_MICROS = [50_000, 100_000, 200_000]
 
+/** Starts a run whose script grows while it runs. */
+export type StartRun<Run> = (setup: SimulationConfig & { readonly script: ScriptItem[] }) => Run
+
+const checkedBy =
+  (filter: ViolationFilter): StartRun<SafetyCheckedSimulation> =>
+  (setup) =>
+    new SafetyCheckedSimulation(setup, filter)
+
 /** Runs a plan, choosing each intervention from the current state and recording it in a replayable script. */
-function executePlan(
+export function executeSearchPlan<Run extends SteppedSimulation>(
   plan: CounterexampleSearchRunPlan,
   random: CounterexampleSearchRng,
-  filter: ViolationFilter,
-): SafetyCheckedSimulation {
+  start: StartRun<Run>,
+): Run {
   const { seed, servers, settings, actions, maxEventsBetweenActions, events } = plan
   const script: ScriptItem[] = []
-  const setup: SimulationConfig = { seed, servers, settings, initial: null, script }
-  const run = new SafetyCheckedSimulation(setup, filter)
+  const run = start({ seed, servers, settings, initial: null, script })
   const { world } = run
   const intervene = (intervention: Intervention): boolean => {
     script.push({ at: world.now, skip: world.eventsNow, act: intervention })

@@ -26,6 +26,8 @@ export const RandomPurpose = {
   Experiment: 15,
   /** Generates practice questions. */
   Practice: 29,
+  /** Seeds `Math.random` in a learner's program. */
+  Program: 30,
 } as const
 /** Identifies what a random number is used for, such as message latency or an election timeout. */
 export type RandomPurpose = (typeof RandomPurpose)[keyof typeof RandomPurpose]

@@ -98,6 +98,7 @@ export class World {
   skippedTerms: number
   /** The random seed. Initially the scenario's, but `reseed` can change it. */
   seed: number
+  private readonly step: typeof stepServer
   private readonly limits: RunLimits
   private readonly hasCommandsSentOnce: boolean
   private readonly serverContext: SimulatedRaftContext
@@ -110,7 +111,9 @@ export class World {
     staleReads: StaleReadDetector
   }
 
-  constructor(setup: SimulationConfig, limits = DEFAULT_RUN_LIMITS) {
+  /** @param step The implementation of Raft that the servers run. */
+  constructor(setup: SimulationConfig, limits = DEFAULT_RUN_LIMITS, step = stepServer) {
+    this.step = step
     this.setup = setup
     this.limits = limits
     this.skippedTerms = Math.max(0, ...(setup.initial ?? []).map(({ currentTerm }) => currentTerm))
@@ -254,7 +257,7 @@ export class World {
     const { electionDue, log, role } = server
     const { length } = log
     try {
-      stepServer(server, input, this.serverContext.forHost(host, this.observer?.step?.(host.id, input)))
+      this.step(server, input, this.serverContext.forHost(host, this.observer?.step?.(host.id, input)))
     } catch (error) {
       if (!(error instanceof AssertionFailedError) || !hasBrokenRaftAssumptions(this)) throw error
       throw new InvariantViolationError(server, { kind: 'Contradiction', assumed: error.assumed })

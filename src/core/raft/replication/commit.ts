@@ -152,15 +152,18 @@ export function applyCommitted(server: Server, context: RaftContext): void {
   const last = appliesUncommitted(server, context) ? lastIndex(server.log) : commitIndex
   if (last <= lastApplied) return
   context.rules?.report('server.apply', true, { commitIndex, lastApplied, to: last }, last > commitIndex)
-  while (server.lastApplied < last) {
-    server.lastApplied = logIndex(server.lastApplied + 1)
-    const entry = entryAt(server.log, server.lastApplied)
-    const outcome = applyEntry(server, entry)
-    reportOutcome(server, entry, outcome, context)
-    answerClient(server, entry, outcome, context)
-  }
+  while (server.lastApplied < last) applyNextEntry(server, context)
   context.out.fact({ kind: 'Applied', server: id, rule: '§5.3', first: logIndex(lastApplied + 1), last })
   scheduleCompactionIfNeeded(server, context)
+}
+
+/** Applies the entry after lastApplied, which must exist, and answers its client if this leader appended it. */
+export function applyNextEntry(server: Server, context: RaftContext): void {
+  server.lastApplied = logIndex(server.lastApplied + 1)
+  const entry = entryAt(server.log, server.lastApplied)
+  const outcome = applyEntry(server, entry)
+  reportOutcome(server, entry, outcome, context)
+  answerClient(server, entry, outcome, context)
 }
 
 /**
