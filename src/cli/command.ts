@@ -33,3 +33,6 @@ const escapeLines = (text: string): string => text.split('\n').map(escapeControl
 /** Formats a count with a regular English noun, as in `1 server` or `1,200 events`. */
 export const formatCount = (count: number, noun: string): string =>
   `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
+
+/** Returns the message of anything that was thrown. */
+export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))

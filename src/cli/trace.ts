@@ -19,7 +19,7 @@ import {
   TRACE_OUTCOME_TEXT,
 } from '#content/narration/trace/summary.ts'
 import { escapeControlChars } from '#core/base/visible.ts'
-import { formatCount, printError, printOutput, runCliCommand, UsageError } from './command.ts'
+import { formatCount, messageOf, printError, printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: trace FILE... [--merge] [--mapping FILE] [--json]
   FILE            a trace of a Raft program (docs/trace.md), or a log of etcd/raft or CCF; may be gzipped
@@ -49,8 +49,6 @@ async function main(args: readonly string[]): Promise<void> {
   }
   process.exitCode = code
 }
-
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
 function parseArguments(args: readonly string[]) {
   try {

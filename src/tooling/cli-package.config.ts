@@ -18,6 +18,11 @@ export default defineConfig({
       name: 'package-files',
       generateBundle() {
         this.emitFile({ type: 'asset', fileName: 'package.json', source: JSON.stringify(manifest, null, 2) })
+        // The interpreter of `lab` loads this file from beside its own code.
+        const wasm = readFileSync(
+          'node_modules/@jitl/quickjs-wasmfile-release-sync/dist/emscripten-module.wasm',
+        )
+        this.emitFile({ type: 'asset', fileName: 'emscripten-module.wasm', source: wasm })
         for (const fileName of ['LICENSE', 'README.md'])
           this.emitFile({ type: 'asset', fileName, source: readFileSync(fileName) })
       },

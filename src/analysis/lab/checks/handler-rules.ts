@@ -1,0 +1,245 @@
+// A trace shows neither timers nor disks, but the sandbox does. These rules test each call of a handler against the
+// parts of Figure 2 that the trace checker cannot see.
+
+import { dequal } from 'dequal'
+import type { PaperSection } from '#core/raft/model/paper-section.ts'
+import type { HandlerStep } from '../cluster/program-cluster.ts'
+import type { SentRequest } from '../sandbox/handler-call.ts'
+import { LAB_STAGE } from './stage.ts'
+
+/** The line at fault, and the values that the description of the violation needs. */
+interface HandlerViolation {
+  readonly line: number
+  readonly peer?: number
+  readonly index?: number
+  /** A variable, field or handler. */
+  readonly name?: string
+}
+
+/** Returns the highest index that a peer has acknowledged to the server in its current term. */
+type AcknowledgedIndex = (peer: number) => number
+
+interface HandlerRule {
+  readonly stage: number
+  readonly section: PaperSection
+  /** Returns `null` if the rule holds. */
+  check(step: HandlerStep, acknowledgedBy: AcknowledgedIndex): HandlerViolation | null
+}
+
+/** On election timeout: increment currentTerm. */
+function timeoutRaisesTerm({ handler, state, before, lines }: HandlerStep) {
+  if (handler !== 'onElectionTimeout' || state.currentTerm > before.currentTerm) return null
+  return { line: lines.first }
+}
+
+/** On election timeout: send RequestVote, with the new term, to all other servers. */
+function timeoutAsksForVotes({ handler, peers, sends, state, lines }: HandlerStep) {
+  if (handler !== 'onElectionTimeout') return null
+  const requests = sends.filter(
+    ({ kind, request }) => kind === 'RequestVote' && request.term === state.currentTerm,
+  )
+  const peer = peers.find((id) => !requests.some((sent) => sent.peer === id))
+  return peer === undefined ? null : { line: sends[0]?.line ?? lines.first, peer }
+}
+
+/** On election timeout: convert to candidate, and vote for self. */
+function timeoutMakesCandidate({ handler, server, state, lines }: HandlerStep) {
+  if (handler !== 'onElectionTimeout') return null
+  if (state.role === 'follower') return { line: lines.first, name: 'role' }
+  return state.votedFor === server ? null : { line: lines.votedFor ?? lines.first, name: 'votedFor' }
+}
+
+/** On election timeout: reset the election timer. */
+function timeoutResetsTimer({ handler, lines }: HandlerStep) {
+  return handler === 'onElectionTimeout' && lines.timer === undefined ? { line: lines.first } : null
+}
+
+/** Respond to RPCs. */
+const repliesIn =
+  (name: HandlerStep['handler']) =>
+  ({ handler, reply, lines }: HandlerStep) =>
+    handler === name && reply === null ? { line: lines.last, name } : null
+
+/** A request has all the arguments that Figure 2 lists. */
+const sendsFields =
+  (kind: SentRequest['kind'], names: readonly string[]) =>
+  ({ sends }: HandlerStep) => {
+    for (const { request, line } of sends.filter((sent) => sent.kind === kind)) {
+      const name = names.find((field) => !(field in request))
+      if (name !== undefined) return { line, name }
+    }
+    return null
+  }
+
+/** Only a leader sends AppendEntries. */
+function onlyLeaderSends({ sends, state, before }: HandlerStep) {
+  const led = (term: number) =>
+    [before, state].some(({ role, currentTerm }) => role === 'leader' && currentTerm === term)
+  const sent = sends.find(({ kind, request }) => kind === 'AppendEntries' && !led(request.term))
+  return sent === undefined ? null : { line: sent.line, peer: sent.peer }
+}
+
+/** Returns the sender, if a step grants it a vote or receives its AppendEntries in the current term. */
+function findReasonToWait({ message, reply, state }: HandlerStep): number | null {
+  if (message?.kind === 'RequestVote') return reply?.voteGranted ? message.from : null
+  return message?.kind === 'AppendEntries' && message.term === state.currentTerm ? message.from : null
+}
+
+/** Granting a vote resets the election timer. A repeated vote need not, and stepping down starts it anyway. */
+function voteResetsTimer(step: HandlerStep) {
+  const { handler, before, lines } = step
+  const peer = findReasonToWait(step)
+  if (handler !== 'onRequestVote' || peer === null || lines.votedFor === undefined) return null
+  return lines.timer === undefined && before.role !== 'leader' ? { line: lines.votedFor, peer } : null
+}
+
+/** AppendEntries from the current leader resets the election timer, whether or not the logs match. */
+function leaderResetsTimer(step: HandlerStep) {
+  const { handler, before, lines } = step
+  const peer = findReasonToWait(step)
+  if (handler !== 'onAppendEntries' || peer === null) return null
+  return lines.timer === undefined && before.role !== 'leader' ? { line: lines.last, peer } : null
+}
+
+/** No other request resets the timer. Many implementations do reset it in a new term, which is tolerated. */
+function refusalKeepsTimer(step: HandlerStep) {
+  const { message, reply, state, before, lines } = step
+  if (message === null || reply === null || lines.timer === undefined) return null
+  const hasReason = findReasonToWait(step) !== null || state.currentTerm > before.currentTerm
+  return hasReason ? null : { line: lines.timer, peer: message.from }
+}
+
+/** `onCommand` returns true only on a leader, and does so if it has appended the command. */
+function answersCommand({ handler, acceptsCommand, state, lines }: HandlerStep) {
+  if (handler !== 'onCommand') return null
+  const isWrong = acceptsCommand ? state.role !== 'leader' : lines.log !== undefined
+  return isWrong ? { line: lines.last } : null
+}
+
+/** Apply each entry once, in order. No-ops may be skipped. */
+function appliesNextEntry({ applies, before, state }: HandlerStep) {
+  let lastApplied: number = before.lastApplied
+  for (const { index, line } of applies) {
+    const skipsCommand = state.log
+      .slice(lastApplied + 1, index)
+      .some(({ command = null }) => command !== null)
+    if (index <= lastApplied || skipsCommand) return { line, index }
+    lastApplied = index
+  }
+  return null
+}
+
+/** Apply an entry only once it is committed. */
+function appliesCommittedEntry({ applies, state }: HandlerStep) {
+  return applies.find(({ index }) => index > state.commitIndex) ?? null
+}
+
+/** Apply the command that the log holds at that index. */
+function appliesLoggedCommand({ applies, state }: HandlerStep) {
+  return applies.find(({ index, command }) => !dequal(command, state.log[index]?.command ?? null)) ?? null
+}
+
+/**
+ * matchIndex is the highest entry known to be replicated on a server. Only a claim about the leader's own term can
+ * commit anything, so a lower one is tolerated.
+ */
+function matchIndexIsAcknowledged(
+  { matchIndexes, peers, state, lines }: HandlerStep,
+  acknowledgedBy: AcknowledgedIndex,
+) {
+  const lastOldIndex = state.log.findLastIndex(({ term }) => term < state.currentTerm)
+  for (const [i, peer] of peers.entries()) {
+    const index = matchIndexes[i] ?? 0
+    if (index > Math.max(lastOldIndex, acknowledgedBy(peer)))
+      return { line: lines.matchIndex ?? lines.role ?? lines.first, peer, index }
+  }
+  return null
+}
+
+/** Persistent state is updated on stable storage before a message that depends on it leaves. */
+function savesBeforeSending({ handler, reply, sends, state, disk, lines }: HandlerStep) {
+  if (reply === null && sends.length === 0) return null
+  const unsaved = (name: 'currentTerm' | 'votedFor') => ({ line: lines[name] ?? lines.last, name })
+  if (disk.currentTerm !== state.currentTerm) return unsaved('currentTerm')
+  const castsVote = handler === 'onElectionTimeout' || (handler === 'onRequestVote' && reply?.voteGranted)
+  return castsVote && disk.votedFor !== state.votedFor ? unsaved('votedFor') : null
+}
+
+/** An entry is saved before its copy counts toward a majority. A leader may send it earlier (Thesis §10.2.1). */
+function savesCountedEntries(step: HandlerStep, acknowledgedBy: AcknowledgedIndex) {
+  const { message, reply, peers, state, before, disk, lines } = step
+  const checkSaved = (index: number, line: number) =>
+    disk.log[index]?.term === state.log[index]?.term ? null : { line, index }
+  if (message?.kind === 'AppendEntries' && reply?.success)
+    return checkSaved(message.prevLogIndex + message.entries.length, lines.log ?? lines.last)
+  if (state.role !== 'leader' || state.commitIndex <= before.commitIndex) return null
+  const otherCopies = peers.filter((peer) => acknowledgedBy(peer) >= state.commitIndex).length
+  const needsOwnCopy = 2 * otherCopies <= peers.length + 1
+  return needsOwnCopy ? checkSaved(state.commitIndex, lines.commitIndex ?? lines.last) : null
+}
+
+const { askForVotes, vote, heartbeats, replicate, repair, keepCommitted, crash } = LAB_STAGE
+
+/** The rules for single calls of a handler. When a call breaks several, the first is reported. */
+export const HANDLER_RULES = {
+  TimeoutRaisesTerm: { stage: askForVotes, section: '§5.2', check: timeoutRaisesTerm },
+  TimeoutAsksForVotes: { stage: askForVotes, section: '§5.2', check: timeoutAsksForVotes },
+  TimeoutMakesCandidate: { stage: vote, section: '§5.2', check: timeoutMakesCandidate },
+  TimeoutResetsTimer: { stage: vote, section: '§5.2', check: timeoutResetsTimer },
+  RepliesToCandidate: { stage: vote, section: 'Fig. 2', check: repliesIn('onRequestVote') },
+  RepliesToLeader: { stage: heartbeats, section: 'Fig. 2', check: repliesIn('onAppendEntries') },
+  AppendEntriesIsComplete: {
+    stage: repair,
+    section: 'Fig. 2',
+    check: sendsFields('AppendEntries', ['prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit']),
+  },
+  RequestVoteIsComplete: {
+    stage: keepCommitted,
+    section: 'Fig. 2',
+    check: sendsFields('RequestVote', ['lastLogIndex', 'lastLogTerm']),
+  },
+  OnlyLeaderSends: { stage: heartbeats, section: '§5.2', check: onlyLeaderSends },
+  VoteResetsTimer: { stage: heartbeats, section: '§5.2', check: voteResetsTimer },
+  LeaderResetsTimer: { stage: heartbeats, section: '§5.2', check: leaderResetsTimer },
+  RefusalKeepsTimer: { stage: heartbeats, section: '§5.2', check: refusalKeepsTimer },
+  AnswersCommand: { stage: replicate, section: '§5.3', check: answersCommand },
+  AppliesNextEntry: { stage: replicate, section: '§5.3', check: appliesNextEntry },
+  AppliesCommittedEntry: { stage: replicate, section: '§5.3', check: appliesCommittedEntry },
+  AppliesLoggedCommand: { stage: replicate, section: '§5.3', check: appliesLoggedCommand },
+  MatchIndexIsAcknowledged: { stage: replicate, section: '§5.3', check: matchIndexIsAcknowledged },
+  SavesBeforeSending: { stage: crash, section: 'Fig. 2', check: savesBeforeSending },
+  SavesCountedEntries: { stage: crash, section: 'Fig. 2', check: savesCountedEntries },
+} satisfies Record<string, HandlerRule>
+
+/** The name of a rule for single calls of a handler. */
+type HandlerRuleId = keyof typeof HANDLER_RULES
+
+/** A violation of one of those rules by a server. */
+export interface HandlerFinding extends HandlerViolation {
+  readonly rule: HandlerRuleId
+  readonly server: number
+}
+
+/** Returns a function that checks the calls of one run, in order, against the rules up to `stage`. */
+export function createHandlerChecker(stage: number): (step: HandlerStep) => HandlerFinding | null {
+  const rules = Object.entries<HandlerRule>(HANDLER_RULES).filter(([, rule]) => rule.stage <= stage)
+  const acknowledged = new Map<number, Map<number, number>>()
+  return (step) => {
+    const { server, message, state, before } = step
+    const byPeer =
+      (state.currentTerm === before.currentTerm && acknowledged.get(server)) || new Map<number, number>()
+    acknowledged.set(server, byPeer)
+    const acknowledgedBy = (peer: number) => byPeer.get(peer) ?? 0
+    if (
+      message?.kind === 'AppendEntriesReply' &&
+      message.success &&
+      message.requestTerm === state.currentTerm
+    )
+      byPeer.set(message.from, Math.max(acknowledgedBy(message.from), message.lastVouchedIndex))
+    for (const [rule, { check }] of rules) {
+      const violation = check(step, acknowledgedBy)
+      if (violation !== null) return { ...violation, rule: rule as HandlerRuleId, server }
+    }
+    return null
+  }
+}

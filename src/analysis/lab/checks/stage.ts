@@ -1,0 +1,11 @@
+/** The stages of Build Raft. A rule is checked from the stage that teaches it onward. */
+export const LAB_STAGE = {
+  askForVotes: 1,
+  vote: 2,
+  heartbeats: 3,
+  replicate: 4,
+  repair: 5,
+  keepCommitted: 6,
+  crash: 7,
+  badNetwork: 8,
+} as const

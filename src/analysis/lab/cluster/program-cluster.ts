@@ -1,0 +1,178 @@
+// Runs a learner's program in place of the built-in Raft. The program owns the state, and after each of its handlers
+// that state is copied into the simulator's `Server`. The timers, the store and the replies to clients stay here.
+
+import { logIndex, micros, NEVER, serverId, term } from '#core/base/ids.ts'
+import { RandomPurpose, randomUint32 } from '#core/base/random.ts'
+import { setElectionTimer } from '#core/raft/election/election-timer.ts'
+import { rejectClientRequest } from '#core/raft/election/terms.ts'
+import { isKeyValueCommand } from '#core/raft/model/commands.ts'
+import type { RaftContext } from '#core/raft/model/effects.ts'
+import { appendToLog, entriesBetween, type Log, lastIndex } from '#core/raft/model/log.ts'
+import type { Message, ServerMessage } from '#core/raft/model/messages.ts'
+import type { Server } from '#core/raft/model/server.ts'
+import { applyNextEntry } from '#core/raft/replication/commit.ts'
+import type { ServerInput } from '#core/raft/step.ts'
+import type {
+  HandlerCall,
+  HandlerName,
+  HandlerResult,
+  ProgramState,
+  SavedState,
+} from '../sandbox/handler-call.ts'
+import type { ProgramSandbox } from '../sandbox/sandbox.ts'
+import { CommandTable } from './command-table.ts'
+import { toSimulatedReply, toSimulatedRequest } from './messages.ts'
+
+/** One call of a handler in a run, with what is needed to check it. */
+export interface HandlerStep extends HandlerResult {
+  readonly server: number
+  readonly peers: readonly number[]
+  readonly handler: HandlerName
+  readonly message: ServerMessage | null
+  /** The server's variables before the call. */
+  readonly before: Pick<Server, 'currentTerm' | 'role' | 'commitIndex' | 'lastApplied'>
+  /** What the server would restart with after the call. */
+  readonly disk: SavedState
+}
+
+type Invocation = Omit<HandlerCall, 'server'>
+
+const EMPTY_DISK: SavedState = { currentTerm: 0, votedFor: null, log: [{ term: 0 }] }
+
+/** The servers of one run. Their state is inside the sandbox, so the run can only move forward. */
+export class ProgramCluster {
+  private readonly sandbox: ProgramSandbox
+  private readonly seed: number
+  private readonly onStep: (step: HandlerStep) => void
+  private readonly commands = new CommandTable()
+  private readonly disks = new Map<number, SavedState>()
+  /** What each message in flight calls when it arrives. The arguments keep the program's own fields. */
+  private readonly deliveries = new WeakMap<Message, Invocation>()
+
+  constructor(sandbox: ProgramSandbox, seed: number, onStep: (step: HandlerStep) => void) {
+    this.sandbox = sandbox
+    this.seed = seed
+    this.onStep = onStep
+  }
+
+  /**
+   * Takes the place of `stepServer`. Inputs that Figure 2 does not have are ignored.
+   * @throws ProgramError if the program fails. `server` is then unchanged.
+   */
+  step(server: Server, input: ServerInput, context: RaftContext): void {
+    const invocation = this.chooseHandler(server, input, context)
+    if (invocation === null) return
+    const { id, currentTerm, role, commitIndex, lastApplied } = server
+    const peers = server.peers.map((peer) => peer.id)
+    const result = this.sandbox.call({ server: id, ...invocation }, peers)
+    if (result.saved !== null) this.disks.set(id, result.saved)
+    const step: HandlerStep = {
+      ...result,
+      server: id,
+      peers,
+      handler: invocation.handler,
+      message: input.kind === 'Message' ? input.message : null,
+      before: { currentTerm, role, commitIndex, lastApplied },
+      disk: this.disks.get(id) ?? EMPTY_DISK,
+    }
+    this.copyState(server, step)
+    updateTimers(server, step, context)
+    this.sendMessages(server, step, invocation, context)
+    const lastToApply = Math.min(step.applies.at(-1)?.index ?? 0, server.log.length)
+    while (server.lastApplied < lastToApply) applyNextEntry(server, context)
+    this.onStep(step)
+  }
+
+  private chooseHandler(server: Server, input: ServerInput, { now }: RaftContext): Invocation | null {
+    const isLeader = server.role === 'leader'
+    switch (input.kind) {
+      case 'Started':
+        if (server.currentTerm > 0) this.disks.set(server.id, this.encodeInitialState(server))
+        return this.start(server, now)
+      case 'Restarted':
+        return this.start(server, now)
+      case 'Tick':
+        return { handler: isLeader ? 'onHeartbeatTimeout' : 'onElectionTimeout', args: [] }
+      case 'ElectionTimeout':
+        return isLeader ? null : { handler: 'onElectionTimeout', args: [] }
+      case 'Heartbeat':
+        return isLeader ? { handler: 'onHeartbeatTimeout', args: [] } : null
+      case 'Message':
+        return this.receive(input.message)
+      default:
+        return null
+    }
+  }
+
+  private encodeInitialState({ currentTerm, votedFor, log }: Server): SavedState {
+    const entries = entriesBetween(log, logIndex(1), lastIndex(log))
+    const encoded = entries.map((entry) => ({ term: entry.term, command: this.commands.encode(entry) }))
+    return { currentTerm, votedFor, log: [...EMPTY_DISK.log, ...encoded] }
+  }
+
+  private start({ id, peers }: Server, now: number): Invocation {
+    const seed = randomUint32(this.seed, RandomPurpose.Program, id, now)
+    const saved = this.disks.get(id) ?? null
+    return { handler: 'onStart', args: [], start: { peers: peers.map((peer) => peer.id), seed, saved } }
+  }
+
+  private receive(message: ServerMessage): Invocation | null {
+    if (message.kind !== 'ClientRequest') return this.deliveries.get(message) ?? null
+    const { from: client, serial, session, firstOpen, command } = message
+    if (!isKeyValueCommand(command)) return null
+    return {
+      handler: 'onCommand',
+      args: [this.commands.encode({ command, request: { client, serial, session, firstOpen } })],
+    }
+  }
+
+  private copyState(server: Server, { state, message }: HandlerStep): void {
+    if (state.currentTerm !== server.currentTerm || server.leaderId === server.id) server.leaderId = null
+    if (message?.kind === 'AppendEntries' && message.term === state.currentTerm)
+      server.leaderId = message.from
+    if (state.role === 'leader') server.leaderId = server.id
+    server.currentTerm = term(state.currentTerm)
+    server.votedFor = state.votedFor === null ? null : serverId(state.votedFor)
+    server.role = state.role
+    server.commitIndex = logIndex(state.commitIndex)
+    this.copyLog(server.log, state)
+  }
+
+  /** Appending keeps the entries that are unchanged, so that observers see only real changes. */
+  private copyLog(log: Log, state: ProgramState): void {
+    log.length = 0
+    for (const [index, entry] of state.log.entries())
+      if (index > 0) appendToLog(log, this.commands.decode(entry, index))
+  }
+
+  private sendMessages(server: Server, step: HandlerStep, { args }: Invocation, context: RaftContext): void {
+    const send = (message: Message, invocation: Invocation) => {
+      this.deliveries.set(message, invocation)
+      context.out.send(message)
+    }
+    for (const sent of step.sends)
+      send(toSimulatedRequest(server, sent, this.commands), {
+        handler: `on${sent.kind}`,
+        args: [sent.request],
+      })
+    const { message, reply } = step
+    if (message?.kind === 'ClientRequest' && !step.acceptsCommand)
+      rejectClientRequest(server, { client: message.from, serial: message.serial }, server.leaderId, context)
+    if (reply !== null && (message?.kind === 'RequestVote' || message?.kind === 'AppendEntries'))
+      send(toSimulatedReply(message, reply, server.leaderId), {
+        handler: `on${message.kind}Reply`,
+        args: [server.id, ...args, reply],
+      })
+  }
+}
+
+/** The election timer fires once. It starts at boot and on stepping down, and only a leader has heartbeats. */
+function updateTimers(server: Server, { handler, before, lines }: HandlerStep, context: RaftContext): void {
+  const isLeader = server.role === 'leader'
+  const changesOffice = isLeader !== (before.role === 'leader')
+  if (handler === 'onElectionTimeout') server.electionDue = NEVER
+  if (handler === 'onStart' || changesOffice || lines.timer !== undefined) setElectionTimer(server, context)
+  if (!changesOffice && handler !== 'onHeartbeatTimeout') return
+  const due = isLeader ? micros(context.now + context.settings.heartbeatInterval) : NEVER
+  for (const peer of server.peers) peer.heartbeatDue = due
+}

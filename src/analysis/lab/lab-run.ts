@@ -1,0 +1,126 @@
+import { millis } from '#core/base/ids.ts'
+import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/script.ts'
+import { World } from '#core/simulation/world.ts'
+import { DEFAULT_RUN_LIMITS } from '#core/simulation/world-state.ts'
+import { TraceWriter } from '../trace/writing/trace-writer.ts'
+import { createHandlerChecker, type HandlerFinding } from './checks/handler-rules.ts'
+import { findBrokenTraceRule, type TracedCall, type TracedFinding } from './checks/trace-rules.ts'
+import { type HandlerStep, ProgramCluster } from './cluster/program-cluster.ts'
+import type { HandlerName } from './sandbox/handler-call.ts'
+import { ProgramError, type ProgramFault } from './sandbox/program-error.ts'
+import type { ProgramSandbox } from './sandbox/sandbox.ts'
+
+/** Each way in which a cluster can fail to make progress, and the handler that is likeliest to be at fault. */
+const HANDLER_BY_STALL = {
+  noLeader: 'onRequestVoteReply',
+  leaderDeposed: 'onHeartbeatTimeout',
+  notAppended: 'onCommand',
+  notReplicated: 'onAppendEntriesReply',
+  notCommitted: 'onAppendEntriesReply',
+  commitNotLearned: 'onAppendEntries',
+  notAppliedByLeader: 'onAppendEntriesReply',
+  notAppliedByFollower: 'onAppendEntries',
+  flood: 'onAppendEntriesReply',
+} as const satisfies Record<string, HandlerName>
+
+/** A way in which a learner's cluster fails to make progress, with the server concerned if there is one. */
+export interface LabStall {
+  readonly stall: keyof typeof HANDLER_BY_STALL
+  readonly server?: number
+}
+
+/** Why a run of a learner's program failed. `line` counts from 1 in the program. */
+export type LabFailure = { readonly line: number } & (
+  | { readonly kind: 'error'; readonly fault: ProgramFault }
+  | ({ readonly kind: 'handler' } & HandlerFinding)
+  | ({ readonly kind: 'trace' } & TracedFinding)
+  | ({ readonly kind: 'stall' } & LabStall)
+)
+
+/** A correct program needs a few thousand events in the longest run. */
+const MAX_EVENTS = 20_000
+
+/** A simulation of a learner's program. It stops at the first failure, after which its methods do nothing. */
+export class LabRun {
+  readonly world: World
+  private readonly sandbox: ProgramSandbox
+  private readonly stage: number
+  private readonly script: ScriptItem[]
+  private readonly writer: TraceWriter
+  private readonly calls: TracedCall[] = []
+  private lastStep: HandlerStep | null = null
+  private failure: LabFailure | null = null
+
+  /** The run is checked against the rules up to `stage`. Its interventions are added to `setup.script`. */
+  constructor(
+    sandbox: ProgramSandbox,
+    stage: number,
+    setup: SimulationConfig & { readonly script: ScriptItem[] },
+  ) {
+    this.sandbox = sandbox
+    this.stage = stage
+    this.script = setup.script
+    const latestSteps = new Map<number, HandlerStep>()
+    const checkHandler = createHandlerChecker(stage)
+    const cluster = new ProgramCluster(sandbox, setup.seed, (step) => {
+      latestSteps.set(step.server, step)
+      this.lastStep = step
+      const finding = checkHandler(step)
+      if (finding !== null) this.failure = { kind: 'handler', ...finding }
+    })
+    this.world = new World(setup, DEFAULT_RUN_LIMITS, (server, input, context) => {
+      try {
+        if (this.failure === null) cluster.step(server, input, context)
+      } catch (error) {
+        if (!(error instanceof ProgramError)) throw error
+        this.failure = { kind: 'error', fault: error.fault, line: error.line }
+      }
+    })
+    this.writer = new TraceWriter(this.world, (output) => {
+      const step = latestSteps.get(output.node)
+      // A handler that throws leaves its message unhandled, which would look like a broken rule.
+      if (step !== undefined && this.failure?.kind !== 'error') this.calls.push({ output, step })
+    })
+    this.world.observer = this.writer
+  }
+
+  /** Executes at most the given number of events. Returns false if the run has failed. */
+  advance(events: number): boolean {
+    const { world } = this
+    for (let i = 0; i < events && this.failure === null && world.advance(); i++)
+      if (world.halted !== null || world.events > MAX_EVENTS) this.fail({ stall: 'flood' })
+    return this.failure === null
+  }
+
+  /** Like `advance`, but also stops at the given time (µs), or as soon as `isDone`. */
+  advanceTo(at: number, events: number, isDone = () => false): boolean {
+    for (let i = 0; i < events && this.world.nextAt() <= at && !isDone(); i++) if (!this.advance(1)) break
+    return this.failure === null
+  }
+
+  /** Runs for at most `ms` of simulated time, until a condition holds. Returns whether it does. */
+  wait(ms: number, isDone = () => false): boolean {
+    return this.advanceTo(this.world.now + millis(ms), MAX_EVENTS + 1, isDone) && isDone()
+  }
+
+  /** Executes interventions now. The script so far must have been played. */
+  intervene(...interventions: readonly Intervention[]): void {
+    for (const act of interventions) {
+      this.script.push({ at: this.world.now, skip: this.world.eventsNow, act })
+      this.advance(1)
+    }
+  }
+
+  /** Ends the run for lack of progress, unless it has failed already. */
+  fail(stall: LabStall): void {
+    this.failure ??= { kind: 'stall', ...stall, line: this.sandbox.lineOf(HANDLER_BY_STALL[stall.stall]) }
+  }
+
+  /** Ends the run, and returns its first failure. An exception or a stall often follows from an earlier broken rule. */
+  finish(): LabFailure | null {
+    this.writer.end()
+    const broken = findBrokenTraceRule(this.calls, this.stage)
+    const isSameCall = this.failure?.kind === 'handler' && broken?.step === this.lastStep
+    return broken === null || isSameCall ? this.failure : { kind: 'trace', ...broken }
+  }
+}

@@ -1,0 +1,91 @@
+/**
+ * The source of the code that runs beside a learner's program, inside the interpreter. It provides `Server`
+ * (docs/build-raft.md), and evaluates to `{ probe, call }`. `call` takes the program and a `HandlerCall` as JSON, and
+ * returns a `HandlerResult` as JSON. The program can tamper with all of this, so the host trusts none of it.
+ */
+export const GUEST_RUNTIME = `(() => {
+  'use strict'
+  const { parse, stringify } = JSON
+  const instances = []
+  let instance, result, seen, isWatching = false
+
+  const copy = (value) => parse(stringify(value) ?? 'null')
+  const matchOf = ({ matchIndex }, peer) => (matchIndex instanceof Map ? matchIndex.get(peer) : matchIndex?.[peer])
+
+  const note = (name, value, line) => {
+    if (Object.is(seen[name], value)) return
+    seen[name] = value
+    result.lines[name] = line
+  }
+  const probe = Object.seal({
+    line: 1,
+    after(line) {
+      if (!isWatching) return
+      // A getter is instrumented too.
+      isWatching = false
+      const { currentTerm, votedFor, role, commitIndex, log } = instance.server
+      if (currentTerm !== seen.currentTerm) note('currentTerm', currentTerm, line)
+      if (votedFor !== seen.votedFor) note('votedFor', votedFor, line)
+      if (role !== seen.role) note('role', role, line)
+      if (commitIndex !== seen.commitIndex) note('commitIndex', commitIndex, line)
+      if (log?.length < seen.log) result.lines.truncate = line
+      if (log?.length !== seen.log) note('log', log?.length, line)
+      if (seen.peer) note('matchIndex', matchOf(instance.server, seen.peer), line)
+      probe.line = line
+      isWatching = true
+    },
+  })
+
+  const send = (kind, peer, request) => void result.sends.push({ kind, peer, request: copy(request), line: probe.line })
+  class Server {
+    id = instance.id
+    peers = [...instance.peers]
+    sendRequestVote(peer, request) { send('RequestVote', peer, request) }
+    sendAppendEntries(peer, request) { send('AppendEntries', peer, request) }
+    resetElectionTimer() { result.lines.timer = probe.line }
+    persist() { result.saved = stringify({ currentTerm: this.currentTerm, votedFor: this.votedFor, log: this.log }) }
+    apply(index, command) { result.applies.push({ index, command: copy(command), line: probe.line }) }
+  }
+
+  // Each server evaluates the program for itself, so that its top-level variables are its own and a crash resets them.
+  function boot(program, id, { peers, seed, saved }) {
+    instance = instances[id] = { id, peers, seed }
+    const Raft = program(Server, probe)
+    if (!(Raft?.prototype instanceof Server)) return false
+    const server = (instance.server = new Raft())
+    const defaults = { currentTerm: 0, votedFor: null, log: [{ term: 0 }], role: 'follower', commitIndex: 0 }
+    for (const name in defaults) if (!(name in server)) server[name] = defaults[name]
+    Object.assign(server, saved)
+    result.saved = undefined
+    return true
+  }
+
+  function call(program, json) {
+    const { server: id, handler, args, start, line } = parse(json)
+    isWatching = false
+    result = { sends: [], applies: [], lines: {} }
+    if (start && !boot(program, id, start)) return '{"fault":"noClass"}'
+    instance = instances[id]
+    const { server, peers } = instance
+    seen = { peer: handler === 'onAppendEntriesReply' && args[0] }
+    isWatching = true
+    probe.after(line)
+    result.lines = {}
+    result.returned = server[handler]?.(...args)
+    isWatching = false
+    result.lines.last = probe.line
+    if (result.returned instanceof Promise) return '{"fault":"async"}'
+    if (!/^on(RequestVote|AppendEntries|Command)$/.test(handler)) result.returned = undefined
+    const { currentTerm, votedFor, role, commitIndex, log } = server
+    result.state = { currentTerm, votedFor, role, commitIndex, log }
+    if (role === 'leader') result.matchIndexes = peers.map((peer) => matchOf(server, peer))
+    return stringify(result)
+  }
+
+  // A run depends only on its scenario: no clock, no garbage collector to observe, and seeded random numbers.
+  for (const name of ['Date', 'WeakRef', 'FinalizationRegistry']) delete globalThis[name]
+  Math.random = () => (instance.seed = (Math.imul(instance.seed, 1664525) + 1013904223) >>> 0) / 2 ** 32
+  globalThis.console = { log() {}, debug() {}, info() {}, warn() {}, error() {}, assert() {} }
+  Object.preventExtensions(globalThis)
+  return { probe, call }
+})()`

@@ -1,0 +1,240 @@
+// The data that crosses the boundary of the sandbox, and the validation of everything that comes out of it.
+
+import { ProgramError, type ProgramFault } from './program-error.ts'
+
+/** The methods that the simulator calls on a learner's server (docs/build-raft.md). */
+export type HandlerName =
+  'onStart' | 'onElectionTimeout' | 'onHeartbeatTimeout' | 'onCommand' | `on${RpcKind}` | `on${RpcKind}Reply`
+
+type RpcKind = 'RequestVote' | 'AppendEntries'
+
+/** A call of one handler. With `start`, the server is first created and given its saved state. */
+export interface HandlerCall {
+  readonly server: number
+  readonly handler: HandlerName
+  readonly args: readonly unknown[]
+  readonly start?: {
+    readonly peers: readonly number[]
+    readonly seed: number
+    readonly saved: SavedState | null
+  }
+}
+
+/** A log entry as a program sees it. Like messages, it may have further fields. */
+export interface ProgramEntry {
+  readonly term: number
+  readonly command?: unknown
+}
+
+/** What `persist()` saves. `log[0]` is a placeholder. */
+export interface SavedState {
+  readonly currentTerm: number
+  readonly votedFor: number | null
+  readonly log: readonly ProgramEntry[]
+}
+
+/** The fields of a program's server that the simulator reads. */
+export interface ProgramState extends SavedState {
+  readonly role: 'follower' | 'candidate' | 'leader'
+  readonly commitIndex: number
+}
+
+const REQUEST_INTEGERS = [
+  'lastLogIndex',
+  'lastLogTerm',
+  'prevLogIndex',
+  'prevLogTerm',
+  'leaderCommit',
+] as const
+
+/** A request of either kind. In the early stages, a program may leave out all but the term. */
+type ProgramRequest = { readonly term: number; readonly entries?: readonly ProgramEntry[] } & {
+  readonly [Name in (typeof REQUEST_INTEGERS)[number]]?: number
+}
+
+/** A reply of either kind. */
+export interface ProgramReply {
+  readonly term: number
+  readonly voteGranted?: boolean
+  readonly success?: boolean
+}
+
+/** A request that a handler sent at `line`. */
+export interface SentRequest {
+  readonly kind: RpcKind
+  readonly peer: number
+  readonly request: ProgramRequest
+  readonly line: number
+}
+
+/** What a line can do: change a variable, shorten the log or reset the election timer. */
+export type LineEffect = keyof ProgramState | 'matchIndex' | 'truncate' | 'timer'
+
+/** Everything that one call of a handler did. */
+export interface HandlerResult {
+  readonly state: ProgramState
+  /** A leader's matchIndex for each peer, in order, with 0 where it has none. */
+  readonly matchIndexes: readonly number[]
+  /** The state at the last call of `persist()`, if there was one. */
+  readonly saved: SavedState | null
+  readonly sends: readonly SentRequest[]
+  readonly applies: readonly { readonly index: number; readonly command: unknown; readonly line: number }[]
+  readonly reply: ProgramReply | null
+  /** What `onCommand` returned, if that was a Boolean. */
+  readonly acceptsCommand: boolean | null
+  /** The handler's first and last lines to run, and the last line that had each effect. */
+  readonly lines: { readonly first: number; readonly last: number } & {
+    readonly [Effect in LineEffect]?: number
+  }
+}
+
+const MAX_SENDS_PER_CALL = 200
+const MAX_LOG_LENGTH = 500
+const MAX_INTEGER = 1e9
+const MAX_VALUE_LENGTH = 60
+
+interface CallSite {
+  readonly call: HandlerCall
+  readonly peers: readonly number[]
+  /** The line of the handler. */
+  readonly line: number
+  readonly memberLines: ReadonlyMap<string, number>
+}
+
+/**
+ * Reads the JSON that the guest runtime returns for a call.
+ * @throws ProgramError at the first value that the API does not allow.
+ */
+export function parseHandlerResult(
+  json: string,
+  { call, peers, line, memberLines }: CallSite,
+): HandlerResult {
+  const atHandler = new ValueReader(line)
+  const {
+    fault,
+    state,
+    saved,
+    sends,
+    applies,
+    returned,
+    matchIndexes,
+    lines: reported,
+  } = atHandler.json(json)
+  if (fault === 'noClass' || fault === 'async') throw new ProgramError({ kind: fault }, line)
+  const effects = Object.entries(atHandler.object('lines', reported)).filter(([, value]) => isInteger(value))
+  const lines: HandlerResult['lines'] = { last: line, ...Object.fromEntries(effects), first: line }
+  const atEnd = new ValueReader(lines.last)
+  const at = (name: keyof ProgramState) =>
+    new ValueReader(lines[name] ?? (call.start && memberLines.get(name)) ?? line)
+  const readSaved = ({ currentTerm, votedFor, log }: Fields): SavedState => ({
+    currentTerm: at('currentTerm').integer('currentTerm', currentTerm),
+    votedFor: at('votedFor').oneOf('votedFor', votedFor, [null, call.server, ...peers], 'vote'),
+    log: at('log').log(log),
+  })
+  const fields = atEnd.object('state', state)
+  return {
+    state: {
+      ...readSaved(fields),
+      role: at('role').oneOf('role', fields['role'], ['follower', 'candidate', 'leader'] as const, 'role'),
+      commitIndex: at('commitIndex').integer('commitIndex', fields['commitIndex']),
+    },
+    matchIndexes: Array.isArray(matchIndexes)
+      ? matchIndexes.map((index) => (isInteger(index) ? index : 0))
+      : [],
+    saved: typeof saved === 'string' ? readSaved(atEnd.json(saved)) : null,
+    sends: atEnd.objects('sends', sends, MAX_SENDS_PER_CALL).map((send) => readSend(send, peers)),
+    applies: atEnd.objects('applies', applies, MAX_LOG_LENGTH).map(readApply),
+    reply: readReply(returned, call.handler, atEnd),
+    acceptsCommand: typeof returned === 'boolean' ? returned : null,
+    lines,
+  }
+}
+
+function readSend({ kind, peer, request, line }: Fields, peers: readonly number[]): SentRequest {
+  const read = new ValueReader(line)
+  const fields = read.object('request', request)
+  for (const name of REQUEST_INTEGERS) if (name in fields) read.integer(`request.${name}`, fields[name])
+  if ('entries' in fields) read.entries('request.entries', fields['entries'])
+  return {
+    kind: kind === 'RequestVote' ? kind : 'AppendEntries',
+    // The keys of an object such as nextIndex are strings.
+    peer: read.oneOf('peer', typeof peer === 'string' ? Number(peer) || peer : peer, peers, 'peer'),
+    request: { ...fields, term: read.integer('request.term', fields['term']) },
+    line: read.line,
+  }
+}
+
+function readApply({ index, command, line }: Fields): HandlerResult['applies'][number] {
+  const read = new ValueReader(line)
+  return { index: read.integer('index', index), command, line: read.line }
+}
+
+function readReply(returned: unknown, handler: HandlerName, read: ValueReader): ProgramReply | null {
+  if (returned === undefined || (handler !== 'onRequestVote' && handler !== 'onAppendEntries')) return null
+  const fields = read.object('reply', returned)
+  const outcome = handler === 'onRequestVote' ? 'voteGranted' : 'success'
+  read.oneOf(`reply.${outcome}`, fields[outcome], [true, false], 'boolean')
+  return { ...fields, term: read.integer('reply.term', fields['term']) }
+}
+
+type Fields = Readonly<Record<string, unknown>>
+type Expectation = Extract<ProgramFault, { kind: 'malformed' }>['expected']
+
+const isInteger = (value: unknown): value is number =>
+  typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= MAX_INTEGER
+
+/** Checks the values that one line of a program has produced. Each method returns its value, or throws. */
+class ValueReader {
+  readonly line: number
+
+  constructor(line: unknown) {
+    this.line = isInteger(line) ? line : 1
+  }
+
+  integer(name: string, value: unknown): number {
+    return isInteger(value) ? value : this.reject(name, value, 'integer')
+  }
+
+  oneOf<Value>(name: string, value: unknown, allowed: readonly Value[], expected: Expectation): Value {
+    return allowed.includes(value as Value) ? (value as Value) : this.reject(name, value, expected)
+  }
+
+  object(name: string, value: unknown): Fields {
+    return typeof value === 'object' && value !== null
+      ? (value as Fields)
+      : this.reject(name, value, 'object')
+  }
+
+  objects(name: string, value: unknown, maxLength: number): Fields[] {
+    if (!Array.isArray(value)) return this.reject(name, value, 'array')
+    if (value.length > maxLength) throw new ProgramError({ kind: 'tooLarge' }, this.line)
+    return value.map((item, i) => this.object(`${name}[${i}]`, item))
+  }
+
+  entries(name: string, value: unknown): readonly ProgramEntry[] {
+    this.objects(name, value, MAX_LOG_LENGTH).forEach(({ term }, i) => {
+      this.integer(`${name}[${i}].term`, term)
+    })
+    return value as ProgramEntry[]
+  }
+
+  log(value: unknown): readonly ProgramEntry[] {
+    const log = this.entries('log', value)
+    return log[0]?.term === 0 ? log : this.reject('log[0]', log[0], 'placeholder')
+  }
+
+  json(text: string): Fields {
+    // The interpreter returns an empty string if it has no memory left for the real one.
+    if (text === '') throw new ProgramError({ kind: 'outOfMemory' }, this.line)
+    try {
+      return this.object('state', JSON.parse(text))
+    } catch {
+      return this.reject('state', text, 'object')
+    }
+  }
+
+  private reject(name: string, value: unknown, expected: Expectation): never {
+    const text = String(JSON.stringify(value)).slice(0, MAX_VALUE_LENGTH)
+    throw new ProgramError({ kind: 'malformed', name, value: text, expected }, this.line)
+  }
+}

@@ -1,0 +1,23 @@
+/** Why a learner's program cannot go on. Texts come from the program or its parser, and are not translated. */
+export type ProgramFault =
+  | { readonly kind: 'syntax' | 'exception'; readonly message: string }
+  | { readonly kind: 'noClass' | 'tooSlow' | 'outOfMemory' | 'tooDeep' | 'tooLarge' | 'async' }
+  | {
+      readonly kind: 'malformed'
+      /** The expression at fault, such as `reply.term`. */
+      readonly name: string
+      readonly value: string
+      readonly expected: 'integer' | 'boolean' | 'object' | 'array' | 'peer' | 'vote' | 'role' | 'placeholder'
+    }
+
+/** Ends a run because of the learner's program. `line` counts from 1 in its source. */
+export class ProgramError extends Error {
+  readonly fault: ProgramFault
+  readonly line: number
+
+  constructor(fault: ProgramFault, line: number) {
+    super(`${fault.kind} at line ${line}`)
+    this.fault = fault
+    this.line = line
+  }
+}

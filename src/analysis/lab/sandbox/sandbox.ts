@@ -1,0 +1,134 @@
+// A learner's program may be half-written or hostile. It runs in QuickJS, compiled to WebAssembly, which is given no
+// function of the host at all. Only JSON text goes in and out.
+
+import variant from '@jitl/quickjs-wasmfile-release-sync'
+import {
+  newQuickJSWASMModuleFromVariant,
+  newVariant,
+  type QuickJSContext,
+  type QuickJSHandle,
+} from 'quickjs-emscripten-core'
+import { GUEST_RUNTIME } from './guest-runtime.ts'
+import { type HandlerCall, type HandlerName, type HandlerResult, parseHandlerResult } from './handler-call.ts'
+import { instrumentProgram, PROBE } from './instrument.ts'
+import { ProgramError, type ProgramFault } from './program-error.ts'
+
+// This layer is compiled without the types of any platform, but all of them have WebAssembly.
+declare const WebAssembly: {
+  readonly Memory: new (pages: typeof MEMORY_PAGES) => never
+  readonly RuntimeError: ErrorConstructor
+}
+
+const FILE_NAME = 'raft.js'
+const MAX_SOURCE_LENGTH = 100_000
+const MAX_RESULT_LENGTH = 100_000
+const MAX_MESSAGE_LENGTH = 200
+const MAX_STACK_BYTES = 128 * 1024
+/** In pages of 64 kB. The interpreter's own memory limit does not cover every allocation, but this one does. */
+const MEMORY_PAGES = { initial: 256, maximum: 1024 }
+/** The interpreter polls about every 10,000 jumps or calls. Counting polls instead of time keeps a verdict repeatable. */
+const MAX_POLLS_PER_CALL = 100
+const MAX_POLLS = 10_000
+
+/** One learner's program, with an instance for each server. After a `ProgramError`, it must not be called again. */
+export class ProgramSandbox {
+  private readonly context: QuickJSContext
+  private readonly probe: QuickJSHandle
+  private readonly guestCall: QuickJSHandle
+  private readonly program: QuickJSHandle
+  private readonly memberLines: ReadonlyMap<string, number>
+  private polls = 0
+  private pollLimit = MAX_POLLS_PER_CALL
+
+  /**
+   * Compiles a program in an interpreter of its own, whose memory is freed along with the sandbox.
+   * @throws ProgramError if the source is too long or not valid JavaScript.
+   */
+  static async load(source: string): Promise<ProgramSandbox> {
+    if (source.length > MAX_SOURCE_LENGTH) throw new ProgramError({ kind: 'tooLarge' }, 1)
+    const wasmMemory = new WebAssembly.Memory(MEMORY_PAGES)
+    const interpreter = await newQuickJSWASMModuleFromVariant(newVariant(variant, { wasmMemory }))
+    return new ProgramSandbox(interpreter.newContext(), source)
+  }
+
+  private constructor(context: QuickJSContext, original: string) {
+    this.context = context
+    context.runtime.setMaxStackSize(MAX_STACK_BYTES)
+    context.runtime.setInterruptHandler(() => ++this.polls > this.pollLimit)
+    const runtime = context.unwrapResult(context.evalCode(GUEST_RUNTIME))
+    this.probe = context.getProp(runtime, 'probe')
+    this.guestCall = context.getProp(runtime, 'call')
+    const { source, memberLines } = this.guardStack(() => instrumentProgram(original))
+    this.memberLines = memberLines
+    const wrapped = `(function (Server, ${PROBE}) { 'use strict'; ${source}\n;return typeof Raft === 'function' ? Raft : null })`
+    this.program = this.evaluate(() => context.evalCode(wrapped, FILE_NAME))
+  }
+
+  /**
+   * Runs one handler to its end.
+   * @throws ProgramError if it throws, exceeds a limit, or leaves a value that the API does not allow.
+   */
+  call(call: HandlerCall, peers: readonly number[]): HandlerResult {
+    const { context } = this
+    const line = this.lineOf(call.handler)
+    this.pollLimit = Math.min(MAX_POLLS, this.polls + MAX_POLLS_PER_CALL)
+    const json = context
+      .newString(JSON.stringify({ ...call, line }))
+      .consume((input) =>
+        this.evaluate(() => context.callFunction(this.guestCall, context.undefined, this.program, input)),
+      )
+      .consume((output) => context.getString(output))
+    if (json.length > MAX_RESULT_LENGTH) throw new ProgramError({ kind: 'tooLarge' }, this.currentLine())
+    return this.guardStack(() =>
+      parseHandlerResult(json, { call, peers, line, memberLines: this.memberLines }),
+    )
+  }
+
+  /** Returns the line on which a handler is declared, or 1 if it is missing. */
+  lineOf(handler: HandlerName): number {
+    return this.memberLines.get(handler) ?? 1
+  }
+
+  /** Returns the line that the program ran last. This also works after a watchdog has stopped it. */
+  currentLine(): number {
+    const { context } = this
+    const readNumber = (value: QuickJSHandle) =>
+      context.typeof(value) === 'number' ? context.getNumber(value) : 1
+    return context.getProp(this.probe, 'line').consume(readNumber) || 1
+  }
+
+  private evaluate(action: () => ReturnType<QuickJSContext['evalCode']>): QuickJSHandle {
+    const result = this.guardStack(action)
+    if (result.error === undefined) return result.value
+    const lastLine = this.currentLine()
+    if (this.polls > this.pollLimit) throw new ProgramError({ kind: 'tooSlow' }, lastLine)
+    const thrown: unknown = this.guardStack(() => this.context.dump(result.error))
+    const { stack }: { readonly stack?: unknown } = Object(thrown)
+    const stackLine = typeof stack === 'string' ? stack.match(`${FILE_NAME}:(\\d+)`)?.[1] : undefined
+    throw new ProgramError(classifyThrown(thrown), Number(stackLine ?? lastLine))
+  }
+
+  /** Deeply nested code or data can exhaust the host's stack before the interpreter's. */
+  private guardStack<Value>(action: () => Value): Value {
+    try {
+      return action()
+    } catch (error) {
+      if (!(error instanceof RangeError || error instanceof WebAssembly.RuntimeError)) throw error
+      throw new ProgramError({ kind: 'tooDeep' }, this.currentLine())
+    }
+  }
+}
+
+function classifyThrown(thrown: unknown): ProgramFault {
+  const { name, message }: { readonly name?: unknown; readonly message?: unknown } = Object(thrown)
+  // Without memory, the interpreter may be unable to create an error, or to describe it.
+  if (thrown === null || thrown === '' || message === 'out of memory') return { kind: 'outOfMemory' }
+  if (message === 'stack overflow') return { kind: 'tooDeep' }
+  const isError = typeof name === 'string' && typeof message === 'string'
+  const text = isError
+    ? `${name}: ${message}`
+    : typeof thrown === 'object'
+      ? JSON.stringify(thrown)
+      : String(thrown)
+  return { kind: 'exception', message: text.slice(0, MAX_MESSAGE_LENGTH) }
+}

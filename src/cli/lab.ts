@@ -1,0 +1,71 @@
+// `whitewater lab`: runs the stages of Build Raft on learners' programs.
+
+import { readFileSync } from 'node:fs'
+import { parseArgs } from 'node:util'
+import { runInNewContext } from 'node:vm'
+import { checkLabProgram, type LabVerdict, type Watchdog } from '#content/lab/check-program.ts'
+import { LAB_STAGES } from '#content/lab/stages.ts'
+import { escapeControlChars } from '#core/base/visible.ts'
+import { messageOf, printOutput, runCliCommand, UsageError } from './command.ts'
+
+const USAGE = `Usage: lab FILE... [--json]
+  FILE    a JavaScript program that declares "class Raft extends Server" (docs/build-raft.md)
+  --json  print one JSON object for each file
+The exit code is 1 if any program fails or cannot be read, and otherwise 0.`
+
+/** A test of a correct program takes a fraction of a second. */
+const TEST_TIMEOUT_MS = 15_000
+
+async function main(args: readonly string[]): Promise<void> {
+  const { values, positionals } = parseArguments(args)
+  if (positionals.length === 0) throw new UsageError(USAGE)
+  for (const file of positionals) {
+    const verdict = await checkFile(file)
+    // A line break in a program's error must not forge the verdict of another file.
+    printOutput(values.json ? JSON.stringify(verdict) : escapeControlChars(formatVerdict(file, verdict)))
+    if (!verdict.passed) process.exitCode = 1
+  }
+}
+
+function parseArguments(args: readonly string[]) {
+  try {
+    return parseArgs({ args: [...args], allowPositionals: true, options: { json: { type: 'boolean' } } })
+  } catch (error) {
+    throw new UsageError(messageOf(error))
+  }
+}
+
+async function checkFile(file: string): Promise<LabVerdict> {
+  let source: string
+  try {
+    source = readFileSync(file, 'utf8')
+  } catch (error) {
+    const sentence = `The file cannot be read: ${messageOf(error)}`
+    return {
+      passed: false,
+      stage: 1,
+      finding: { sentence, section: null, line: 1, rule: 'unreadable' },
+      test: null,
+    }
+  }
+  return checkLabProgram(source, watchdog)
+}
+
+/** The context serves only for its timeout, which also stops WebAssembly. The sandbox is the interpreter. */
+const watchdog: Watchdog = (runTest) => {
+  try {
+    return runInNewContext('runTest()', { runTest }, { timeout: TEST_TIMEOUT_MS })
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') return 'timedOut'
+    throw error
+  }
+}
+
+function formatVerdict(file: string, verdict: LabVerdict): string {
+  if (verdict.passed) return `${file}: All ${verdict.stage} stages passed.`
+  const { stage, test, finding } = verdict
+  const where = `Stage ${stage} (${LAB_STAGES[stage - 1]?.title}) failed${test === null ? '' : ` in “${test}”`}.`
+  return `${file}:${finding.line}: ${where} ${finding.sentence} ${finding.section ?? ''}`.trimEnd()
+}
+
+runCliCommand(USAGE, main)
