@@ -131,3 +131,19 @@ test('a log that continues after a new snapshot is not taken for missing lines',
   })
   expect(reportOnTrace([...COMPLETE, install]).notChecked).toEqual([])
 })
+
+test('an acknowledgment whose term is unset counts, even if only its arrival is recorded', () => {
+  const unset = JSON.stringify(receiveLine(1, 2, appendReply(0), { commit: 1 }))
+  expect(listTraceFindings(without('reply').with(8, unset))).toEqual([])
+})
+
+test('without lastLogTerm, index 0 does not mean an empty log if entries count from 0', () => {
+  const vote = acceptLine(
+    2,
+    1,
+    { type: 'RequestVote', msg: { Term: 2, LastLogIndex: 0 } },
+    { term: 2, vote: 1 },
+  )
+  const lines = [...clusterStartLines({ log: [1], commit: -1 }), timeoutLine(1, 2), vote]
+  expect(listTraceFindings(lines, { firstIndex: 0, firstVoteIndex: 0 })).toEqual([])
+})

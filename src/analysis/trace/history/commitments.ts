@@ -28,7 +28,7 @@ function announcedTermAfter({ announcedTerm, term, sent }: TraceStep): number {
 }
 
 function hearsFromLeader({ received, messageTerm, term }: TraceStep): boolean {
-  return isLeaderRequest(received) && (messageTerm ?? 0) >= (term ?? 0)
+  return isLeaderRequest(received) && (messageTerm === null || messageTerm >= (term ?? 0))
 }
 
 function acceptedEntryAfter(step: TraceStep): RecordedEntryId | null {

@@ -1,7 +1,7 @@
 // Raft leaves implementations some choices. These functions infer which ones a program made, from a whole run.
 
 import { max, median, min } from 'd3'
-import { isLessUpToDate, lastEntryOf } from './logs.ts'
+import { isLessUpToDate, lastEntryOf, outcomeOf } from './logs.ts'
 import type { TraceStep } from './step.ts'
 
 const MIN_HEARTBEAT_SAMPLES = 3
@@ -63,7 +63,10 @@ export function inferHabits(steps: readonly TraceStep[]): ProgramHabits {
   }
 }
 
-function hasExactReplyTerm({ sent, term, requestStep }: TraceStep): boolean {
+function hasExactReplyTerm({ sent, received, term, requestStep }: TraceStep): boolean {
+  const arrivesUnset =
+    received?.term === 0 && outcomeOf(received) === true && received.kind !== 'PreVoteReply'
+  if (arrivesUnset) return false
   if (!sent?.kind.endsWith('Reply') || sent.kind === 'PreVoteReply') return true
   return (
     sent.term !== null &&

@@ -44,7 +44,12 @@ function renumberEntryId(id: RecordedEntryId, conventions: TraceConventions): Re
 }
 
 /** For an empty log, many programs send index 0 whatever their convention. Its term is compared all the same. */
-function renumberCandidateEntry(last: RecordedEntryId, conventions: TraceConventions): RecordedEntryId {
+function renumberCandidateEntry(
+  last: RecordedEntryId,
+  conventions: TraceConventions,
+): RecordedEntryId | null {
+  const mayBeEmptyOrFirst = last.index === 0 && conventions.firstVoteIndex === 0 && Number.isNaN(last.term)
+  if (mayBeEmptyOrFirst) return null
   const term = renumberTerm(last.term, conventions)
   const isEmpty = last.index === 0 && term === 0
   return { index: isEmpty ? 0 : Math.max(0, last.index + 1 - conventions.firstVoteIndex), term }

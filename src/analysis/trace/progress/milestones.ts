@@ -109,7 +109,8 @@ const winsElection = ({ role, event }: TraceStep): boolean =>
  */
 function findExchange(step: TraceStep): { leader: number; follower: number } | null {
   const { node, peer, received, role, isInOwnTerm } = step
-  if (peer === null || !isInOwnTerm) return null
+  const leavesTermUnset = step.messageTerm === 0
+  if (peer === null || !(isInOwnTerm || leavesTermUnset)) return null
   if (isLeaderRequest(received)) return { leader: peer, follower: node }
   return received?.kind === 'AppendEntriesReply' && role === 'leader'
     ? { leader: node, follower: peer }

@@ -39,7 +39,7 @@ export type StallSymptom =
   | 'stoppedApplying'
 
 /** A lack of progress from the step `since` to the end of the run. */
-export interface Stall {
+interface Stall {
   readonly symptom: StallSymptom
   readonly since: TraceStep
   readonly wait: Wait

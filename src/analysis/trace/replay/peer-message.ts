@@ -2,7 +2,7 @@ import { logIndex, type ServerId, type Term, term } from '#core/base/ids.ts'
 import { NO_CONFIGURATION } from '#core/raft/model/configuration.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
 import type { TraceLogBuilder } from '../normalize/log-builder.ts'
-import type { TraceMessage } from '../parsed-line.ts'
+import { isReplyMessage, type TraceMessage } from '../parsed-line.ts'
 
 /** Defaults for fields that traces never record. */
 const UNKNOWN = { leader: null, rpcId: 0 } as const
@@ -25,6 +25,7 @@ export function toPeerMessage(
   to: ServerId,
   logs: TraceLogBuilder,
 ): PeerMessage | null {
+  if (lacksLabel(message)) return null
   const envelope = { ...UNKNOWN, from, to, term: (message.term ?? 0) as Term }
   const requestTerm = envelope.term
   switch (message.kind) {
@@ -87,6 +88,9 @@ export function toPeerMessage(
       return null
   }
 }
+
+/** The picture labels a request with its term. */
+const lacksLabel = (message: TraceMessage): boolean => message.term === null && !isReplyMessage(message)
 
 /** Returns the part of the log that a reply to `request` is about. It is empty if the request is unknown. */
 function findVouchedRange(request: TraceMessage | null) {

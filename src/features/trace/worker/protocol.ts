@@ -83,7 +83,7 @@ export interface SeekableTraceProblem extends ReportedTraceProblem, TraceLinePos
 }
 
 /** A short description of a problem in a trace, with the playback position at which it appears. */
-export interface SeekableTraceProblemSummary extends TraceProblemSummary {
+interface SeekableTraceProblemSummary extends TraceProblemSummary {
   readonly events: number
 }
 

@@ -1,11 +1,12 @@
 // Why committed entries do not reach a server's state machine (§5.3). Each rule waits for a pattern that lasts.
 
-import { minIndex } from 'd3'
+import { extent, minIndex } from 'd3'
 import type { TraceHistory } from '../../history/history.ts'
 import { findTerm, lacksEntry } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
 import { isLeaderRequest } from '../../parsed-line.ts'
 import { findUnappliedEntry } from '../../progress/unapplied.ts'
+import { estimateElectionTimeout } from '../../progress/waiting.ts'
 import type { StepWith } from './evidence.ts'
 import { isStuck, MIN_BACKGROUND_REPEATS, MIN_REPEATS } from './is-stuck.ts'
 import { defineRule, oncePerRun, receives } from './rule.ts'
@@ -92,6 +93,7 @@ const followerCatchesUp = defineRule({
     )
     const [first] = requests
     if (first === undefined || !isStuck(requests, MIN_FRUITLESS_REQUESTS, history)) return holds()
+    if (history.hasTimestamps && mayBeOneBurst(requests, history)) return holds()
     const leaderLog = history.inTerm(first.peer, end.term).leaderLogs.at(-1)
     const needsSnapshot = leaderLog !== undefined && leaderLog.base > end.log.length
     const obstacle = nameObstacle(requests, needsSnapshot)
@@ -163,9 +165,17 @@ const leaderSendsCommit = defineRule({
     if (first === undefined || requests.some(({ leaderCommit }) => (leaderCommit ?? index) >= index))
       return holds()
     if (!isStuck(requests, MIN_REPEATS, history)) return holds()
+    if (!history.hasTimestamps) return unchecked('timestamps')
+    if (mayBeOneBurst(requests, history)) return holds()
     return violates({ follower, index, count: requests.length }, { at: first, server: committed.step.node })
   },
 })
+
+/** Many commands at once can put a long series of outdated requests on their way, but not for a whole timeout. */
+function mayBeOneBurst(requests: readonly TraceStep[], history: TraceHistory): boolean {
+  const [first = 0, last = 0] = extent(requests, ({ event }) => event.at)
+  return last - first < estimateElectionTimeout(history)
+}
 
 /** The rules about committed entries that get stuck on their way to a state machine. */
 export const FOLLOWER_PROGRESS_RULES = {

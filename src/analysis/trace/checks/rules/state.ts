@@ -93,7 +93,10 @@ function canDoWithoutVote(step: TraceStep, candidate: number, history: TraceHist
   if (isUnusedOwnVote) return true
   if (step.event.starts) return mayHaveStoppedWhileSaving(step, history)
   const leaderRequests = [...step.possibleCauses, step.lastLeaderContact]
-  return step.role === 'leader' || leaderRequests.some((request) => request?.messageTerm === step.term)
+  return (
+    step.role === 'leader' ||
+    leaderRequests.some((request) => request?.received && request.isInOwnTerm && request.term === step.term)
+  )
 }
 
 /**
