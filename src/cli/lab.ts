@@ -13,8 +13,9 @@ const USAGE = `Usage: lab FILE... [--json]
   --json  print one JSON object for each file
 The exit code is 1 if any program fails or cannot be read, and otherwise 0.`
 
-/** A test of a correct program takes a fraction of a second. */
+/** A test of a correct program takes a fraction of a second, and all of them about ten seconds. */
 const TEST_TIMEOUT_MS = 15_000
+const PROGRAM_TIMEOUT_MS = 90_000
 
 async function main(args: readonly string[]): Promise<void> {
   const { values, positionals } = parseArguments(args)
@@ -48,18 +49,21 @@ async function checkFile(file: string): Promise<LabVerdict> {
       test: null,
     }
   }
-  return checkLabProgram(source, watchdog)
+  return checkLabProgram(source, createWatchdog(performance.now() + PROGRAM_TIMEOUT_MS))
 }
 
 /** The context serves only for its timeout, which also stops WebAssembly. The sandbox is the interpreter. */
-const watchdog: Watchdog = (runTest) => {
-  try {
-    return runInNewContext('runTest()', { runTest }, { timeout: TEST_TIMEOUT_MS })
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') return 'timedOut'
-    throw error
+const createWatchdog =
+  (deadline: number): Watchdog =>
+  (runTest) => {
+    if (performance.now() > deadline) return 'timedOut'
+    try {
+      return runInNewContext('runTest()', { runTest }, { timeout: TEST_TIMEOUT_MS })
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') return 'timedOut'
+      throw error
+    }
   }
-}
 
 function formatVerdict(file: string, verdict: LabVerdict): string {
   if (verdict.passed) return `${file}: All ${verdict.stage} stages passed.`

@@ -95,6 +95,13 @@ const BUGS = [
     'this.lastIndex',
     '[peer] = index',
   ],
+  [
+    4,
+    'CommitsOnMajority',
+    'this.commit(index)',
+    'this.commit([this.lastIndex, ...Object.values(this.matchIndex)].sort()[this.peers.length >> 1])',
+    'this.commitIndex =',
+  ],
   [4, 'notCommitted', 'copies = 1 +', 'copies =', 'onAppendEntriesReply'],
   [4, 'commitNotLearned', 'leaderCommit: this.commitIndex', 'leaderCommit: 0', 'onAppendEntries('],
   [
@@ -143,6 +150,9 @@ describe('a hostile or half-written handler', () => {
     ['syntax', 'if ()'],
     ['exception', 'this.log[5].term'],
     ['exception', 'throw 7'],
+    ['exception', 'throw Promise.resolve(1n)'],
+    ['exception', 'throw { stack: "raft.js:" + "9".repeat(400) }'],
+    ['async', 'Promise.resolve().then(() => this.currentTerm++)'],
     ['exception', 'undeclared = 1'],
     ['exception', 'globalThis.shared = 1'],
     ['exception', 'Date.now()'],

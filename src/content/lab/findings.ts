@@ -54,7 +54,7 @@ function describeFault(fault: ProgramFault): string {
     case 'noClass':
       return t('The program has to declare “class Raft extends Server”.')
     case 'async':
-      return t('A handler returned a promise. Handlers run to their end at once, so remove “async”.')
+      return t('A handler used a promise. Handlers run to their end at once, so remove “async” and “then”.')
     case 'tooSlow':
       return t('The program ran too long and was stopped. Look for an endless loop.')
     case 'outOfMemory':

@@ -122,16 +122,24 @@ const REPLICATE = [
       write(run, 1, 1)
     }),
   ),
+  // The indexes reach two digits, which `sort()` without a comparator puts before one.
+  directedTest(t('Many commands arrive while a follower is cut off'), 3, (run) => {
+    run.intervene(separate(1, 2))
+    elect(run, 1)
+    write(run, 1, 14)
+    expectAgreement(run, [1, 2])
+  }),
 ]
 
 const repeat = (count: number, term: number): number[] => Array(count).fill(term)
-const LONG_LOG = [...repeat(12, 1), ...repeat(3, 3)]
+/** The part that all logs share is longer than a usual batch, so that a request can end within it. */
+const LONG_LOG = [...repeat(34, 1), ...repeat(3, 3)]
 
 const REPAIR = [
   libraryTest('figure-7'),
   directedTest(
     t('Followers with wrong logs return after a commit'),
-    [LONG_LOG, LONG_LOG, LONG_LOG, [], repeat(18, 1)],
+    [LONG_LOG, LONG_LOG, LONG_LOG, repeat(24, 1), repeat(40, 1)],
     (run) => {
       run.intervene(separate(1, 2, 3))
       elect(run, 1)

@@ -17,20 +17,23 @@ export const GUEST_RUNTIME = `(() => {
     seen[name] = value
     result.lines[name] = line
   }
+  function noteChanges(line) {
+    const { currentTerm, votedFor, role, commitIndex, log } = instance.server
+    if (currentTerm !== seen.currentTerm) note('currentTerm', currentTerm, line)
+    if (votedFor !== seen.votedFor) note('votedFor', votedFor, line)
+    if (role !== seen.role) note('role', role, line)
+    if (commitIndex !== seen.commitIndex) note('commitIndex', commitIndex, line)
+    if (log?.length < seen.log) result.lines.truncate = line
+    if (log?.length !== seen.log) note('log', log?.length, line)
+    if (seen.peer) note('matchIndex', matchOf(instance.server, seen.peer), line)
+  }
   const probe = Object.seal({
     line: 1,
     after(line) {
       if (!isWatching) return
-      // A getter is instrumented too.
+      // A getter is instrumented too, and need not work in the middle of a handler.
       isWatching = false
-      const { currentTerm, votedFor, role, commitIndex, log } = instance.server
-      if (currentTerm !== seen.currentTerm) note('currentTerm', currentTerm, line)
-      if (votedFor !== seen.votedFor) note('votedFor', votedFor, line)
-      if (role !== seen.role) note('role', role, line)
-      if (commitIndex !== seen.commitIndex) note('commitIndex', commitIndex, line)
-      if (log?.length < seen.log) result.lines.truncate = line
-      if (log?.length !== seen.log) note('log', log?.length, line)
-      if (seen.peer) note('matchIndex', matchOf(instance.server, seen.peer), line)
+      try { noteChanges(line) } catch {}
       probe.line = line
       isWatching = true
     },
@@ -86,6 +89,7 @@ export const GUEST_RUNTIME = `(() => {
   for (const name of ['Date', 'WeakRef', 'FinalizationRegistry']) delete globalThis[name]
   Math.random = () => (instance.seed = (Math.imul(instance.seed, 1664525) + 1013904223) >>> 0) / 2 ** 32
   globalThis.console = { log() {}, debug() {}, info() {}, warn() {}, error() {}, assert() {} }
+  globalThis.structuredClone = copy
   Object.preventExtensions(globalThis)
   return { probe, call }
 })()`

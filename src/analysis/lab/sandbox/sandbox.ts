@@ -99,12 +99,15 @@ export class ProgramSandbox {
 
   private evaluate(action: () => ReturnType<QuickJSContext['evalCode']>): QuickJSHandle {
     const result = this.guardStack(action)
-    if (result.error === undefined) return result.value
+    const isWaiting = this.context.runtime.hasPendingJob()
+    if (result.error === undefined && !isWaiting) return result.value
     const lastLine = this.currentLine()
-    if (this.polls > this.pollLimit) throw new ProgramError({ kind: 'tooSlow' }, lastLine)
+    if (result.error === undefined) throw new ProgramError({ kind: 'async' }, lastLine)
+    // Describing what was thrown can run more of the program.
     const thrown: unknown = this.guardStack(() => this.context.dump(result.error))
+    if (this.polls > this.pollLimit) throw new ProgramError({ kind: 'tooSlow' }, lastLine)
     const { stack }: { readonly stack?: unknown } = Object(thrown)
-    const stackLine = typeof stack === 'string' ? stack.match(`${FILE_NAME}:(\\d+)`)?.[1] : undefined
+    const stackLine = typeof stack === 'string' ? stack.match(`${FILE_NAME}:(\\d{1,6})\\b`)?.[1] : undefined
     throw new ProgramError(classifyThrown(thrown), Number(stackLine ?? lastLine))
   }
 
@@ -125,10 +128,8 @@ function classifyThrown(thrown: unknown): ProgramFault {
   if (thrown === null || thrown === '' || message === 'out of memory') return { kind: 'outOfMemory' }
   if (message === 'stack overflow') return { kind: 'tooDeep' }
   const isError = typeof name === 'string' && typeof message === 'string'
-  const text = isError
-    ? `${name}: ${message}`
-    : typeof thrown === 'object'
-      ? JSON.stringify(thrown)
-      : String(thrown)
+  // Converting any other object to text could throw here.
+  const description = typeof thrown === 'object' ? '{…}' : String(thrown)
+  const text = isError ? `${name}: ${message}` : description
   return { kind: 'exception', message: text.slice(0, MAX_MESSAGE_LENGTH) }
 }
