@@ -327,3 +327,13 @@ test('a violation tour steps through the causes in the same run', async () => {
   expect(tourPosition()).toMatchObject({ index: entries.length - 1, isAtStep: true })
   expect(run.state.getState().frame?.events).toBe(event + 1)
 })
+
+test('a goal in a cluster that has only been idle has no lead-in', async () => {
+  const scenes = findLesson('raft-in-ten-minutes')?.scenes.map(({ scenario }) => scenario) ?? []
+  void startTour(run, [{ title: '', notes: '', fragment: null, scenes }], 3)
+  await settle()
+  const opened = vi.spyOn(run, 'open')
+  goToAdjacentTourStep(run, 1)
+  await settle()
+  expect(opened.mock.calls[0]?.[0].view.at).toBe(scenes.flatMap(({ stops }) => stops)[4]?.at)
+})

@@ -378,10 +378,17 @@ function transitionToScene(run: Run, entry: TourEntry): Promise<void> {
   const { scenario } = run.state.getState()
   const next = getTourStore(run).getState().scenes[entry.scene] ?? scenario
   const kind = entry.step.question?.kind
-  const earliest = kind === 'goal' || kind === 'decide' ? entry.step.at - TASK_LEAD_IN_MICROS : 0
+  const leadIn = kind === 'goal' && isIdleUntil(next, entry.step.at) ? 0 : TASK_LEAD_IN_MICROS
+  const earliest = kind === 'goal' || kind === 'decide' ? entry.step.at - leadIn : 0
   const commonTime = Math.min(Math.floor(run.player.now), lastCommonTime(scenario, next))
   const at = Math.max(commonTime, earliest) as Micros
   return openScene(run, entry, { at, skip: null })
+}
+
+/** Whether a scene starts with a leader and empty logs, and nobody intervenes before `at`, so there is nothing to watch. */
+function isIdleUntil({ initial, script }: Scenario, at: Micros): boolean {
+  if (initial === null || script.some((item) => item.at <= at)) return false
+  return initial.some(({ isLeader }) => isLeader) && initial.every(({ log }) => log.length === 0)
 }
 
 /**

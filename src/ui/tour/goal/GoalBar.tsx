@@ -96,7 +96,7 @@ function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAt
     if (isChoosing) return t('Choose an action.')
     if (hasTool) return ''
     if (phase === 'ready') return instruction || t('Make your move with a button here.')
-    if (playing) return instruction || t('Watch what happens…')
+    if (playing) return t('Watch what happens…')
     if (hasEnded) return t(/* id: goalRunEnded */ 'The run has stopped. Reset to try again.')
     if (isStuck && question.isImpossible)
       return t(/* id: goalAttemptFailed */ 'That attempt failed. Reset, or give up.')

@@ -52,7 +52,9 @@ export function listGoalInstructions(question: GoalQuestion, picksMessages: bool
   const [control] = listServerControls(question)
   const onServer =
     control &&
-    (actsOnServerClick(question) ? SERVER_CONTROL_INSTRUCTIONS[control] : t('Click a server to act on it.'))
+    (actsOnServerClick(question)
+      ? SERVER_CONTROL_INSTRUCTIONS[control]
+      : t('Click a server to see what you can do.'))
   return [
     onServer,
     question.allow.includes('cut-link') && t('Click a link to cut or restore it.'),
