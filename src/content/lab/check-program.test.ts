@@ -166,7 +166,7 @@ describe('a hostile or half-written handler', () => {
     ['tooDeep', 'this.onElectionTimeout()'],
     ['tooDeep', 'JSON.parse("[".repeat(1e6))'],
     ['outOfMemory', 'for (const all = []; ; ) all.push(new ArrayBuffer(1e6))'],
-    ['outOfMemory', 'for (this.all = []; ; ) this.all.push("x".repeat(1000) + this.all.length)'],
+    ['outOfMemory', 'for (this.all = []; ; ) this.all.push("x".repeat(10000) + this.all.length)'],
     ['tooLarge', 'for (let i = 0; i < 1000; i++) this.sendRequestVote(2, { term: 1 })'],
     ['tooLarge', 'this.sendRequestVote(2, { term: 1, padding: "x".repeat(1e6) })'],
     ['malformed', 'this.sendRequestVote(99, { term: 1 })'],
