@@ -69,6 +69,16 @@ export const SERVER_RULE_EXAMPLES = {
   ],
   LogIsKept: [
     [
+      '10 problem: S2 lost entry 1 when it restarted.',
+      [
+        ...S1_LEADS,
+        S1_PROPOSES,
+        S2_STORES,
+        acceptLine(2, 3, requestVote(3, [1, 2]), { term: 3, vote: 3 }),
+        startLine(2, { term: 3, vote: 3 }),
+      ],
+    ],
+    [
       '9 problem: S2 lost entry 1 when it restarted.',
       [...S1_LEADS, S1_PROPOSES, S2_STORES, startLine(2, { term: 2, vote: 1 })],
     ],

@@ -16,7 +16,8 @@ const NO_REQUEST = { peer: null, leaderCommit: null }
 /**
  * 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry), and no higher.
  *
- * A follower may also commit what a snapshot covers, act on a request later, or have led between two lines.
+ * A follower may also commit what a snapshot covers, or act on a request later. A cluster's only voter may have led a
+ * term that no line shows. Going further is only a warning where the log is known to match the leader's.
  */
 const followerCommitIndex = defineRule({
   section: '§5.3',
@@ -59,7 +60,10 @@ function isStateLineWithoutInstall(step: TraceStep, history: TraceHistory): bool
   return snapshotIsWithinOldLog && findSnapshotRequest(step, history) === undefined
 }
 
-/** Lists the steps that received a leader's request which may have raised commitIndex, the likeliest first. */
+/**
+ * Lists the steps that received a leader's request which may have raised commitIndex, the likeliest first. The
+ * `possibleCauses` are the step's own request or, for other lines, the nearest ones before and after it.
+ */
 function listRequestsBehindCommit(step: TraceStep, history: TraceHistory): TraceStep[] {
   const nearby = isStateLineWithoutInstall(step, history)
     ? step.possibleCauses.filter((request) => mayHaveArrivedBy(request, step, history))
@@ -69,7 +73,8 @@ function listRequestsBehindCommit(step: TraceStep, history: TraceHistory): Trace
 
 /** Whether a request was handled before a step, or its handler may have written the step's line before its own. */
 function mayHaveArrivedBy(request: TraceStep, step: TraceStep, history: TraceHistory): boolean {
-  return request.event.at - step.event.at <= MAX_HANDLER_MICROS || appliesInHandlers(history)
+  const handlersMayBeSlow = appliesInHandlers(history) // They then wait for the state machine.
+  return request.event.at - step.event.at <= MAX_HANDLER_MICROS || handlersMayBeSlow
 }
 
 /** A background thread may act on the leader's last request later, though not while handling a reply. */
@@ -88,9 +93,9 @@ function omitsLeaderCommit(request: TraceStep): boolean {
 }
 
 /** Returns the highest commitIndex that a request allows. Without prevLogIndex, only leaderCommit limits it. */
-function findCommitLimit({ leaderCommit, received, accepted, entryId }: TraceStep): number {
+function findCommitLimit({ leaderCommit, received, accepted, entryId: prevLogEntry }: TraceStep): number {
   if (accepted === false) return 0
-  const lastNewEntry = entryId === null ? Number.POSITIVE_INFINITY : lastCoveredIndex(received)
+  const lastNewEntry = prevLogEntry === null ? Number.POSITIVE_INFINITY : lastCoveredIndex(received)
   return Math.min(leaderCommit ?? lastNewEntry, lastNewEntry)
 }
 
@@ -102,7 +107,9 @@ function knowsEntryIsCommitted(
 ): boolean {
   const { node, term, commit } = step
   if (leaderCommit === null || commit > leaderCommit) return false
-  return term === null || commit <= history.findMatch(node, term, step)
+  if (term === null) return true
+  const lastIndexMatchingLeader = history.findMatch(node, term, step)
+  return commit <= lastIndexMatchingLeader
 }
 
 /** The rule about how a follower's commitIndex changes. */

@@ -107,7 +107,7 @@ function mayBelongToNextHandler(apply: TraceStep, history: TraceHistory): boolea
 /**
  * Apply each entry once, in log order.
  *
- * A restart begins anew. A server may skip the entries in a snapshot, and those that nobody applies, such as no-ops.
+ * A restart starts over. A server may skip the entries in a snapshot, and those that nobody applies, such as no-ops.
  */
 const appliesInOrder = defineRule({
   section: 'Fig. 2',

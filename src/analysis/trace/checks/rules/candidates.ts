@@ -145,8 +145,8 @@ const electedAsCandidate = defineRule({
     const wasFollowerInThisTerm = oldRole === 'follower' && term === oldTerm
     if (!wasFollowerInThisTerm) return holds()
     const voters = history.votersAt(step)
-    const mayBeOnlyVoter = voters === null || voters.length <= 1
-    if (mayBeOnlyVoter) return holds()
+    if (voters === null) return unchecked('members')
+    if (voters.length <= 1) return holds()
     return violates({ term })
   },
 })

@@ -91,7 +91,7 @@ function mustHaveSavedVote(step: TraceStep, candidate: number, history: TraceHis
 function canDoWithoutVote(step: TraceStep, candidate: number, history: TraceHistory): boolean {
   const isUnusedOwnVote = candidate === step.node && !history.inTerm(step.node, step.term).hasLed
   if (isUnusedOwnVote) return true
-  if (step.event.starts) return mayHaveStoppedWhileSaving(step, history)
+  if (step.event.starts) return mayHaveStoppedWhileSaving(step, 'vote', history)
   const leaderRequests = [...step.possibleCauses, step.lastLeaderContact]
   return (
     step.role === 'leader' ||
@@ -148,7 +148,7 @@ const logIsKept = defineRule({
     if (!mustHaveSaved) return history.habits.logsReplies ? holds() : unchecked('accepted')
     return violates(
       { first: keptLength + 1, last: oldLog.length, isCounted: losesCountedEntry(step) },
-      { isSafeVariant: !losesCountedEntry(step) || mayHaveStoppedWhileSaving(step, history) },
+      { isSafeVariant: !losesCountedEntry(step) || mayHaveStoppedWhileSaving(step, 'log', history) },
     )
   },
 })
@@ -164,14 +164,18 @@ function losesCountedEntry(step: TraceStep): boolean {
 }
 
 /** A server can be stopped after it has logged a change and its message, but before it saves and sends them. */
-function mayHaveStoppedWhileSaving(restart: TraceStep, history: TraceHistory): boolean {
+function mayHaveStoppedWhileSaving(restart: TraceStep, lost: 'vote' | 'log', history: TraceHistory): boolean {
   const lastStep = restart.previous
   if (lastStep === null || lastStep.sent === null) return false
   const wouldShowArrival = history.recordedKinds.has(`recv ${lastStep.sent.kind}`)
   const changedVote = lastStep.before.vote !== lastStep.vote
   const wroteLostEntries =
     lastStep.log !== lastStep.oldLog && lastStep.unchangedLength <= restart.unchangedLength
-  return wouldShowArrival && (changedVote || wroteLostEntries) && !mayHaveArrived(lastStep, history)
+  return (
+    wouldShowArrival &&
+    (lost === 'vote' ? changedVote : wroteLostEntries) &&
+    !mayHaveArrived(lastStep, history)
+  )
 }
 
 /** Whether the peer received a reply that can be the one which `sending` sent. */
@@ -182,7 +186,7 @@ function mayHaveArrived(sending: TraceStep, history: TraceHistory): boolean {
   return arrival !== undefined && history.mayPrecede(sending, arrival)
 }
 
-/** Servers start as followers. The first line may already show a new election, and a lone server may lead. */
+/** Servers restart as followers. The `start` line may already show a new election, and a lone server may lead. */
 const startsAsFollower = defineRule({
   section: '§5.2',
   severity: 'warning',
@@ -190,7 +194,7 @@ const startsAsFollower = defineRule({
   needs: ['role'],
   check({ role, term, oldTerm }, { servers }) {
     if (role !== 'leader' && role !== 'candidate') return holds()
-    const mayBeNewElection = term !== oldTerm
+    const mayBeNewElection = term === null || oldTerm === null || term > oldTerm
     const hasPeers = servers.length > 1
     if (mayBeNewElection || !hasPeers) return holds()
     return violates({ role })
