@@ -43,7 +43,7 @@ interface Tally {
   readonly name: string
   shown: number
   named: number
-  /** False positives: problems reported before the bug manifested. */
+  /** False positives: problems reported before the bug manifested, other than at a premature decision. */
   early: number
 }
 
@@ -52,10 +52,15 @@ function tally(name: string, run: typeof runFuzzPlan, broken: Partial<Settings>,
   const result: Tally = { name, shown: 0, named: 0, early: 0 }
   for (const plan of fc.sample(safeFuzzPlans, { numRuns: runs * 10, seed: 7 })) {
     if (result.shown === runs) break
-    const { first, lines } = traceOf(plan, run, broken)
+    const { first, lines, prematureLines } = traceOf(plan, run, broken)
     const { findings } = checkTrace(parseTraceLines(lines))
     const start = first?.from ?? Number.POSITIVE_INFINITY
-    if (findings.some(({ line, severity }) => line < start && severity !== 'warning')) result.early++
+    if (
+      findings.some(
+        ({ line, severity }) => line < start && !prematureLines.has(line) && severity !== 'warning',
+      )
+    )
+      result.early++
     if (first === null) continue
     result.shown++
     if (findings.some(({ line }) => line >= first.from && line <= first.to)) result.named++
@@ -70,7 +75,7 @@ function traceOf(
   plan: FuzzPlan,
   run: typeof runFuzzPlan,
   broken: Partial<Settings>,
-): Pick<MutationTestOracle, 'first' | 'lines'> {
+): Pick<MutationTestOracle, 'first' | 'lines' | 'prematureLines'> {
   const settings = { ...plan.settings, diskLatency: 0 as Micros, retainedEntries: 0, ...broken }
   const moves = plan.moves.filter(({ kind }) => !LEFT_OUT.includes(kind)).slice(0, 60)
   const oracles: MutationTestOracle[] = []
@@ -86,7 +91,7 @@ function traceOf(
   }
   const [oracle] = oracles
   oracle?.end()
-  return oracle ?? { first: null, lines: [] }
+  return oracle ?? { first: null, lines: [], prematureLines: new Set() }
 }
 
 /** Short logs, so that many snapshots are taken and sent. */

@@ -31,6 +31,9 @@ interface Right {
  */
 export class MutationTestOracle extends InMemoryTraceWriter {
   first: FirstRuleViolation | null = null
+  /** The lines of the events in which a server led or committed too early, but happened to do no harm. */
+  readonly prematureLines = new Set<number>()
+  private isPremature = false
   private what: string | null = null
   private readonly right: Right[] = []
   private outgoing: Message[] = []
@@ -59,12 +62,13 @@ export class MutationTestOracle extends InMemoryTraceWriter {
       run(host, input)
       this.hasFailed = false
       this.noteVotes(this.outgoing)
-      const luck = right === null ? 'leads' : this.luckOf(host, was, right.server)
-      if (right !== null && luck === 'commits') right.server.commitIndex = host.server.commitIndex
-      if (right !== null && luck === 'commits') right.server.lastApplied = host.server.commitIndex
-      if (right !== null && luck !== 'leads')
+      const premature = right === null ? 'leads' : this.findPrematureDecision(host, was, right.server)
+      this.isPremature ||= right !== null && premature !== null
+      if (right !== null && premature === 'commits') right.server.commitIndex = host.server.commitIndex
+      if (right !== null && premature === 'commits') right.server.lastApplied = host.server.commitIndex
+      if (right !== null && premature !== 'leads')
         this.what ??= mistakeIn(host.server, was, right.server, this.outgoing, sent, input)
-      this.right[host.id] = rightOf(host.server, luck === null ? right : null)
+      this.right[host.id] = rightOf(host.server, premature === null ? right : null)
       this.noteCommitted(host)
     }
   }
@@ -74,6 +78,9 @@ export class MutationTestOracle extends InMemoryTraceWriter {
     if (this.hasFailed || this.simulated?.halted?.fact.kind === 'Impossible') return
     const from = (this.lines?.length ?? 0) + 1
     super.end()
+    if (this.isPremature)
+      for (let line = from; line <= this.lines.length; line++) this.prematureLines.add(line)
+    this.isPremature = false
     if (this.what) this.first ??= { from, to: this.lines.length, what: this.what }
   }
 
@@ -93,9 +100,9 @@ export class MutationTestOracle extends InMemoryTraceWriter {
 
   /**
    * Detects a premature but harmless decision: leading with a majority of votes cast, or committing an entry
-   * that is in fact committed. A trace cannot reveal these, because it does not show what the server knew.
+   * that is in fact committed. A trace need not reveal these, because it may not show what the server knew.
    */
-  private luckOf({ server }: Host, was: Server, right: Server): 'leads' | 'commits' | null {
+  private findPrematureDecision({ server }: Host, was: Server, right: Server): 'leads' | 'commits' | null {
     const { hosts } = this.simulated
     const { log, commitIndex, currentTerm, id } = server
     if (server.role === 'leader' && right.role !== 'leader') {
