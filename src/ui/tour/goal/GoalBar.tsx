@@ -37,7 +37,7 @@ import './goal.css'
 
 /** The action bar of a goal step: what to do next, the allowed actions, Play and Reset. */
 export function GoalBar() {
-  useGoalClock()
+  const { playing } = useGoalClock()
   const question = useTour(({ entries, index }) => entries[index]?.step.question)
   const phase = useTour(({ attempt }) => attempt?.phase)
   const isAnimating = useTour((tour) => tour.isAnimating)
@@ -51,11 +51,12 @@ export function GoalBar() {
         )}
       </div>
     )
+  const awaitsMove = phase === 'ready' || (phase === 'trying' && !playing && needsSimultaneousMoves(question))
   return (
     <div
       className="action-bar goal-bar"
       data-phase={phase}
-      data-invites-click={(phase === 'ready' && hasServerControls(question)) || undefined}
+      data-invites-click={(awaitsMove && hasServerControls(question)) || undefined}
     >
       <GoalStatus question={question} phase={phase} />
       {isOpen ? (
