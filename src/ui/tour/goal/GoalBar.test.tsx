@@ -111,6 +111,14 @@ const TWO_LEADERS = buildGoal({
   solution: buildMoves(expireElectionTimer(1), expireElectionTimer(2)),
 })
 
+test('moves that belong together but were made apart lead to a reset', async () => {
+  const { click, clickServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
+  await clickServer(4)
+  await click('Play')
+  await clickServer(5)
+  expect(getStatus()).toBe(sourceText('goalMoveAtOnce'))
+})
+
 test('time waits between the moves, any solution counts, and the next step shows the lesson’s own', async () => {
   const { scene, onReached, perform, clickServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
   await clickServer(4)
@@ -156,7 +164,7 @@ test('Play does not run the solution, a failed attempt says so, and Reset starts
   expect([run.player.now > millis(300), listLeaders()]).toEqual([true, [3]])
   await clickServer(1)
   await clickServer(1)
-  expect(getStatus()).toBe(sourceText('goalNotYet'))
+  expect(getStatus()).toBe(sourceText('goalMoveAtOnce'))
   await click('Reset')
   expect([run.player.now, run.state.getState().scenario.script]).toEqual([millis(300), []])
   expect(TWO_LEADERS.hints.map((hint) => screen.queryByText(hint) !== null)).toEqual([true, false])
@@ -274,7 +282,7 @@ test.for([
     expect(screen.queryByText('Spare S1.')).not.toBeNull()
     await click('Reset')
     await click('Crash S4')
-    expect(getStatus()).toBe(sourceText('goalPaused'))
+    expect(getStatus()).toBe(sourceText(isImpossible ? 'goalHolds' : 'goalPaused'))
   },
 )
 

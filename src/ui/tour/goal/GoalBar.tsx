@@ -102,6 +102,10 @@ function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAt
     if (isStuck && question.isImpossible)
       return t(/* id: goalAttemptFailed */ 'That attempt failed. Reset, or give up.')
     if (isStuck) return t(/* id: goalDeadEnd */ 'That is a dead end. Reset to try again.')
+    if (question.isImpossible)
+      return t(/* id: goalHolds */ 'That has not worked yet. Keep going, or give up.')
+    if (suggestsReset && needsSimultaneousMoves(question))
+      return t(/* id: goalMoveAtOnce */ 'Reset, and try again without pressing Play.')
     if (suggestsReset) return t(/* id: goalNotYet */ 'Not there yet. If you are stuck, reset and try again.')
     return needsSimultaneousMoves(question)
       ? t(/* id: goalFrozen */ 'Time stands still. Make your next move.')
@@ -164,11 +168,11 @@ function GoalControls({ question, frame }: ControlsProps) {
 
 function GoalButtons({ question, frame }: ControlsProps) {
   const run = useRun()
-  const { playing, execute } = useGoalClock()
+  const { playing, suggestsReset, execute } = useGoalClock()
   const { allow, buttons } = question
   const heals = allowsKind(question, 'Heal') && !buttons.some(({ kind }) => kind === 'Heal')
   const hasEnded = frame.end !== null
-  const isStuck = useIsStuck(question)
+  const isStuck = useIsStuck(question) || (suggestsReset && needsSimultaneousMoves(question))
   return (
     <div className="action-row goal-actions" role="toolbar" aria-label={t('Actions')}>
       {[...buttons, ...(heals ? [{ kind: 'Heal' } as const] : [])]
