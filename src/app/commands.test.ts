@@ -77,7 +77,7 @@ test.for([
 })
 
 test('a recorded run has playback commands, but no tools or dialogs', () => {
-  const recorded = new Run(DEFAULT_SCENARIO, true)
+  const recorded = new Run(DEFAULT_SCENARIO, { isRecorded: true })
   for (const shortcut of [...'xtcmrfqs?', 'Enter', 'Space']) executeShortcut(recorded, shortcut)
   expect(recorded.state.getState()).toMatchObject({ tool: 'select', playing: false })
   expect(uiStore.getState().dialog).toBeNull()

@@ -5,6 +5,7 @@ import { DEFAULT_RUN_LIMITS } from '#core/simulation/world-state.ts'
 import { TraceWriter } from '../trace/writing/trace-writer.ts'
 import { createHandlerChecker, type HandlerFinding } from './checks/handler-rules.ts'
 import { findBrokenTraceRule, type TracedCall, type TracedFinding } from './checks/trace-rules.ts'
+import { CallJournal } from './cluster/call-journal.ts'
 import { type HandlerStep, ProgramCluster } from './cluster/program-cluster.ts'
 import type { HandlerName } from './sandbox/handler-call.ts'
 import { ProgramError, type ProgramFault } from './sandbox/program-error.ts'
@@ -37,8 +38,11 @@ export type LabFailure = { readonly line: number } & (
   | ({ readonly kind: 'stall' } & LabStall)
 )
 
-/** A correct program needs a few thousand events in the longest run. */
-const MAX_EVENTS = 20_000
+/** A position in a run, just after an event. */
+export type LabPosition = Pick<World, 'events' | 'now' | 'scriptDone'>
+
+/** The most events in a run of a program. A correct one needs a few thousand in the longest test. */
+export const MAX_LAB_EVENTS = 20_000
 
 /** A simulation of a learner's program. It stops at the first failure, after which its methods do nothing. */
 export class LabRun {
@@ -48,6 +52,7 @@ export class LabRun {
   private readonly script: ScriptItem[]
   private readonly writer: TraceWriter
   private readonly calls: TracedCall[] = []
+  private readonly positions = new Map<HandlerStep, LabPosition>()
   private lastStep: HandlerStep | null = null
   private failure: LabFailure | null = null
 
@@ -62,15 +67,16 @@ export class LabRun {
     this.script = setup.script
     const latestSteps = new Map<number, HandlerStep>()
     const checkHandler = createHandlerChecker(stage)
-    const cluster = new ProgramCluster(sandbox, setup.seed, (step) => {
-      latestSteps.set(step.server, step)
-      this.lastStep = step
-      const finding = checkHandler(step)
-      if (finding !== null) this.failure = { kind: 'handler', ...finding }
-    })
-    this.world = new World(setup, DEFAULT_RUN_LIMITS, (server, input, context) => {
+    const cluster = new ProgramCluster(new CallJournal(sandbox), setup.seed)
+    this.world = new World(setup, DEFAULT_RUN_LIMITS, (_, input, context, host) => {
       try {
-        if (this.failure === null) cluster.step(server, input, context)
+        const step = this.failure === null ? cluster.step(host, input, context) : null
+        if (step === null) return
+        latestSteps.set(step.server, step)
+        this.lastStep = step
+        this.positions.set(step, this.getPosition())
+        const finding = checkHandler(step)
+        if (finding !== null) this.failure = { kind: 'handler', ...finding }
       } catch (error) {
         if (!(error instanceof ProgramError)) throw error
         this.failure = { kind: 'error', fault: error.fault, line: error.line }
@@ -88,7 +94,7 @@ export class LabRun {
   advance(events: number): boolean {
     const { world } = this
     for (let i = 0; i < events && this.failure === null && world.advance(); i++)
-      if (world.halted !== null || world.events > MAX_EVENTS) this.fail({ stall: 'flood' })
+      if (world.halted !== null || world.events > MAX_LAB_EVENTS) this.fail({ stall: 'flood' })
     return this.failure === null
   }
 
@@ -100,7 +106,7 @@ export class LabRun {
 
   /** Runs for at most `ms` of simulated time, until a condition holds. Returns whether it does. */
   wait(ms: number, isDone = () => false): boolean {
-    return this.advanceTo(this.world.now + millis(ms), MAX_EVENTS + 1, isDone) && isDone()
+    return this.advanceTo(this.world.now + millis(ms), MAX_LAB_EVENTS + 1, isDone) && isDone()
   }
 
   /** Executes interventions now. The script so far must have been played. */
@@ -122,5 +128,16 @@ export class LabRun {
     const broken = findBrokenTraceRule(this.calls, this.stage)
     const isSameCall = this.failure?.kind === 'handler' && broken?.step === this.lastStep
     return broken === null || isSameCall ? this.failure : { kind: 'trace', ...broken }
+  }
+
+  /** Returns where the failure from `finish` happened. */
+  locate(failure: LabFailure): LabPosition {
+    return (failure.kind === 'trace' && this.positions.get(failure.step)) || this.getPosition()
+  }
+
+  private getPosition(): LabPosition {
+    // The servers start while the world is still being constructed.
+    const { events = 0, now = millis(0), scriptDone = 0 }: Partial<World> = this.world ?? {}
+    return { events, now, scriptDone }
   }
 }

@@ -21,7 +21,7 @@ export interface SafetyCheckSummary {
   readonly notes: readonly NonFatalCheckerFinding[]
   /** The safety properties that were violated although Raft guarantees them under the cluster's settings. */
   readonly violatedProperties: readonly SafetyPropertyId[]
-  /** The indexes of the events after which playback pauses because a safety property was violated. */
+  /** The indexes of the events after which playback pauses: those with a violation or, in Build Raft, a breakpoint. */
   readonly pauseEvents: readonly number[]
   /** Servers that have lost persistent state. */
   readonly serversWithDataLoss: readonly ServerId[]

@@ -58,7 +58,11 @@ export function shrinkRecoveryFailureStepwise(
   })
 }
 
-function* shrinkStepwise<Found extends { readonly setup: SimulationConfig }>(
+/**
+ * Simplifies any kind of failing run, and yields the best one so far after each candidate.
+ * @param reproduce Runs a candidate, and returns `null` unless it fails in the same way.
+ */
+export function* shrinkStepwise<Found extends { readonly setup: SimulationConfig }>(
   start: Found,
   { settings, maxRuns = MAX_RUNS }: ShrinkOptions,
   reproduce: (candidate: SimulationConfig, best: Found) => Found | null,

@@ -1,9 +1,7 @@
-import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { checkLabProgram } from './check-program.ts'
-
-const SOLUTION = readFileSync(new URL('testing/solution.txt', import.meta.url), 'utf8')
+import { SOLUTION_PROGRAM as SOLUTION } from './programs.ts'
 
 const check = (source: string) => checkLabProgram(source, (runTest) => runTest())
 
@@ -55,7 +53,7 @@ test('five lines pass the first stage', async () => {
 /** The stage, the rule, the edit that plants the bug, and a part of the line at fault. */
 const BUGS = [
   [1, 'TimeoutRaisesTerm', 'this.currentTerm++', '', 'onElectionTimeout'],
-  [1, 'TimeoutAsksForVotes', 'this.currentTerm, candidateId', '0, candidateId', 'sendRequestVote'],
+  [1, 'TimeoutAsksForVotes', 'this.currentTerm,\n        candidateId', '0, candidateId', 'sendRequestVote'],
   [2, 'TimeoutResetsTimer', 'this.resetElectionTimer() // for the next election', '', 'onElectionTimeout'],
   [
     2,
@@ -113,11 +111,17 @@ const BUGS = [
   ],
   [5, 'notReplicated', 'this.nextIndex[peer]--', 'return', 'onAppendEntriesReply'],
   [6, 'VotesForUpToDateLog', '&& isUpToDate', '', 'this.votedFor = candidateId'],
-  [6, 'CommitsOwnTerm', '&& this.log[index].term === this.currentTerm', '', 'this.commitIndex ='],
+  [6, 'CommitsOwnTerm', 'if (this.log[index].term !== this.currentTerm) return', '', 'this.commitIndex ='],
   [7, 'SavesBeforeSending', 'this.persist() // the vote', '', 'this.votedFor = candidateId'],
   [7, 'SavesCountedEntries', 'this.persist() // the entries', '', 'this.log.push(entry)'],
   [8, 'ElectedByMajority', 'this.votes.add(peer)', 'this.votes.add({})', "this.role = 'leader'"],
-  [8, 'ElectedByMajority', '|| request.term !== this.currentTerm ||', '||', "this.role = 'leader'"],
+  [
+    8,
+    'ElectedByMajority',
+    "'candidate' || request.term !== this.currentTerm",
+    "'candidate'",
+    "this.role = 'leader'",
+  ],
   [
     7,
     'VotesOncePerTerm',
@@ -125,7 +129,13 @@ const BUGS = [
     '; this.votedFor = null',
     'this.votedFor = candidateId',
   ],
-  [8, 'MatchIndexIsAcknowledged', '|| request.term !== this.currentTerm)', ')', '[peer] = index'],
+  [
+    8,
+    'MatchIndexIsAcknowledged',
+    "'leader' || request.term !== this.currentTerm",
+    "'leader'",
+    '[peer] = index',
+  ],
 ] as const
 
 test.for(BUGS)('stage %i finds %s when “%s” becomes “%s”', async ([stage, rule, from, to, culprit]) => {
@@ -134,10 +144,7 @@ test.for(BUGS)('stage %i finds %s when “%s” becomes “%s”', async ([stage
 })
 
 test('a broken rule is reported instead of the exception that follows it', async () => {
-  const throwsLater = edit(
-    'this.votes.add(peer)',
-    'if (this.peers.length === 4) null.x; this.votes.add(peer)',
-  )
+  const throwsLater = edit('this.votes.add(peer)', 'this.votes.add(this.peers.length === 4 ? null.x : peer)')
   expect((await check(throwsLater)).finding?.rule).toBe('exception')
   expect((await check(edit('&& isFree', '', throwsLater))).finding?.rule).toBe('VotesOncePerTerm')
 })

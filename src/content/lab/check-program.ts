@@ -1,8 +1,9 @@
-import { type LabFailure, LabRun } from '#analysis/lab/lab-run.ts'
+import { type FailedLabRun, playLabTest } from '#analysis/lab/failed-run.ts'
+import type { LabFailure } from '#analysis/lab/lab-run.ts'
 import { ProgramError } from '#analysis/lab/sandbox/program-error.ts'
 import { ProgramSandbox } from '#analysis/lab/sandbox/sandbox.ts'
 import { describeLabFailure, type LabFinding } from './findings.ts'
-import { LAB_STAGES } from './stages.ts'
+import { LAB_STAGE_TESTS } from './stage-tests.ts'
 
 /** The result of checking a program. `whitewater lab --json` prints it, so the field names must not change. */
 export type LabVerdict =
@@ -15,16 +16,32 @@ export type LabVerdict =
       readonly test: string | null
     }
 
+/** Identifies a test by its stage, from 1, and its place in that stage, from 0. */
+export interface LabTestId {
+  readonly stage: number
+  readonly index: number
+}
+
 /**
  * Runs one test, and returns `'timedOut'` if it had to be stopped. The interpreter interrupts endless loops itself,
  * but not a built-in function that takes very long.
  */
-export type Watchdog = <Result>(runTest: () => Result) => Result | 'timedOut'
+export type Watchdog = <Result>(runTest: () => Result, test: LabTestId) => Result | 'timedOut'
+
+interface CheckOptions {
+  readonly lastStage?: number
+  /** Receives the run that failed, if there is one to show. */
+  readonly onFailedRun?: (failed: FailedLabRun, sandbox: ProgramSandbox) => void
+}
 
 /** Checks a learner's program stage by stage, up to its first failure. The same source gets the same verdict. */
-export async function checkLabProgram(source: string, watchdog: Watchdog): Promise<LabVerdict> {
+export async function checkLabProgram(
+  source: string,
+  watchdog: Watchdog,
+  options: CheckOptions = {},
+): Promise<LabVerdict> {
   try {
-    return runStages(await ProgramSandbox.load(source), watchdog)
+    return runStages(await ProgramSandbox.load(source), watchdog, options)
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error
     const finding = describeLabFailure({ kind: 'error', fault: error.fault, line: error.line })
@@ -32,17 +49,23 @@ export async function checkLabProgram(source: string, watchdog: Watchdog): Promi
   }
 }
 
-function runStages(sandbox: ProgramSandbox, watchdog: Watchdog): LabVerdict {
-  for (const [i, { tests }] of LAB_STAGES.entries()) {
+function runStages(
+  sandbox: ProgramSandbox,
+  watchdog: Watchdog,
+  { lastStage = LAB_STAGE_TESTS.length, onFailedRun }: CheckOptions,
+): LabVerdict {
+  for (const [i, tests] of LAB_STAGE_TESTS.slice(0, lastStage).entries()) {
     const stage = i + 1
-    for (const { name, play } of tests) {
-      const result = watchdog(() => play((setup) => new LabRun(sandbox, stage, setup)).finish())
-      const failure: LabFailure | null =
+    for (const [index, test] of tests.entries()) {
+      const result = watchdog(() => playLabTest(sandbox, stage, test), { stage, index })
+      if (result === null) continue
+      if (result !== 'timedOut') onFailedRun?.(result, sandbox)
+      const failure: LabFailure =
         result === 'timedOut'
           ? { kind: 'error', fault: { kind: 'tooSlow' }, line: sandbox.currentLine() }
-          : result
-      if (failure !== null) return { passed: false, stage, finding: describeLabFailure(failure), test: name }
+          : result.failure
+      return { passed: false, stage, finding: describeLabFailure(failure), test: test.name }
     }
   }
-  return { passed: true, stage: LAB_STAGES.length, finding: null }
+  return { passed: true, stage: lastStage, finding: null }
 }

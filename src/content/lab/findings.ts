@@ -1,9 +1,9 @@
 import { HANDLER_RULES, type HandlerFinding } from '#analysis/lab/checks/handler-rules.ts'
 import type { LabFailure, LabStall } from '#analysis/lab/lab-run.ts'
-import type { ProgramFault } from '#analysis/lab/sandbox/program-error.ts'
-import { joinSentences } from '#core/i18n/join.ts'
+import { formatNodeName, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { describeTraceFinding } from '../narration/trace/report.ts'
+import { describeProgramFault } from './faults.ts'
 
 /** What is wrong with a learner's program. */
 export interface LabFinding {
@@ -21,7 +21,7 @@ export function describeLabFailure(failure: LabFailure): LabFinding {
   const { line } = failure
   switch (failure.kind) {
     case 'error':
-      return { sentence: describeFault(failure.fault), section: null, line, rule: failure.fault.kind }
+      return { sentence: describeProgramFault(failure.fault), section: null, line, rule: failure.fault.kind }
     case 'handler':
       return {
         sentence: describeHandlerFinding(failure),
@@ -45,48 +45,13 @@ export function describeLabFailure(failure: LabFailure): LabFinding {
   }
 }
 
-function describeFault(fault: ProgramFault): string {
-  switch (fault.kind) {
-    case 'syntax':
-      return t('The program has a syntax error: {message}', fault)
-    case 'exception':
-      return t('The program threw an exception: {message}', fault)
-    case 'noClass':
-      return t('The program has to declare “class Raft extends Server”.')
-    case 'async':
-      return t('A handler used a promise. Handlers run to their end at once, so remove “async” and “then”.')
-    case 'tooSlow':
-      return t('The program ran too long and was stopped. Look for an endless loop.')
-    case 'outOfMemory':
-      return t('The program ran out of memory. Look for something that keeps growing.')
-    case 'tooDeep':
-      return t('Calls or data are nested too deeply. Look for endless recursion.')
-    case 'tooLarge':
-      return t('The program, its log or the messages from one call are too large.')
-    case 'malformed': {
-      // JSON has no other way to write these.
-      const value = fault.value === 'null' ? t('null, undefined or NaN') : fault.value
-      return joinSentences(
-        t('The value of {name} is {value}.', { name: fault.name, value }),
-        EXPECTATIONS[fault.expected],
-      )
-    }
+function describeHandlerFinding({ rule, server, peer = 0, index = 0, name = '' }: HandlerFinding): string {
+  const values = {
+    server: formatNodeName(serverId(server)),
+    peer: formatNodeName(serverId(peer)),
+    index,
+    name,
   }
-}
-
-const EXPECTATIONS = {
-  integer: t('It has to be an integer from 0 to one billion.'),
-  boolean: t('It has to be true or false.'),
-  object: t('It has to be an object.'),
-  array: t('It has to be an array.'),
-  peer: t('It has to be one of the IDs in this.peers.'),
-  vote: t('It has to be null or a server’s ID.'),
-  role: t('It has to be “follower”, “candidate” or “leader”.'),
-  placeholder: t('It has to remain a placeholder with term 0.'),
-}
-
-function describeHandlerFinding({ rule, server, peer, index = 0, name = '' }: HandlerFinding): string {
-  const values = { server: `S${server}`, peer: `S${peer}`, index, name }
   switch (rule) {
     case 'TimeoutRaisesTerm':
       return t('{server} timed out, but its currentTerm did not rise.', values)
@@ -142,8 +107,8 @@ function describeHandlerFinding({ rule, server, peer, index = 0, name = '' }: Ha
   }
 }
 
-function describeStall({ stall, server }: LabStall): string {
-  const values = { server: `S${server}` }
+function describeStall({ stall, server = 0 }: LabStall): string {
+  const values = { server: formatNodeName(serverId(server)) }
   switch (stall) {
     case 'noLeader':
       return t('No leader was elected, though a majority was running and connected.')

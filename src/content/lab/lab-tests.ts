@@ -1,23 +1,17 @@
 // The three kinds of test that a stage consists of: directed runs, library scenarios and random runs.
 
+import type { LabTest } from '#analysis/lab/failed-run.ts'
 import { expectRecovery } from '#analysis/lab/goals.ts'
 import type { LabRun } from '#analysis/lab/lab-run.ts'
 import { planCounterexampleSearchRun } from '#analysis/search/plan.ts'
 import { CounterexampleSearchRng } from '#analysis/search/random-actions.ts'
-import { executeSearchPlan, type StartRun } from '#analysis/search/search.ts'
+import { executeSearchPlan } from '#analysis/search/search.ts'
 import { assert } from '#core/base/assert.ts'
-import { millis, term } from '#core/base/ids.ts'
+import { millis } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { InitialServerState } from '#core/simulation/script.ts'
 import { BASIC_CLUSTER_SETTINGS, type Settings } from '#core/simulation/settings.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
-
-/** One run that a learner's program has to get through. */
-export interface LabTest {
-  readonly name: string
-  /** Starts a run, drives it to its end, and returns it. */
-  readonly play: (start: StartRun<LabRun>) => LabRun
-}
+import { createServersWithLogs } from './initial-logs.ts'
 
 /** Election timers that never expire within a test, so that it decides who runs. */
 const MANUAL_TIMERS: Partial<Settings> = {
@@ -36,7 +30,7 @@ export function directedTest(
 ): LabTest {
   const settings = { ...BASIC_CLUSTER_SETTINGS, ...MANUAL_TIMERS }
   const [servers, initial] =
-    typeof cluster === 'number' ? [cluster, null] : [cluster.length, toInitialState(cluster)]
+    typeof cluster === 'number' ? [cluster, null] : [cluster.length, createServersWithLogs(cluster)]
   return {
     name,
     play(start) {
@@ -46,16 +40,6 @@ export function directedTest(
     },
   }
 }
-
-const toInitialState = (logs: readonly (readonly number[])[]): InitialServerState[] =>
-  logs.map((terms) => ({
-    currentTerm: term(Math.max(...logs.flat())),
-    votedFor: null,
-    log: terms.map((value, i) => ({
-      term: term(value),
-      command: { kind: 'Put', key: 'x', value: `${i + 1}.${value}` },
-    })),
-  }))
 
 /** Returns a test that plays the script of a library scenario, and then expects a goal. */
 export function libraryTest(id: string, expectGoal: (run: LabRun) => unknown = expectRecovery): LabTest {
@@ -67,9 +51,9 @@ export function libraryTest(id: string, expectGoal: (run: LabRun) => unknown = e
     play(start) {
       const run = start({ ...scenario, script: [...scenario.script] })
       run.wait(Number.POSITIVE_INFINITY, () => run.world.scriptDone === scenario.script.length)
-      expectGoal(run)
       return run
     },
+    expectGoal,
   }
 }
 
@@ -86,10 +70,11 @@ export const randomTest = (number: number): LabTest => ({
   play(start) {
     const random = new CounterexampleSearchRng(SEARCH_SEED, number)
     const plan = planCounterexampleSearchRun(random, BASIC_CLUSTER_SETTINGS, SEARCH_TARGETS)
-    const run = executeSearchPlan(plan, random, start)
+    return executeSearchPlan(plan, random, start)
+  },
+  expectGoal(run) {
     const { latencyMin, latencyMax } = BASIC_CLUSTER_SETTINGS
     run.intervene({ kind: 'Change', settings: { latencyMin, latencyMax } })
     expectRecovery(run)
-    return run
   },
 })

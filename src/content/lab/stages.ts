@@ -1,259 +1,211 @@
-// The stages of Build Raft. A test only sets up a situation and asks for progress: the rules decide what is wrong, so
-// that every legal way of handling the situation passes. No test needs what a later stage teaches.
+// What the learner is asked to do in each stage of Build Raft, and the run on which they try it. Code is in backticks.
 
-import { range } from 'd3'
-import {
-  elect,
-  expectAgreement,
-  expectLeader,
-  expectRecovery,
-  expectStableLeader,
-  ROUND_MS,
-  sendCommand,
-} from '#analysis/lab/goals.ts'
-import type { LabRun } from '#analysis/lab/lab-run.ts'
+import type { HandlerName } from '#analysis/lab/sandbox/handler-call.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { MessageKind } from '#core/raft/model/messages.ts'
-import type { Intervention } from '#core/simulation/script.ts'
-import { directedTest, type LabTest, libraryTest, randomTest } from './lab-tests.ts'
+import type { PaperSection } from '#core/raft/model/paper-section.ts'
+import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import type { Intervention, ScriptItem } from '#core/simulation/script.ts'
+import { createServersWithLogs } from './initial-logs.ts'
 
-const RANDOM_RUNS = 120
-const HOLD_MS = 100_000
-const HEAL: Intervention = { kind: 'Heal' }
-const DUPLICATE_ALL: Intervention = { kind: 'Change', settings: { duplicate: 1_000_000 } }
-
-const timeOut = (id: number): Intervention => ({ kind: 'TimeOut', server: serverId(id) })
-const separate = (...ids: readonly number[]): Intervention => ({
-  kind: 'Partition',
-  groups: [ids.map(serverId)],
-})
-const link = (kind: 'Cut' | 'Mend', from: number, to: number): Intervention => ({
-  kind,
-  from: serverId(from),
-  to: serverId(to),
-})
-
-/** Executes interventions, and gives the cluster time to react. */
-function act(run: LabRun, ...interventions: readonly Intervention[]): void {
-  run.intervene(...interventions)
-  run.wait(2 * ROUND_MS)
+/** One stage of Build Raft. */
+export interface LabStage {
+  readonly title: string
+  readonly task: string
+  /** The stage's part of Figure 2, by the handler that it belongs in. `null` stands for all of them. */
+  readonly rules: readonly (readonly [HandlerName | null, string])[]
+  readonly section: PaperSection
+  readonly scenario: Scenario
 }
 
-/** Sends a server commands in quick succession, and gives the cluster time to react. */
-function write(run: LabRun, id: number, count: number): void {
-  for (let i = 0; i < count; i++) {
-    sendCommand(run, id)
-    run.wait(ROUND_MS / 8)
-  }
-  run.wait(3 * ROUND_MS)
-}
+const at = (ms: number, act: Intervention): ScriptItem => ({ at: millis(ms), skip: 0, act })
+const on = (ms: number, kind: 'Crash' | 'Restart' | 'TimeOut', id: number) =>
+  at(ms, { kind, server: serverId(id) })
+const put = (ms: number, id: number, key: string, value: string) =>
+  at(ms, { kind: 'Command', server: serverId(id), command: { kind: 'Put', key, value } })
 
-/** Holds back the next messages of a kind from a server. Returns the interventions that deliver them. */
-function hold(run: LabRun, kind: MessageKind, from: number): Intervention[] {
-  const list = () =>
-    run.world.network.inFlight
-      .all()
-      .filter(({ message, lost }) => message.kind === kind && message.from === from && lost === null)
-  run.wait(2 * ROUND_MS, () => list().length > 0)
-  const messages = list().map(({ name }) => name)
-  for (const message of messages) run.intervene({ kind: 'Delay', message, by: millis(HOLD_MS) })
-  return messages.map((message) => ({ kind: 'Deliver', message }))
-}
-
-const ASK_FOR_VOTES = [
-  directedTest(t('A server times out twice'), 3, (run) => run.intervene(timeOut(1), timeOut(1))),
-]
-
-const VOTE = [
-  directedTest(t('Each server runs in turn'), 3, (run) => {
-    for (const id of [1, 2, 3]) {
-      elect(run, id)
-      act(run)
-    }
-  }),
-  directedTest(t('Two candidates run at once'), 5, (run) => act(run, timeOut(1), timeOut(2))),
-  ...[4, 5].map((servers) =>
-    directedTest(t('A candidate reaches one server at a time, and then two'), servers, (run) => {
-      act(run, separate(1, 2), timeOut(1))
-      act(run, separate(1, 3), timeOut(1))
-      act(run, separate(1, 2, 3))
-      elect(run, 1)
-    }),
-  ),
-  directedTest(t('A candidate is in an old term'), 5, (run) => {
-    act(run, separate(2, 3), timeOut(2), timeOut(2), timeOut(2))
-    act(run, separate(3, 4), timeOut(4))
-    act(run, separate(1, 4), timeOut(1))
-  }),
-  libraryTest('split-vote', expectLeader),
-]
-
-const HEARTBEATS = [
-  directedTest(t('Two candidates run at once'), 3, (run) => act(run, timeOut(1), timeOut(2))),
-  directedTest(t('A replaced leader returns'), 3, (run) => {
-    elect(run, 1)
-    act(run)
-    act(run, separate(1))
-    elect(run, 2)
-    act(run, link('Mend', 1, 3), link('Mend', 3, 1))
-  }),
-  libraryTest('first-election', (run) => {
-    const leader = expectStableLeader(run)
-    if (leader !== undefined) run.intervene({ kind: 'Crash', server: leader.id })
-    expectStableLeader(run)
-  }),
-]
-
-const REPLICATE = [
-  directedTest(t('Commands go to the leader and to a follower'), 3, (run) => {
-    elect(run, 1)
-    expectAgreement(run)
-    write(run, 2, 1)
-    write(run, 1, 4)
-    expectAgreement(run)
-  }),
-  ...[4, 5].map((servers) =>
-    directedTest(t('The leader reaches two followers, and then one'), servers, (run) => {
-      elect(run, 1)
-      act(run, separate(1, 2, 3))
-      expectAgreement(run, [1, 2, 3])
-      act(run, separate(1, 2))
-      write(run, 1, 1)
-    }),
-  ),
-  // The indexes reach two digits, which `sort()` without a comparator puts before one.
-  directedTest(t('Many commands arrive while a follower is cut off'), 3, (run) => {
-    run.intervene(separate(1, 2))
-    elect(run, 1)
-    write(run, 1, 14)
-    expectAgreement(run, [1, 2])
-  }),
-]
-
-const repeat = (count: number, term: number): number[] => Array(count).fill(term)
-/** The part that all logs share is longer than a usual batch, so that a request can end within it. */
-const LONG_LOG = [...repeat(34, 1), ...repeat(3, 3)]
-
-const REPAIR = [
-  libraryTest('figure-7'),
-  directedTest(
-    t('Followers with wrong logs return after a commit'),
-    [LONG_LOG, LONG_LOG, LONG_LOG, repeat(24, 1), repeat(40, 1)],
-    (run) => {
-      run.intervene(separate(1, 2, 3))
-      elect(run, 1)
-      expectAgreement(run, [1, 2, 3])
-      act(run, HEAL)
-      expectAgreement(run)
-    },
-  ),
-  directedTest(t('A leader in a minority loses its entries'), 5, (run) => {
-    elect(run, 1)
-    expectAgreement(run)
-    act(run, separate(1, 2))
-    write(run, 1, 3)
-    elect(run, 3)
-    expectAgreement(run, [3, 4, 5])
-    expectRecovery(run)
-    elect(run, 1)
-    expectAgreement(run)
-  }),
-]
-
-const KEEP_COMMITTED = [
-  ...[1, 2, 3, 4].map((id) =>
-    directedTest(
-      t('Servers with different logs vote'),
-      [[1], [1, 1, 1, 1], [1, 2], [1, 2, 2], [1, 2]],
-      (run) => act(run, timeOut(id)),
-    ),
-  ),
-  ...[[1], [1, 2]].map((third) =>
-    directedTest(
-      t('An old entry reaches a majority, as in Figure 8'),
-      [[1, 2], [1, 2], third, [1], [1, 3]],
-      (run) => {
-        run.intervene(separate(1, 2, 3))
-        elect(run, 1)
-        run.wait(5 * ROUND_MS)
-        expectRecovery(run)
-      },
-    ),
-  ),
-]
-
-const CRASH = [
-  directedTest(t('All servers restart'), 3, (run) => {
-    elect(run, 1)
-    expectAgreement(run)
-    for (const server of run.world.ids())
-      run.intervene({ kind: 'Crash', server }, { kind: 'Restart', server })
-    elect(run, 2)
-    expectAgreement(run)
-  }),
-  ...['kept-vote', 'kept-disk', 'figure-7', 'figure-8', 'figure-8-overwritten'].map((id) => libraryTest(id)),
-]
-
-const BAD_NETWORK = [
-  directedTest(t('Every message arrives twice'), 5, (run) => {
-    act(run, DUPLICATE_ALL, separate(1, 2), timeOut(1))
-    run.intervene(HEAL)
-    elect(run, 1)
-    act(run, separate(1, 2))
-    write(run, 1, 1)
-    expectRecovery(run)
-  }),
-  ...[1, 3].map((nextCandidate) =>
-    directedTest(t('A vote arrives after its election'), 3, (run) => {
-      run.intervene(link('Cut', 1, 3), timeOut(1))
-      const lateVote = hold(run, 'RequestVoteReply', 2)
-      act(run, link('Cut', 1, 2), timeOut(nextCandidate), timeOut(nextCandidate))
-      act(run, ...lateVote)
-    }),
-  ),
-  directedTest(t('A rival’s request arrives after the first heartbeat'), [[1], [1], [1]], (run) => {
-    run.intervene(link('Cut', 1, 3), timeOut(3))
-    const lateRequests = hold(run, 'RequestVote', 3)
-    elect(run, 1)
-    act(run)
-    act(run, ...lateRequests)
-  }),
-  directedTest(t('An old AppendEntries arrives after newer ones'), 3, (run) => {
-    elect(run, 1)
-    sendCommand(run, 1)
-    run.wait(ROUND_MS / 4)
-    const lateRequests = hold(run, 'AppendEntries', 1)
-    write(run, 1, 2)
-    act(run, ...lateRequests)
-    expectAgreement(run)
-  }),
-  directedTest(t('An acknowledgment arrives after a reelection'), 5, (run) => {
-    elect(run, 1)
-    act(run)
-    act(run, separate(1, 2))
-    write(run, 1, 4)
-    const lateReplies = hold(run, 'AppendEntriesReply', 2)
-    elect(run, 3)
-    run.intervene(link('Cut', 1, 2), ...[3, 4].flatMap((id) => [link('Mend', 1, id), link('Mend', id, 1)]))
-    expectAgreement(run, [1, 3, 4, 5])
-    elect(run, 1)
-    run.intervene(link('Cut', 1, 4), ...lateReplies)
-    write(run, 1, 3)
-    expectRecovery(run)
-  }),
-  libraryTest('minority-leader'),
-  ...range(1, RANDOM_RUNS + 1).map(randomTest),
-]
+/** S3 times out first. */
+const THREE_SERVERS: Scenario = { ...FRESH_SCENARIO, servers: 3 }
 
 /** The stages in order, so that stage 1 is at index 0. */
-export const LAB_STAGES: readonly { readonly title: string; readonly tests: readonly LabTest[] }[] = [
-  { title: t('Ask for votes'), tests: ASK_FOR_VOTES },
-  { title: t('Vote and win'), tests: VOTE },
-  { title: t('Stay in charge'), tests: HEARTBEATS },
-  { title: t('Replicate commands'), tests: REPLICATE },
-  { title: t('Repair logs'), tests: REPAIR },
-  { title: t('Keep what is committed'), tests: KEEP_COMMITTED },
-  { title: t('Survive crashes'), tests: CRASH },
-  { title: t('Survive a bad network'), tests: BAD_NETWORK },
+export const LAB_STAGES: readonly LabStage[] = [
+  {
+    title: t('Ask for votes'),
+    task: t('Every server runs your class. When its timer (the ring) runs out, have it start an election.'),
+    rules: [
+      [
+        'onElectionTimeout',
+        t(
+          'Raise `currentTerm` by one, change `role` to candidate, and set `votedFor` to your own `id`. Call `resetElectionTimer`, and `sendRequestVote` for each of your `peers`.',
+        ),
+      ],
+    ],
+    section: '§5.2',
+    scenario: THREE_SERVERS,
+  },
+  {
+    title: t('Vote and win'),
+    task: t('Answer the requests and count the votes, so that a term gets at most one leader.'),
+    rules: [
+      [
+        null,
+        t(
+          'If a request or a reply has a higher term, first adopt that term, clear `votedFor` and become a follower.',
+        ),
+      ],
+      [
+        'onRequestVote',
+        t(
+          'Refuse an older term, or if you have voted for someone else. Otherwise, record the vote and reset the timer.',
+        ),
+      ],
+      [
+        'onRequestVoteReply',
+        t('A candidate with this term’s votes from a majority, its own included, becomes leader.'),
+      ],
+    ],
+    section: '§5.2',
+    scenario: THREE_SERVERS,
+  },
+  {
+    title: t('Stay in charge'),
+    task: t(
+      'Your leaders are soon deposed. Keep the followers from timing out for as long as the leader runs.',
+    ),
+    rules: [
+      [
+        'onHeartbeatTimeout',
+        t('Send each peer AppendEntries with your `term` and `leaderId`. Also do so as soon as you win.'),
+      ],
+      [
+        'onAppendEntries',
+        t('Reject an older term. Otherwise, the sender leads: become its follower and reset the timer.'),
+      ],
+      ['onAppendEntriesReply', t('As with every message, adopt a higher term and become a follower.')],
+    ],
+    section: '§5.2',
+    scenario: { ...THREE_SERVERS, script: [on(700, 'Crash', 3)] },
+  },
+  {
+    title: t('Replicate commands'),
+    task: t('Get each command into every log, and from there into every state machine.'),
+    rules: [
+      [
+        'onRequestVoteReply',
+        t('On winning, set each peer’s `nextIndex` to `log.length`, and its `matchIndex` to 0.'),
+      ],
+      ['onCommand', t('A leader appends the command with its term and returns true. Others return false.')],
+      [
+        'onHeartbeatTimeout',
+        t(
+          'Send the `entries` from the peer’s `nextIndex` on, the index and term of the entry before them, and your `commitIndex`.',
+        ),
+      ],
+      [
+        'onAppendEntries',
+        t(
+          'Store the entries after `prevLogIndex`. Raise `commitIndex` to `leaderCommit`, but not past the last index that the request covers.',
+        ),
+      ],
+      [
+        'onAppendEntriesReply',
+        t(
+          'On success, raise `matchIndex` to the last index that the request covered, and `nextIndex` past it. Commit what a majority stores.',
+        ),
+      ],
+      [null, t('When `commitIndex` rises, `apply` the newly committed entries in order.')],
+    ],
+    section: '§5.3',
+    scenario: { ...THREE_SERVERS, script: [put(260, 3, 'x', '1'), put(500, 3, 'y', '2')] },
+  },
+  {
+    title: t('Repair logs'),
+    task: t('Crashes leave followers with missing or wrong entries. Make their logs match the leader’s.'),
+    rules: [
+      [
+        'onAppendEntries',
+        t(
+          'Reject the request unless your entry at `prevLogIndex` is from `prevLogTerm`. Where a new entry’s term differs from yours, erase yours and all after it. Append what you lack.',
+        ),
+      ],
+      ['onAppendEntriesReply', t('When the logs do not match, lower that peer’s `nextIndex` and try again.')],
+    ],
+    section: '§5.3',
+    scenario: {
+      ...THREE_SERVERS,
+      initial: createServersWithLogs([[1], [1, 2, 2, 2], [1, 3, 3]]),
+      script: [put(450, 3, 'x', '9')],
+    },
+  },
+  {
+    title: t('Keep what is committed'),
+    task: t(
+      'A leader overwrites whatever differs from its log. Make sure that this is never a committed entry.',
+    ),
+    rules: [
+      ['onElectionTimeout', t('Describe your last entry in `lastLogIndex` and `lastLogTerm`.')],
+      [
+        'onRequestVote',
+        t(
+          'Refuse a candidate whose last entry is from an earlier term than yours, or from the same term but at a lower index.',
+        ),
+      ],
+      [
+        'onAppendEntriesReply',
+        t('Count copies only for an entry from your own term. Committing it also commits those before it.'),
+      ],
+    ],
+    section: '§5.4.2',
+    scenario: {
+      ...FRESH_SCENARIO,
+      initial: createServersWithLogs([[1, 2], [1, 2], [1], [1], [1, 3]]),
+      script: [
+        on(10, 'Crash', 5),
+        on(20, 'TimeOut', 1),
+        on(260, 'Crash', 1),
+        on(280, 'Restart', 5),
+        on(290, 'TimeOut', 5),
+        on(335, 'TimeOut', 5),
+        put(500, 5, 'z', '9'),
+      ],
+    },
+  },
+  {
+    title: t('Survive crashes'),
+    task: t('A server restarts with only what it has saved. Make its votes and entries outlast a power cut.'),
+    rules: [
+      [
+        null,
+        t('After changing `currentTerm`, `votedFor` or `log`, call `persist` before the handler returns.'),
+      ],
+    ],
+    section: 'Fig. 2',
+    scenario: {
+      ...THREE_SERVERS,
+      script: [
+        put(260, 3, 'x', '1'),
+        ...[1, 2, 3].map((id) => on(450, 'Crash', id)),
+        ...[1, 2, 3].map((id) => on(550, 'Restart', id)),
+        put(950, 3, 'y', '2'),
+      ],
+    },
+  },
+  {
+    title: t('Survive a bad network'),
+    task: t('There is nothing new to write. Your Raft now has to get through 120 runs with random faults.'),
+    rules: [
+      [
+        null,
+        t(
+          'Any message can be lost, arrive twice or arrive after a newer one. A reply can belong to a request from an earlier term.',
+        ),
+      ],
+    ],
+    section: '§5.1',
+    scenario: {
+      ...FRESH_SCENARIO,
+      settings: { ...FRESH_SCENARIO.settings, loss: 100_000, duplicate: 100_000 },
+      script: [put(300, 3, 'x', '1'), put(550, 3, 'y', '2')],
+    },
+  },
 ]

@@ -26,7 +26,8 @@ import {
   type ServerVariables,
   type VariableChange,
 } from './variables.ts'
-import { World } from './world.ts'
+import { type RaftImplementation, World } from './world.ts'
+import { DEFAULT_RUN_LIMITS } from './world-state.ts'
 
 /** Memory limits for a `SimulationHistory`. */
 export interface SimulationHistoryMemoryLimits {
@@ -56,6 +57,8 @@ export interface SimulationChecker<Verdict, Note extends NonFatalFindingBase = N
   readonly initialViolation: Verdict | null
   /** The safety checker's non-fatal findings about the last event. */
   readonly notes?: readonly Note[]
+  /** Set to end the run after the last event, for a reason other than a violation. */
+  readonly endsRun?: boolean
   afterEvent(world: World): Verdict | null
   checkpoint(): unknown
   restore(checkpoint: unknown, world: World): void
@@ -94,6 +97,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   private readonly keyframes: KeyframeStore
   private readonly budget: SimulationHistoryMemoryLimits
   private readonly checker: SimulationChecker<Verdict, Note>
+  private readonly raft: RaftImplementation | undefined
   private facts: Fact[] = []
   private steps: ServerStep[] = []
   private evaluations: RuleEvaluation[] = []
@@ -108,10 +112,12 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
       keyframes: KEYFRAME_BUDGET_BYTES,
       records: MIN_RETAINED_RUN_RECORDS,
     },
+    raft?: RaftImplementation,
   ) {
+    this.raft = raft
     this.budget = budget
     this.keyframes = new KeyframeStore(budget.keyframes)
-    this.world = new World(setup)
+    this.world = new World(setup, DEFAULT_RUN_LIMITS, raft)
     this.world.observer = this
     this.knownTo = this.world.now
     this.checker = checker(this.world)
@@ -256,7 +262,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   replaceScript(setup: SimulationConfig): void {
     const keyframe = this.lastCommonKeyframe(setup.script)
     const { state, checker } = keyframe
-    this.world = new World(setup)
+    this.world = new World(setup, DEFAULT_RUN_LIMITS, this.raft)
     this.world.observer = this
     this.restore(keyframe)
     this.checker.restore(checker?.checkpoint, this.world)
@@ -384,10 +390,11 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
 
   private checkLastEvent(): void {
     const verdict = this.checker.afterEvent(this.world)
-    const { notes = [] } = this.checker
+    const { notes = [], endsRun } = this.checker
     const { halted, now: at, event } = this.world
     if (notes.length > 0) this.notes = [...this.notes, ...notes]
-    if (halted !== null || verdict !== null) this.end = { event, at, fact: halted?.fact ?? null, verdict }
+    if (halted !== null || verdict !== null || endsRun)
+      this.end = { event, at, fact: halted?.fact ?? null, verdict }
   }
 
   private keyframe(isNew: boolean): Keyframe {

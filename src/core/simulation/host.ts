@@ -102,6 +102,8 @@ export interface Host {
   clock: HostClock
   /** The number of random election timeouts drawn so far, across restarts. */
   timeoutDrawCount: number
+  /** The number of calls into a learner's program so far, across restarts. It stands for the program's hidden state. */
+  programCallCount: number
   /** The simulation time of the host's next timer or disk event, or `NEVER` if there is none. */
   wakeAt: Micros
   /** The index of the event that last set the election timer. */
@@ -140,6 +142,7 @@ export function createHost(
     inbox: [],
     clock: DRIFT_FREE_HOST_CLOCK,
     timeoutDrawCount: 0,
+    programCallCount: 0,
     wakeAt: NEVER,
     electionCause: -1,
     sendCauses: [],

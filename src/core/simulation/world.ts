@@ -64,6 +64,14 @@ import {
 /** The number of undelivered messages above which the run halts, so that a flood cannot exhaust memory. */
 const MAX_IN_FLIGHT_MESSAGES = 20_000
 
+/** An implementation of Raft, which handles one input. The built-in one, `stepServer`, does not see the host. */
+export type RaftImplementation = (
+  server: Server,
+  input: ServerInput,
+  context: RaftContext,
+  host: Host,
+) => void
+
 /**
  * A deterministic discrete-event simulation of a cluster. `advance` executes the next event. Within one
  * microsecond, interventions run first, then messages, server timers and clients.
@@ -98,7 +106,7 @@ export class World {
   skippedTerms: number
   /** The random seed. Initially the scenario's, but `reseed` can change it. */
   seed: number
-  private readonly step: typeof stepServer
+  private readonly step: RaftImplementation
   private readonly limits: RunLimits
   private readonly hasCommandsSentOnce: boolean
   private readonly serverContext: SimulatedRaftContext
@@ -111,8 +119,7 @@ export class World {
     staleReads: StaleReadDetector
   }
 
-  /** @param step The implementation of Raft that the servers run. */
-  constructor(setup: SimulationConfig, limits = DEFAULT_RUN_LIMITS, step = stepServer) {
+  constructor(setup: SimulationConfig, limits = DEFAULT_RUN_LIMITS, step: RaftImplementation = stepServer) {
     this.step = step
     this.setup = setup
     this.limits = limits
@@ -257,7 +264,7 @@ export class World {
     const { electionDue, log, role } = server
     const { length } = log
     try {
-      this.step(server, input, this.serverContext.forHost(host, this.observer?.step?.(host.id, input)))
+      this.step(server, input, this.serverContext.forHost(host, this.observer?.step?.(host.id, input)), host)
     } catch (error) {
       if (!(error instanceof AssertionFailedError) || !hasBrokenRaftAssumptions(this)) throw error
       throw new InvariantViolationError(server, { kind: 'Contradiction', assumed: error.assumed })

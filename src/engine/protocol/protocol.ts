@@ -4,6 +4,7 @@ import type { ClusterQuestion, ClusterQuestionAnswer } from '#analysis/ask/ask.t
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import type { CausalEvent } from '#analysis/causes/causal-events.ts'
 import type { RunDifferences } from '#analysis/compare/run-diff.ts'
+import type { ProgramView } from '#analysis/lab/playback/program-playback.ts'
 import type { SafetyCheckSummary } from '#analysis/queries/safety.ts'
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '#core/base/ids.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
@@ -86,6 +87,12 @@ export interface SimulationWorkerApi extends FrameSource {
   differences(request: { from: SimulationConfig; until: Micros }): RunDifferences
 }
 
+/** The further requests that a worker answers when a learner's program takes the place of the built-in Raft. */
+export interface ProgramWorkerApi {
+  /** Sets the lines of the program, and the indexes of further events, after which playback pauses. */
+  pauseAt(request: { lines: readonly number[]; events: readonly number[] }): { isSet: true }
+}
+
 /** The worker API for a trace file recorded by another Raft implementation. */
 export interface TraceWorkerApi extends FrameSource {
   /** Returns the lines of the trace file that surround the last processed event. */
@@ -102,7 +109,7 @@ export interface TraceWorkerApi extends FrameSource {
  */
 export const RECORDED_TRACE_EPOCH = 0
 
-type Methods = SimulationWorkerApi & TraceWorkerApi
+type Methods = SimulationWorkerApi & TraceWorkerApi & ProgramWorkerApi
 
 /** Maps each kind of worker request to its parameters. */
 export type WorkerRequestParams = { [Kind in keyof Methods]: Parameters<Methods[Kind]>[0] }
@@ -195,6 +202,8 @@ export interface Frame {
   readonly violation: SafetyViolation | null
   readonly safety: SafetyCheckSummary
   readonly recordDelta: RunRecordsDelta
+  /** Set if the servers run a learner's program. */
+  readonly program?: ProgramView
 }
 
 /** A server as it was just before its election timer was fired. */

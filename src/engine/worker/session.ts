@@ -58,12 +58,16 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
       this.history.replaceScript(scenario)
       this.recordSync.invalidateFrom(this.history.count)
     } else {
-      this.history = createSafetyCheckedHistory(scenario, this.budget)
+      this.history = this.createHistory(scenario)
     }
     this.hashes.clear()
     this.scenario = scenario
     this.epoch = epoch
     return { epoch }
+  }
+
+  protected createHistory(scenario: Scenario): SafetyCheckedSimulationHistory {
+    return createSafetyCheckedHistory(scenario, this.budget)
   }
 
   private requireHistory(): SafetyCheckedSimulationHistory {

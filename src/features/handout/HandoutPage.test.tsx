@@ -16,7 +16,7 @@ vi.mock('./HandoutSheets.tsx', () => ({
 }))
 vi.mock('./handout-content.ts', () => ({
   loadTourForHandout: async () => ({ parts: [{ scenes: [scenario] }] }),
-  captureHandoutSteps: async () => [{ frozenRun: new Run(scenario, true) }],
+  captureHandoutSteps: async () => [{ frozenRun: new Run(scenario, { isRecorded: true }) }],
 }))
 
 test('a handout uses the server names of its scenario', async () => {

@@ -131,7 +131,7 @@ async function freezeRun(run: Run, scenario: Scenario, step: TourStep | null): P
   // A seek resolves before all records have arrived.
   const frame = shown && (await run.frameAt(player.currentPosition(shown), LOG_WINDOW))
   if (frame === null) throw new Error('the simulation has failed')
-  const frozenRun = new Run({ ...scenario, stops: step === null ? [] : [step] }, true)
+  const frozenRun = new Run({ ...scenario, stops: step === null ? [] : [step] }, { isRecorded: true })
   const { facts, messages, statusChanges } = records
   frozenRun.records.applyDelta({ ...frame.recordDelta, from: 0, changed: [], facts, messages, statusChanges })
   frozenRun.state.setState({ frame, playing: false })

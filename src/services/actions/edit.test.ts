@@ -422,7 +422,7 @@ describe('undo and redo', () => {
 })
 
 test('a recorded run ignores edits', () => {
-  const recorded = new Run(DEFAULT_SCENARIO, true)
+  const recorded = new Run(DEFAULT_SCENARIO, { isRecorded: true })
   recorded.state.setState({ frame: { ...frame(), epoch: 0 } })
   expect(recorded.isCurrentFrame({ ...frame(), epoch: 0 })).toBe(true)
   addIntervention(recorded, crash(1))

@@ -7,19 +7,15 @@ import { setElectionTimer } from '#core/raft/election/election-timer.ts'
 import { rejectClientRequest } from '#core/raft/election/terms.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import type { RaftContext } from '#core/raft/model/effects.ts'
-import { appendToLog, entriesBetween, type Log, lastIndex } from '#core/raft/model/log.ts'
+import { appendToLog, copyLog, entriesBetween, type Log, lastIndex } from '#core/raft/model/log.ts'
 import type { Message, ServerMessage } from '#core/raft/model/messages.ts'
 import type { Server } from '#core/raft/model/server.ts'
 import { applyNextEntry } from '#core/raft/replication/commit.ts'
 import type { ServerInput } from '#core/raft/step.ts'
-import type {
-  HandlerCall,
-  HandlerName,
-  HandlerResult,
-  ProgramState,
-  SavedState,
-} from '../sandbox/handler-call.ts'
-import type { ProgramSandbox } from '../sandbox/sandbox.ts'
+import type { Host } from '#core/simulation/host.ts'
+import type { HandlerCall, HandlerName, HandlerResult, SavedState } from '../sandbox/handler-call.ts'
+import { ProgramError } from '../sandbox/program-error.ts'
+import type { CallJournal } from './call-journal.ts'
 import { CommandTable } from './command-table.ts'
 import { toSimulatedReply, toSimulatedRequest } from './messages.ts'
 
@@ -39,33 +35,32 @@ type Invocation = Omit<HandlerCall, 'server'>
 
 const EMPTY_DISK: SavedState = { currentTerm: 0, votedFor: null, log: [{ term: 0 }] }
 
-/** The servers of one run. Their state is inside the sandbox, so the run can only move forward. */
+/** The servers of one run. It keeps nothing that rewinding would have to undo. */
 export class ProgramCluster {
-  private readonly sandbox: ProgramSandbox
+  private readonly journal: CallJournal
   private readonly seed: number
-  private readonly onStep: (step: HandlerStep) => void
   private readonly commands = new CommandTable()
-  private readonly disks = new Map<number, SavedState>()
   /** What each message in flight calls when it arrives. The arguments keep the program's own fields. */
   private readonly deliveries = new WeakMap<Message, Invocation>()
 
-  constructor(sandbox: ProgramSandbox, seed: number, onStep: (step: HandlerStep) => void) {
-    this.sandbox = sandbox
+  constructor(journal: CallJournal, seed: number) {
+    this.journal = journal
     this.seed = seed
-    this.onStep = onStep
   }
 
   /**
-   * Takes the place of `stepServer`. Inputs that Figure 2 does not have are ignored.
+   * Has a host's server handle an input. Returns `null` if it is ignored, as are those that Figure 2 does not have.
    * @throws ProgramError if the program fails. `server` is then unchanged.
    */
-  step(server: Server, input: ServerInput, context: RaftContext): void {
-    const invocation = this.chooseHandler(server, input, context)
-    if (invocation === null) return
+  step(host: Host, input: ServerInput, context: RaftContext): HandlerStep | null {
+    const { server } = host
+    const invocation = this.chooseHandler(host, input, context)
+    if (invocation === null) return null
     const { id, currentTerm, role, commitIndex, lastApplied } = server
     const peers = server.peers.map((peer) => peer.id)
-    const result = this.sandbox.call({ server: id, ...invocation }, peers)
-    if (result.saved !== null) this.disks.set(id, result.saved)
+    const { result, disk } = this.journal.call(host.programCallCount++, { server: id, ...invocation }, peers)
+    if (result instanceof ProgramError) throw result
+    if (result.saved !== null) this.copyDisk(host, result.saved)
     const step: HandlerStep = {
       ...result,
       server: id,
@@ -73,24 +68,22 @@ export class ProgramCluster {
       handler: invocation.handler,
       message: input.kind === 'Message' ? input.message : null,
       before: { currentTerm, role, commitIndex, lastApplied },
-      disk: this.disks.get(id) ?? EMPTY_DISK,
+      disk: disk ?? EMPTY_DISK,
     }
     this.copyState(server, step)
     updateTimers(server, step, context)
     this.sendMessages(server, step, invocation, context)
     const lastToApply = Math.min(step.applies.at(-1)?.index ?? 0, server.log.length)
     while (server.lastApplied < lastToApply) applyNextEntry(server, context)
-    this.onStep(step)
+    return step
   }
 
-  private chooseHandler(server: Server, input: ServerInput, { now }: RaftContext): Invocation | null {
-    const isLeader = server.role === 'leader'
+  private chooseHandler(host: Host, input: ServerInput, { now }: RaftContext): Invocation | null {
+    const isLeader = host.server.role === 'leader'
     switch (input.kind) {
       case 'Started':
-        if (server.currentTerm > 0) this.disks.set(server.id, this.encodeInitialState(server))
-        return this.start(server, now)
       case 'Restarted':
-        return this.start(server, now)
+        return this.start(host, now)
       case 'Tick':
         return { handler: isLeader ? 'onHeartbeatTimeout' : 'onElectionTimeout', args: [] }
       case 'ElectionTimeout':
@@ -110,9 +103,12 @@ export class ProgramCluster {
     return { currentTerm, votedFor, log: [...EMPTY_DISK.log, ...encoded] }
   }
 
-  private start({ id, peers }: Server, now: number): Invocation {
+  private start({ server, programCallCount }: Host, now: number): Invocation {
+    const { id, peers, currentTerm } = server
     const seed = randomUint32(this.seed, RandomPurpose.Program, id, now)
-    const saved = this.disks.get(id) ?? null
+    const saved =
+      this.journal.get(id, programCallCount - 1)?.disk ??
+      (currentTerm > 0 ? this.encodeInitialState(server) : null)
     return { handler: 'onStart', args: [], start: { peers: peers.map((peer) => peer.id), seed, saved } }
   }
 
@@ -138,8 +134,16 @@ export class ProgramCluster {
     this.copyLog(server.log, state)
   }
 
+  /** A crashed server is drawn with what its disk holds. */
+  private copyDisk({ disk, server }: Host, saved: SavedState): void {
+    disk.currentTerm = term(saved.currentTerm)
+    disk.votedFor = saved.votedFor === null ? null : serverId(saved.votedFor)
+    disk.log = copyLog(server.log)
+    this.copyLog(disk.log, saved)
+  }
+
   /** Appending keeps the entries that are unchanged, so that observers see only real changes. */
-  private copyLog(log: Log, state: ProgramState): void {
+  private copyLog(log: Log, state: SavedState): void {
     log.length = 0
     for (const [index, entry] of state.log.entries())
       if (index > 0) appendToLog(log, this.commands.decode(entry, index))

@@ -1,16 +1,45 @@
 /**
  * The source of the code that runs beside a learner's program, inside the interpreter. It provides `Server`
- * (docs/build-raft.md), and evaluates to `{ probe, call }`. `call` takes the program and a `HandlerCall` as JSON, and
- * returns a `HandlerResult` as JSON. The program can tamper with all of this, so the host trusts none of it.
+ * (docs/build-raft.md), and evaluates to `{ probe, call, traceLines }`. `call` takes the program and a `HandlerCall` as JSON, and
+ * returns a `HandlerResult` as JSON. `traceLines` takes a function to call with each line that is about to run.
+ * The program can tamper with all of this, so the host trusts none of it.
  */
 export const GUEST_RUNTIME = `(() => {
   'use strict'
   const { parse, stringify } = JSON
   const instances = []
-  let instance, result, seen, isWatching = false
+  let instance, result, seen, tracer, isWatching = false
 
   const copy = (value) => parse(stringify(value) ?? 'null')
-  const matchOf = ({ matchIndex }, peer) => (matchIndex instanceof Map ? matchIndex.get(peer) : matchIndex?.[peer])
+  const indexFor = (indexes, peer) => (indexes instanceof Map ? indexes.get(peer) : indexes?.[peer])
+
+  // Getters are skipped, so that looking at a run does not change it.
+  const listFields = (object) => Object.entries(Object.getOwnPropertyDescriptors(object))
+    .filter(([, field]) => 'value' in field && typeof field.value !== 'function')
+    .map(([name, { value }]) => [name, value])
+  function show(value, depth = 2) {
+    if (typeof value === 'string') return "'" + value.slice(0, 60) + "'"
+    if (typeof value === 'function') return 'function'
+    if (typeof value !== 'object' || value === null) return String(value)
+    if (depth === 0) return '…'
+    const inner = (item) => show(item, depth - 1)
+    const join = (items, format) => items.slice(0, 9).map(format).join(', ') + (items.length > 9 ? ', …' : '')
+    if (Array.isArray(value)) return '[' + join(value, inner) + ']'
+    if (value instanceof Set) return '{' + join([...value], inner) + '}'
+    const pairs = value instanceof Map ? [...value] : listFields(value)
+    return '{' + join(pairs, ([key, item]) => (typeof key === 'string' ? key : inner(key)) + ': ' + inner(item)) + '}'
+  }
+  function print(...values) {
+    if (!(result.output?.length < 10)) return
+    result.output.push(values.map((value) => (typeof value === 'string' ? value : show(value, 3))).join(' ').slice(0, 200))
+  }
+  function inspect(server) {
+    result.fields = listFields(server)
+      .filter(([name]) => !['id', 'peers', 'log'].includes(name))
+      .slice(0, 30)
+      .map(([name, value]) => ({ name, value: show(value).slice(0, 200) }))
+    result.nextIndexes = instance.peers.map((peer) => indexFor(server.nextIndex, peer))
+  }
 
   const note = (name, value, line) => {
     if (Object.is(seen[name], value)) return
@@ -25,10 +54,12 @@ export const GUEST_RUNTIME = `(() => {
     if (commitIndex !== seen.commitIndex) note('commitIndex', commitIndex, line)
     if (log?.length < seen.log) result.lines.truncate = line
     if (log?.length !== seen.log) note('log', log?.length, line)
-    if (seen.peer) note('matchIndex', matchOf(instance.server, seen.peer), line)
+    if (seen.peer) note('matchIndex', indexFor(instance.server.matchIndex, seen.peer), line)
   }
   const probe = Object.seal({
     line: 1,
+    ran: {},
+    at: (line, value) => ((probe.line = line), value),
     after(line) {
       if (!isWatching) return
       // A getter is instrumented too, and need not work in the middle of a handler.
@@ -64,9 +95,9 @@ export const GUEST_RUNTIME = `(() => {
   }
 
   function call(program, json) {
-    const { server: id, handler, args, start, line } = parse(json)
+    const { server: id, handler, args, start, line, inspects } = parse(json)
     isWatching = false
-    result = { sends: [], applies: [], lines: {} }
+    result = { sends: [], applies: [], lines: {}, output: inspects ? [] : undefined }
     if (start && !boot(program, id, start)) return '{"fault":"noClass"}'
     instance = instances[id]
     const { server, peers } = instance
@@ -74,22 +105,29 @@ export const GUEST_RUNTIME = `(() => {
     isWatching = true
     probe.after(line)
     result.lines = {}
+    probe.ran = tracer ?? {}
     result.returned = server[handler]?.(...args)
     isWatching = false
     result.lines.last = probe.line
+    if (inspects) result.ran = Object.entries(probe.ran).map(([first, last]) => ({ first: Number(first), last }))
     if (result.returned instanceof Promise) return '{"fault":"async"}'
     if (!/^on(RequestVote|AppendEntries|Command)$/.test(handler)) result.returned = undefined
     const { currentTerm, votedFor, role, commitIndex, log } = server
     result.state = { currentTerm, votedFor, role, commitIndex, log }
-    if (role === 'leader') result.matchIndexes = peers.map((peer) => matchOf(server, peer))
+    if (role === 'leader') result.matchIndexes = peers.map((peer) => indexFor(server.matchIndex, peer))
+    if (inspects) inspect(server)
     return stringify(result)
+  }
+
+  const traceLines = (onLine) => {
+    tracer = probe.ran = new Proxy({}, { set: (_, line) => (onLine(Number(line)), true) })
   }
 
   // A run depends only on its scenario: no clock, no garbage collector to observe, and seeded random numbers.
   for (const name of ['Date', 'WeakRef', 'FinalizationRegistry']) delete globalThis[name]
   Math.random = () => (instance.seed = (Math.imul(instance.seed, 1664525) + 1013904223) >>> 0) / 2 ** 32
-  globalThis.console = { log() {}, debug() {}, info() {}, warn() {}, error() {}, assert() {} }
+  globalThis.console = { log: print, debug: print, info: print, warn: print, error: print, assert() {} }
   globalThis.structuredClone = copy
   Object.preventExtensions(globalThis)
-  return { probe, call }
+  return { probe, call, traceLines }
 })()`

@@ -34,7 +34,7 @@ export interface SavedState {
 }
 
 /** The fields of a program's server that the simulator reads. */
-export interface ProgramState extends SavedState {
+interface ProgramState extends SavedState {
   readonly role: 'follower' | 'candidate' | 'leader'
   readonly commitIndex: number
 }
@@ -70,11 +70,26 @@ export interface SentRequest {
 /** What a line can do: change a variable, shorten the log or reset the election timer. */
 export type LineEffect = keyof ProgramState | 'matchIndex' | 'truncate' | 'timer'
 
+/** What only the page needs to know about a call. The lists are empty unless the sandbox is interactive. */
+export interface CallInspection {
+  /** The ranges of lines that ran, inclusive. */
+  readonly ran: readonly { readonly first: number; readonly last: number }[]
+  /** The server's own fields after the call, apart from its log, as abbreviated text. */
+  readonly fields: readonly { readonly name: string; readonly value: string }[]
+  /** What the program wrote to `console`. */
+  readonly output: readonly string[]
+  /** Like `matchIndexes`. */
+  readonly nextIndexes: readonly (number | null)[]
+}
+
 /** Everything that one call of a handler did. */
 export interface HandlerResult {
   readonly state: ProgramState
-  /** A leader's matchIndex for each peer, in order, with 0 where it has none. */
-  readonly matchIndexes: readonly number[]
+  /** A leader's matchIndex for each peer, in order, with `null` where it has none. */
+  readonly matchIndexes: readonly (number | null)[]
+  readonly inspection: CallInspection
+  /** The length of the JSON that this was read from. */
+  readonly size: number
   /** The state at the last call of `persist()`, if there was one. */
   readonly saved: SavedState | null
   readonly sends: readonly SentRequest[]
@@ -92,6 +107,9 @@ const MAX_SENDS_PER_CALL = 200
 const MAX_LOG_LENGTH = 500
 const MAX_INTEGER = 1e9
 const MAX_VALUE_LENGTH = 60
+const MAX_TEXT_LENGTH = 200
+const MAX_ITEMS = 30
+const MAX_LINES = 1000
 
 interface CallSite {
   readonly call: HandlerCall
@@ -119,6 +137,7 @@ export function parseHandlerResult(
     returned,
     matchIndexes,
     lines: reported,
+    ...inspected
   } = atHandler.json(json)
   if (fault === 'noClass' || fault === 'async') throw new ProgramError({ kind: fault }, line)
   const effects = Object.entries(atHandler.object('lines', reported)).filter(([, value]) => isInteger(value))
@@ -138,9 +157,9 @@ export function parseHandlerResult(
       role: at('role').oneOf('role', fields['role'], ['follower', 'candidate', 'leader'] as const, 'role'),
       commitIndex: at('commitIndex').integer('commitIndex', fields['commitIndex']),
     },
-    matchIndexes: Array.isArray(matchIndexes)
-      ? matchIndexes.map((index) => (isInteger(index) ? index : 0))
-      : [],
+    matchIndexes: readIndexes(matchIndexes),
+    inspection: readInspection(inspected),
+    size: json.length,
     saved: typeof saved === 'string' ? readSaved(atEnd.json(saved)) : null,
     sends: atEnd.objects('sends', sends, MAX_SENDS_PER_CALL).map((send) => readSend(send, peers)),
     applies: atEnd.objects('applies', applies, MAX_LOG_LENGTH).map(readApply),
@@ -149,6 +168,24 @@ export function parseHandlerResult(
     lines,
   }
 }
+
+const readList = (list: unknown, maxLength: number): unknown[] =>
+  Array.isArray(list) ? list.slice(0, maxLength) : []
+const readIndexes = (list: unknown) =>
+  readList(list, MAX_ITEMS).map((index) => (isInteger(index) ? index : null))
+const readText = (text: unknown) => (typeof text === 'string' ? text.slice(0, MAX_TEXT_LENGTH) : '')
+
+/** These values are only displayed, so a bad one is dropped instead of failing the run. */
+const readInspection = ({ ran, fields, output, nextIndexes }: Fields): CallInspection => ({
+  ran: readList(ran, MAX_LINES)
+    .map(Object)
+    .filter(({ first, last }) => isInteger(first) && isInteger(last)),
+  fields: readList(fields, MAX_ITEMS)
+    .map(Object)
+    .map(({ name, value }) => ({ name: readText(name), value: readText(value) })),
+  output: readList(output, MAX_ITEMS).map(readText),
+  nextIndexes: readIndexes(nextIndexes),
+})
 
 function readSend({ kind, peer, request, line }: Fields, peers: readonly number[]): SentRequest {
   const read = new ValueReader(line)

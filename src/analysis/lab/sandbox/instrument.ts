@@ -7,7 +7,10 @@ import { ProgramError } from './program-error.ts'
 /** The name of the object to which an instrumented program reports. */
 export const PROBE = '$whitewater'
 
-/** A program that sets `PROBE.line` before each statement, and calls `PROBE.after` after those that can assign. */
+/**
+ * A program that sets `PROBE.line` before each statement, and calls `PROBE.after` after those that can assign. It also
+ * maps the first line of each statement and function that runs to its last, in `PROBE.ran`.
+ */
 export interface InstrumentedProgram {
   /** It has the same line numbers as the original. */
   readonly source: string
@@ -23,8 +26,10 @@ export function instrumentProgram(source: string): InstrumentedProgram {
   const before = new Map<number, string>()
   const after = new Map<number, string>()
   const memberLines = new Map<string, number>()
+  let lastStatementStart = -1
   // The walk visits inner nodes first, so later insertions go around earlier ones.
-  const surround = ({ start, end }: AnyNode, opening: string, closing: string) => {
+  const surround = ({ type, start, end }: AnyNode, opening: string, closing: string) => {
+    if (/Statement|Declaration/.test(type)) lastStatementStart = start
     before.set(start, opening + (before.get(start) ?? ''))
     after.set(end, (after.get(end) ?? '') + closing)
   }
@@ -33,7 +38,14 @@ export function instrumentProgram(source: string): InstrumentedProgram {
     const parent = ancestors.at(-2)?.type ?? 'Program'
     const isMember = node.type === 'MethodDefinition' || node.type === 'PropertyDefinition'
     if (isMember && node.key.type === 'Identifier') memberLines.set(node.key.name, line)
-    const mark = `${PROBE}.line=${line};`
+    if (node.type === 'BlockStatement' && parent.includes('Function'))
+      before.set(node.start + 1, `${PROBE}.ran[${line}]=${line};${before.get(node.start + 1) ?? ''}`)
+    // Working out an argument can run other lines, which are not to blame for the call.
+    const argument = findLastApiArgument(node)
+    if (argument !== undefined) surround(argument, `${PROBE}.at(${line},(`, '))')
+    // The statements inside this one may not run.
+    const lastLine = lastStatementStart > node.start ? line : node.loc?.end.line
+    const mark = `${PROBE}.ran[${PROBE}.line=${line}]=${lastLine};`
     // Braces would end a declaration's scope, or separate a loop from its label.
     if (node.type === 'VariableDeclaration' && STATEMENT_LISTS.includes(parent)) surround(node, mark, ';')
     else if (node.type === 'ExpressionStatement') surround(node, `{${mark}`, `;${PROBE}.after(${line})}`)
@@ -48,7 +60,15 @@ export function instrumentProgram(source: string): InstrumentedProgram {
 }
 
 const STATEMENT_LISTS = ['Program', 'BlockStatement', 'SwitchCase']
-const CONTROL_STATEMENT = /^(If|Switch|Return|Throw|While|DoWhile|For|ForIn|ForOf)Statement$/
+const CONTROL_STATEMENT = /^(If|Switch|Return|Break|Continue|Throw|While|DoWhile|For|ForIn|ForOf)Statement$/
+
+function findLastApiArgument(node: AnyNode): AnyNode | undefined {
+  if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return undefined
+  const { property } = node.callee
+  const isApiCall =
+    property.type === 'Identifier' && /^(sendRequestVote|sendAppendEntries|apply)$/.test(property.name)
+  return isApiCall ? node.arguments.findLast(({ type }) => type !== 'SpreadElement') : undefined
+}
 
 function parseProgram(source: string) {
   try {

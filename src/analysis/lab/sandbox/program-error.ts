@@ -1,3 +1,6 @@
+/** The longest source of a program, in UTF-16 code units. */
+export const MAX_PROGRAM_LENGTH = 100_000
+
 /** Why a learner's program cannot go on. Texts come from the program or its parser, and are not translated. */
 export type ProgramFault =
   | { readonly kind: 'syntax' | 'exception'; readonly message: string }
@@ -9,6 +12,10 @@ export type ProgramFault =
       readonly value: string
       readonly expected: 'integer' | 'boolean' | 'object' | 'array' | 'peer' | 'vote' | 'role' | 'placeholder'
     }
+
+/** Whether the interpreter is in working order after a fault, so that it can start the program again. */
+export const isRecoverableFault = ({ kind }: ProgramFault): boolean =>
+  kind === 'exception' || kind === 'malformed'
 
 /** Ends a run because of the learner's program. `line` counts from 1 in its source. */
 export class ProgramError extends Error {

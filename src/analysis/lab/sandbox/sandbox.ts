@@ -1,5 +1,5 @@
 // A learner's program may be half-written or hostile. It runs in QuickJS, compiled to WebAssembly, which is given no
-// function of the host at all. Only JSON text goes in and out.
+// object of the host at all. Only JSON text and line numbers go in and out.
 
 import variant from '@jitl/quickjs-wasmfile-release-sync'
 import {
@@ -11,7 +11,7 @@ import {
 import { GUEST_RUNTIME } from './guest-runtime.ts'
 import { type HandlerCall, type HandlerName, type HandlerResult, parseHandlerResult } from './handler-call.ts'
 import { instrumentProgram, PROBE } from './instrument.ts'
-import { ProgramError, type ProgramFault } from './program-error.ts'
+import { MAX_PROGRAM_LENGTH, ProgramError, type ProgramFault } from './program-error.ts'
 
 // This layer is compiled without the types of any platform, but all of them have WebAssembly.
 declare const WebAssembly: {
@@ -20,7 +20,6 @@ declare const WebAssembly: {
 }
 
 const FILE_NAME = 'raft.js'
-const MAX_SOURCE_LENGTH = 100_000
 const MAX_RESULT_LENGTH = 100_000
 const MAX_MESSAGE_LENGTH = 200
 const MAX_STACK_BYTES = 128 * 1024
@@ -30,9 +29,11 @@ const MEMORY_PAGES = { initial: 256, maximum: 1024 }
 const MAX_POLLS_PER_CALL = 100
 const MAX_POLLS = 10_000
 
-/** One learner's program, with an instance for each server. After a `ProgramError`, it must not be called again. */
+/** One learner's program, with an instance for each server. After a `ProgramError`, see `isRecoverableFault`. */
 export class ProgramSandbox {
   private readonly context: QuickJSContext
+  private readonly isInteractive: boolean
+  private readonly runtime: QuickJSHandle
   private readonly probe: QuickJSHandle
   private readonly guestCall: QuickJSHandle
   private readonly program: QuickJSHandle
@@ -42,20 +43,23 @@ export class ProgramSandbox {
 
   /**
    * Compiles a program in an interpreter of its own, whose memory is freed along with the sandbox.
+   * @param options.isInteractive Has each call inspected, and lifts the limit on the steps of all calls together.
    * @throws ProgramError if the source is too long or not valid JavaScript.
    */
-  static async load(source: string): Promise<ProgramSandbox> {
-    if (source.length > MAX_SOURCE_LENGTH) throw new ProgramError({ kind: 'tooLarge' }, 1)
+  static async load(source: string, { isInteractive = false } = {}): Promise<ProgramSandbox> {
+    if (source.length > MAX_PROGRAM_LENGTH) throw new ProgramError({ kind: 'tooLarge' }, 1)
     const wasmMemory = new WebAssembly.Memory(MEMORY_PAGES)
     const interpreter = await newQuickJSWASMModuleFromVariant(newVariant(variant, { wasmMemory }))
-    return new ProgramSandbox(interpreter.newContext(), source)
+    return new ProgramSandbox(interpreter.newContext(), source, isInteractive)
   }
 
-  private constructor(context: QuickJSContext, original: string) {
+  private constructor(context: QuickJSContext, original: string, isInteractive: boolean) {
+    this.isInteractive = isInteractive
     this.context = context
     context.runtime.setMaxStackSize(MAX_STACK_BYTES)
     context.runtime.setInterruptHandler(() => ++this.polls > this.pollLimit)
     const runtime = context.unwrapResult(context.evalCode(GUEST_RUNTIME))
+    this.runtime = runtime
     this.probe = context.getProp(runtime, 'probe')
     this.guestCall = context.getProp(runtime, 'call')
     const { source, memberLines } = this.guardStack(() => instrumentProgram(original))
@@ -71,9 +75,10 @@ export class ProgramSandbox {
   call(call: HandlerCall, peers: readonly number[]): HandlerResult {
     const { context } = this
     const line = this.lineOf(call.handler)
+    if (this.isInteractive) this.polls = 0
     this.pollLimit = Math.min(MAX_POLLS, this.polls + MAX_POLLS_PER_CALL)
     const json = context
-      .newString(JSON.stringify({ ...call, line }))
+      .newString(JSON.stringify({ ...call, line, inspects: this.isInteractive }))
       .consume((input) =>
         this.evaluate(() => context.callFunction(this.guestCall, context.undefined, this.program, input)),
       )
@@ -82,6 +87,13 @@ export class ProgramSandbox {
     return this.guardStack(() =>
       parseHandlerResult(json, { call, peers, line, memberLines: this.memberLines }),
     )
+  }
+
+  /** From now on, reports each line before it runs. This is slow, but it locates a call that never returns. */
+  traceLines(onLine: (line: number) => void): void {
+    const { context } = this
+    const listener = context.newFunction('onLine', (line) => onLine(context.getNumber(line)))
+    context.callMethod(this.runtime, 'traceLines', [listener])
   }
 
   /** Returns the line on which a handler is declared, or 1 if it is missing. */

@@ -37,6 +37,8 @@ export class Run {
   keepsLaterInterventions = false
   /** Whether this is a read-only trace recorded by another program. */
   readonly isRecorded: boolean
+  /** Whether the servers run a learner's program, which has only Figure 2 and whose state cannot be edited. */
+  readonly hasProgram: boolean
   private client: SimulationWorkerClient | null = null
   private makePort: (() => FrameSourcePort) | null = null
   /** The scenario's revision number, incremented on every load or edit to recognize outdated frames. */
@@ -44,7 +46,8 @@ export class Run {
   /** The actions that wait for an edit or a seek to finish, oldest first. */
   private queuedActions: ((frame: Frame) => void)[] = []
 
-  constructor(scenario: Scenario = DEFAULT_SCENARIO, isRecorded = false) {
+  constructor(scenario: Scenario = DEFAULT_SCENARIO, { isRecorded = false, hasProgram = false } = {}) {
+    this.hasProgram = hasProgram
     this.isRecorded = isRecorded
     this.state = createErrorIsolatingStore(createInitialRunState(scenario))
     this.player = new Player(this.state, this.records, this)

@@ -1,4 +1,49 @@
-class Raft extends Server {
+// The programs that the page offers: an empty class, a working one, and that one with a bug to find.
+
+import { t } from '#core/i18n/translate.ts'
+
+/** What a learner starts from. The comments give the shapes of the messages. */
+export const STARTER_PROGRAM = `class Raft extends Server {
+  currentTerm = 0
+  votedFor = null
+  role = 'follower' // 'candidate', 'leader'
+
+  onElectionTimeout() {
+    // ${t('Write stage 1 here. This is how to ask one peer:')}
+    // this.sendRequestVote(peer, { term: …, candidateId: … })
+  }
+
+  onRequestVote({ term, candidateId, lastLogIndex, lastLogTerm }) {
+    // return { term: this.currentTerm, voteGranted }
+  }
+
+  onRequestVoteReply(peer, request, reply) {
+  }
+
+  log = [{ term: 0 }] // log[1], log[2], …: { term, command }
+  commitIndex = 0
+  nextIndex = {}
+  matchIndex = {}
+
+  onHeartbeatTimeout() {
+    // this.sendAppendEntries(peer, { term, leaderId, … })
+  }
+
+  onCommand(command) {
+    return false
+  }
+
+  onAppendEntries({ term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit }) {
+    // return { term: this.currentTerm, success }
+  }
+
+  onAppendEntriesReply(peer, request, reply) {
+  }
+}
+`
+
+/** Passes every stage. */
+export const SOLUTION_PROGRAM = `class Raft extends Server {
   currentTerm = 0
   votedFor = null
   log = [{ term: 0 }]
@@ -33,15 +78,20 @@ class Raft extends Server {
     this.votes = new Set([this.id])
     this.persist()
     this.resetElectionTimer() // for the next election
-    const last = { lastLogIndex: this.lastIndex, lastLogTerm: this.log.at(-1).term }
     for (const peer of this.peers)
-      this.sendRequestVote(peer, { term: this.currentTerm, candidateId: this.id, ...last })
+      this.sendRequestVote(peer, {
+        term: this.currentTerm,
+        candidateId: this.id,
+        lastLogIndex: this.lastIndex,
+        lastLogTerm: this.log.at(-1).term,
+      })
   }
 
   onRequestVote({ term, candidateId, lastLogIndex, lastLogTerm }) {
     this.adoptTerm(term)
     const ownTerm = this.log.at(-1).term
-    const isUpToDate = lastLogTerm === ownTerm ? lastLogIndex >= this.lastIndex : lastLogTerm > ownTerm
+    const isUpToDate =
+      lastLogTerm === ownTerm ? lastLogIndex >= this.lastIndex : lastLogTerm > ownTerm
     const isFree = this.votedFor === null || this.votedFor === candidateId
     const voteGranted = term === this.currentTerm && isFree && isUpToDate
     if (voteGranted) {
@@ -54,8 +104,8 @@ class Raft extends Server {
 
   onRequestVoteReply(peer, request, reply) {
     this.adoptTerm(reply.term)
-    if (this.role !== 'candidate' || request.term !== this.currentTerm || !reply.voteGranted) return
-    this.votes.add(peer)
+    if (this.role !== 'candidate' || request.term !== this.currentTerm) return
+    if (reply.voteGranted) this.votes.add(peer)
     if (!this.isMajority(this.votes.size)) return
     this.role = 'leader'
     for (const id of this.peers) {
@@ -118,7 +168,9 @@ class Raft extends Server {
     this.matchIndex[peer] = index
     this.nextIndex[peer] = index + 1
     const copies = 1 + this.peers.filter((id) => this.matchIndex[id] >= index).length
-    if (this.isMajority(copies) && this.log[index].term === this.currentTerm) this.commit(index)
+    if (!this.isMajority(copies)) return
+    if (this.log[index].term !== this.currentTerm) return
+    this.commit(index)
   }
 
   commit(index) {
@@ -129,3 +181,18 @@ class Raft extends Server {
     }
   }
 }
+`
+
+const PLANTED_BUGS = [
+  ['2 * count >', '2 * count >='],
+  ['request.prevLogIndex + request.entries.length', 'this.lastIndex'],
+  [': lastLogTerm > ownTerm', ': lastLogIndex > this.lastIndex'],
+  ['    if (this.log[index].term !== this.currentTerm) return\n', ''],
+  ['      this.persist() // the vote\n', ''],
+  ["'candidate' || request.term !== this.currentTerm", "'candidate'"],
+] as const
+
+/** Copies of the solution with one typical mistake each. Links refer to them by position, so add new ones at the end. */
+export const BUGGY_PROGRAMS: readonly string[] = PLANTED_BUGS.map(([right, wrong]) =>
+  SOLUTION_PROGRAM.replace(right, wrong),
+)

@@ -1,0 +1,67 @@
+import { dequal } from 'dequal'
+import type { JournalEntry } from '../cluster/call-journal.ts'
+import type { CallInspection, HandlerCall, HandlerResult, SentRequest } from '../sandbox/handler-call.ts'
+import { ProgramError } from '../sandbox/program-error.ts'
+
+/** What one call of a handler did, for the caption and the editor. */
+export interface CallSummary extends Omit<HandlerCall, 'start'>, Pick<CallInspection, 'ran' | 'output'> {
+  /** The handler's first line, and the line that ran last. */
+  readonly lines: Pick<HandlerResult['lines'], 'first' | 'last'>
+  /** The fields that differ afterward, as text. The log is given by its length. */
+  readonly changes: readonly { readonly name: string; readonly from: string; readonly to: string }[]
+  readonly sends: readonly Pick<SentRequest, 'kind' | 'peer'>[]
+  /** The indexes of the entries that it applied. */
+  readonly applies: readonly number[]
+  readonly returned: HandlerResult['reply'] | boolean
+  readonly persists: boolean
+  readonly resetsTimer: boolean
+  /** Whether it only keeps heartbeats going. */
+  readonly isRoutine: boolean
+}
+
+const HEARTBEAT_HANDLERS = ['onHeartbeatTimeout', 'onAppendEntries', 'onAppendEntriesReply']
+
+/** Summarizes a call, given the same server's call before it. Returns `null` if it ended in an error. */
+export function summarizeCall(
+  { call, result }: JournalEntry,
+  previous: JournalEntry | undefined,
+): CallSummary | null {
+  if (result instanceof ProgramError) return null
+  const { server, handler, args, start } = call
+  const { inspection, sends, applies, reply, acceptsCommand, saved, lines } = result
+  const before =
+    start || previous === undefined || previous.result instanceof ProgramError ? result : previous.result
+  const isUnchanged = dequal(
+    [before.state, before.matchIndexes, before.inspection.nextIndexes],
+    [result.state, result.matchIndexes, inspection.nextIndexes],
+  )
+  return {
+    server,
+    handler,
+    args,
+    lines,
+    ran: inspection.ran,
+    output: inspection.output,
+    changes: listChanges(before, result),
+    sends: sends.map(({ kind, peer }) => ({ kind, peer })),
+    applies: applies.map(({ index }) => index),
+    returned: reply ?? acceptsCommand,
+    persists: saved !== null,
+    resetsTimer: lines.timer !== undefined,
+    isRoutine: HEARTBEAT_HANDLERS.includes(handler) && isUnchanged && reply?.success !== false,
+  }
+}
+
+function listChanges(before: HandlerResult, after: HandlerResult): CallSummary['changes'] {
+  const [old, log] = [before.state.log, after.state.log]
+  const replaced = log.findIndex(({ term }, i) => i < old.length && old[i]?.term !== term)
+  return [
+    { name: `log[${replaced}].term`, from: `${old[replaced]?.term}`, to: `${log[replaced]?.term}` },
+    { name: 'log.length', from: `${old.length}`, to: `${log.length}` },
+    ...after.inspection.fields.map(({ name, value }) => ({
+      name,
+      from: before.inspection.fields.find((field) => field.name === name)?.value ?? 'undefined',
+      to: value,
+    })),
+  ].filter(({ from, to }) => from !== to)
+}

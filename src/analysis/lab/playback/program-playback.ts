@@ -1,0 +1,137 @@
+// A run of a learner's program that can be played, edited and rewound like any other. No rule is checked here, so that
+// the learner can play on after a mistake and see the harm. Only an error ends the run.
+
+import { range } from 'd3'
+import type { SafetyCheckedSimulationHistory } from '#core/check/checked-history.ts'
+import { copyServer } from '#core/raft/model/server.ts'
+import type { Fact } from '#core/simulation/facts.ts'
+import { type SimulationChecker, SimulationHistory } from '#core/simulation/history.ts'
+import type { Host } from '#core/simulation/host.ts'
+import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { RaftImplementation, World } from '#core/simulation/world.ts'
+import { CallJournal } from '../cluster/call-journal.ts'
+import { ProgramCluster } from '../cluster/program-cluster.ts'
+import { MAX_LAB_EVENTS } from '../lab-run.ts'
+import type { CallInspection, HandlerCall } from '../sandbox/handler-call.ts'
+import { ProgramError } from '../sandbox/program-error.ts'
+import type { ProgramSandbox } from '../sandbox/sandbox.ts'
+import { type CallSummary, summarizeCall } from './call-summary.ts'
+import { deriveProgramFacts, updatePeers } from './program-facts.ts'
+
+/** What happened in one event. */
+export interface ProgramEvent {
+  /** There are several if a paused server resumes. */
+  readonly calls: readonly CallSummary[]
+  /** What the simulator did, such as crash a server or lose a message. */
+  readonly fact: Fact | null
+  readonly isRoutine: boolean
+}
+
+/** What a frame shows of a learner's program. */
+export interface ProgramView {
+  /** `null` at the start of the run. */
+  readonly lastEvent: ProgramEvent | null
+  /** The last event that was not routine. */
+  readonly lastNotableEvent: ProgramEvent | null
+  /** The fields of each server, which has none while it is down. */
+  readonly fields: readonly CallInspection['fields'][]
+  /** Whether a leader has a nextIndex to draw. */
+  readonly hasIndexes: boolean
+  /** The error that has ended the run, and the call in which it happened. */
+  readonly error: (Pick<ProgramError, 'fault' | 'line'> & { readonly call: HandlerCall }) | null
+}
+
+/** Simulates a program, and keeps track of the calls that each event made. */
+export class ProgramPlayback implements SimulationChecker<never, never> {
+  readonly history: SafetyCheckedSimulationHistory
+  readonly initialViolation = null
+  endsRun = false
+  private readonly journal: CallJournal
+  private readonly events: ProgramEvent[] = []
+  /** Each server's number of calls after the last of `events`. */
+  private callCounts: readonly number[] = []
+
+  /** @param sandbox Must be interactive. */
+  constructor(sandbox: Pick<ProgramSandbox, 'call'>, setup: SimulationConfig) {
+    this.journal = new CallJournal(sandbox)
+    const cluster = new ProgramCluster(this.journal, setup.seed)
+    const raft: RaftImplementation = (server, input, context, host) => {
+      if (this.findError(host) !== null) return
+      const before = copyServer(server)
+      try {
+        const step = cluster.step(host, input, context)
+        if (step === null) return
+        updatePeers(server, step)
+        for (const fact of deriveProgramFacts(before, server, step)) context.out.fact(fact)
+      } catch (error) {
+        // The journal keeps it.
+        if (!(error instanceof ProgramError)) throw error
+      }
+    }
+    this.history = new SimulationHistory<never, never>(setup, () => this, undefined, raft)
+    this.restore(null, this.history.world)
+  }
+
+  /** Describes the history's current position. */
+  getView(): ProgramView {
+    const { hosts, event } = this.history.world
+    const inspect = ({ id, up, programCallCount }: Host) => {
+      const results = [1, 2].map((back) => this.journal.get(id, programCallCount - back)?.result)
+      return up
+        ? results.flatMap((result) => (result && 'inspection' in result ? result.inspection : []))[0]
+        : undefined
+    }
+    return {
+      lastEvent: this.events[event] ?? null,
+      lastNotableEvent: this.events.findLast(({ isRoutine }, i) => i <= event && !isRoutine) ?? null,
+      fields: hosts.map((host) => inspect(host)?.fields ?? []),
+      hasIndexes: hosts.some(
+        (host) => host.server.role === 'leader' && inspect(host)?.nextIndexes.some(Boolean),
+      ),
+      error: hosts.map((host) => this.findError(host)).find(Boolean) ?? null,
+    }
+  }
+
+  /** Returns the indexes of the simulated events that ran any of the lines. */
+  listEventsAtLines(lines: readonly number[]): number[] {
+    const ranLine = ({ ran }: CallSummary) =>
+      ran.some(({ first, last }) => lines.some((line) => first <= line && line <= last))
+    return lines.length === 0 ? [] : this.events.flatMap(({ calls }, i) => (calls.some(ranLine) ? [i] : []))
+  }
+
+  afterEvent({ hosts, events }: World): null {
+    const { journal, callCounts, history } = this
+    const calls = hosts.flatMap(({ id, programCallCount }, i) =>
+      range(callCounts[i] ?? 0, programCallCount).flatMap((index) => {
+        const entry = journal.get(id, index)
+        return (entry && summarizeCall(entry, journal.get(id, index - 1))) ?? []
+      }),
+    )
+    const fact =
+      history.lastEvent?.facts.find((each) => !('rule' in each) && each.kind !== 'MessageDuplicated') ?? null
+    const isRoutine =
+      history.lastEvent?.what.kind !== 'Act' &&
+      fact?.kind !== 'ClientAnswered' &&
+      calls.every((call) => call.isRoutine)
+    this.events.push({ calls, fact, isRoutine })
+    this.callCounts = hosts.map(({ programCallCount }) => programCallCount)
+    this.endsRun = events > MAX_LAB_EVENTS || hosts.some((host) => this.findError(host) !== null)
+    return null
+  }
+
+  checkpoint(): null {
+    return null
+  }
+
+  restore(_: unknown, { hosts, events }: World): void {
+    this.events.length = events
+    this.callCounts = hosts.map(({ programCallCount }) => programCallCount)
+  }
+
+  private findError({ id, programCallCount }: Host): ProgramView['error'] {
+    const entry = this.journal.get(id, programCallCount - 1)
+    return entry?.result instanceof ProgramError
+      ? { fault: entry.result.fault, line: entry.result.line, call: entry.call }
+      : null
+  }
+}
