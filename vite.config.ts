@@ -34,7 +34,11 @@ export default defineConfig({
     serviceWorkerPlugin(),
   ],
   // One file per worker: WebKit evaluates a worker's entry file again when a chunk imports it.
-  worker: { format: 'es', rolldownOptions: { output: { codeSplitting: false } } },
+  worker: {
+    format: 'es',
+    plugins: () => [compiledContentPlugin(process.cwd())],
+    rolldownOptions: { output: { codeSplitting: false } },
+  },
   build: {
     outDir: 'dist',
     sourcemap: false,

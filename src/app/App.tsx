@@ -63,6 +63,9 @@ const ExperimentsPage = lazyComponent(() =>
 const TracePage = lazyComponent(() =>
   import('#features/trace/TracePage.tsx').then((module) => module.TracePage),
 )
+const BuildRoute = lazyComponent(() =>
+  import('#features/build/BuildRoute.tsx').then((module) => module.BuildRoute),
+)
 const LectureRoute = lazyComponent(() =>
   import('#features/lecture/LectureRoute.tsx').then((module) => module.LectureRoute),
 )
@@ -168,6 +171,8 @@ function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number)
       )
     case 'trace':
       return <TracePage />
+    case 'build':
+      return <BuildRoute key={key} source={route.source} />
     case 'join':
       return <QrCodeLandingPage to={route.to} />
     case 'handout':

@@ -20,7 +20,7 @@ export const clusterQuestionsFeatureModule: FeatureModule = {
     ),
   },
   onLogEntryClick(run, entry) {
-    if (!isClusterQuestionsPanelVisible(run)) return false
+    if (run.hasProgram || !isClusterQuestionsPanelVisible(run)) return false
     selectLogEntryForQuestion(run, entry)
     return true
   },

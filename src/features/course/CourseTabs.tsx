@@ -1,5 +1,6 @@
 import { t } from '#core/i18n/translate.ts'
 import {
+  BUILD_URL_FRAGMENT,
   COURSE_URL_FRAGMENT,
   EXERCISES_URL_FRAGMENT,
   OUTAGES_URL_FRAGMENT,
@@ -9,6 +10,7 @@ const TABS = [
   { part: 'lessons', label: t('Lessons'), fragment: COURSE_URL_FRAGMENT },
   { part: 'exercises', label: t('Exercises'), fragment: EXERCISES_URL_FRAGMENT },
   { part: 'outages', label: t('Outages'), fragment: OUTAGES_URL_FRAGMENT },
+  { part: 'build', label: t('Build Raft'), fragment: BUILD_URL_FRAGMENT },
 ] as const
 
 /** The links between the pages of the Learn section. */

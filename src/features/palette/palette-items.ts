@@ -20,6 +20,7 @@ import type { UiCommandId } from '#services/commands/command.ts'
 import { CLUSTER_SIZES, startClusterOfSize } from '#services/persistence/cluster-size.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import {
+  BUILD_URL_FRAGMENT,
   EXERCISES_URL_FRAGMENT,
   GRADING_URL_FRAGMENT,
   HOMEWORK_URL_FRAGMENT,
@@ -88,6 +89,12 @@ const EXERCISES_PAGE = {
   keywords: [t('challenges'), t('puzzles')],
 }
 
+const BUILD_PAGE = {
+  label: t('Build Raft'),
+  fragment: BUILD_URL_FRAGMENT,
+  keywords: [t('write code'), 'JavaScript'],
+}
+
 const PRACTICE_PAGE = {
   label: t('Practice'),
   fragment: PRACTICE_URL_FRAGMENT,
@@ -110,7 +117,7 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
       }),
     ),
     ...(hasWorkbench && canEditRun(run) ? listWorkbenchItems(run) : []),
-    ...[...SITE_SECTIONS, EXERCISES_PAGE, PRACTICE_PAGE, OUTAGES_PAGE, ...HOMEWORK_PAGES].map(
+    ...[...SITE_SECTIONS, EXERCISES_PAGE, PRACTICE_PAGE, OUTAGES_PAGE, BUILD_PAGE, ...HOMEWORK_PAGES].map(
       ({ label, fragment, keywords }): PaletteItem => ({
         category: 'Page',
         label,
@@ -131,7 +138,9 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
     ),
     ...listLessonItems(lessons),
     ...listGlossaryItems(lessons),
-    ...(offers('tool.crash') ? [...listServerItems(run), ...listPlaceItems(run)] : []),
+    ...(offers('tool.crash')
+      ? [...listServerItems(run), ...(run.hasProgram ? [] : listPlaceItems(run))]
+      : []),
   ]
   return withEnglishKeywords(items)
 }

@@ -3,7 +3,8 @@ import { showToast } from '../ui-state/ui-store.ts'
 import { STORAGE_TIMEOUT_MS, withTimeout } from './database.ts'
 import type { DocumentSaveResult } from './repository.ts'
 
-const WARNINGS = {
+/** What to say when work cannot be saved, by the reason. */
+export const STORAGE_WARNINGS = {
   full: t(/* id: storageFull */ 'This browser’s storage is full. Save your work to a file before you leave.'),
   forbidden: t(
     /* id: storageUnavailable */ 'This browser cannot store your work. Save it to a file before you leave.',
@@ -27,11 +28,11 @@ export function createSaveFailureNotifier(
     if (repository.hasUnsaved) event.preventDefault()
   }
   return async (id: string, saving: Promise<DocumentSaveResult>): Promise<DocumentSaveResult> => {
-    const warn = (problem: keyof typeof WARNINGS) => {
+    const warn = (problem: keyof typeof STORAGE_WARNINGS) => {
       if (warned.has(id) || !repository.hasUnsaved) return
       warned.add(id)
       addEventListener('beforeunload', confirmLeaving)
-      showToast(WARNINGS[problem], 'bad', { label: t('Save to file'), run: () => saveToFile(id) })
+      showToast(STORAGE_WARNINGS[problem], 'bad', { label: t('Save to file'), run: () => saveToFile(id) })
     }
     await withTimeout(saving, STORAGE_TIMEOUT_MS, () => warn('slow'))
     const saved = await saving

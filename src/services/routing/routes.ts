@@ -33,6 +33,8 @@ export type Route =
   /** The page for editing Raft logs. `logs` holds the encoded logs; null opens the default example. */
   | { readonly kind: 'board'; readonly logs: string | null }
   | { readonly kind: 'trace' }
+  /** Build Raft. `source` is a stage's number, `solution`, `bug-N` or an encoded link; null resumes the user's work. */
+  | { readonly kind: 'build'; readonly source: string | null }
   /** The editor in which a teacher creates an assignment. `lesson` is the ID of a saved lesson to add to it. */
   | { readonly kind: 'homework'; readonly lesson: string | null }
   /** A student's view of the encoded assignment `source`. `item` is a lesson's ID or a kind of practice. */
@@ -98,6 +100,7 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
     }),
   ],
   [/^#\/grade(?:\/(.*))?$/s, (source) => ({ kind: 'grading', source: source || null })],
+  [/^#\/build(?:\/(.*))?$/s, (source) => ({ kind: 'build', source: source || null })],
   [/^#\/trace$/, () => ({ kind: 'trace' })],
   [/^#\/join(?:\/(.*))?$/s, (path) => ({ kind: 'join', to: nestedFragment(path) })],
   [/^#\/handout(?:\/(.*))?$/s, (path) => ({ kind: 'handout', source: nestedFragment(path) })],
@@ -160,6 +163,8 @@ export const OUTAGES_URL_FRAGMENT = '#/learn/outages'
 export const EXERCISES_URL_FRAGMENT = '#/learn/exercises'
 /** The URL fragment of the practice page, with the question that was shown last. */
 export const PRACTICE_URL_FRAGMENT = '#/learn/practice'
+/** The URL fragment of Build Raft, with the user's own program. */
+export const BUILD_URL_FRAGMENT = '#/build'
 /** The URL fragment of the list of lectures. */
 export const LECTURES_URL_FRAGMENT = '#/lectures'
 /** The URL fragment of the assignment editor. */
@@ -196,7 +201,7 @@ export const SITE_SECTIONS: readonly SiteSection[] = [
   {
     label: t('Learn'),
     fragment: COURSE_URL_FRAGMENT,
-    routes: ['course', 'lesson', 'practice', 'assignment'],
+    routes: ['course', 'lesson', 'practice', 'assignment', 'build'],
     keywords: [t('lessons'), t('course')],
   },
   {

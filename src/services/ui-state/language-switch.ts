@@ -3,10 +3,11 @@ import { switchLanguage } from './language.ts'
 import { showToast } from './ui-store.ts'
 
 /** Work that can exist only in memory, so that a reload discards it. */
-type VolatileWork = 'answers' | 'grades' | 'trace'
+type VolatileWork = 'program' | 'answers' | 'grades' | 'trace'
 
 /** The most serious loss comes first. */
 const WARNINGS: readonly (readonly [VolatileWork, string])[] = [
+  ['program', t('Switching languages reloads the page and discards your code. Save it to a file first.')],
   [
     'answers',
     t('Switching languages reloads the page and discards your answers. Save your result file first.'),

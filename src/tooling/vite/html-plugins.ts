@@ -58,7 +58,8 @@ export const contentSecurityPolicyPlugin = (): Plugin => ({
 export const buildContentSecurityPolicy = (html: string, { isSingleFile = false } = {}): string =>
   [
     "default-src 'none'",
-    `script-src 'self' ${hashSources('script', html)}`,
+    // Build Raft's interpreter. Only an inlined worker inherits this policy.
+    `script-src 'self' ${isSingleFile ? "'wasm-unsafe-eval' " : ''}${hashSources('script', html)}`,
     `style-src 'self' ${hashSources('style', html)}`,
     isSingleFile ? 'font-src data:' : "font-src 'self'",
     "img-src 'self' data:",

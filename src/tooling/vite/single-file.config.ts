@@ -91,7 +91,11 @@ export default defineConfig({
     inlineWorkersPlugin(),
     singleFilePlugin(),
   ],
-  worker: { format: 'iife', rolldownOptions: { output: { codeSplitting: false } } },
+  worker: {
+    format: 'iife',
+    plugins: () => [compiledContentPlugin(process.cwd())],
+    rolldownOptions: { output: { codeSplitting: false } },
+  },
   build: {
     outDir: 'dist-single',
     assetsInlineLimit: () => true,

@@ -64,7 +64,7 @@ export const isButtonActivationKey = (event: KeyboardEvent): boolean =>
   isKeyEventInsideElement(event, 'button, a, summary, [role=button]')
 
 const TEXT_FIELDS =
-  'input:not([type=range], [type=radio], [type=checkbox]), textarea, select, [contenteditable]'
+  'input:not([type=range], [type=radio], [type=checkbox]), textarea, select, [contenteditable], [data-text-editor]'
 const ARROW_CONTROLS = '[role=slider], input[type=range], [role=tab], [role=grid]'
 
 const controlOwnsKey = (event: KeyboardEvent): boolean =>

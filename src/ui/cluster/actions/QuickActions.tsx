@@ -171,6 +171,8 @@ function ActionButton({ action, disabledReason = null, children, ...props }: Act
   return (
     <Button
       {...props}
+      // Beside an editor, the main action is to run the code.
+      {...(run.hasProgram && { variant: 'plain' })}
       {...(action !== undefined && { onClick: () => requestQuickAction(run, action) })}
       {...(action !== undefined &&
         isWaiting && {
@@ -187,6 +189,7 @@ function ActionButton({ action, disabledReason = null, children, ...props }: Act
 }
 
 function MoreMenu() {
+  const { hasProgram } = useRun()
   const presenting = useUiState(isPresenting)
   const trigger = (
     <Button aria-label={t('More actions')}>
@@ -200,9 +203,11 @@ function MoreMenu() {
       <CommandMenuItem command="tool.crash" label={t('Crash or restart servers…')} showsShortcut />
       <CommandMenuItem command="tool.timeout" label={t('Time out a server…')} showsShortcut />
       <CommandMenuItem command="tool.partition" label={t('Draw a partition…')} showsShortcut />
-      <CommandMenuItem command="tool.members" label={t('Change the members…')} showsShortcut />
+      {!hasProgram && (
+        <CommandMenuItem command="tool.members" label={t('Change the members…')} showsShortcut />
+      )}
       {/* Present mode has no other button for the settings. */}
-      {presenting && <CommandMenuItem command="dialog.settings" label={t('Settings…')} />}
+      {presenting && !hasProgram && <CommandMenuItem command="dialog.settings" label={t('Settings…')} />}
       <Menu.Separator className="menu-separator" />
       {/* Their buttons may be showing a sequel. */}
       <CommandMenuItem command="cluster.crashLeader" />

@@ -56,17 +56,18 @@ export function SelectionToolbar({ label, title, hasDetails = false, children }:
 
 /** The actions for an in-flight message. Without a side panel (`hasDetails`), it also has those of features. */
 export function MessageToolbar({ flight, hasDetails }: { flight: InFlightMessage; hasDetails: boolean }) {
+  const { hasProgram } = useRun()
   const { from, to, kind } = flight.message
   const title = `${formatNodeName(from)} → ${formatNodeName(to)} ${formatMessageTitle(kind)}`
   return (
     <SelectionToolbar label={t('Message')} title={title} hasDetails={hasDetails}>
       <MessageActions message={flight.name} showLabels />
-      {'term' in flight.message && (
+      {'term' in flight.message && !hasProgram && (
         <CommandButton command="edit.message" variant="quiet">
           {t('Edit')}
         </CommandButton>
       )}
-      {!hasDetails && <FeatureSlot name="messageActions" message={flight.name} compact />}
+      {!hasDetails && !hasProgram && <FeatureSlot name="messageActions" message={flight.name} compact />}
     </SelectionToolbar>
   )
 }

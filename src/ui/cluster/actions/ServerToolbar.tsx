@@ -44,11 +44,15 @@ export function ServerToolbar({ id, hasDetails }: { id: ServerId; hasDetails: bo
         ))}
       <DropdownMenu key={id} trigger={more} side="top">
         {rest.filter((action) => !losesStorage(action)).map(renderActionItem)}
-        <Menu.Separator className="menu-separator" />
-        <Menu.Group>
-          <Menu.GroupLabel className="menu-label">{t('Outside Raft’s assumptions')}</Menu.GroupLabel>
-          {rest.filter(losesStorage).map(renderActionItem)}
-        </Menu.Group>
+        {rest.some(losesStorage) && (
+          <>
+            <Menu.Separator className="menu-separator" />
+            <Menu.Group>
+              <Menu.GroupLabel className="menu-label">{t('Outside Raft’s assumptions')}</Menu.GroupLabel>
+              {rest.filter(losesStorage).map(renderActionItem)}
+            </Menu.Group>
+          </>
+        )}
       </DropdownMenu>
     </SelectionToolbar>
   )

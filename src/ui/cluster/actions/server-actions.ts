@@ -32,6 +32,9 @@ export const SERVER_TOOLBAR_ACTION_COUNT = 5
 /** The server actions that violate Raft's assumption of stable storage. Menus list them separately. */
 export const STORAGE_LOSS_ACTION_KINDS: readonly string[] = ['forget vote', 'lose tail', 'lose disk']
 
+/** The server actions that need nothing but Figure 2, and so work on a learner's program. */
+const PROGRAM_ACTION_KINDS = ['crash', 'pause', 'time out', 'isolate', 'command', 'links']
+
 /**
  * Lists what the user can do to a server, such as crash or pause it, most common first. Unavailable actions
  * are included, each with the reason.
@@ -144,9 +147,10 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
       onSelect: () => addIntervention(run, { kind: 'RestartWithout', server: id, loses: 'disk' }),
     },
   ]
+  const offered = run.hasProgram ? all.filter(({ kind }) => PROGRAM_ACTION_KINDS.includes(kind)) : all
   return frame.end === null
-    ? all
-    : all.map((action) => ({ ...action, disabledReason: t('The run has ended.') }))
+    ? offered
+    : offered.map((action) => ({ ...action, disabledReason: t('The run has ended.') }))
 }
 
 /**

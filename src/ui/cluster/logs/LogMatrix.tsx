@@ -24,6 +24,8 @@ import './log-matrix.css'
 interface Props {
   /** The smallest font size in CSS pixels, for present mode. */
   readonly minFontSize?: number | undefined
+  /** Whether to draw nextIndex and matchIndex even without the debugger. */
+  readonly hasIndexMarkers?: boolean
   /** Whether a lecturer enters answers for a class, which then sees them before the solution. */
   readonly hasAudience?: boolean
   /** Set if these are the logs of one of two runs that are shown side by side. */
@@ -52,7 +54,7 @@ const DecisionBoard = lazyComponent(() =>
   import('../decision/DecisionBoard.tsx').then((module) => module.DecisionBoard),
 )
 
-function RunLogs({ minFontSize, comparison }: Props) {
+function RunLogs({ minFontSize, comparison, hasIndexMarkers = false }: Props) {
   const run = useRun()
   const box = useRef<HTMLElement>(null)
   const size = useElementSize(box, { width: 560, height: 320 })
@@ -71,7 +73,7 @@ function RunLogs({ minFontSize, comparison }: Props) {
     highlights: useHighlightTargets(),
     hasOpenQuestion: useTour(hasUnrevealedAnswer),
     omitted: useTour(getOmittedDetails),
-    hasIndexMarkers: useIsDebuggerOpen(),
+    hasIndexMarkers: useIsDebuggerOpen() || hasIndexMarkers,
     reducedMotion: useMediaQuery('(prefers-reduced-motion: reduce)'),
     isTooFastToFollow: useRunState(isTooFastToFollow),
     scrollOffset: position[0],

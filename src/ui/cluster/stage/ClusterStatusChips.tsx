@@ -59,7 +59,7 @@ export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: 
   const hasUnsafeEdit = useRunState(({ frame }) => frame?.safety.hasUnsafeEdit === true)
   return (
     <div ref={ref} className="status-chips">
-      {safetyChip ?? (!hidesWarnings && (showsSafe || isBroken) && <SafetyChip />)}
+      {safetyChip ?? (!hidesWarnings && !run.hasProgram && (showsSafe || isBroken) && <SafetyChip />)}
       {hasBrokenRule && !run.isRecorded && !hidesWarnings && <BrokenRulesChip />}
       {hasUnsafeEdit && !hidesWarnings && <UnsafeEditChip />}
       {stalled.length > 0 && (

@@ -1,0 +1,95 @@
+import { useEffect, useState } from 'react'
+import { LAB_STAGE } from '#analysis/lab/checks/stage.ts'
+import { BUGGY_PROGRAMS, SOLUTION_PROGRAM, STARTER_PROGRAM } from '#content/lab/programs.ts'
+import { LAB_STAGES } from '#content/lab/stages.ts'
+import { t } from '#core/i18n/translate.ts'
+import { crc32 } from '#core/scenario/encoding/url-fragment.ts'
+import { describeOlderEngine } from '#core/scenario/scenario.ts'
+import { getLabStage, type LabOptions } from '#services/lab/lab-session.ts'
+import { loadProgram, saveProgramStage } from '#services/lab/saved-programs.ts'
+import { replaceUrlFragment } from '#services/routing/navigation.ts'
+import { BUILD_URL_FRAGMENT } from '#services/routing/routes.ts'
+import { NotFoundPage } from '#ui/errors/NotFoundPage.tsx'
+import { useNotice } from '#ui/hooks/use-notice.ts'
+import { LabPage } from '#ui/lab/LabPage.tsx'
+import type { LabBrief } from '#ui/lab/StageTask.tsx'
+import { BuildHeader } from './BuildHeader.tsx'
+import { decodeBuildLink } from './build-link.ts'
+
+interface Content {
+  readonly options: LabOptions
+  readonly brief?: LabBrief
+  readonly notice?: string
+}
+
+/** Opens Build Raft with the user's own program, an example or a link. `source` is the route's. */
+export function BuildRoute({ source }: { readonly source: string | null }) {
+  const [content, setContent] = useState<Content | string | null>(null)
+  useEffect(() => void resolveContent(source).then(setContent), [source])
+  useNotice((typeof content !== 'string' && content?.notice) || '')
+  if (content === null) return <div aria-busy="true" />
+  if (typeof content === 'string')
+    return (
+      <NotFoundPage
+        title={t('This link cannot be opened')}
+        reason={content}
+        home={{ label: t('Build Raft'), fragment: BUILD_URL_FRAGMENT }}
+      />
+    )
+  return <LabPage options={content.options} brief={content.brief} header={<BuildHeader />} />
+}
+
+const OWN_PROGRAM = { id: 'own', initialSource: STARTER_PROGRAM }
+/** An example is checked against every stage, but starts with a calm run. */
+const EXAMPLE = { stage: LAB_STAGES.length, scenario: getLabStage(LAB_STAGE.replicate).scenario }
+
+async function resolveContent(source: string | null): Promise<Content | string> {
+  if (source === null) return { options: OWN_PROGRAM }
+  if (LAB_STAGES[Number(source) - 1] !== undefined) {
+    // A reload must not return to this stage after the user has moved on.
+    saveProgramStage(OWN_PROGRAM.id, 'stage', Number(source))
+    replaceUrlFragment(BUILD_URL_FRAGMENT)
+    return { options: OWN_PROGRAM }
+  }
+  if (source === 'solution')
+    return openCopy(
+      { ...EXAMPLE, id: source, initialSource: SOLUTION_PROGRAM },
+      {
+        title: t('Break the solution'),
+        task: t(
+          'Start from a working Raft. Change or delete one line, predict what will go wrong, and press Run.',
+        ),
+      },
+    )
+  const number = Number(/^bug-(\d+)$/.exec(source)?.[1])
+  const buggy = BUGGY_PROGRAMS[number - 1]
+  if (buggy !== undefined)
+    return openCopy(
+      { ...EXAMPLE, id: source, initialSource: buggy },
+      {
+        title: t('Find bug {number}', { number }),
+        task: t('This Raft came with one mistake. Press Run, study the failure, and fix the code.'),
+      },
+    )
+  const link = await decodeBuildLink(source)
+  if (typeof link === 'string') return link
+  const { stage, scenario } = link
+  if (link.source === null)
+    return { options: { ...OWN_PROGRAM, stage, scenario }, notice: describeOlderEngine(scenario) }
+  const id = `link-${crc32(new TextEncoder().encode(link.source))}`
+  return openCopy(
+    { id, initialSource: link.source, stage, scenario },
+    {
+      title: t('Shared code'),
+      task: t('This code came with the link. Your changes to it are saved separately from your own code.'),
+    },
+  )
+}
+
+function openCopy(options: LabOptions & Pick<typeof EXAMPLE, 'scenario'>, brief: LabBrief): Content {
+  const isEdited = (loadProgram(options.id) ?? options.initialSource) !== options.initialSource
+  const notice = isEdited
+    ? t('This code has your earlier changes. The menu beside Run can reset it.')
+    : describeOlderEngine(options.scenario)
+  return { options, brief, notice }
+}

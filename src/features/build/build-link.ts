@@ -1,0 +1,45 @@
+// A link to Build Raft holds a stage, a scenario and, if its author chooses, the code: `#/build/b1.…`.
+
+import { MAX_PROGRAM_LENGTH } from '#analysis/lab/sandbox/program-error.ts'
+import { LAB_STAGES } from '#content/lab/stages.ts'
+import { t } from '#core/i18n/translate.ts'
+import { decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
+import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+
+/** What a link holds. Without `source`, the recipient's own program runs the scenario. */
+export interface BuildLink {
+  readonly stage: number
+  readonly scenario: Scenario
+  readonly source: string | null
+}
+
+const LINK_PREFIX = 'b'
+
+/** Encodes a link as URL-safe text. Resolves to `null` if it would be too long to open. */
+export async function encodeBuildLink({ stage, scenario, source }: BuildLink): Promise<string | null> {
+  const json = JSON.stringify({ stage, scenario: await encodeScenarioLink(scenario, null), source })
+  const encoded = (await encodeUrlFragment(LINK_PREFIX, new TextEncoder().encode(json))).slice(1)
+  return typeof (await decodeBuildLink(encoded)) === 'string' ? null : encoded
+}
+
+/** Reverses `encodeBuildLink`. Resolves to an error message if the link is invalid. */
+export async function decodeBuildLink(encoded: string): Promise<BuildLink | string> {
+  const payload = await decodeUrlFragment(LINK_PREFIX, encoded)
+  if (payload === 'cut short') return t('The end of this link is missing. Copy the whole link and try again.')
+  const { stage, scenario, source } = typeof payload === 'string' ? {} : parseObject(payload)
+  const isStage = typeof stage === 'number' && LAB_STAGES[stage - 1] !== undefined
+  const isSource = source === null || (typeof source === 'string' && source.length <= MAX_PROGRAM_LENGTH)
+  if (!isStage || !isSource || typeof scenario !== 'string')
+    return t('This link is damaged. Check that it was copied correctly.')
+  const decoded = await decodeScenarioLink(scenario)
+  return decoded.ok ? { stage, scenario: { ...decoded.scenario, stops: [] }, source } : decoded.sentence
+}
+
+function parseObject(payload: Uint8Array): Record<string, unknown> {
+  try {
+    return Object(JSON.parse(new TextDecoder().decode(payload)))
+  } catch {
+    return {}
+  }
+}

@@ -1,0 +1,77 @@
+// Programs are saved in localStorage at every change, each under an ID of its own. The user's work, the examples, each
+// link and each assignment have different IDs, so that opening one never replaces another.
+
+import { t } from '#core/i18n/translate.ts'
+import { downloadFile } from '../persistence/files.ts'
+import { STORAGE_WARNINGS } from '../persistence/save-warning.ts'
+import { safeLocalStorage } from '../storage/safe-storage.ts'
+import { setHasVolatileWork } from '../ui-state/language-switch.ts'
+import { showToast } from '../ui-state/ui-store.ts'
+
+const keyOf = (id: string, part: string) => `whitewater.program.${part}.${id}`
+
+/** Returns the source that is saved under an ID, or `null`. */
+export const loadProgram = (id: string): string | null => safeLocalStorage.get(keyOf(id, 'source'))
+
+const unsaved = new Set<string>()
+const confirmLeaving = (event: Event) => {
+  if (unsaved.size > 0) event.preventDefault()
+}
+
+/** Saves a program. If the browser can keep it only in memory, warns once, and closing the page needs confirmation. */
+export function saveProgram(id: string, source: string): void {
+  if (safeLocalStorage.set(keyOf(id, 'source'), source)) unsaved.delete(id)
+  else if (!unsaved.has(id)) {
+    unsaved.add(id)
+    addEventListener('beforeunload', confirmLeaving)
+    const run = () => downloadProgram(loadProgram(id) ?? source)
+    showToast(STORAGE_WARNINGS.forbidden, 'bad', { label: t('Save to file'), run })
+  }
+  setHasVolatileWork('program', unsaved.size > 0)
+}
+
+/** Calls a listener when another tab changes a program. Returns a function that stops. */
+export function onProgramSavedElsewhere(id: string, listener: (source: string) => void): () => void {
+  const onStorage = ({ key, newValue }: StorageEvent) => {
+    if (key === keyOf(id, 'source') && newValue !== null && !unsaved.has(id)) listener(newValue)
+  }
+  addEventListener('storage', onStorage)
+  return () => removeEventListener('storage', onStorage)
+}
+
+/** Downloads a program as `raft.js`, which `whitewater lab` can check. */
+export const downloadProgram = (source: string): void => downloadFile('raft.js', source, 'text/javascript')
+
+/** Returns the stage that was last open, or the last that the program has passed. 0 means none. */
+export const loadProgramStage = (id: string, which: 'stage' | 'passed'): number =>
+  Math.floor(Number(safeLocalStorage.get(keyOf(id, which)))) || 0
+
+/** See `loadProgramStage`. */
+export function saveProgramStage(id: string, which: 'stage' | 'passed', stage: number): void {
+  safeLocalStorage.set(keyOf(id, which), `${stage}`)
+}
+
+const MAX_EARLIER_VERSIONS = 10
+
+/** Lists the versions of a program that were replaced as a whole, newest first. `savedAt` is in ms since the epoch. */
+export function listEarlierPrograms(id: string): { readonly source: string; readonly savedAt: number }[] {
+  try {
+    const versions: unknown = JSON.parse(safeLocalStorage.get(keyOf(id, 'earlier')) ?? '[]')
+    return Array.isArray(versions)
+      ? versions.filter((each) => typeof each?.source === 'string' && each.savedAt > 0)
+      : []
+  } catch {
+    return []
+  }
+}
+
+/** Like `saveProgram`, but keeps what was saved before as an earlier version. */
+export function replaceProgram(id: string, source: string): void {
+  const old = loadProgram(id)
+  if (old !== null && old !== source) {
+    const others = listEarlierPrograms(id).filter((version) => ![old, source].includes(version.source))
+    const versions = [{ source: old, savedAt: Date.now() }, ...others].slice(0, MAX_EARLIER_VERSIONS)
+    safeLocalStorage.set(keyOf(id, 'earlier'), JSON.stringify(versions))
+  }
+  saveProgram(id, source)
+}

@@ -1,0 +1,145 @@
+import { Check, ChevronDown, ChevronUp } from 'lucide-react'
+import { useEffect, useState } from 'react'
+import { SERVER_API } from '#content/lab/server-api.ts'
+import { LAB_STAGES } from '#content/lab/stages.ts'
+import { t } from '#core/i18n/translate.ts'
+import { getLabStage } from '#services/lab/lab-session.ts'
+import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
+import { Button } from '../components/Button.tsx'
+import { PaperSectionLink } from '../components/rich-text.tsx'
+import { EDITOR_HELP } from './editor/create-editor.ts'
+import { useLab, useLabState } from './lab-context.ts'
+
+/** A title and a task that take the place of the stage's, such as finding a bug. */
+export interface LabBrief {
+  readonly title: string
+  readonly task: string
+}
+
+interface Props {
+  readonly brief: LabBrief | undefined
+  readonly onGoToLine: (line: number) => void
+}
+
+/** The open stage's task and its part of Figure 2, below the buttons that lead to the other stages. */
+export function StageTask({ brief, onGoToLine }: Props) {
+  const stage = useLabState((state) => state.stage)
+  const hasFailure = useLabState(({ shownFailure }) => shownFailure !== null)
+  const presenting = useUiState(isPresenting)
+  const [closedAt, setClosedAt] = useState<number | null>(null)
+  // The code needs the room.
+  useEffect(() => {
+    if (hasFailure || presenting) setClosedAt(stage)
+  }, [hasFailure, presenting, stage])
+  const isOpen = closedAt !== stage
+  const { title, task } = brief ?? getLabStage(stage)
+  return (
+    <>
+      <div className="lab-stage-bar">
+        <h1>{title}</h1>
+        <Button variant="quiet" aria-expanded={isOpen} onClick={() => setClosedAt(isOpen ? stage : null)}>
+          {t('Task')}
+          {isOpen ? <ChevronUp aria-hidden="true" /> : <ChevronDown aria-hidden="true" />}
+        </Button>
+        <StageButtons />
+      </div>
+      {isOpen && (
+        <section className="lab-task" key={stage} aria-label={t('Task')}>
+          <p>
+            {task} {brief === undefined && <PaperSectionLink rule={getLabStage(stage).section} />}
+          </p>
+          {brief === undefined && <StageRules stage={stage} onGoToLine={onGoToLine} />}
+          <Reference />
+        </section>
+      )}
+    </>
+  )
+}
+
+function StageButtons() {
+  const session = useLab()
+  const stage = useLabState((state) => state.stage)
+  const passedStage = useLabState((state) => state.passedStage)
+  return (
+    <nav aria-label={t('Stages')}>
+      {LAB_STAGES.slice(0, session.lastStage).map(({ title }, i) => {
+        const number = i + 1
+        const isPassed = number <= passedStage
+        const label = isPassed
+          ? t('Stage {number}: {title} (passed)', { number, title })
+          : t('Stage {number}: {title}', { number, title })
+        return (
+          <button
+            key={number}
+            type="button"
+            title={label}
+            aria-label={label}
+            aria-current={number === stage ? 'step' : undefined}
+            data-passed={isPassed}
+            onClick={() => session.openStage(number)}
+          >
+            {number}
+            {isPassed && <Check aria-hidden="true" />}
+          </button>
+        )
+      })}
+    </nav>
+  )
+}
+
+function StageRules({ stage, onGoToLine }: { stage: number } & Pick<Props, 'onGoToLine'>) {
+  const { state } = useLab()
+  const goTo = (handler: string) =>
+    onGoToLine(
+      1 +
+        state
+          .getState()
+          .source.split('\n')
+          .findIndex((line) => line.trimStart().startsWith(`${handler}(`)),
+    )
+  return (
+    <dl aria-label={t('Rules from Figure 2')}>
+      {getLabStage(stage).rules.map(([handler, text]) => (
+        <div key={handler}>
+          <dt>
+            {handler === null ? (
+              t('Everywhere')
+            ) : (
+              <button type="button" onClick={() => goTo(handler)}>
+                <code>{handler}</code>
+              </button>
+            )}
+          </dt>
+          <dd>{withCode(text)}</dd>
+        </div>
+      ))}
+    </dl>
+  )
+}
+
+const Reference = () => (
+  <details>
+    <summary>{t('API and debugging')}</summary>
+    <ul>
+      {SERVER_API.map(({ name, parameters, text }) => (
+        <li key={name}>
+          <b>
+            <code>{`this.${name}${parameters}`}</code>
+          </b>{' '}
+          {withCode(text)}
+        </li>
+      ))}
+      <li>
+        {withCode(
+          t(
+            'Add any fields and methods that you need. The output of `console.log` appears below the cluster.',
+          ),
+        )}
+      </li>
+      <li>{EDITOR_HELP}</li>
+    </ul>
+  </details>
+)
+
+const withCode = (text: string) =>
+  text.split('`').map((part, i) => (i % 2 === 1 ? <code key={i}>{part}</code> : <span key={i}>{part}</span>))

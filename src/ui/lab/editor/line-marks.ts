@@ -1,0 +1,88 @@
+// What the editor shows on top of the code: the lines that ran, the line at fault, and breakpoints.
+
+import { type EditorState, RangeSet, StateEffect, StateField, type Text } from '@codemirror/state'
+import {
+  Decoration,
+  type DecorationSet,
+  EditorView,
+  GutterMarker,
+  keymap,
+  lineNumberMarkers,
+  lineNumbers,
+} from '@codemirror/view'
+
+/** Lines count from 1, and ranges are inclusive. Lines that do not exist are ignored. */
+export interface LineMarks {
+  readonly ran: readonly { readonly first: number; readonly last: number }[]
+  readonly fault: number | null
+}
+
+/** Replaces the marks. They then move with the text. */
+export const setLineMarks = StateEffect.define<LineMarks>()
+
+const RAN = Decoration.line({ class: 'line-ran' })
+const FAULT = Decoration.line({ class: 'line-fault' })
+
+function decorate(doc: Text, { ran, fault }: LineMarks): DecorationSet {
+  const ranges = []
+  for (let line = 1; line <= doc.lines; line++) {
+    if (line === fault) ranges.push(FAULT.range(doc.line(line).from))
+    else if (ran.some(({ first, last }) => first <= line && line <= last))
+      ranges.push(RAN.range(doc.line(line).from))
+  }
+  return Decoration.set(ranges)
+}
+
+const marks = StateField.define<DecorationSet>({
+  create: () => Decoration.none,
+  update(value, { effects, changes, newDoc, docChanged }) {
+    const effect = effects.find((each) => each.is(setLineMarks))
+    if (effect !== undefined) return decorate(newDoc, effect.value)
+    // Edited code has not run, but the line at fault is still where to look.
+    return docChanged ? value.map(changes).update({ filter: (_from, _to, mark) => mark === FAULT }) : value
+  },
+  provide: (field) => EditorView.decorations.from(field),
+})
+
+const BREAKPOINT = new (class extends GutterMarker {
+  override elementClass = 'line-breakpoint'
+})()
+
+const toggleBreakpoint = StateEffect.define<number>()
+
+/** The offsets at which the lines with a breakpoint start. */
+const breakpoints = StateField.define<readonly number[]>({
+  create: () => [],
+  update(offsets, { effects, changes, newDoc, docChanged, startState }) {
+    const toggled = effects.find((each) => each.is(toggleBreakpoint))?.value
+    if (toggled !== undefined)
+      return offsets.includes(toggled) ? offsets.filter((at) => at !== toggled) : [...offsets, toggled]
+    if (!docChanged) return offsets
+    const kept = offsets.filter((at) => changes.touchesRange(startState.doc.lineAt(at).to) !== 'cover')
+    return [...new Set(kept.map((at) => newDoc.lineAt(changes.mapPos(at, 1)).from))]
+  },
+  provide: (field) =>
+    lineNumberMarkers.from(field, (offsets) =>
+      RangeSet.of(
+        offsets.map((at) => BREAKPOINT.range(at)),
+        true,
+      ),
+    ),
+})
+
+/** Returns the numbers of the lines that have a breakpoint. */
+export const listBreakpoints = (state: EditorState): number[] =>
+  state.field(breakpoints).map((at) => state.doc.lineAt(at).number)
+
+function toggleAt(view: EditorView, offset: number): true {
+  view.dispatch({ effects: toggleBreakpoint.of(view.state.doc.lineAt(offset).from) })
+  return true
+}
+
+/** Adds line numbers and marks. A click on a number, or F9, toggles a breakpoint. */
+export const LINE_MARKS = [
+  marks,
+  breakpoints,
+  lineNumbers({ domEventHandlers: { click: (view, { from }) => toggleAt(view, from) } }),
+  keymap.of([{ key: 'F9', run: (view) => toggleAt(view, view.state.selection.main.head) }]),
+]

@@ -1,0 +1,54 @@
+// The page's style sheets do not reach into the editor's shadow root, but its design tokens do.
+
+import { HighlightStyle, syntaxHighlighting } from '@codemirror/language'
+import { EditorView } from '@codemirror/view'
+import { tags } from '@lezer/highlight'
+
+/** Styles the editor in both themes. It uses no term colors, and a mark differs in its bar as well as its color. */
+export const EDITOR_THEME = [
+  EditorView.theme({
+    '&': { height: '100%', color: 'var(--ink)' },
+    '&.cm-focused': { outline: 'none' },
+    '.cm-scroller': { fontFamily: 'var(--font-data)', fontVariantLigatures: 'none', lineHeight: '1.5' },
+    '.cm-content': { caretColor: 'var(--ink)' },
+    '.cm-line': { marginLeft: '4px', paddingLeft: '8ch', textIndent: '-7.5ch' },
+    '.cm-gutters': { border: 'none', background: 'var(--surface)', color: 'var(--ink-3)', cursor: 'pointer' },
+    '.cm-lineNumbers .cm-gutterElement': {
+      minWidth: '3em',
+      paddingRight: '0.6em',
+      borderRadius: '0 0.75em 0.75em 0',
+    },
+    '.cm-gutterElement:hover': { background: 'var(--sunken)' },
+    '.cm-gutterElement.line-breakpoint': {
+      background: 'var(--ink)',
+      color: 'var(--surface)',
+      forcedColorAdjust: 'none',
+    },
+    '.line-ran': {
+      marginLeft: '0',
+      borderLeft: '4px solid var(--accent)',
+      background: 'color-mix(in srgb, var(--accent) 11%, transparent)',
+    },
+    '.line-fault': {
+      marginLeft: '0',
+      borderLeft: '4px double var(--bad)',
+      outline: '1px solid var(--bad)',
+      outlineOffset: '-1px',
+      background: 'var(--bad-bg)',
+    },
+    '.cm-tooltip': { border: '1px solid var(--line-strong)', background: 'var(--surface)' },
+    '.cm-tooltip-autocomplete ul li[aria-selected]': {
+      background: 'var(--accent)',
+      color: 'var(--accent-ink)',
+    },
+  }),
+  syntaxHighlighting(
+    HighlightStyle.define([
+      { tag: tags.keyword, color: 'var(--accent)' },
+      { tag: tags.self, color: 'var(--ink-2)' },
+      { tag: [tags.string, tags.number, tags.bool, tags.null], color: 'var(--good)' },
+      { tag: tags.comment, color: 'var(--ink-3)' },
+      { tag: tags.definition(tags.propertyName), fontWeight: '650' },
+    ]),
+  ),
+]
