@@ -45,7 +45,7 @@ export function playLabTest(sandbox: ProgramSandbox, stage: number, test: LabTes
 }
 
 /** Shrinking simulates about this many events, which takes a few seconds. */
-const SHRINK_BUDGET_EVENTS = 20_000
+const SHRINK_BUDGET_EVENTS = 12_000
 /** What starting and checking a run costs, in events. */
 const RUN_OVERHEAD_EVENTS = 40
 /** With fewer, a majority tolerates no failure. */
@@ -61,14 +61,18 @@ export function shrinkFailedLabRun(failed: FailedLabRun, sandbox: ProgramSandbox
   const reproduce = (candidate: SimulationConfig, best: FailedLabRun): FailedLabRun | null => {
     if (!isSensible(candidate)) return null
     const { events } = best.position
+    let run: LabRun | undefined
     const play: LabTest['play'] = (start) => {
-      const run = start({ ...candidate, script: [...candidate.script] })
-      run.advanceTo(Infinity, events, () => isStall && run.world.scriptDone === candidate.script.length)
+      run = start({ ...candidate, script: [...candidate.script] })
+      run.advanceTo(Infinity, events, () => isStall && run?.world.scriptDone === candidate.script.length)
       return run
     }
     const found = playLabTest(sandbox, stage, isStall ? { ...test, play } : { name: test.name, play })
-    budget = found !== null && isFatal(found.failure) ? 0 : budget - events - RUN_OVERHEAD_EVENTS
-    return found !== null && isSameFailure(found.failure, failure) ? found : null
+    budget =
+      found !== null && isFatal(found.failure) ? 0 : budget - (run?.world.events ?? 0) - RUN_OVERHEAD_EVENTS
+    return found !== null && found.position.events <= events && isSameFailure(found.failure, failure)
+      ? found
+      : null
   }
   // A mixture of two sets of timings could stall any program.
   const steps = shrinkStepwise(

@@ -1,6 +1,7 @@
 // What a working cluster has to achieve. A program chooses its own messages, so these wait for states instead.
 
 import { greatest } from 'd3'
+import { dequal } from 'dequal'
 import { serverId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { isSamePayload } from '#core/raft/model/commands.ts'
@@ -48,6 +49,7 @@ export function expectStableLeader(run: LabRun): Server | undefined {
   for (let i = 0; i < MAX_ELECTIONS; i++) {
     const leader = expectLeader(run)
     if (!run.wait(QUIET_MS, () => findLeader(run) !== leader)) return leader
+    if (i === 0) run.noteProgress()
   }
   run.fail({ stall: 'leaderDeposed' })
   return undefined
@@ -68,9 +70,15 @@ export function expectAgreement(run: LabRun, ids?: readonly number[]): void {
     if (leader === undefined) return
     const command = sendCommand(run, leader.id)
     const isApplied = () => servers.every(({ store }) => store.has(command.key))
-    run.wait(TIME_LIMIT_MS, () => isApplied() || findLeader(run) !== leader)
+    let stall = locateStall(command, leader, servers)
+    run.wait(TIME_LIMIT_MS, () => {
+      const before = stall
+      stall = locateStall(command, leader, servers)
+      if (!dequal(stall, before)) run.noteProgress()
+      return isApplied() || findLeader(run) !== leader
+    })
     if (isApplied()) return
-    if (findLeader(run) === leader) return run.fail(locateStall(command, leader, servers))
+    if (findLeader(run) === leader) return run.fail(stall)
   }
   run.fail({ stall: 'leaderDeposed' })
 }
@@ -84,7 +92,7 @@ export function expectRecovery(run: LabRun): void {
 /** Finds the first point on a command's way to the state machines that it has not passed. */
 function locateStall(command: KeyValueCommand, leader: Server, servers: readonly Server[]): LabStall {
   const findIndex = ({ log }: Server) =>
-    log.buffer.slice(0, log.length).find((entry) => isSamePayload(entry.command, command))?.index
+    log.buffer.findLast((entry) => entry.index <= log.length && isSamePayload(entry.command, command))?.index
   const index = findIndex(leader)
   if (index === undefined) return { stall: 'notAppended', server: leader.id }
   const withoutEntry = servers.find((server) => findIndex(server) !== index)

@@ -44,6 +44,9 @@ export type LabPosition = Pick<World, 'events' | 'now' | 'scriptDone'>
 /** The most events in a run of a program. A correct one needs a few thousand in the longest test. */
 export const MAX_LAB_EVENTS = 20_000
 
+/** It takes long to be sure of a stall, but this much of it shows what keeps happening. */
+const STALL_SHOWN = { time: millis(600), events: 120 }
+
 /** A simulation of a learner's program. It stops at the first failure, after which its methods do nothing. */
 export class LabRun {
   readonly world: World
@@ -53,6 +56,8 @@ export class LabRun {
   private readonly writer: TraceWriter
   private readonly calls: TracedCall[] = []
   private readonly positions = new Map<HandlerStep, LabPosition>()
+  private lastProgress = this.getPosition()
+  private stallPosition = this.getPosition()
   private lastStep: HandlerStep | null = null
   private failure: LabFailure | null = null
 
@@ -93,8 +98,14 @@ export class LabRun {
   /** Executes at most the given number of events. Returns false if the run has failed. */
   advance(events: number): boolean {
     const { world } = this
-    for (let i = 0; i < events && this.failure === null && world.advance(); i++)
+    for (let i = 0; i < events && this.failure === null && world.advance(); i++) {
+      if (world.scriptDone > this.lastProgress.scriptDone) this.noteProgress()
+      const isSoonAfter =
+        world.now - this.lastProgress.now <= STALL_SHOWN.time &&
+        world.events - this.lastProgress.events <= STALL_SHOWN.events
+      if (isSoonAfter) this.stallPosition = this.getPosition()
       if (world.halted !== null || world.events > MAX_LAB_EVENTS) this.fail({ stall: 'flood' })
+    }
     return this.failure === null
   }
 
@@ -117,6 +128,12 @@ export class LabRun {
     }
   }
 
+  /** Records that a stall has not begun before now. An intervention does so too. */
+  noteProgress(): void {
+    this.lastProgress = this.getPosition()
+    this.stallPosition = this.lastProgress
+  }
+
   /** Ends the run for lack of progress, unless it has failed already. */
   fail(stall: LabStall): void {
     this.failure ??= { kind: 'stall', ...stall, line: this.sandbox.lineOf(HANDLER_BY_STALL[stall.stall]) }
@@ -132,6 +149,7 @@ export class LabRun {
 
   /** Returns where the failure from `finish` happened. */
   locate(failure: LabFailure): LabPosition {
+    if (failure.kind === 'stall' && failure.stall !== 'flood') return this.stallPosition
     return (failure.kind === 'trace' && this.positions.get(failure.step)) || this.getPosition()
   }
 

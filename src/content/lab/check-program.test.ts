@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { checkLabProgram } from './check-program.ts'
 import { SOLUTION_PROGRAM as SOLUTION } from './programs.ts'
+import { writeProgramUpTo } from './testing/staged-program.ts'
 
 const check = (source: string) => checkLabProgram(source, (runTest) => runTest())
 
@@ -49,6 +50,13 @@ test('five lines pass the first stage', async () => {
     } }`
   expect(await check(source)).toMatchObject({ stage: 2, finding: { rule: 'TimeoutMakesCandidate', line: 2 } })
 })
+
+test.for([1, 2, 3, 4, 5, 6, 7])(
+  'stage %i needs nothing from the next, which needs something new',
+  async (stage) => {
+    expect(await check(writeProgramUpTo(stage))).toMatchObject({ passed: false, stage: stage + 1 })
+  },
+)
 
 /** The stage, the rule, the edit that plants the bug, and a part of the line at fault. */
 const BUGS = [
@@ -157,6 +165,7 @@ describe('a hostile or half-written handler', () => {
     ['syntax', 'if ()'],
     ['exception', 'this.log[5].term'],
     ['exception', 'throw 7'],
+    ['exception', 'throw null'],
     ['exception', 'throw Promise.resolve(1n)'],
     ['exception', 'throw { stack: "raft.js:" + "9".repeat(400) }'],
     ['async', 'Promise.resolve().then(() => this.currentTerm++)'],

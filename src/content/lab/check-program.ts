@@ -30,6 +30,7 @@ export type Watchdog = <Result>(runTest: () => Result, test: LabTestId) => Resul
 
 interface CheckOptions {
   readonly lastStage?: number
+  readonly onCall?: ProgramSandbox['onCall']
   /** Receives the run that failed, if there is one to show. */
   readonly onFailedRun?: (failed: FailedLabRun, sandbox: ProgramSandbox) => void
 }
@@ -41,7 +42,9 @@ export async function checkLabProgram(
   options: CheckOptions = {},
 ): Promise<LabVerdict> {
   try {
-    return runStages(await ProgramSandbox.load(source), watchdog, options)
+    const sandbox = await ProgramSandbox.load(source)
+    sandbox.onCall = options.onCall
+    return runStages(sandbox, watchdog, options)
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error
     const finding = describeLabFailure({ kind: 'error', fault: error.fault, line: error.line })

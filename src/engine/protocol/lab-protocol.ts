@@ -19,6 +19,8 @@ export interface LabCounterexample {
   readonly setup: SimulationConfig
   readonly events: number
   readonly finding: LabFinding
+  /** The server that the finding is about, if there is one. */
+  readonly server: number | undefined
   readonly hint: string | null
 }
 
@@ -28,4 +30,4 @@ export type LabJobReport =
   | { readonly kind: 'line'; readonly line: number }
   | { readonly kind: 'verdict'; readonly verdict: LabVerdict }
   | { readonly kind: 'counterexample'; readonly counterexample: LabCounterexample }
-  | { readonly kind: 'done' }
+  | { readonly kind: 'alive' | 'done' }

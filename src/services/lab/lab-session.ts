@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { LAB_STAGES, type LabStage } from '#content/lab/stages.ts'
+import { serverId } from '#core/base/ids.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import {
   checkProgramInWorker,
@@ -11,6 +12,7 @@ import type { FrameSourcePort } from '#engine/client/workers/simulation-client.t
 import type { LabCounterexample } from '#engine/protocol/lab-protocol.ts'
 import { autoplay, pausePlayback, seekToEvent, setPlaying } from '../actions/playback.ts'
 import { cancelWaitingActions } from '../actions/quick-actions.ts'
+import { setSelection } from '../selection/selection.ts'
 import {
   loadProgram,
   loadProgramStage,
@@ -47,7 +49,7 @@ export interface LabState {
   readonly passedStage: number
   readonly check:
     | { readonly kind: 'none' | 'unavailable' }
-    | { readonly kind: 'running'; readonly stage: number }
+    | { readonly kind: 'running' | 'shrinking'; readonly stage: number }
     | ({ readonly kind: 'done' } & ProgramCheck)
   /** The failure that the open scenario leads to. */
   readonly shownFailure: LabCounterexample | null
@@ -146,6 +148,9 @@ export class LabSession {
   showFailure(failure: LabCounterexample): void {
     this.restartCluster({ ...FRESH_SCENARIO, ...failure.setup })
     this.setShownFailure(failure)
+    // The logs follow the selected server.
+    if (failure.server !== undefined)
+      setSelection(this.run, { kind: 'server', server: serverId(failure.server) })
     seekToEvent(this.run, failure.events)
   }
 
@@ -195,6 +200,7 @@ export class LabSession {
       shrinks: true,
       signal,
       onTestStarted,
+      onVerdict: ({ passed, stage }) => passed || state.setState({ check: { kind: 'shrinking', stage } }),
     }).catch(() => null)
     if (signal.aborted) return
     if (result === null) return state.setState({ check: { kind: 'unavailable' } })

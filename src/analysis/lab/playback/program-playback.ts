@@ -2,6 +2,7 @@
 // the learner can play on after a mistake and see the harm. Only an error ends the run.
 
 import { range } from 'd3'
+import { logIndex } from '#core/base/ids.ts'
 import type { SafetyCheckedSimulationHistory } from '#core/check/checked-history.ts'
 import { copyServer } from '#core/raft/model/server.ts'
 import type { Fact } from '#core/simulation/facts.ts'
@@ -61,6 +62,8 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
       try {
         const step = cluster.step(host, input, context)
         if (step === null) return
+        // Only entries that exist can be drawn as committed. The fields still show the program's own value.
+        server.commitIndex = logIndex(Math.min(server.commitIndex, server.log.length))
         updatePeers(server, step)
         for (const fact of deriveProgramFacts(before, server, step)) context.out.fact(fact)
       } catch (error) {

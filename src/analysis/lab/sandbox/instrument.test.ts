@@ -4,12 +4,16 @@ import { instrumentProgram, PROBE } from './instrument.ts'
 
 function evaluate(source: string): unknown[] {
   const out: unknown[] = []
-  runInNewContext(source, { out, [PROBE]: { line: 0, after() {} } })
+  runInNewContext(source, {
+    out,
+    [PROBE]: { line: 0, ran: {}, at: (_: number, value: unknown) => value, after() {} },
+  })
   return out
 }
 
 test.for([
   'if (false) out.push(1); else if (true) out.push(2); else out.push(3)',
+  'out.push.apply(out, (0, [1])); out.push.apply(out, ...[[2]],)',
   'if (true) if (false) out.push(1)\nelse out.push(2)',
   'outer: for (let i = 0; i < 3; i++) for (const j of [1, 2]) { out.push(i, j); continue outer }',
   'let i = 0\ndo out.push(i++); while (i < 2) out.push(9)',

@@ -13,9 +13,13 @@ import { type HandlerCall, type HandlerName, type HandlerResult, parseHandlerRes
 import { instrumentProgram, PROBE } from './instrument.ts'
 import { MAX_PROGRAM_LENGTH, ProgramError, type ProgramFault } from './program-error.ts'
 
+interface WasmMemory {
+  readonly buffer: ArrayBuffer
+}
+
 // This layer is compiled without the types of any platform, but all of them have WebAssembly.
 declare const WebAssembly: {
-  readonly Memory: new (pages: typeof MEMORY_PAGES) => never
+  readonly Memory: new (pages: typeof MEMORY_PAGES) => WasmMemory
   readonly RuntimeError: ErrorConstructor
 }
 
@@ -25,13 +29,18 @@ const MAX_MESSAGE_LENGTH = 200
 const MAX_STACK_BYTES = 128 * 1024
 /** In pages of 64 kB. The interpreter's own memory limit does not cover every allocation, but this one does. */
 const MEMORY_PAGES = { initial: 256, maximum: 1024 }
+/** Memory grows in steps, so it can run out a little below its maximum. */
+const NEARLY_FULL_BYTES = 0.9 * MEMORY_PAGES.maximum * 65_536
 /** The interpreter polls about every 10,000 jumps or calls. Counting polls instead of time keeps a verdict repeatable. */
 const MAX_POLLS_PER_CALL = 100
 const MAX_POLLS = 10_000
 
 /** One learner's program, with an instance for each server. After a `ProgramError`, see `isRecoverableFault`. */
 export class ProgramSandbox {
+  /** Called before each handler, so that a watchdog can tell a slow computer from a call that hangs. */
+  onCall: (() => void) | undefined
   private readonly context: QuickJSContext
+  private readonly memory: WasmMemory
   private readonly isInteractive: boolean
   private readonly runtime: QuickJSHandle
   private readonly probe: QuickJSHandle
@@ -49,11 +58,14 @@ export class ProgramSandbox {
   static async load(source: string, { isInteractive = false } = {}): Promise<ProgramSandbox> {
     if (source.length > MAX_PROGRAM_LENGTH) throw new ProgramError({ kind: 'tooLarge' }, 1)
     const wasmMemory = new WebAssembly.Memory(MEMORY_PAGES)
-    const interpreter = await newQuickJSWASMModuleFromVariant(newVariant(variant, { wasmMemory }))
-    return new ProgramSandbox(interpreter.newContext(), source, isInteractive)
+    const interpreter = await newQuickJSWASMModuleFromVariant(
+      newVariant(variant, { wasmMemory: wasmMemory as never }),
+    )
+    return new ProgramSandbox(interpreter.newContext(), wasmMemory, source, isInteractive)
   }
 
-  private constructor(context: QuickJSContext, original: string, isInteractive: boolean) {
+  private constructor(context: QuickJSContext, memory: WasmMemory, original: string, isInteractive: boolean) {
+    this.memory = memory
     this.isInteractive = isInteractive
     this.context = context
     context.runtime.setMaxStackSize(MAX_STACK_BYTES)
@@ -74,6 +86,7 @@ export class ProgramSandbox {
    */
   call(call: HandlerCall, peers: readonly number[]): HandlerResult {
     const { context } = this
+    this.onCall?.()
     const line = this.lineOf(call.handler)
     if (this.isInteractive) this.polls = 0
     this.pollLimit = Math.min(MAX_POLLS, this.polls + MAX_POLLS_PER_CALL)
@@ -115,6 +128,9 @@ export class ProgramSandbox {
     if (result.error === undefined && !isWaiting) return result.value
     const lastLine = this.currentLine()
     if (result.error === undefined) throw new ProgramError({ kind: 'async' }, lastLine)
+    // Without memory, the interpreter may be unable to create an error, or to describe it.
+    if (this.memory.buffer.byteLength > NEARLY_FULL_BYTES)
+      throw new ProgramError({ kind: 'outOfMemory' }, lastLine)
     // Describing what was thrown can run more of the program.
     const thrown: unknown = this.guardStack(() => this.context.dump(result.error))
     if (this.polls > this.pollLimit) throw new ProgramError({ kind: 'tooSlow' }, lastLine)
@@ -136,12 +152,11 @@ export class ProgramSandbox {
 
 function classifyThrown(thrown: unknown): ProgramFault {
   const { name, message }: { readonly name?: unknown; readonly message?: unknown } = Object(thrown)
-  // Without memory, the interpreter may be unable to create an error, or to describe it.
-  if (thrown === null || thrown === '' || message === 'out of memory') return { kind: 'outOfMemory' }
+  if (message === 'out of memory') return { kind: 'outOfMemory' }
   if (message === 'stack overflow') return { kind: 'tooDeep' }
   const isError = typeof name === 'string' && typeof message === 'string'
   // Converting any other object to text could throw here.
-  const description = typeof thrown === 'object' ? '{…}' : String(thrown)
+  const description = typeof thrown === 'object' && thrown !== null ? '{…}' : String(thrown)
   const text = isError ? `${name}: ${message}` : description
   return { kind: 'exception', message: text.slice(0, MAX_MESSAGE_LENGTH) }
 }

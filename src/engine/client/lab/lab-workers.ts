@@ -29,18 +29,20 @@ interface CheckOptions {
   readonly shrinks?: boolean
   readonly signal?: AbortSignal
   readonly onTestStarted?: (test: LabTestId) => void
+  /** Called before the counterexample is shortened. */
+  readonly onVerdict?: (verdict: LabVerdict) => void
 }
 
-/** In seconds. A correct program takes a fraction of one for a test, and about ten for all. */
-const CHECK_LIMITS = { test: 15, total: 180 }
-const TRACE_LIMITS = { test: 3, total: 3 }
+/** In seconds. A worker is silent only while one call runs. A correct program takes about ten for all stages. */
+const CHECK_LIMITS = { silent: 15, total: 300 }
+const TRACE_LIMITS = { silent: 3, total: 10 }
 
 /**
  * Checks an untrusted program up to a stage. One that hangs fails as too slow.
  * Rejects if the worker cannot be started or `signal` aborts, neither of which says anything about the program.
  */
 export async function checkProgramInWorker(source: string, options: CheckOptions): Promise<ProgramCheck> {
-  const { lastStage, shrinks = false, signal, onTestStarted } = options
+  const { lastStage, shrinks = false, signal, onTestStarted, onVerdict } = options
   const known = {
     test: { stage: 1, index: 0 },
     line: 1,
@@ -50,6 +52,7 @@ export async function checkProgramInWorker(source: string, options: CheckOptions
   const onReport = (report: LabJobReport) => {
     Object.assign(known, report)
     if (report.kind === 'testStarted') onTestStarted?.(report.test)
+    if (report.kind === 'verdict') onVerdict?.(report.verdict)
   }
   await runJob({ kind: 'check', source, lastStage, shrinks }, CHECK_LIMITS, onReport, signal)
   const { verdict, counterexample, test } = known
@@ -87,7 +90,7 @@ function runJob(
     // Counting intervals instead of reading a clock leaves out the time in which the machine was asleep.
     const timer = setInterval(() => {
       seconds.silent++
-      if (hasStarted && (++seconds.total > limits.total || seconds.silent > limits.test)) end()
+      if (hasStarted && (++seconds.total > limits.total || seconds.silent > limits.silent)) end()
       else if (seconds.silent > START_LIMIT) end(new Error('the worker did not start'))
     }, 1000)
     signal?.addEventListener('abort', abort)

@@ -11,6 +11,8 @@ import { findLabHint } from '#content/lab/hints.ts'
 import { LAB_STAGE_TESTS } from '#content/lab/stage-tests.ts'
 import type { LabJob, LabJobReport } from '../../protocol/lab-protocol.ts'
 
+const ALIVE_INTERVAL_MS = 1000
+
 type Report = (report: LabJobReport) => void
 
 /** Checks or traces a program. The page is the watchdog, since nothing in a worker can interrupt it. */
@@ -29,15 +31,23 @@ async function check(
   }
   const reportRun = (failed: FailedLabRun) => {
     const { failure, position } = failed
+    const server =
+      failure.kind === 'trace' ? failure.step.server : 'server' in failure ? failure.server : undefined
     const text = { finding: describeLabFailure(failure), hint: findLabHint(failure) }
     report({
       kind: 'counterexample',
-      counterexample: { ...text, setup: toPlayableSetup(failed), events: position.events },
+      counterexample: { ...text, server, setup: toPlayableSetup(failed), events: position.events },
     })
   }
+  let aliveAt = performance.now()
   let shrink = () => {}
   const verdict = await checkLabProgram(source, announce, {
     lastStage,
+    onCall() {
+      if (performance.now() - aliveAt < ALIVE_INTERVAL_MS) return
+      aliveAt = performance.now()
+      report({ kind: 'alive' })
+    },
     onFailedRun(failed, sandbox) {
       reportRun(failed)
       shrink = () => reportRun(shrinkFailedLabRun(failed, sandbox))

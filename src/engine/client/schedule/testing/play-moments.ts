@@ -10,11 +10,16 @@ import { isFrameAt, toSeekPosition } from '../schedule-point.ts'
 export class HeadlessPlayback {
   readonly schedule: PlaybackSchedule
   readonly records = new RunRecordsCache()
-  private readonly session = new SimulationWorkerSession(() => 0)
+  private readonly session: SimulationWorkerSession
   private readonly window: LogWindow
   private frame: Frame
 
-  constructor(scenario: Scenario, window: LogWindow = { first: 'head', columns: 12 }) {
+  constructor(
+    scenario: Scenario,
+    window: LogWindow = { first: 'head', columns: 12 },
+    session = new SimulationWorkerSession(() => 0),
+  ) {
+    this.session = session
     this.window = window
     this.schedule = new PlaybackSchedule(scenario.settings)
     this.session.load({ scenario, epoch: 1 })
@@ -48,7 +53,7 @@ export class HeadlessPlayback {
       })
       this.records.applyDelta(frame.recordDelta)
       this.schedule.extend(this.records)
-      if (!frame.recordDelta.unfinished) return frame
+      if (frame.reached && !frame.recordDelta.unfinished) return frame
     }
   }
 }
@@ -59,11 +64,13 @@ interface PlayMomentsOptions {
   /** The simulated time at which to stop, in µs. Playback also stops after the last transition of a run that ends. */
   readonly until: number
   readonly window?: LogWindow
+  /** Defaults to one with the built-in Raft. */
+  readonly session?: SimulationWorkerSession
 }
 
 /** Yields the moments that playing a scenario from its start at Auto speed shows. */
 export function* playMoments(scenario: Scenario, options: PlayMomentsOptions): Generator<PlaybackMoment> {
-  const playback = new HeadlessPlayback(scenario, options.window)
+  const playback = new HeadlessPlayback(scenario, options.window, options.session)
   for (let step = 0; ; step++) {
     const moment = playback.momentAt(step * options.stepMs)
     if (moment.now > options.until) return

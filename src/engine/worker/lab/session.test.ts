@@ -1,0 +1,155 @@
+import { describe, expect, test } from 'vitest'
+import { BUGGY_PROGRAMS, SOLUTION_PROGRAM } from '#content/lab/programs.ts'
+import { LAB_STAGES, type LabStage } from '#content/lab/stages.ts'
+import { OWN_TERM_CHECK, writeProgramUpTo } from '#content/lab/testing/staged-program.ts'
+import { millis, serverId } from '#core/base/ids.ts'
+import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
+import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import type { LabCounterexample } from '../../protocol/lab-protocol.ts'
+import type { Frame, Position } from '../../protocol/protocol.ts'
+import { runLabJob } from './jobs.ts'
+import { ProgramWorkerSession } from './session.ts'
+
+const scenarioOf = (stage: number) => (LAB_STAGES[stage - 1] as LabStage).scenario
+const on = (ms: number, kind: 'Crash' | 'Restart' | 'TimeOut' | 'Isolate', id: number) => ({
+  at: millis(ms),
+  skip: 0,
+  act: { kind, server: serverId(id) },
+})
+
+async function open(source: string, scenario: Scenario) {
+  const session = await ProgramWorkerSession.open(source)
+  session.load({ scenario, epoch: 1 })
+  const frameAt = (position: Position): Frame => {
+    const frame = session.frame({ position, window: { first: 'head', columns: 50 }, lastDelta: 0 })
+    return frame.reached ? frame : frameAt(position)
+  }
+  return {
+    session,
+    at: (ms: number) => frameAt({ kind: 'time', at: millis(ms), skip: null }),
+    after: (events: number) => frameAt({ kind: 'events', events }),
+  }
+}
+
+const shown = ({ servers, inFlightMessages, program }: Frame) => ({ servers, inFlightMessages, program })
+
+test('rewinding and editing give what a fresh run gives, even with state that cannot be copied', async () => {
+  const source = `const next = (function* () { for (let sum = 0; ; ) yield (sum += Math.random()) })()
+    ${SOLUTION_PROGRAM.replace('adoptTerm(term) {', 'adoptTerm(term) { this.hidden = next.next().value')}`
+  const base = scenarioOf(8)
+  const run = await open(source, base)
+  const edits = [
+    [],
+    [on(1500, 'Crash', 3), on(1900, 'Restart', 3)],
+    [on(1500, 'Crash', 3), on(1700, 'Restart', 3)],
+    [on(600, 'Isolate', 3)],
+    [],
+  ]
+  for (const added of edits) {
+    const scenario = { ...base, script: [...base.script, ...added] }
+    run.session.load({ scenario, epoch: 1 })
+    const fresh = await open(source, scenario)
+    const expected = [400, 1800, 2500].map((ms) => shown(fresh.at(ms)))
+    expect([2500, 1800, 400].map((ms) => shown(run.at(ms))).reverse()).toEqual(expected)
+  }
+})
+
+test('an exception ends the run at its line, and an edit that avoids it lets the run go on', async () => {
+  const run = await open(
+    SOLUTION_PROGRAM.replace('\n', '\ncrash() { null.x }\n').replace('return true', 'this.crash()'),
+    scenarioOf(4),
+  )
+  expect(run.at(900)).toMatchObject({
+    end: {},
+    program: { error: { line: 2, call: { handler: 'onCommand' } } },
+  })
+  expect(run.at(200).program?.error).toBeNull()
+  run.session.load({ scenario: scenarioOf(2), epoch: 2 })
+  expect(run.at(900)).toMatchObject({ end: null, program: { error: null } })
+})
+
+test('a program that does not compile has its error from the start', async () => {
+  expect((await open('\nclass {', FRESH_SCENARIO)).at(0).program?.error).toMatchObject({
+    fault: { kind: 'syntax' },
+    line: 2,
+  })
+})
+
+test('playback pauses after exactly the events that run a breakpoint’s line', async () => {
+  const run = await open(SOLUTION_PROGRAM, scenarioOf(3))
+  const line = 1 + SOLUTION_PROGRAM.split('\n').findIndex((text) => text.includes("this.role = 'leader'"))
+  run.session.pauseAt({ lines: [line], events: [] })
+  const countLeaders = (events: number) =>
+    run.after(events).servers.filter(({ role }) => role === 'leader').length
+  expect(
+    run.at(2000).safety.pauseEvents.map((event) => countLeaders(event + 1) - countLeaders(event)),
+  ).toEqual([1, 1])
+})
+
+describe('a stage’s scenario shows what the stage adds', () => {
+  const logs = ({ servers }: Frame) => servers.map(({ tail }) => tail.join('')).join(' ')
+  const play = (stage: number, ms: number) =>
+    Promise.all(
+      [stage - 1, stage].map(async (written) =>
+        (await open(writeProgramUpTo(written), scenarioOf(stage))).at(ms),
+      ),
+    )
+
+  test('heartbeats keep the term', async () => {
+    expect((await play(3, 690)).map(({ servers }) => servers[2]?.currentTerm === 1)).toEqual([false, true])
+  })
+  test('commands are applied', async () => {
+    expect((await play(4, 800)).map(({ servers }) => servers[0]?.store.length)).toEqual([0, 2])
+  })
+  test('logs converge', async () => {
+    expect((await play(5, 800)).map((frame) => logs(frame) === '1334 1334 1334')).toEqual([false, true])
+  })
+  test('the entry that Figure 8 overwrites was not committed', async () => {
+    expect((await play(6, 250)).map(({ committed }) => committed)).toEqual([2, 0])
+    expect((await play(6, 800)).map(logs)).toEqual(Array(2).fill('12 135 135 135 135'))
+  })
+  test('crashed servers keep what they saved', async () => {
+    expect((await play(7, 500)).map(logs)).toEqual(['  ', '1 1 1'])
+  })
+})
+
+/** Returns the failing run of a test, and its shrunk version. */
+async function findCounterexamples(source: string) {
+  const found: LabCounterexample[] = []
+  await runLabJob({ kind: 'check', source, lastStage: 8, shrinks: true }, (report) => {
+    if (report.kind === 'counterexample') found.push(report.counterexample)
+  })
+  return found as [LabCounterexample, LabCounterexample]
+}
+
+test.for(BUGGY_PROGRAMS)(
+  'planted bug %$ opens as a short run that can be shared, and ends at the line',
+  async (source) => {
+    const [original, { setup, events, finding, hint }] = await findCounterexamples(source)
+    expect(events).toBeLessThanOrEqual(Math.min(original.events, 40))
+    expect(finding).toMatchObject({ rule: original.finding.rule, line: original.finding.line })
+    expect(hint).toContain('?')
+    const scenario = { ...FRESH_SCENARIO, ...setup }
+    expect(await decodeScenarioLink(await encodeScenarioLink(scenario, null))).toMatchObject({ scenario })
+    const call = (await open(source, scenario)).after(events).program?.lastEvent?.calls[0]
+    expect(call?.ran.map(({ first }) => first)).toContain(finding.line)
+    expect(finding.sentence).toContain(`S${call?.server}`)
+  },
+)
+
+test('a stall opens soon after it begins, in the state that its sentence describes', async () => {
+  const source = SOLUTION_PROGRAM.replace('leaderCommit: this.commitIndex', 'leaderCommit: 0')
+  const [, { setup, events, finding }] = await findCounterexamples(source)
+  expect(finding.rule).toBe('commitNotLearned')
+  expect(events).toBeLessThan(100)
+  const { servers } = (await open(source, { ...FRESH_SCENARIO, ...setup })).after(events)
+  expect(servers.map(({ lastIndex, commitIndex }) => lastIndex - commitIndex)).toEqual([0, 1, 1])
+})
+
+test('§5.4.2: the entry that the Figure 8 bug commits can still be overwritten, as the hint suggests', async () => {
+  const source = SOLUTION_PROGRAM.replace(OWN_TERM_CHECK, '')
+  const [, { setup, events }] = await findCounterexamples(source)
+  const { servers } = (await open(source, { ...FRESH_SCENARIO, ...setup })).after(events)
+  expect(servers.find(({ role }) => role === 'leader')).toMatchObject({ commitIndex: 2, tail: [1, 2] })
+  expect(servers[4]).toMatchObject({ tail: [1, 3], pendingTruncationIndex: null })
+})
