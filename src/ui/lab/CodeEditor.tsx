@@ -1,8 +1,9 @@
 import { EditorView } from '@codemirror/view'
 import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from 'react'
+import { useElementSize } from '../hooks/browser.ts'
 import { useRunState } from '../hooks/run-context.ts'
 import { createEditor } from './editor/create-editor.ts'
-import { setLineMarks } from './editor/line-marks.ts'
+import { revealRange, setLineMarks } from './editor/line-marks.ts'
 import { useFailureHere, useLab, useLabState, useProgramError, useShownEvent } from './lab-context.ts'
 
 /** Lets other parts of the page lead to the code. */
@@ -38,14 +39,14 @@ export function CodeEditor({ ref }: { readonly ref: Ref<CodeEditorHandle> }) {
       view.focus()
     },
   }))
-  useLineMarks(view)
+  useLineMarks(view, useElementSize(host, {}).height)
   return <div className="lab-editor" ref={host} data-text-editor translate="no" />
 }
 
 const getLine = ({ state: { doc } }: EditorView, line: number) =>
   doc.line(Math.max(1, Math.min(line, doc.lines)))
 
-function useLineMarks(view: EditorView | null): void {
+function useLineMarks(view: EditorView | null, height: number): void {
   const isRunning = useLabState(({ source, runningSource }) => source === runningSource)
   const playing = useRunState((state) => state.playing)
   const event = useShownEvent()
@@ -53,7 +54,7 @@ function useLineMarks(view: EditorView | null): void {
   const failure = useFailureHere()
   const fault = failure?.finding.line ?? error?.line ?? null
   useEffect(() => {
-    if (view === null || !isRunning) return
+    if (view === null || !isRunning || height === 0) return
     const ran = event?.calls.flatMap((call) => call.ran) ?? []
     view.dispatch({ effects: setLineMarks.of({ ran, fault }) })
     // Code that the user is reading or writing stays where it is.
@@ -61,14 +62,9 @@ function useLineMarks(view: EditorView | null): void {
     const lines = event?.calls[0]?.lines
     if (fault !== null) reveal(view, fault, fault)
     else if (lines !== undefined && ran.length > 0 && !isInUse) reveal(view, lines.first, lines.last)
-  }, [view, isRunning, playing, event, fault])
+  }, [view, height, isRunning, playing, event, fault])
 }
 
-/** Scrolls the editor, but never the page, to show some lines. If they do not all fit, it shows the last. */
 function reveal(view: EditorView, first: number, last: number): void {
-  const blockOf = (line: number) => view.lineBlockAt(getLine(view, line).from)
-  const scroller = view.scrollDOM
-  const [top, bottom] = [blockOf(first).top, blockOf(Math.max(first, last)).bottom + view.defaultLineHeight]
-  if (top >= scroller.scrollTop && bottom <= scroller.scrollTop + scroller.clientHeight) return
-  scroller.scrollTop = Math.max((top + bottom - scroller.clientHeight) / 2, bottom - scroller.clientHeight)
+  view.dispatch({ effects: revealRange(getLine(view, first).from, getLine(view, Math.max(first, last)).to) })
 }

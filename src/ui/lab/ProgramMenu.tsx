@@ -70,10 +70,14 @@ const MAX_FILE_BYTES = 3 * MAX_PROGRAM_LENGTH
 
 async function openFile(session: LabSession, file: File): Promise<void> {
   const text = file.size > MAX_FILE_BYTES ? '' : await file.text().catch(() => '')
-  if (/\bextends\s+Server\b/.test(text)) replace(session, text.replace(/\r\n?/g, '\n'))
+  // A homework result is JSON with a program inside.
+  if (!text.startsWith('{') && /\bextends\s+Server\b/.test(text))
+    replace(session, text.replace(/\r\n?/g, '\n'))
   else
     showToast(
-      t(/* id: labNotAProgram */ 'This file is too large, or does not declare “class Raft extends Server”.'),
+      t(
+        /* id: labNotAProgram */ 'This file is too large, or is not a JavaScript program with “class Raft extends Server”.',
+      ),
       'bad',
     )
 }

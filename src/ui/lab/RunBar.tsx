@@ -74,6 +74,8 @@ function describeCheck(check: LabState['check']): string {
       return t(/* id: labCheckUnavailable */ 'The check could not run. Reload the page and try again.')
     case 'running':
       return t('Checking stage {stage}…', { stage: check.stage })
+    case 'shrinking':
+      return t('Found a failure in stage {stage}. Shortening its run…', { stage: check.stage })
     case 'done': {
       const { passed, stage, finding } = check.verdict
       if (!passed)

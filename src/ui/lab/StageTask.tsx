@@ -41,7 +41,7 @@ export function StageTask({ brief, onGoToLine }: Props) {
           {t('Task')}
           {isOpen ? <ChevronUp aria-hidden="true" /> : <ChevronDown aria-hidden="true" />}
         </Button>
-        <StageButtons />
+        {(isOpen || !presenting) && <StageButtons />}
       </div>
       {isOpen && (
         <section className="lab-task" key={stage} aria-label={t('Task')}>

@@ -1,6 +1,13 @@
 // What the editor shows on top of the code: the lines that ran, the line at fault, and breakpoints.
 
-import { type EditorState, RangeSet, StateEffect, StateField, type Text } from '@codemirror/state'
+import {
+  EditorSelection,
+  type EditorState,
+  RangeSet,
+  StateEffect,
+  StateField,
+  type Text,
+} from '@codemirror/state'
 import {
   Decoration,
   type DecorationSet,
@@ -79,9 +86,23 @@ function toggleAt(view: EditorView, offset: number): true {
   return true
 }
 
+/** Scrolls the editor, but never the page, to show a range of offsets. If it does not fit, its end is shown. */
+export const revealRange = (from: number, to: number) =>
+  EditorView.scrollIntoView(EditorSelection.range(from, to), { y: 'end' })
+
+const scrollWithinEditor = EditorView.scrollHandler.of((view, { from, to }, { y }) => {
+  if (y !== 'end') return false
+  const { scrollTop, clientHeight } = view.scrollDOM
+  const [top, bottom] = [view.lineBlockAt(from).top, view.lineBlockAt(to).bottom + view.defaultLineHeight]
+  if (top < scrollTop || bottom > scrollTop + clientHeight)
+    view.scrollDOM.scrollTop = Math.max((top + bottom - clientHeight) / 2, bottom - clientHeight)
+  return true
+})
+
 /** Adds line numbers and marks. A click on a number, or F9, toggles a breakpoint. */
 export const LINE_MARKS = [
   marks,
+  scrollWithinEditor,
   breakpoints,
   lineNumbers({ domEventHandlers: { click: (view, { from }) => toggleAt(view, from) } }),
   keymap.of([{ key: 'F9', run: (view) => toggleAt(view, view.state.selection.main.head) }]),

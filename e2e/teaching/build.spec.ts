@@ -1,0 +1,150 @@
+import { readFileSync } from 'node:fs'
+import type { Page } from '@playwright/test'
+import { describeProgramFault } from '#content/lab/faults.ts'
+import { OWN_TERM_CHECK, writeProgramUpTo } from '#content/lab/testing/staged-program.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
+import { leaderButton, playheadSlider, serverButton } from '../support/app.ts'
+import { expect, test } from '../support/test.ts'
+
+const CHECK = { timeout: 120_000 }
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+const editor = (page: Page) => page.getByRole('textbox', { name: 'Code' })
+const check = (page: Page) => page.getByRole('region', { name: 'Check' })
+const caption = (page: Page) => page.getByRole('region', { name: 'Now' })
+
+async function write(page: Page, source: string): Promise<void> {
+  await editor(page).press('ControlOrMeta+a')
+  await page.keyboard.insertText(source)
+}
+
+async function run(page: Page, source: string): Promise<void> {
+  await write(page, source)
+  await button(page, 'Run').click()
+}
+
+async function choose(page: Page, menu: string, item: string): Promise<void> {
+  await button(page, menu).click()
+  await page.getByRole('menuitem', { name: item }).click()
+}
+
+test('a learner writes Raft stage by stage, plants the Figure 8 bug, watches it fail and fixes it', async ({
+  page,
+}) => {
+  test.slow()
+  await page.goto('/#/learn')
+  await page.getByRole('link', { name: 'Build Raft' }).click()
+  for (let stage = 1; stage < 8; stage++) {
+    await run(page, writeProgramUpTo(stage))
+    await expect(check(page)).toContainText(sourceText('labPassed', { stage }), CHECK)
+    await button(page, 'Next stage').click()
+  }
+  await run(page, writeProgramUpTo(8).replace(OWN_TERM_CHECK, ''))
+  await expect(check(page)).toContainText(sourceText('labFailed', { stage: 6 }), CHECK)
+  await button(page, 'Show failure').click()
+  await expect(check(page)).toContainText('§5.4.2')
+  await expect(page.locator('.line-fault')).toContainText('++this.commitIndex')
+  await expect(caption(page)).toContainText('commitIndex 0 → 2')
+  await check(page).getByText('Hint').click()
+  await expect(check(page).getByRole('group')).toContainText('?')
+
+  await playheadSlider(page).press('Home')
+  await expect(leaderButton(page)).toHaveCount(0)
+  await expect(page.locator('.line-fault')).toHaveCount(0)
+  await button(page, 'Play').click()
+  await expect(page.locator('.line-fault')).toBeVisible(CHECK)
+  await expect(button(page, 'Play')).toBeVisible()
+  await expect(caption(page)).toContainText('commitIndex 0 → 2')
+
+  await run(page, writeProgramUpTo(8))
+  await expect(check(page)).toContainText(sourceText('labAllPassed'), CHECK)
+  await expect(serverButton(page, 1, 'leader, term 4')).toBeVisible(CHECK)
+})
+
+test('a breakpoint pauses the learner’s cluster, which can be rewound and crashed @journey', async ({
+  page,
+}) => {
+  await page.goto('/#/build/2')
+  await write(page, writeProgramUpTo(2))
+  await page.getByText("this.role = 'leader'").click()
+  await page.keyboard.press('F9')
+  await button(page, 'Run').click()
+  await expect(serverButton(page, 3, 'leader')).toBeVisible(CHECK)
+  await expect(button(page, 'Play')).toBeVisible()
+  await expect(page.locator('.line-ran').last()).toHaveText("this.role = 'leader'")
+  await button(page, 'Variables').click()
+  await expect(page.getByRole('region', { name: 'Variables' })).toContainText(/votes\{3, \d\}/)
+
+  await button(page, 'Previous event').click()
+  await serverButton(page, 3, 'candidate').click()
+  await button(page, 'More for S3').click()
+  await expect(page.getByRole('menuitem')).toHaveText(['Cut or restore links'])
+  await page.keyboard.press('Escape')
+  await button(page, 'Crash S3').click()
+  await button(page, 'Play').click()
+  await expect(leaderButton(page)).toHaveAccessibleName(/^S[12]/, CHECK)
+})
+
+test('hostile code gets an error at its line, and is still there after a reload', async ({ page }) => {
+  test.slow()
+  await page.goto('/#/build')
+  const cases = [
+    ['if ()', 'Unexpected token'],
+    ['fetch("/")', 'ReferenceError'],
+    ['this.sendRequestVote(99, { term: 1 })', '99'],
+    ['for (;;);', describeProgramFault({ kind: 'tooSlow' })],
+    [
+      'for (const all = []; ; ) all.push(new ArrayBuffer(1e6))',
+      describeProgramFault({ kind: 'outOfMemory' }),
+    ],
+    // The interpreter cannot interrupt this one.
+    ['[].indexOf.call({ length: 2 ** 50 }, 1)', describeProgramFault({ kind: 'tooSlow' })],
+  ] as const
+  for (const [code, message] of cases) {
+    await run(page, `class Raft extends Server {\n  onElectionTimeout() {\n    ${code}\n  }\n}`)
+    await expect(check(page)).toContainText(message, CHECK)
+    await expect(button(page, 'Line 3')).toBeVisible()
+  }
+  await expect.poll(() => page.workers().filter((worker) => worker.url().includes('lab-')), CHECK).toEqual([])
+  await page.reload()
+  await expect(editor(page)).toContainText('indexOf')
+  await run(page, writeProgramUpTo(1))
+  await expect(serverButton(page, 3, 'candidate')).toBeVisible(CHECK)
+})
+
+test('links, files, resets and other tabs lose no code', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  const copy = async (item: string) => {
+    const read = () => page.evaluate<string>('navigator.clipboard.readText()')
+    await page.evaluate('navigator.clipboard.writeText("")')
+    await choose(page, 'Share', item)
+    await expect.poll(read).toContain('#/build/')
+    return read()
+  }
+  const program = (name: string) => `class Raft extends Server {} // ${name}`
+  await page.goto('/#/build/3')
+  await write(page, program('shared'))
+  const [withCode, withoutCode] = [await copy('with the code'), await copy('without the code')]
+  await write(page, program('mine'))
+  await page.goto(withCode)
+  await expect(editor(page)).toHaveText(program('shared'))
+  await write(page, program('changed'))
+  await page.goto(withoutCode)
+  await expect(editor(page)).toHaveText(program('mine'))
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Stay in charge')
+
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    choose(page, 'Code options', 'Save to file'),
+  ])
+  expect(readFileSync(await download.path(), 'utf8')).toBe(program('mine'))
+  await page
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'a.js', mimeType: 'text/javascript', buffer: Buffer.from(program('file')) })
+  await expect(editor(page)).toHaveText(program('file'))
+
+  const other = await context.newPage()
+  await other.goto('/#/build')
+  await choose(other, 'Code options', 'Restore')
+  await expect(editor(page)).toHaveText(program('mine'))
+})

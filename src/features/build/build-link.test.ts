@@ -1,0 +1,23 @@
+import { randomBytes } from 'node:crypto'
+import { expect, test } from 'vitest'
+import { SOLUTION_PROGRAM } from '#content/lab/programs.ts'
+import { LAB_STAGES } from '#content/lab/stages.ts'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import { decodeBuildLink, encodeBuildLink } from './build-link.ts'
+
+test.for([null, SOLUTION_PROGRAM])(
+  'every stage survives a link, without and with code (%#)',
+  async (source) => {
+    for (const [i, { scenario }] of LAB_STAGES.entries()) {
+      const link = { stage: i + 1, scenario, source }
+      expect(await decodeBuildLink((await encodeBuildLink(link)) ?? '')).toEqual(link)
+    }
+  },
+)
+
+test('makes no link that would not open, and explains one that is cut off', async () => {
+  const link = { stage: 1, scenario: FRESH_SCENARIO, source: '' }
+  expect(await encodeBuildLink({ ...link, source: randomBytes(20_000).toString('hex') })).toBeNull()
+  expect(await encodeBuildLink({ ...link, stage: 9 })).toBeNull()
+  expect(await decodeBuildLink((await encodeBuildLink(link))?.slice(0, -9) ?? '')).toContain('missing')
+})
