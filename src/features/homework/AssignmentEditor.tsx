@@ -1,6 +1,7 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
+import { LAB_STAGES } from '#content/lab/stages.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/question-text.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -118,6 +119,29 @@ export function AssignmentEditor({ addedLesson }: { addedLesson: string | null }
             chosen={draft.challenges}
             onChange={(challenges) => edit({ challenges })}
           />
+          <fieldset>
+            <legend>{t('Build Raft')}</legend>
+            <label className="homework-field">
+              {t('Last stage')}
+              <select
+                className="field"
+                value={draft.lastStage ?? 0}
+                onChange={(event) => edit({ lastStage: Number(event.target.value) })}
+              >
+                <option value={0}>{t('Not assigned')}</option>
+                {LAB_STAGES.map(({ title }, i) => (
+                  <option key={title} value={i + 1}>
+                    {t('Stage {number}: {title}', { number: i + 1, title })}
+                  </option>
+                ))}
+              </select>
+              <small>
+                {t(
+                  'Students write Raft in JavaScript, from stage 1 through this one. Each stage is worth one point.',
+                )}
+              </small>
+            </label>
+          </fieldset>
         </div>
         <LinkPanel
           draft={draft}
@@ -167,7 +191,7 @@ function LinkPanel({ draft, onClear }: { draft: AssignmentDefinition; onClear: (
     }
   }, [draft])
   const assignment = resolveAssignment(draft)
-  const points = listQuestionIds(assignment).length + assignment.challenges.length
+  const points = listQuestionIds(assignment).length + assignment.challenges.length + assignment.lastStage
   const missing =
     assignment.title === ''
       ? t('Enter a title to get a link.')

@@ -1,11 +1,19 @@
 import { memo, type ReactNode } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
-import type { ClassReport } from './model/class-report.ts'
-import { describeIrregularities, listUncountedFiles } from './report-text.ts'
+import { downloadFile } from '#services/persistence/files.ts'
+import { toFileNameStem } from '#services/persistence/names.ts'
+import { Button } from '#ui/components/Button.tsx'
+import type { ClassReport, StudentResult } from './model/class-report.ts'
+import {
+  describeIrregularities,
+  describeProgramCheck,
+  describeUnknownScore,
+  listUncountedFiles,
+} from './report-text.ts'
 
 const MAX_MISSED_QUESTIONS = 10
 
-/** Shows a class's scores, the files that do not count, and the most-missed questions. */
+/** Shows a class's scores and code, the files that do not count, and the most-missed questions. */
 export const ClassReportView = memo(function ClassReportView({ report }: { report: ClassReport }) {
   const uncounted = listUncountedFiles(report)
   const titles = report.students[0]?.grade.items.map(({ title }) => title) ?? []
@@ -22,14 +30,23 @@ export const ClassReportView = memo(function ClassReportView({ report }: { repor
                 <bdi>{result.submission.student}</bdi>
               </th>
               <td className="homework-number">
-                <b>{`${result.grade.score} / ${result.grade.total}`}</b>
+                <b>{describeUnknownScore(result) ?? `${result.grade.score} / ${result.grade.total}`}</b>
               </td>
               <td className="homework-number">{result.grade.answered}</td>
               <td className="homework-flag">{describeIrregularities(result)}</td>
-              {result.grade.items.map(({ id, score, total }) => (
-                <td key={id} className="homework-number">{`${score} / ${total}`}</td>
+              {result.grade.items.map((item) => (
+                <td key={item.id} className="homework-number">
+                  {describeUnknownScore(result, item) ?? `${item.score} / ${item.total}`}
+                </td>
               ))}
             </tr>
+          ))}
+        </ReportTable>
+      )}
+      {report.students.some(({ submission }) => submission.program) && (
+        <ReportTable title={t('Build Raft')} columns={[t('Student'), t('Result'), t('File')]}>
+          {report.students.map((result) => (
+            <ProgramRow key={result.submission.student} result={result} />
           ))}
         </ReportTable>
       )}
@@ -77,6 +94,24 @@ export const ClassReportView = memo(function ClassReportView({ report }: { repor
     </>
   )
 })
+
+function ProgramRow({ result }: { result: StudentResult }) {
+  const { student, program } = result.submission
+  if (program === undefined) return null
+  // Windows runs a .js file on a double-click, outside any sandbox.
+  const save = () => downloadFile(`${toFileNameStem(student) ?? 'raft'}.js.txt`, program.source, 'text/plain')
+  return (
+    <tr>
+      <th scope="row">
+        <bdi>{student}</bdi>
+      </th>
+      <td>{describeProgramCheck(result)}</td>
+      <td>
+        <Button onClick={save}>{t('Save code')}</Button>
+      </td>
+    </tr>
+  )
+}
 
 function ReportTable({
   title,

@@ -14,6 +14,7 @@ import { ClassReportView } from './ClassReportView.tsx'
 import type { Assignment } from './model/assignment.ts'
 import { buildClassReport } from './model/class-report.ts'
 import { type GradedFile, gradeFile, type RejectedFile } from './model/grading.ts'
+import { createProgramChecker, type ProgramChecker } from './model/program.ts'
 import { formatGradesAsCsv } from './report-text.ts'
 
 /** Asks for the link of the assignment to grade. The questions come from it, never from a student's file. */
@@ -52,7 +53,7 @@ export function AssignmentLinkForm() {
 
 /** Grades the result files that are dropped or picked, and shows the class's results. Nothing is stored. */
 export function GradingPage({ assignment }: { assignment: Assignment }) {
-  const { files, pending, add, clear } = useGradedFiles(assignment)
+  const { files, pending, stage, add, clear } = useGradedFiles(assignment)
   const report = useMemo(() => buildClassReport(assignment, files), [assignment, files])
   const picker = useRef<HTMLInputElement>(null)
   const exportCsv = () =>
@@ -116,7 +117,12 @@ export function GradingPage({ assignment }: { assignment: Assignment }) {
                 skipped,
               })}
         </p>
-        {pending > 0 && <p>{t('Files left: {count}', { count: pending })}</p>}
+        {pending > 0 && (
+          <p>
+            {t('Files left: {count}', { count: pending })}
+            {stage !== null && ` · ${t('Checking stage {stage}…', { stage })}`}
+          </p>
+        )}
         <ClassReportView report={report} />
       </div>
     </CourseLayout>
@@ -127,28 +133,37 @@ export function GradingPage({ assignment }: { assignment: Assignment }) {
 function useGradedFiles(assignment: Assignment) {
   const [files, setFiles] = useState<readonly (GradedFile | RejectedFile)[]>([])
   const [pending, setPending] = useState(0)
-  const isMounted = useRef(false)
+  const [stage, setStage] = useState<number | null>(null)
+  const grader = useRef<{ signal: AbortSignal; check: ProgramChecker }>(null)
   useEffect(() => {
-    isMounted.current = true
-    return () => {
-      isMounted.current = false
-    }
-  }, [])
+    const leaving = new AbortController()
+    const { signal } = leaving
+    const check = createProgramChecker(assignment, { signal, onTestStarted: (test) => setStage(test.stage) })
+    grader.current = { signal, check }
+    return () => leaving.abort()
+  }, [assignment])
   const hasFiles = files.length + pending > 0
   useEffect(() => {
     setHasVolatileWork('grades', hasFiles)
     return () => setHasVolatileWork('grades', false)
   }, [hasFiles])
   async function add(added: readonly File[]): Promise<void> {
+    if (grader.current === null) return
+    const { signal, check } = grader.current
     setPending((count) => count + added.length)
-    const all: (GradedFile | RejectedFile)[] = []
-    for (const file of added) {
-      if (!isMounted.current) return
-      all.push(await gradeFile(assignment, file))
+    const batch: (GradedFile | RejectedFile)[] = []
+    for (const [i, file] of added.entries()) {
+      const graded = await gradeFile(assignment, file, check)
+      if (signal.aborted) return
+      batch.push(graded)
       setPending((count) => count - 1)
+      setStage(null)
+      // Rendering a large table costs more than grading a file, unless the file has code.
+      if ('check' in graded || i === added.length - 1) {
+        const shown = batch.splice(0)
+        setFiles((earlier) => [...earlier, ...shown])
+      }
     }
-    // One update, because rendering a large table costs more than grading a file.
-    setFiles((earlier) => [...earlier, ...all])
   }
-  return { files, pending, add, clear: () => setFiles([]) }
+  return { files, pending, stage, add, clear: () => setFiles([]) }
 }

@@ -1,13 +1,14 @@
 import { useRef } from 'react'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import { listEarlierPrograms } from '#services/lab/saved-programs.ts'
 import { showToast, uiStore } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { FileDropZone } from '#ui/components/FileDropZone.tsx'
 import type { Assignment } from './model/assignment.ts'
-import { gradeFile, type RejectedFile } from './model/grading.ts'
+import { type RejectedFile, readResultFile } from './model/grading.ts'
 import { describeConflicts, RESULT_FILE_PROBLEM_TEXT } from './report-text.ts'
-import { importSubmission } from './storage.ts'
+import { getProgramId, importSubmission } from './storage.ts'
 
 /** The grading page's advice for these problems is addressed to the teacher. */
 const PROBLEM_TEXT: Readonly<Record<RejectedFile['problem'], string>> = {
@@ -28,16 +29,24 @@ interface Props {
 export function LoadResultButton({ assignment, onLoad }: Props) {
   const picker = useRef<HTMLInputElement>(null)
   const load = async (files: readonly File[]) => {
-    for (const graded of await Promise.all(files.map((file) => gradeFile(assignment, file)))) {
+    for (const graded of await Promise.all(files.map((file) => readResultFile(assignment, file)))) {
       if ('problem' in graded) return showToast(PROBLEM_TEXT[graded.problem], 'bad')
       const { toast } = uiStore.getState()
       const { submission, conflicts } = importSubmission(assignment, graded)
       const { student } = submission
       onLoad(student)
+      const codeNotes =
+        listEarlierPrograms(getProgramId(assignment, student)).length > 0
+          ? [t('The menu beside Run can restore other versions of your code.')]
+          : []
       // Do not hide a warning that the answers could not be stored.
       if (uiStore.getState().toast === toast)
         showToast(
-          joinSentences(t('Loaded the work of {student}.', { student }), ...describeConflicts(conflicts)),
+          joinSentences(
+            t('Loaded the work of {student}.', { student }),
+            ...describeConflicts(conflicts),
+            ...codeNotes,
+          ),
         )
     }
   }

@@ -11,19 +11,26 @@ import { assignmentUrlFragment, type RouteOfKind } from '#services/routing/route
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
+import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
 import { AssignedChallenge, AssignedLesson, AssignedPractice } from './AssignedItems.tsx'
 import { LoadResultButton } from './LoadResultButton.tsx'
-import type { Assignment } from './model/assignment.ts'
+import { type Assignment, PROGRAM_ITEM_ID } from './model/assignment.ts'
 import { gradeSubmission, type ItemGrade } from './model/grading.ts'
 import { type Submission, serializeResultFile } from './model/result-file.ts'
 import { NameForm } from './NameForm.tsx'
 import {
   getAnswerKey,
+  getProgramId,
   loadCurrentStudent,
   loadSubmission,
+  saveCheckedProgram,
   saveCurrentStudent,
   saveFirstAnswer,
 } from './storage.ts'
+
+const AssignedProgram = lazyComponent(() =>
+  import('./AssignedProgram.tsx').then((module) => module.AssignedProgram),
+)
 
 interface Props {
   readonly assignment: Assignment
@@ -106,6 +113,21 @@ function StudentWork({
       />
     )
   }
+  if (route.item === PROGRAM_ITEM_ID && assignment.lastStage > 0) {
+    const id = getProgramId(assignment, student)
+    return (
+      <AssignedProgram
+        id={id}
+        lastStage={assignment.lastStage}
+        overview={assignmentUrlFragment(route.source)}
+        program={submission.program}
+        onChecked={(source, { verdict }) => {
+          saveCheckedProgram(id, source, verdict)
+          setSubmission(loadSubmission(assignment, student))
+        }}
+      />
+    )
+  }
   const practice = assignment.practice.find(({ kind }) => kind === route.item)
   if (practice !== undefined) return <AssignedPractice {...shared} kind={practice.kind} />
   return (
@@ -119,7 +141,12 @@ function StudentWork({
   )
 }
 
-const ITEM_KIND_LABELS = { lesson: t('Lesson'), practice: t('Practice'), challenge: t('Challenge') }
+const ITEM_KIND_LABELS = {
+  lesson: t('Lesson'),
+  practice: t('Practice'),
+  challenge: t('Challenge'),
+  program: t('Programming'),
+}
 
 function Overview({
   assignment,
@@ -180,12 +207,28 @@ function Overview({
             </li>
           ))}
         </ol>
+        {submission.program?.draft !== undefined && (
+          <p className="homework-notice" role="note">
+            {t(
+              /* id: draftNotGraded */ 'Your latest changes have not passed stage {stage}, so an earlier version of your code will be graded. The result file holds both. To make the changes count, run them and pass that stage.',
+              { stage: submission.program.passedStage },
+            )}
+          </p>
+        )}
+        {assignment.lastStage > 0 && (
+          <small>
+            {t(
+              'Run your code as often as you like. The version that passed the most stages is graded. To reuse code from another assignment or name, save it to a file there and open it here, with the menu beside Run.',
+            )}
+          </small>
+        )}
       </div>
     </CourseLayout>
   )
 }
 
 function describeProgress({ kind, score, answered, total }: ItemGrade): string {
+  if (kind === 'program') return t('Stages passed: {score} of {total}', { score, total })
   if (kind === 'challenge')
     return score === 1 ? t('Solved') : t('Not solved yet. You can try as often as you like.')
   return total === 0

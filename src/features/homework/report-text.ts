@@ -3,7 +3,7 @@ import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { formatCsv } from '#services/persistence/csv.ts'
 import type { ClassReport, StudentResult } from './model/class-report.ts'
-import type { GradedFile, RejectedFile } from './model/grading.ts'
+import type { GradedFile, ItemGrade, RejectedFile } from './model/grading.ts'
 
 /** Why a file cannot be graded, in words for the teacher. */
 export const RESULT_FILE_PROBLEM_TEXT: Readonly<Record<RejectedFile['problem'], string>> = {
@@ -31,9 +31,20 @@ export const listUncountedFiles = ({ rejected, duplicates }: ClassReport) =>
   ].map(({ fileName, reason }, key) => ({ key, fileName: revealInvisibleChars(fileName), reason }))
 
 /** Returns what the teacher should know about a student's files, or an empty string. */
-export function describeIrregularities({ files, conflicts, similarNames }: StudentResult): string {
+export function describeIrregularities({
+  files,
+  conflicts,
+  similarNames,
+  hasUncheckedCode,
+}: StudentResult): string {
   const notes = files.flatMap(describeStatedScore)
   if (files.length > 1) notes.unshift(t('Combined from {count} files.', { count: files.length }))
+  if (hasUncheckedCode)
+    notes.push(
+      t(
+        /* id: codeNotChecked */ 'The check of the code could not run. Check your connection, and add the file again.',
+      ),
+    )
   notes.push(...describeConflicts(conflicts))
   if (similarNames.length > 0)
     notes.push(
@@ -58,8 +69,17 @@ export const describeConflicts = (count: number): string[] =>
         ),
       ]
 
-function describeStatedScore({ statedScore, grade }: GradedFile): string[] {
-  if (statedScore === grade.score) return []
+function describeStatedScore({ statedScore, grade, submission, check }: GradedFile): string[] {
+  // Honest code can pass more stages than it was run on, or fewer on a slower computer.
+  const unconfirmedStages = (check?.statedStage ?? 0) - (submission.program?.passedStage ?? 0)
+  if (check?.verdict && unconfirmedStages > 0)
+    return [
+      t(
+        /* id: stageMismatch */ 'The file claims that its code passes stage {stage}, but it did not pass here.',
+        { stage: check.statedStage },
+      ),
+    ]
+  if (statedScore === grade.score + unconfirmedStages) return []
   return [
     statedScore === null
       ? t('The file contains no score, so it may have been edited.')
@@ -68,6 +88,23 @@ function describeStatedScore({ statedScore, grade }: GradedFile): string[] {
           { statedScore },
         ),
   ]
+}
+
+/** Returns the text that replaces a student's total score, or that of an item, if it is unknown. Otherwise `null`. */
+export const describeUnknownScore = ({ hasUncheckedCode }: StudentResult, item?: ItemGrade): string | null =>
+  hasUncheckedCode && (item === undefined || item.kind === 'program') ? t('Not graded') : null
+
+/** Says how the check of the code that counts ended. */
+export function describeProgramCheck({ files, submission }: StudentResult): string {
+  const verdict = files.find((file) => file.submission.program === submission.program)?.check?.verdict
+  if (!verdict) return t('Not graded')
+  if (verdict.passed) return t('All assigned stages passed.')
+  const { line, sentence } = verdict.finding
+  return t(/* id: codeFinding */ 'Stage {stage}, line {line}: {finding}', {
+    stage: verdict.stage,
+    line,
+    finding: revealInvisibleChars(sentence),
+  })
 }
 
 /** Formats the class's scores as CSV, with one row per student and one column per item. */
@@ -87,10 +124,10 @@ export function formatGradesAsCsv(report: ClassReport): string {
       const { score, total, answered, items } = result.grade
       return [
         result.submission.student,
-        score,
+        describeUnknownScore(result) ?? score,
         total,
         answered,
-        ...items.map((item) => item.score),
+        ...items.map((item) => describeUnknownScore(result, item) ?? item.score),
         describeIrregularities(result),
         result.files.map(({ fileName }) => revealInvisibleChars(fileName)).join('; '),
       ]

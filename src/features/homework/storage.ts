@@ -1,4 +1,7 @@
+import { MAX_PROGRAM_LENGTH } from '#analysis/lab/sandbox/program-error.ts'
+import type { LabVerdict } from '#content/lab/check-program.ts'
 import { activeCatalog } from '#core/i18n/translate.ts'
+import { loadProgram, replaceProgram, saveProgramStage } from '#services/lab/saved-programs.ts'
 import { saveHomeworkAnswer } from '#services/persistence/homework-answer.ts'
 import { safeSessionStorage } from '#services/persistence/tab-state.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
@@ -6,10 +9,12 @@ import {
   type Assignment,
   type AssignmentDefinition,
   isAssignmentDefinition,
+  PROGRAM_ITEM_ID,
   resolveAssignment,
 } from './model/assignment.ts'
 import { type GradedSubmission, gradeSubmission } from './model/grading.ts'
 import { type MergedSubmission, mergeSubmissions } from './model/merge.ts'
+import { getPassedStage, isSubmittedProgram, type SubmittedProgram } from './model/program.ts'
 import { isAnswer, isChallengeScript, listQuestionIds, type Submission } from './model/result-file.ts'
 import { normalizeStudentName } from './model/variant.ts'
 
@@ -18,7 +23,13 @@ const DRAFT_KEY = 'whitewater.homework.draft'
 const NAME_ID = 'name'
 
 /** An assignment with nothing picked. */
-export const EMPTY_DRAFT: AssignmentDefinition = { title: '', lessons: [], practice: [], challenges: [] }
+export const EMPTY_DRAFT: AssignmentDefinition = {
+  title: '',
+  lessons: [],
+  practice: [],
+  challenges: [],
+  lastStage: 0,
+}
 
 function readJson(key: string): unknown {
   try {
@@ -98,7 +109,13 @@ export function loadSubmission(assignment: Assignment, student: string): Submiss
     const script = read(challenge.id)
     return isChallengeScript(challenge, script) ? [[challenge.id, script] as const] : []
   })
-  return { student, answers: Object.fromEntries(answers), scripts: Object.fromEntries(scripts) }
+  const program = loadSubmittedProgram(getProgramId(assignment, student))
+  return {
+    student,
+    answers: Object.fromEntries(answers),
+    scripts: Object.fromEntries(scripts),
+    ...(program && { program }),
+  }
 }
 
 /** Saves an answer unless the question already has one. Warns if the browser can keep it only in memory. */
@@ -120,5 +137,46 @@ export function importSubmission(assignment: Assignment, file: GradedSubmission)
   const { answers, scripts } = merged.submission
   for (const [id, answer] of [...Object.entries(answers), ...Object.entries(scripts)])
     saveHomeworkAnswer(getAnswerKey(assignment, student, id), answer)
+  const { program } = merged.submission
+  if (program && file.submission.program) {
+    const other = program === submission.program ? file.submission.program : submission.program
+    importProgram(getProgramId(assignment, student), program, other)
+  }
   return merged
+}
+
+/** Returns the ID under which the editor saves a student's code. It is also the key of the best version. */
+export const getProgramId = (assignment: Assignment, student: string): string =>
+  getAnswerKey(assignment, student, PROGRAM_ITEM_ID)
+
+/** Keeps checked code as the best version, unless another has passed more stages. */
+export function saveCheckedProgram(id: string, source: string, verdict: LabVerdict): void {
+  const best = loadSubmittedProgram(id)
+  const passedStage = getPassedStage(verdict)
+  // An update can make the checks stricter. Running out of time may only mean that the computer was busy.
+  const isRefuted = source === best?.source && !verdict.passed && verdict.finding.rule !== 'tooSlow'
+  if (isRefuted || passedStage >= (best?.passedStage ?? 0)) saveHomeworkAnswer(id, { source, passedStage })
+}
+
+/** Until a version has passed a stage, the editor's text is the one to grade. */
+function loadSubmittedProgram(id: string): SubmittedProgram | undefined {
+  const best = readJson(id)
+  // Text that is too long to run must not make the whole result file too large to grade.
+  const draft = loadProgram(id)?.slice(0, MAX_PROGRAM_LENGTH + 1)
+  if (!isSubmittedProgram(best) || best.passedStage === 0)
+    return draft === undefined ? undefined : { source: draft, passedStage: 0 }
+  return draft === undefined || draft === best.source ? best : { ...best, draft }
+}
+
+/** Puts a program in the editor, and keeps the `other` among its earlier versions. */
+function importProgram(
+  id: string,
+  { source, passedStage, draft = source }: SubmittedProgram,
+  other?: SubmittedProgram,
+): void {
+  for (const version of [other?.source, other?.draft, draft])
+    if (version !== undefined) replaceProgram(id, version)
+  saveHomeworkAnswer(id, { source, passedStage })
+  saveProgramStage(id, 'passed', passedStage)
+  saveProgramStage(id, 'stage', passedStage + 1)
 }

@@ -6,10 +6,10 @@ import { showToast } from '../ui-state/ui-store.ts'
 const confirmLeaving = (event: Event) => event.preventDefault()
 
 /**
- * Saves an answer or a challenge's solution as JSON. If the browser can keep it only in memory, warns the user, and
+ * Saves an answer, a challenge's solution or checked code as JSON. If the browser can keep it only in memory, warns the user, and
  * closing the page needs confirmation until `markHomeworkSavedToFile`.
  */
-export function saveHomeworkAnswer(key: string, answer: readonly unknown[]): void {
+export function saveHomeworkAnswer(key: string, answer: object): void {
   if (safeLocalStorage.set(key, JSON.stringify(answer))) return
   setHasVolatileWork('answers', true)
   addEventListener('beforeunload', confirmLeaving)

@@ -1,5 +1,6 @@
 import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
 import { COURSE_CHALLENGES, type CourseChallenge } from '#content/challenges/challenges.ts'
+import { LAB_STAGES } from '#content/lab/stages.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { parseLessonFile } from '#content/lessons/markdown/lesson-file.ts'
@@ -23,6 +24,8 @@ import { findLesson } from '#services/lessons/lesson-parts.ts'
 export const MAX_NAME_LENGTH = 80
 /** The maximum number of practice questions of one kind in an assignment. */
 export const MAX_PRACTICE_COUNT = 20
+/** The ID of Build Raft among an assignment's items. */
+export const PROGRAM_ITEM_ID = 'build-raft'
 
 /** What a teacher has picked, as stored in an assignment link. Lessons and challenges are given by ID. */
 export interface AssignmentDefinition {
@@ -32,6 +35,8 @@ export interface AssignmentDefinition {
   readonly challenges: readonly string[]
   /** The teacher's own lessons, as Markdown. */
   readonly ownLessons?: readonly string[]
+  /** Build Raft is assigned from stage 1 through this one. Defaults to 0, which leaves it out. */
+  readonly lastStage?: number
   /** The version of the practice generator, and of the rules for students’ names. Defaults to the latest. */
   readonly version?: number
 }
@@ -44,6 +49,7 @@ export interface Assignment {
   readonly lessons: readonly Lesson[]
   readonly practice: AssignmentDefinition['practice']
   readonly challenges: readonly CourseChallenge[]
+  readonly lastStage: number
   readonly version: number
   /** Whether the lessons' questions may have changed since the assignment's link was made. */
   readonly isRevised?: boolean
@@ -60,9 +66,12 @@ const MAX_ITEMS = 200
 /** Validates and encodes text of up to `MAX_NAME_LENGTH` characters. */
 export const shortTextCodec = textCodec(MAX_NAME_LENGTH)
 
+/** Validates and encodes a stage of Build Raft, or 0 for none. */
+export const stageCodec = integerCodec<number>(0, LAB_STAGES.length)
+
 const versionCodec = integerCodec<number>(1, PRACTICE_GENERATOR_VERSION)
 const ownLessonsCodec = arrayCodec(textCodec(MAX_LESSON_FILE_LENGTH), MAX_ITEMS)
-const choicesCodec = objectCodec<Omit<AssignmentDefinition, 'version' | 'ownLessons'>>({
+const choicesCodec = objectCodec<Omit<AssignmentDefinition, 'version' | 'ownLessons' | 'lastStage'>>({
   title: shortTextCodec,
   lessons: arrayCodec(shortTextCodec, MAX_ITEMS),
   practice: arrayCodec(
@@ -75,10 +84,11 @@ const choicesCodec = objectCodec<Omit<AssignmentDefinition, 'version' | 'ownLess
 /** Whether untrusted data has the shape of an assignment definition. */
 export function isAssignmentDefinition(value: unknown): value is AssignmentDefinition {
   if (!isJsonObject(value)) return false
-  const { version = PRACTICE_GENERATOR_VERSION, ownLessons = [], ...choices } = value
+  const { version = PRACTICE_GENERATOR_VERSION, ownLessons = [], lastStage = 0, ...choices } = value
   return (
     versionCodec.validate(version) === null &&
     ownLessonsCodec.validate(ownLessons) === null &&
+    stageCodec.validate(lastStage) === null &&
     choicesCodec.validate(choices) === null
   )
 }
@@ -89,15 +99,17 @@ export function isAssignmentDefinition(value: unknown): value is AssignmentDefin
  * @param questions The lessons' checksum, which a link has but an ID does not.
  */
 function toBytes(
-  { version = PRACTICE_GENERATOR_VERSION, ownLessons = [], ...choices }: AssignmentDefinition,
+  { version = PRACTICE_GENERATOR_VERSION, ownLessons = [], lastStage = 0, ...choices }: AssignmentDefinition,
   questions?: string,
 ): Uint8Array<ArrayBuffer> {
   const writer = new ByteWriter()
   choicesCodec.write(writer, { ...choices, title: sanitizeDisplayName(choices.title) })
-  const hasOwnLessonsField = ownLessons.length > 0 || questions !== undefined
+  const hasQuestionsField = questions !== undefined || lastStage > 0
+  const hasOwnLessonsField = ownLessons.length > 0 || hasQuestionsField
   if (version > 1 || hasOwnLessonsField) versionCodec.write(writer, version)
   if (hasOwnLessonsField) ownLessonsCodec.write(writer, ownLessons)
-  if (questions !== undefined) shortTextCodec.write(writer, questions)
+  if (hasQuestionsField) shortTextCodec.write(writer, questions ?? '')
+  if (lastStage > 0) stageCodec.write(writer, lastStage)
   return writer.toBytes()
 }
 
@@ -114,11 +126,16 @@ export const resolveAssignment = (definition: AssignmentDefinition): Assignment 
   ],
   practice: PRACTICE_KINDS.flatMap((kind) => definition.practice.find((set) => set.kind === kind) ?? []),
   challenges: COURSE_CHALLENGES.filter(({ id }) => definition.challenges.includes(id)),
+  lastStage: definition.lastStage ?? 0,
   version: definition.version ?? PRACTICE_GENERATOR_VERSION,
 })
 
-/** Whether an assignment has this kind of practice, or a lesson or challenge that has or once had this ID. */
-export const hasAssignedItem = ({ lessons, practice, challenges }: Assignment, item: string): boolean =>
+/** Whether an assignment has an item that has or once had this ID. The ID of practice is its kind. */
+export const hasAssignedItem = (
+  { lessons, practice, challenges, lastStage }: Assignment,
+  item: string,
+): boolean =>
+  (item === PROGRAM_ITEM_ID && lastStage > 0) ||
   [...lessons, ...challenges].some(({ id, formerIds }) => id === item || formerIds?.includes(item)) ||
   practice.some(({ kind }) => kind === item)
 
@@ -154,7 +171,9 @@ export async function decodeAssignmentLink(encoded: string): Promise<Assignment 
     if (version > PRACTICE_GENERATOR_VERSION) return 'otherVersion'
     const ownLessons = reader.atEnd ? [] : (ownLessonsCodec.read(reader) as string[])
     const questions = reader.atEnd ? null : shortTextCodec.read(reader)
-    const definition: unknown = { ...choices, version, ownLessons }
+    const lastStage = reader.atEnd ? 0 : (stageCodec.read(reader) as number)
+    if (lastStage > LAB_STAGES.length) return 'otherVersion'
+    const definition: unknown = { ...choices, version, ownLessons, lastStage }
     if (!isAssignmentDefinition(definition)) return 'damaged'
     const assignment = resolveAssignment(definition)
     const isComplete =

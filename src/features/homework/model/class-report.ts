@@ -11,6 +11,8 @@ export interface StudentResult extends MergedSubmission {
   readonly files: readonly GradedFile[]
   /** The names of others in the class who may be the same person. Their work is not merged. */
   readonly similarNames: readonly string[]
+  /** Whether some of the student's code could not be checked, so that the score is unknown. */
+  readonly hasUncheckedCode: boolean
 }
 
 /** A file that adds nothing, because it is identical to `counted`. */
@@ -47,12 +49,14 @@ export function buildClassReport(
   assignment: Assignment,
   files: readonly (GradedFile | RejectedFile)[],
 ): ClassReport {
-  // The fullest file supplies the spelling of the student's name.
-  const graded = files.filter((file) => 'grade' in file).sort((a, b) => b.grade.answered - a.grade.answered)
+  // The fullest file supplies the spelling of the student's name. A file that was added again replaces its unchecked copy.
+  const graded = files
+    .filter((file) => 'grade' in file)
+    .sort((a, b) => b.grade.answered - a.grade.answered || Number(isUnchecked(a)) - Number(isUnchecked(b)))
   const byStudent = new Map<string, [GradedFile, ...GradedFile[]]>()
   const duplicates: DuplicateFile[] = []
   const contents = ({ submission, statedScore }: GradedFile) =>
-    JSON.stringify([submission.answers, submission.scripts, statedScore])
+    JSON.stringify([submission.answers, submission.scripts, submission.program?.source, statedScore])
   for (const file of graded) {
     const name = normalizeStudentName(assignment, file.submission.student)
     const earlier = byStudent.get(name)
@@ -69,6 +73,7 @@ export function buildClassReport(
     .map((own) => ({
       ...mergeSubmissions(...own),
       files: own,
+      hasUncheckedCode: own.some(isUnchecked),
       similarNames: findSimilarNames(own[0].submission.student),
     }))
     .sort((a, b) => compare(a.submission.student, b.submission.student))
@@ -76,9 +81,12 @@ export function buildClassReport(
   return { students, duplicates, rejected, missed: listMissedQuestions(students) }
 }
 
+const isUnchecked = ({ check }: GradedFile): boolean => check?.verdict === null
+
+/** Leaves out stages, since one mistake also misses all later ones. */
 function listMissedQuestions(students: readonly StudentResult[]): MissedQuestion[] {
   const questions = new Map<string, MissedQuestion>()
-  for (const item of students.flatMap(({ grade }) => grade.items))
+  for (const item of students.flatMap(({ grade }) => grade.items).filter(({ kind }) => kind !== 'program'))
     for (const { id, text, isAnswered, isCorrect } of item.marks) {
       const { wrong = 0, unanswered = 0, asked = 0 } = questions.get(id) ?? {}
       questions.set(id, {

@@ -1,8 +1,12 @@
 import { generatePracticeQuestion, isPracticeAnswerCorrect } from '#analysis/practice/practice.ts'
 import { solvesChallenge } from '#content/challenges/replay.ts'
+import type { LabVerdict } from '#content/lab/check-program.ts'
+import { LAB_STAGES } from '#content/lab/stages.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/question-text.ts'
+import { t } from '#core/i18n/translate.ts'
 import { gradeLesson } from '#services/lessons/grading.ts'
-import type { Assignment } from './assignment.ts'
+import { type Assignment, PROGRAM_ITEM_ID } from './assignment.ts'
+import { createProgramChecker, getPassedStage } from './program.ts'
 import {
   MAX_RESULT_FILE_BYTES,
   parseResultFile,
@@ -11,7 +15,7 @@ import {
 } from './result-file.ts'
 import { getAssignmentVariant } from './variant.ts'
 
-/** The result of one question or challenge, which is worth one point. */
+/** The result of one question, challenge or stage, which is worth one point. */
 export interface Mark {
   /** Identifies the question across students. Practice questions differ, so all of one kind share an ID. */
   readonly id: string
@@ -29,9 +33,9 @@ interface Tally {
   readonly total: number
 }
 
-/** A student's result on one lesson, one kind of practice, or one challenge. */
+/** A student's result on one lesson, one kind of practice, one challenge, or Build Raft. */
 export interface ItemGrade extends Tally {
-  readonly kind: 'lesson' | 'practice' | 'challenge'
+  readonly kind: 'lesson' | 'practice' | 'challenge' | 'program'
   readonly id: string
   readonly title: string
   readonly marks: readonly Mark[]
@@ -49,10 +53,13 @@ export const tallyMarks = (marks: readonly Mark[]): Tally => ({
   total: marks.length,
 })
 
-/** Grades a validated submission: regenerates the student's practice questions and replays the scripts. */
+/**
+ * Grades a validated submission: regenerates the student's practice questions and replays the scripts. Code is not
+ * run here, and earns its `passedStage`.
+ */
 export function gradeSubmission(
   assignment: Assignment,
-  { student, answers, scripts }: Submission,
+  { student, answers, scripts, program }: Submission,
 ): AssignmentGrade {
   const slots = getAssignmentVariant(assignment, student).practice
   const item = (kind: ItemGrade['kind'], id: string, title: string, marks: readonly Mark[]): ItemGrade => ({
@@ -90,7 +97,12 @@ export function gradeSubmission(
       { id, answerId: id, text: question.text, isAnswered: script !== undefined, isCorrect },
     ])
   })
+  const stages = LAB_STAGES.slice(0, assignment.lastStage).map(({ title }, i) => {
+    const isCorrect = i < (program?.passedStage ?? 0)
+    return { id: `stage-${i + 1}`, answerId: PROGRAM_ITEM_ID, text: title, isAnswered: isCorrect, isCorrect }
+  })
   const items = [...lessons, ...practice, ...challenges]
+  if (stages.length > 0) items.push(item('program', PROGRAM_ITEM_ID, t('Build Raft'), stages))
   return { items, ...tallyMarks(items.flatMap(({ marks }) => marks)) }
 }
 
@@ -104,6 +116,8 @@ export interface GradedSubmission {
 export interface GradedFile extends GradedSubmission {
   readonly fileName: string
   readonly statedScore: number | null
+  /** Present if the file has code. `verdict` is `null` if the check could not run. */
+  readonly check?: { readonly verdict: LabVerdict | null; readonly statedStage: number }
 }
 
 /** A file that could not be graded. */
@@ -115,7 +129,27 @@ export interface RejectedFile {
 /** Reads and grades one untrusted file, such as a DOM `File`. Never rejects, and never reads an oversized file. */
 export async function gradeFile(
   assignment: Assignment,
-  file: { readonly name: string; readonly size: number; text(): Promise<string> },
+  file: Pick<File, 'name' | 'size' | 'text'>,
+  checkProgram = createProgramChecker(assignment),
+): Promise<GradedFile | RejectedFile> {
+  const stated = await readResultFile(assignment, file)
+  if ('problem' in stated || stated.submission.program === undefined) return stated
+  const { source, passedStage: statedStage } = stated.submission.program
+  const verdict = await checkProgram(source)
+  const passedStage = verdict === null ? 0 : getPassedStage(verdict)
+  const submission = { ...stated.submission, program: { source, passedStage } }
+  return {
+    ...stated,
+    submission,
+    grade: gradeSubmission(assignment, submission),
+    check: { verdict, statedStage },
+  }
+}
+
+/** Like `gradeFile`, but believes the stage that the file states. Use it only for a student's own progress. */
+export async function readResultFile(
+  assignment: Assignment,
+  file: Pick<File, 'name' | 'size' | 'text'>,
 ): Promise<GradedFile | RejectedFile> {
   const fileName = file.name
   if (file.size > MAX_RESULT_FILE_BYTES) return { fileName, problem: 'tooLarge' }

@@ -16,12 +16,15 @@ export interface MergedSubmission extends GradedSubmission {
  *
  * Only the first answer to a question counts, but nothing proves which came first. So a wrong or revealed answer
  * takes precedence over a correct one, and answering again elsewhere never gains a point. A challenge may be tried any
- * number of times, so any solution counts.
+ * number of times, so any solution counts. So does the code that passes the most stages, or the last of several.
  */
 export function mergeSubmissions(first: GradedSubmission, ...others: GradedSubmission[]): MergedSubmission {
   const answers = new Map<string, readonly number[]>()
   const scripts = new Map<string, readonly ScriptItem[]>()
   let conflicts = 0
+  const stageOf = ({ submission }: GradedSubmission) => submission.program?.passedStage ?? -1
+  const furthest = others.reduce((best, other) => (stageOf(other) >= stageOf(best) ? other : best), first)
+  const { program } = furthest.submission
 
   function mergeScripts({ answerId }: Mark, versions: readonly MarkedSubmission[]): Mark | undefined {
     const attempts = versions.filter(({ mark }) => mark.isAnswered)
@@ -44,6 +47,7 @@ export function mergeSubmissions(first: GradedSubmission, ...others: GradedSubmi
 
   // The marks are merged along with the answers, because grading again would replay every challenge.
   const items = first.grade.items.map((item, i): ItemGrade => {
+    if (item.kind === 'program') return furthest.grade.items[i] as ItemGrade
     const merge = item.kind === 'challenge' ? mergeScripts : mergeAnswers
     const marks = item.marks.map((mark, j) => {
       const versions = [first, ...others].map(({ submission, grade }) => ({
@@ -59,6 +63,7 @@ export function mergeSubmissions(first: GradedSubmission, ...others: GradedSubmi
       student: first.submission.student,
       answers: Object.fromEntries(answers),
       scripts: Object.fromEntries(scripts),
+      ...(program && { program }),
     },
     grade: { items, ...tallyMarks(items.flatMap(({ marks }) => marks)) },
     conflicts,

@@ -1,4 +1,4 @@
-// The JSON file that a student hands in. It holds answers and scripts, but not the assignment itself.
+// The JSON file that a student hands in. It holds answers, scripts and code, but not the assignment itself.
 
 import type { CourseChallenge } from '#content/challenges/challenges.ts'
 import { Hasher } from '#core/base/hash.ts'
@@ -9,6 +9,7 @@ import { validateScenario } from '#core/scenario/validate.ts'
 import type { ScriptItem } from '#core/simulation/script.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { type Assignment, shortTextCodec } from './assignment.ts'
+import { isSubmittedProgram, type SubmittedProgram } from './program.ts'
 import { getAssignmentVariant, normalizeStudentName } from './variant.ts'
 
 const FILE_VERSION = 1
@@ -23,6 +24,7 @@ export interface Submission {
   readonly answers: Readonly<Record<string, readonly number[]>>
   /** The scripts that are claimed to solve challenges, by challenge ID. */
   readonly scripts: Readonly<Record<string, readonly ScriptItem[]>>
+  readonly program?: SubmittedProgram
 }
 
 /** Why a file is not a result of the assignment that is being graded. */
@@ -63,6 +65,7 @@ export const serializeResultFile = (assignment: Assignment, submission: Submissi
     questions: getQuestionsVersion(assignment),
     answers: submission.answers,
     scripts: submission.scripts,
+    program: submission.program,
   })}\n`
 
 /**
@@ -80,7 +83,7 @@ export function parseResultFile(
     return text.includes('"whitewaterResult"') ? 'damaged' : 'notResult'
   }
   if (!isJsonObject(json)) return 'notResult'
-  const { whitewaterResult, assignment: id, questions, student, score, answers, scripts } = json
+  const { whitewaterResult, assignment: id, questions, student, score, answers, scripts, program } = json
   if (whitewaterResult === undefined) return 'whitewater' in json ? 'scenario' : 'notResult'
   if (whitewaterResult !== FILE_VERSION) return 'otherVersion'
   if (typeof id !== 'string' || typeof questions !== 'string') return 'damaged'
@@ -93,11 +96,13 @@ export function parseResultFile(
   const attempted = assignment.challenges.filter(({ id }) => Object.hasOwn(scripts, id))
   if (!answered.every((id) => isAnswer(answers[id]))) return 'damaged'
   if (!attempted.every((challenge) => isChallengeScript(challenge, scripts[challenge.id]))) return 'damaged'
+  if (program !== undefined && !isSubmittedProgram(program)) return 'damaged'
   return {
     submission: {
       student: sanitizeDisplayName(student),
       answers: Object.fromEntries(answered.map((id) => [id, answers[id] as readonly number[]])),
       scripts: Object.fromEntries(attempted.map(({ id }) => [id, scripts[id] as readonly ScriptItem[]])),
+      ...(assignment.lastStage > 0 && program && { program }),
     },
     statedScore: typeof score === 'number' ? score : null,
   }

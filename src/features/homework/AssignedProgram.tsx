@@ -1,0 +1,47 @@
+import { ArrowLeft } from 'lucide-react'
+import { STARTER_PROGRAM } from '#content/lab/programs.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { LabOptions } from '#services/lab/lab-session.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { LabPage } from '#ui/lab/LabPage.tsx'
+import { useLab, useLabState } from '#ui/lab/lab-context.ts'
+import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
+import type { SubmittedProgram } from './model/program.ts'
+
+interface Props extends Omit<LabOptions, 'initialSource'> {
+  /** The URL fragment of the assignment. */
+  readonly overview: string
+  readonly program: SubmittedProgram | undefined
+}
+
+/** Build Raft without its examples and solution. Load it lazily, since it holds the editor. */
+export function AssignedProgram({ overview, program, ...options }: Props) {
+  const header = (
+    <SiteHeader>
+      {program !== undefined && program.passedStage > 0 && <RestoreButton source={program.source} />}
+      <Button onClick={() => navigate(overview)} aria-label={t('Back to the assignment')}>
+        <ArrowLeft className="narrow-only" aria-hidden="true" />
+        <span className="wide-only">{t('Back to the assignment')}</span>
+      </Button>
+    </SiteHeader>
+  )
+  return <LabPage options={{ ...options, initialSource: STARTER_PROGRAM }} header={header} />
+}
+
+function RestoreButton({ source }: { source: string }) {
+  const session = useLab()
+  if (useLabState((state) => state.source === source)) return null
+  const restore = () => {
+    session.replace(source)
+    showToast(t('The code was replaced. The menu beside Run can restore it.'))
+  }
+  return (
+    <span className="wide-only">
+      <Button variant="quiet" onClick={restore}>
+        {t('Restore best version')}
+      </Button>
+    </span>
+  )
+}
