@@ -28,6 +28,7 @@ export const EMPTY_DRAFT: AssignmentDefinition = {
   lessons: [],
   practice: [],
   challenges: [],
+  ownLessons: [],
   lastStage: 0,
 }
 
