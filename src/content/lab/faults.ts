@@ -8,7 +8,12 @@ export function describeProgramFault(fault: ProgramFault): string {
     case 'syntax':
       return t('The program has a syntax error: {message}', fault)
     case 'exception':
-      return t('The program threw an exception: {message}', fault)
+      return /^ReferenceError.* is not defined$/.test(fault.message)
+        ? t(
+            'The program threw an exception: {message}. Fields and methods need “this.” before their names.',
+            fault,
+          )
+        : t('The program threw an exception: {message}', fault)
     case 'noClass':
       return t('The program has to declare “class Raft extends Server”.')
     case 'async':

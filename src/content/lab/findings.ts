@@ -58,7 +58,9 @@ function describeHandlerFinding({ rule, server, peer = 0, index = 0, name = '' }
     case 'TimeoutAsksForVotes':
       return t('{server} timed out, but sent {peer} no RequestVote with its new term.', values)
     case 'TimeoutMakesCandidate':
-      return t('{server} started an election, but its {name} does not show that it is running.', values)
+      return name === 'role'
+        ? t('{server} started an election, but its role is still follower.', values)
+        : t('{server} started an election, but its votedFor is not its own ID.', values)
     case 'TimeoutResetsTimer':
       return t(
         '{server} started an election with no timer running, so it cannot try again if this one fails.',

@@ -31,7 +31,7 @@ const THREE_SERVERS: Scenario = { ...FRESH_SCENARIO, servers: 3 }
 export const LAB_STAGES: readonly LabStage[] = [
   {
     title: t('Ask for votes'),
-    task: t('Every server runs your class. When its timer (the ring) runs out, have it start an election.'),
+    task: t('Every server runs your class. Have it start an election when its timer runs out.'),
     rules: [
       [
         'onElectionTimeout',
@@ -61,7 +61,9 @@ export const LAB_STAGES: readonly LabStage[] = [
       ],
       [
         'onRequestVoteReply',
-        t('A candidate with this term’s votes from a majority, its own included, becomes leader.'),
+        t(
+          'As a candidate, collect this term’s voters in a new field, starting with yourself. With a majority, become leader.',
+        ),
       ],
     ],
     section: '§5.2',
@@ -81,7 +83,10 @@ export const LAB_STAGES: readonly LabStage[] = [
         'onAppendEntries',
         t('Reject an older term. Otherwise, the sender leads: become its follower and reset the timer.'),
       ],
-      ['onAppendEntriesReply', t('As with every message, adopt a higher term and become a follower.')],
+      [
+        'onAppendEntriesReply',
+        t('Adopt a higher term here too. Then ignore the reply unless you still lead.'),
+      ],
     ],
     section: '§5.2',
     scenario: { ...THREE_SERVERS, script: [on(700, 'Crash', 3)] },
@@ -94,7 +99,7 @@ export const LAB_STAGES: readonly LabStage[] = [
         'onRequestVoteReply',
         t('On winning, set each peer’s `nextIndex` to `log.length`, and its `matchIndex` to 0.'),
       ],
-      ['onCommand', t('A leader appends the command with its term and returns true. Others return false.')],
+      ['onCommand', t('As leader, append an entry and return true. Otherwise, return false.')],
       [
         'onHeartbeatTimeout',
         t(
@@ -104,16 +109,16 @@ export const LAB_STAGES: readonly LabStage[] = [
       [
         'onAppendEntries',
         t(
-          'Store the entries after `prevLogIndex`. Raise `commitIndex` to `leaderCommit`, but not past the last index that the request covers.',
+          'Store the entries after `prevLogIndex`. Raise `commitIndex` to `leaderCommit`, but not past `prevLogIndex + entries.length`.',
         ),
       ],
       [
         'onAppendEntriesReply',
         t(
-          'On success, raise `matchIndex` to the last index that the request covered, and `nextIndex` past it. Commit what a majority stores.',
+          'On success, raise `matchIndex` to that sum for the `request`, and `nextIndex` past it. Raise `commitIndex` to an index that a majority has reached, counting yourself.',
         ),
       ],
-      [null, t('When `commitIndex` rises, `apply` the newly committed entries in order.')],
+      [null, t('Call `apply(index, command)` for each newly committed entry.')],
     ],
     section: '§5.3',
     scenario: { ...THREE_SERVERS, script: [put(260, 3, 'x', '1'), put(500, 3, 'y', '2')] },
@@ -125,10 +130,15 @@ export const LAB_STAGES: readonly LabStage[] = [
       [
         'onAppendEntries',
         t(
-          'Reject the request unless your entry at `prevLogIndex` is from `prevLogTerm`. Where a new entry’s term differs from yours, erase yours and all after it. Append what you lack.',
+          'Reject the request unless you have an entry at `prevLogIndex`, and it is from `prevLogTerm`. Where a new entry’s term differs from yours, erase yours and all after it. Append what you lack.',
         ),
       ],
-      ['onAppendEntriesReply', t('When the logs do not match, lower that peer’s `nextIndex` and try again.')],
+      [
+        'onAppendEntriesReply',
+        t(
+          'If you still lead, a rejection means that the logs differ at `request.prevLogIndex`. Lower the peer’s `nextIndex` to that index, and try again.',
+        ),
+      ],
     ],
     section: '§5.3',
     scenario: {
@@ -192,7 +202,9 @@ export const LAB_STAGES: readonly LabStage[] = [
   },
   {
     title: t('Survive a bad network'),
-    task: t('There is nothing new to write. Your Raft now has to get through 120 runs with random faults.'),
+    task: t(
+      'There are no new rules, but 120 runs with random faults will test what your code takes for granted.',
+    ),
     rules: [
       [
         null,

@@ -1,4 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
+import type { LabTestId } from '#content/lab/check-program.ts'
 import { LAB_STAGES, type LabStage } from '#content/lab/stages.ts'
 import { serverId } from '#core/base/ids.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
@@ -49,7 +50,8 @@ export interface LabState {
   readonly passedStage: number
   readonly check:
     | { readonly kind: 'none' | 'unavailable' }
-    | { readonly kind: 'running' | 'shrinking'; readonly stage: number }
+    | ({ readonly kind: 'running' } & LabTestId)
+    | { readonly kind: 'shrinking'; readonly stage: number }
     | ({ readonly kind: 'done' } & ProgramCheck)
   /** The failure that the open scenario leads to. */
   readonly shownFailure: LabCounterexample | null
@@ -192,9 +194,8 @@ export class LabSession {
     const { state, options } = this
     const { signal } = this.checking
     const { source, stage: lastStage } = state.getState()
-    const onTestStarted = ({ stage }: { stage: number }) =>
-      state.setState({ check: { kind: 'running', stage } })
-    onTestStarted({ stage: 1 })
+    const onTestStarted = (test: LabTestId) => state.setState({ check: { kind: 'running', ...test } })
+    onTestStarted({ stage: 1, index: 0 })
     const result = await checkProgramInWorker(source, {
       lastStage,
       shrinks: true,

@@ -55,14 +55,14 @@ function useLineMarks(view: EditorView | null, height: number): void {
   const fault = failure?.finding.line ?? error?.line ?? null
   useEffect(() => {
     if (view === null || !isRunning || height === 0) return
-    const ran = event?.calls.flatMap((call) => call.ran) ?? []
+    const ran = error?.inspection?.ran ?? event?.calls.flatMap((call) => call.ran) ?? []
     view.dispatch({ effects: setLineMarks.of({ ran, fault }) })
     // Code that the user is reading or writing stays where it is.
     const isInUse = view.hasFocus || (playing && view.dom.matches(':hover'))
     const lines = event?.calls[0]?.lines
     if (fault !== null) reveal(view, fault, fault)
     else if (lines !== undefined && ran.length > 0 && !isInUse) reveal(view, lines.first, lines.last)
-  }, [view, height, isRunning, playing, event, fault])
+  }, [view, height, isRunning, playing, event, error, fault])
 }
 
 function reveal(view: EditorView, first: number, last: number): void {

@@ -21,18 +21,18 @@ export function LabCluster({ ref }: { readonly ref: Ref<HTMLDivElement> }) {
   const session = useLab()
   const hasLogs = useLabState(({ stage }) => stage >= LAB_STAGE.replicate)
   const [hasVariables, setHasVariables] = useState(false)
-  const hasFailed = useRunState(({ status }) => status.kind === 'failed')
+  const status = useRunState((state) => state.status.kind)
   const servers = useRunState(({ scenario }) => scenario.servers)
   return (
     <div className="lab-cluster" ref={ref} style={{ '--servers': servers } as CSSProperties}>
-      {hasFailed ? (
+      {status === 'failed' ? (
         <p className="lab-stopped" role="alert">
           {t(
             /* id: labStopped */ 'The cluster stopped responding, or could not start. Your code is unchanged. Press Run to check it and try again.',
           )}
         </p>
       ) : (
-        <div className="lab-picture">
+        <div className="lab-picture" aria-busy={status === 'starting'}>
           <div className="app-stage">
             <ClusterStage showsLogs={!hasLogs || hasVariables} />
           </div>
@@ -80,7 +80,8 @@ function Variables() {
   )
   const fields = useThrottledRunState(({ frame }) => frame?.program?.fields[id - 1]) ?? []
   const isChanged = (name: string) =>
-    call?.server === id && call.changes.some((change) => change.name === name)
+    call?.server === id &&
+    call.changes.some((change) => change.name === name || change.name.startsWith(`${name}[`))
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard has to be able to scroll it
     <section tabIndex={0} className="lab-variables" aria-label={t('Variables')}>

@@ -50,7 +50,8 @@ export function LabPage({ options, brief, header }: Props) {
   usePageTitle(t('Build Raft'))
   const goToLine = (line: number) => editor.current?.goToLine(line)
   // On a small screen, the cluster is below the code.
-  const showCluster = () => cluster.current && smoothScrollIntoView(cluster.current, 'nearest')
+  const showCluster = () =>
+    requestAnimationFrame(() => cluster.current && smoothScrollIntoView(cluster.current, 'nearest'))
   return (
     <LabContext value={session}>
       <RunContext value={session.run}>

@@ -1,5 +1,6 @@
 // The usual captions explain why Raft is right, which a learner's program may not be. This one only says what it did.
 
+import { useState } from 'react'
 import type { CallSummary } from '#analysis/lab/playback/call-summary.ts'
 import { describeProgramFault } from '#content/lab/faults.ts'
 import { formatClaim } from '#content/narration/facts/claim.ts'
@@ -30,6 +31,9 @@ export function ProgramCaption() {
       {error !== null ? (
         <>
           {error.call.start === undefined && <CallHeading {...error.call} />}
+          <ul>
+            <Output lines={error.inspection?.output ?? []} />
+          </ul>
           <p>
             <b>{t('Line {line}', { line: error.line })}</b> <span>{describeProgramFault(error.fault)}</span>
           </p>
@@ -71,17 +75,30 @@ function formatValue(value: unknown, depth = 4): string {
   return Array.isArray(value) ? `[${shortened}]` : `{${shortened}}`
 }
 
-/** The arguments get one line, until the user opens them. */
-const CallHeading = ({ server, handler, args }: Pick<CallSummary, 'server' | 'handler' | 'args'>) => (
-  <details className="lab-call">
-    <summary>
-      <code>
-        <b>{`${formatNodeName(serverId(server))}.${handler}`}</b>
-        {`(${args.map((value) => formatValue(value)).join(', ')})`}
-      </code>
-    </summary>
-  </details>
-)
+/** The arguments get one line until the user opens them. There, the request of a reply gives way to the reply. */
+function CallHeading({ server, handler, args }: Pick<CallSummary, 'server' | 'handler' | 'args'>) {
+  const [isOpen, setOpen] = useState(false)
+  const values = args.map((value, i) => (i === 1 && !isOpen ? '{…}' : formatValue(value)))
+  const call = (
+    <code>
+      <b>{`${formatNodeName(serverId(server))}.${handler}`}</b>
+      {`(${values.join(', ')})`}
+    </code>
+  )
+  if (args.length === 0) return <p className="lab-call">{call}</p>
+  return (
+    <details className="lab-call" open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>{call}</summary>
+    </details>
+  )
+}
+
+const Output = ({ lines }: { readonly lines: readonly string[] }) =>
+  lines.map((text, i) => (
+    <li key={i} className="lab-output">
+      <code>{`› ${text}`}</code>
+    </li>
+  ))
 
 function Call({ call }: { readonly call: CallSummary }) {
   const { handler, ran, changes, sends, applies, returned, persists, resetsTimer, output } = call
@@ -106,11 +123,7 @@ function Call({ call }: { readonly call: CallSummary }) {
     <>
       <CallHeading {...call} />
       <ul>
-        {output.map((text, i) => (
-          <li key={i} className="lab-output">
-            <code>{`› ${text}`}</code>
-          </li>
-        ))}
+        <Output lines={output} />
         {changes.map(({ name, from, to }) => (
           <li key={name}>
             <code>

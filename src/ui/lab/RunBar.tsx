@@ -21,6 +21,7 @@ export function RunBar({ onGoToLine, onShowCluster, children }: Props) {
   const session = useLab()
   const check = useLabState((state) => state.check)
   const isEdited = useLabState(({ source, runningSource }) => source !== runningSource)
+  const isShown = useLabState(({ shownFailure }) => shownFailure !== null)
   const result = check.kind === 'done' && !isEdited ? check : null
   const { verdict, counterexample = null } = result ?? {}
   const nextStage = verdict?.passed && verdict.stage < session.lastStage ? verdict.stage + 1 : null
@@ -47,7 +48,7 @@ export function RunBar({ onGoToLine, onShowCluster, children }: Props) {
           <Play aria-hidden="true" />
           {tInContext('code', 'Run')}
         </Button>
-        <p role="status" data-passed={verdict?.passed}>
+        <p role="status" aria-busy={check.kind === 'running'} data-passed={verdict?.passed}>
           {isEdited ? t('Run to try your changes.') : describeCheck(check)}
         </p>
         {nextStage !== null && (
@@ -56,7 +57,7 @@ export function RunBar({ onGoToLine, onShowCluster, children }: Props) {
           </Button>
         )}
         {canShow && (
-          <Button variant="primary" onClick={show}>
+          <Button variant={isShown ? 'plain' : 'primary'} onClick={show}>
             {t('Show failure')}
           </Button>
         )}
@@ -73,7 +74,7 @@ function describeCheck(check: LabState['check']): string {
     case 'unavailable':
       return t(/* id: labCheckUnavailable */ 'The check could not run. Reload the page and try again.')
     case 'running':
-      return t('Checking stage {stage}…', { stage: check.stage })
+      return t('Checking stage {stage}, run {number}…', { stage: check.stage, number: check.index + 1 })
     case 'shrinking':
       return t('Found a failure in stage {stage}. Shortening its run…', { stage: check.stage })
     case 'done': {
@@ -105,6 +106,9 @@ function Finding({ onGoToLine }: Pick<Props, 'onGoToLine'>) {
         </button>{' '}
         <span>{sentence}</span> {section !== null && <PaperSectionLink rule={section} />}
       </p>
+      {events > 0 && !isShown && (
+        <p>{t('This happened in the test “{test}”.', { test: check.verdict.test ?? '' })}</p>
+      )}
       {hint !== null && isShown && (
         <details>
           <summary>{t('Hint')}</summary>

@@ -26,35 +26,44 @@ export function StageTask({ brief, onGoToLine }: Props) {
   const stage = useLabState((state) => state.stage)
   const hasFailure = useLabState(({ shownFailure }) => shownFailure !== null)
   const presenting = useUiState(isPresenting)
-  const [closedAt, setClosedAt] = useState<number | null>(null)
+  const [choice, setChoice] = useState<{ stage: number; pane: keyof typeof PANE_LABELS | null }>()
   // The code needs the room.
   useEffect(() => {
-    if (hasFailure || presenting) setClosedAt(stage)
+    if (hasFailure || presenting) setChoice({ stage, pane: null })
   }, [hasFailure, presenting, stage])
-  const isOpen = closedAt !== stage
+  const open = choice?.stage === stage ? choice.pane : 'task'
   const { title, task } = brief ?? getLabStage(stage)
   return (
     <>
       <div className="lab-stage-bar">
         <h1>{title}</h1>
-        <Button variant="quiet" aria-expanded={isOpen} onClick={() => setClosedAt(isOpen ? stage : null)}>
-          {t('Task')}
-          {isOpen ? <ChevronUp aria-hidden="true" /> : <ChevronDown aria-hidden="true" />}
-        </Button>
-        {(isOpen || !presenting) && <StageButtons />}
+        {(['task', 'api'] as const).map((pane) => (
+          <Button
+            key={pane}
+            variant="quiet"
+            aria-expanded={open === pane}
+            onClick={() => setChoice({ stage, pane: open === pane ? null : pane })}
+          >
+            {PANE_LABELS[pane]}
+            {open === pane ? <ChevronUp aria-hidden="true" /> : <ChevronDown aria-hidden="true" />}
+          </Button>
+        ))}
+        {(open !== null || !presenting) && <StageButtons />}
       </div>
-      {isOpen && (
-        <section className="lab-task" key={stage} aria-label={t('Task')}>
+      {open === 'api' && <Reference />}
+      {open === 'task' && (
+        <section className="lab-task" key={stage} aria-label={PANE_LABELS.task}>
           <p>
             {task} {brief === undefined && <PaperSectionLink rule={getLabStage(stage).section} />}
           </p>
           {brief === undefined && <StageRules stage={stage} onGoToLine={onGoToLine} />}
-          <Reference />
         </section>
       )}
     </>
   )
 }
+
+const PANE_LABELS = { task: t('Task'), api: t('API') }
 
 function StageButtons() {
   const session = useLab()
@@ -118,8 +127,8 @@ function StageRules({ stage, onGoToLine }: { stage: number } & Pick<Props, 'onGo
 }
 
 const Reference = () => (
-  <details>
-    <summary>{t('API and debugging')}</summary>
+  // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard has to be able to scroll it
+  <section tabIndex={0} className="lab-task" aria-label={PANE_LABELS.api}>
     <ul>
       {SERVER_API.map(({ name, parameters, text }) => (
         <li key={name}>
@@ -138,7 +147,7 @@ const Reference = () => (
       </li>
       <li>{EDITOR_HELP}</li>
     </ul>
-  </details>
+  </section>
 )
 
 const withCode = (text: string) =>

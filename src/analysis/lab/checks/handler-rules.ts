@@ -198,7 +198,7 @@ export const HANDLER_RULES = {
     section: 'Fig. 2',
     check: sendsFields('RequestVote', ['lastLogIndex', 'lastLogTerm']),
   },
-  OnlyLeaderSends: { stage: heartbeats, section: '§5.2', check: onlyLeaderSends },
+  OnlyLeaderSends: { stage: vote, section: '§5.2', check: onlyLeaderSends },
   VoteResetsTimer: { stage: heartbeats, section: '§5.2', check: voteResetsTimer },
   LeaderResetsTimer: { stage: heartbeats, section: '§5.2', check: leaderResetsTimer },
   RefusalKeepsTimer: { stage: heartbeats, section: '§5.2', check: refusalKeepsTimer },

@@ -3,14 +3,18 @@
 // those calls on a fresh instance.
 
 import { dequal } from 'dequal'
-import type { HandlerCall, HandlerResult, SavedState } from '../sandbox/handler-call.ts'
+import type { CallInspection, HandlerCall, HandlerResult, SavedState } from '../sandbox/handler-call.ts'
 import { ProgramError } from '../sandbox/program-error.ts'
 import type { ProgramSandbox } from '../sandbox/sandbox.ts'
+
+/** What a journal needs of a sandbox. */
+export type CallableProgram = Pick<ProgramSandbox, 'call' | 'inspectFailedCall'>
 
 /** A call of a handler, and what came of it. */
 export interface JournalEntry {
   readonly call: HandlerCall
   readonly result: HandlerResult | ProgramError
+  readonly inspection: CallInspection | null
   /** What the server would restart with after the call, or `null` if it has saved nothing. */
   readonly disk: SavedState | null
   /** The `size` of the server's results up to this one. */
@@ -22,10 +26,10 @@ const MAX_TOTAL_SIZE = 40_000_000
 
 /** The calls of one run, by server. Nothing else may call the sandbox while the journal is in use. */
 export class CallJournal {
-  private readonly sandbox: Pick<ProgramSandbox, 'call'>
+  private readonly sandbox: CallableProgram
   private readonly entries = new Map<number, JournalEntry[]>()
 
-  constructor(sandbox: Pick<ProgramSandbox, 'call'>) {
+  constructor(sandbox: CallableProgram) {
     this.sandbox = sandbox
   }
 
@@ -52,12 +56,13 @@ export class CallJournal {
       entry = {
         call,
         result,
+        inspection: result.inspection,
         disk: result.saved ?? call.start?.saved ?? disk,
         totalSize: totalSize + result.size,
       }
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error
-      entry = { call, result: error, disk, totalSize }
+      entry = { call, result: error, inspection: this.sandbox.inspectFailedCall(), disk, totalSize }
     }
     entries.push(entry)
     return entry

@@ -42,7 +42,7 @@ export function summarizeCall(
     lines,
     ran: inspection.ran,
     output: inspection.output,
-    changes: listChanges(before, result),
+    changes: listChanges(server, before, result),
     sends: sends.map(({ kind, peer }) => ({ kind, peer })),
     applies: applies.map(({ index }) => index),
     returned: reply ?? acceptsCommand,
@@ -52,16 +52,37 @@ export function summarizeCall(
   }
 }
 
-function listChanges(before: HandlerResult, after: HandlerResult): CallSummary['changes'] {
+function listChanges(server: number, before: HandlerResult, after: HandlerResult): CallSummary['changes'] {
+  const isByPeer = [before, after].every(
+    ({ state, matchIndexes, inspection }) =>
+      state.role === 'leader' && ![...matchIndexes, ...inspection.nextIndexes].includes(null),
+  )
+  const listFields = (result: HandlerResult) =>
+    isByPeer ? splitIndexesByPeer(server, result) : result.inspection.fields
   const [old, log] = [before.state.log, after.state.log]
   const replaced = log.findIndex(({ term }, i) => i < old.length && old[i]?.term !== term)
   return [
     { name: `log[${replaced}].term`, from: `${old[replaced]?.term}`, to: `${log[replaced]?.term}` },
     { name: 'log.length', from: `${old.length}`, to: `${log.length}` },
-    ...after.inspection.fields.map(({ name, value }) => ({
+    ...listFields(after).map(({ name, value }) => ({
       name,
-      from: before.inspection.fields.find((field) => field.name === name)?.value ?? 'undefined',
+      from: listFields(before).find((field) => field.name === name)?.value ?? 'undefined',
       to: value,
     })),
   ].filter(({ from, to }) => from !== to)
 }
+
+/** A reply changes the indexes of one peer, which would be hard to spot among the others. */
+const splitIndexesByPeer = (
+  server: number,
+  { inspection, matchIndexes }: HandlerResult,
+): CallInspection['fields'] =>
+  inspection.fields.flatMap((field) => {
+    const indexes =
+      field.name === 'nextIndex' ? inspection.nextIndexes : field.name === 'matchIndex' ? matchIndexes : null
+    if (indexes === null) return field
+    return indexes.map((index, i) => ({
+      name: `${field.name}[${i + 1 < server ? i + 1 : i + 2}]`,
+      value: `${index}`,
+    }))
+  })

@@ -10,12 +10,11 @@ import { type SimulationChecker, SimulationHistory } from '#core/simulation/hist
 import type { Host } from '#core/simulation/host.ts'
 import type { SimulationConfig } from '#core/simulation/script.ts'
 import type { RaftImplementation, World } from '#core/simulation/world.ts'
-import { CallJournal } from '../cluster/call-journal.ts'
+import { type CallableProgram, CallJournal, type JournalEntry } from '../cluster/call-journal.ts'
 import { ProgramCluster } from '../cluster/program-cluster.ts'
 import { MAX_LAB_EVENTS } from '../lab-run.ts'
-import type { CallInspection, HandlerCall } from '../sandbox/handler-call.ts'
+import type { CallInspection } from '../sandbox/handler-call.ts'
 import { ProgramError } from '../sandbox/program-error.ts'
-import type { ProgramSandbox } from '../sandbox/sandbox.ts'
 import { type CallSummary, summarizeCall } from './call-summary.ts'
 import { deriveProgramFacts, updatePeers } from './program-facts.ts'
 
@@ -39,7 +38,7 @@ export interface ProgramView {
   /** Whether a leader has a nextIndex to draw. */
   readonly hasIndexes: boolean
   /** The error that has ended the run, and the call in which it happened. */
-  readonly error: (Pick<ProgramError, 'fault' | 'line'> & { readonly call: HandlerCall }) | null
+  readonly error: (Pick<ProgramError, 'fault' | 'line'> & Pick<JournalEntry, 'call' | 'inspection'>) | null
 }
 
 /** Simulates a program, and keeps track of the calls that each event made. */
@@ -53,7 +52,7 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
   private callCounts: readonly number[] = []
 
   /** @param sandbox Must be interactive. */
-  constructor(sandbox: Pick<ProgramSandbox, 'call'>, setup: SimulationConfig) {
+  constructor(sandbox: CallableProgram, setup: SimulationConfig) {
     this.journal = new CallJournal(sandbox)
     const cluster = new ProgramCluster(this.journal, setup.seed)
     const raft: RaftImplementation = (server, input, context, host) => {
@@ -78,12 +77,8 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
   /** Describes the history's current position. */
   getView(): ProgramView {
     const { hosts, event } = this.history.world
-    const inspect = ({ id, up, programCallCount }: Host) => {
-      const results = [1, 2].map((back) => this.journal.get(id, programCallCount - back)?.result)
-      return up
-        ? results.flatMap((result) => (result && 'inspection' in result ? result.inspection : []))[0]
-        : undefined
-    }
+    const inspect = ({ id, up, programCallCount }: Host) =>
+      up ? this.journal.get(id, programCallCount - 1)?.inspection : null
     return {
       lastEvent: this.events[event] ?? null,
       lastNotableEvent: this.events.findLast(({ isRoutine }, i) => i <= event && !isRoutine) ?? null,
@@ -134,7 +129,7 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
   private findError({ id, programCallCount }: Host): ProgramView['error'] {
     const entry = this.journal.get(id, programCallCount - 1)
     return entry?.result instanceof ProgramError
-      ? { fault: entry.result.fault, line: entry.result.line, call: entry.call }
+      ? { fault: entry.result.fault, line: entry.result.line, call: entry.call, inspection: entry.inspection }
       : null
   }
 }

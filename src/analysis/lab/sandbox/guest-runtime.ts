@@ -1,7 +1,8 @@
 /**
  * The source of the code that runs beside a learner's program, inside the interpreter. It provides `Server`
- * (docs/build-raft.md), and evaluates to `{ probe, call, traceLines }`. `call` takes the program and a `HandlerCall` as JSON, and
+ * (docs/build-raft.md), and evaluates to an object with `probe` and three functions. `call` takes the program and a `HandlerCall` as JSON, and
  * returns a `HandlerResult` as JSON. `traceLines` takes a function to call with each line that is about to run.
+ * `inspectLastCall` returns a `CallInspection` as JSON.
  * The program can tamper with all of this, so the host trusts none of it.
  */
 export const GUEST_RUNTIME = `(() => {
@@ -34,6 +35,7 @@ export const GUEST_RUNTIME = `(() => {
     result.output.push(values.map((value) => (typeof value === 'string' ? value : show(value, 3))).join(' ').slice(0, 200))
   }
   function inspect(server) {
+    result.ran = Object.entries(probe.ran).map(([first, last]) => ({ first: Number(first), last }))
     result.fields = listFields(server)
       .filter(([name]) => !['id', 'peers', 'log'].includes(name))
       .slice(0, 30)
@@ -109,13 +111,19 @@ export const GUEST_RUNTIME = `(() => {
     result.returned = server[handler]?.(...args)
     isWatching = false
     result.lines.last = probe.line
-    if (inspects) result.ran = Object.entries(probe.ran).map(([first, last]) => ({ first: Number(first), last }))
     if (result.returned instanceof Promise) return '{"fault":"async"}'
     if (!/^on(RequestVote|AppendEntries|Command)$/.test(handler)) result.returned = undefined
     const { currentTerm, votedFor, role, commitIndex, log } = server
     result.state = { currentTerm, votedFor, role, commitIndex, log }
     if (role === 'leader') result.matchIndexes = peers.map((peer) => indexFor(server.matchIndex, peer))
     if (inspects) inspect(server)
+    return stringify(result)
+  }
+
+  function inspectLastCall() {
+    isWatching = false
+    result = { output: result.output }
+    inspect(instance.server)
     return stringify(result)
   }
 
@@ -129,5 +137,5 @@ export const GUEST_RUNTIME = `(() => {
   globalThis.console = { log: print, debug: print, info: print, warn: print, error: print, assert() {} }
   globalThis.structuredClone = copy
   Object.preventExtensions(globalThis)
-  return { probe, call, traceLines }
+  return { probe, call, inspectLastCall, traceLines }
 })()`

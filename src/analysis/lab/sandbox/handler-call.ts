@@ -175,6 +175,13 @@ const readIndexes = (list: unknown) =>
   readList(list, MAX_ITEMS).map((index) => (isInteger(index) ? index : null))
 const readText = (text: unknown) => (typeof text === 'string' ? text.slice(0, MAX_TEXT_LENGTH) : '')
 
+/**
+ * Reads the JSON of a `CallInspection`.
+ * @throws ProgramError unless it is an object.
+ */
+export const parseCallInspection = (json: string): CallInspection =>
+  readInspection(new ValueReader(1).json(json))
+
 /** These values are only displayed, so a bad one is dropped instead of failing the run. */
 const readInspection = ({ ran, fields, output, nextIndexes }: Fields): CallInspection => ({
   ran: readList(ran, MAX_LINES)

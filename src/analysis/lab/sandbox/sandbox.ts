@@ -9,7 +9,14 @@ import {
   type QuickJSHandle,
 } from 'quickjs-emscripten-core'
 import { GUEST_RUNTIME } from './guest-runtime.ts'
-import { type HandlerCall, type HandlerName, type HandlerResult, parseHandlerResult } from './handler-call.ts'
+import {
+  type CallInspection,
+  type HandlerCall,
+  type HandlerName,
+  type HandlerResult,
+  parseCallInspection,
+  parseHandlerResult,
+} from './handler-call.ts'
 import { instrumentProgram, PROBE } from './instrument.ts'
 import { MAX_PROGRAM_LENGTH, ProgramError, type ProgramFault } from './program-error.ts'
 
@@ -100,6 +107,22 @@ export class ProgramSandbox {
     return this.guardStack(() =>
       parseHandlerResult(json, { call, peers, line, memberLines: this.memberLines }),
     )
+  }
+
+  /** Returns how far a call got before it failed, or `null` if the sandbox is not interactive or cannot tell. */
+  inspectFailedCall(): CallInspection | null {
+    if (!this.isInteractive) return null
+    const { context } = this
+    try {
+      const json = context
+        .callMethod(this.runtime, 'inspectLastCall')
+        .unwrap()
+        .consume((text) => context.getString(text))
+      return json.length > MAX_RESULT_LENGTH ? null : parseCallInspection(json)
+    } catch {
+      // The error that matters is the call's own.
+      return null
+    }
   }
 
   /** From now on, reports each line before it runs. This is slow, but it locates a call that never returns. */

@@ -56,13 +56,18 @@ test('rewinding and editing give what a fresh run gives, even with state that ca
 
 test('an exception ends the run at its line, and an edit that avoids it lets the run go on', async () => {
   const run = await open(
-    SOLUTION_PROGRAM.replace('\n', '\ncrash() { null.x }\n').replace('return true', 'this.crash()'),
+    SOLUTION_PROGRAM.replace('\n', '\ncrash() { console.log(this.role = "lost"); null.x }\n').replace(
+      'return true',
+      'this.crash()',
+    ),
     scenarioOf(4),
   )
   expect(run.at(900)).toMatchObject({
     end: {},
     program: { error: { line: 2, call: { handler: 'onCommand' } } },
   })
+  expect(run.at(900).program?.error?.inspection?.output).toEqual(['lost'])
+  expect(run.at(900).program?.fields[2]).toContainEqual({ name: 'role', value: "'lost'" })
   expect(run.at(200).program?.error).toBeNull()
   run.session.load({ scenario: scenarioOf(2), epoch: 2 })
   expect(run.at(900)).toMatchObject({ end: null, program: { error: null } })
@@ -84,6 +89,34 @@ test('playback pauses after exactly the events that run a breakpoint’s line', 
   expect(
     run.at(2000).safety.pauseEvents.map((event) => countLeaders(event + 1) - countLeaders(event)),
   ).toEqual([1, 1])
+})
+
+test('each call’s summary agrees with the states around it', async () => {
+  const run = await open(SOLUTION_PROGRAM, scenarioOf(6))
+  const seen = new Set<string>()
+  for (let events = 1; events < 150; events++) {
+    const [before, after] = [run.after(events - 1), run.after(events)]
+    const call = after.program?.lastEvent?.calls[0]
+    if (call === undefined) continue
+    const read = ({ servers }: Frame): Record<string, unknown> => {
+      const server = servers[call.server - 1] ?? expect.unreachable()
+      const matches = Object.fromEntries(
+        server.peers.map(({ id, matchIndex }) => [`matchIndex[${id}]`, matchIndex]),
+      )
+      return { ...server, ...matches, role: `'${server.role}'`, 'log.length': server.lastIndex + 1 }
+    }
+    for (const { name, from, to } of call.changes.filter((change) => change.name in read(after))) {
+      expect([from, to]).toEqual([`${read(before)[name]}`, `${read(after)[name]}`])
+      seen.add(name)
+    }
+    const sent = after.inFlightMessages.filter(
+      ({ cause, message }) => cause === events - 1 && !message.kind.endsWith('Reply'),
+    )
+    expect(call.sends.map(({ peer }) => peer).sort()).toEqual(sent.map(({ message }) => message.to).sort())
+  }
+  expect([...seen]).toEqual(
+    expect.arrayContaining(['role', 'votedFor', 'commitIndex', 'log.length', 'matchIndex[2]']),
+  )
 })
 
 describe('a stage’s scenario shows what the stage adds', () => {

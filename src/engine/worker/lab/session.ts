@@ -1,3 +1,4 @@
+import type { CallableProgram } from '#analysis/lab/cluster/call-journal.ts'
 import { ProgramPlayback } from '#analysis/lab/playback/program-playback.ts'
 import { ProgramError } from '#analysis/lab/sandbox/program-error.ts'
 import { ProgramSandbox } from '#analysis/lab/sandbox/sandbox.ts'
@@ -7,7 +8,7 @@ import { SimulationWorkerSession } from '../session.ts'
 
 /** A simulation worker's session in which the servers run a learner's program. */
 export class ProgramWorkerSession extends SimulationWorkerSession implements ProgramWorkerApi {
-  private readonly sandbox: Pick<ProgramSandbox, 'call'>
+  private readonly sandbox: CallableProgram
   private playback: ProgramPlayback | null = null
   private pauses: WorkerRequestParams['pauseAt'] = { lines: [], events: [] }
 
@@ -18,6 +19,7 @@ export class ProgramWorkerSession extends SimulationWorkerSession implements Pro
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error
       return new ProgramWorkerSession({
+        inspectFailedCall: () => null,
         call() {
           throw error
         },
@@ -25,7 +27,7 @@ export class ProgramWorkerSession extends SimulationWorkerSession implements Pro
     }
   }
 
-  private constructor(sandbox: Pick<ProgramSandbox, 'call'>) {
+  private constructor(sandbox: CallableProgram) {
     super()
     this.sandbox = sandbox
   }

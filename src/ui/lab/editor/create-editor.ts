@@ -1,10 +1,4 @@
-import {
-  acceptCompletion,
-  autocompletion,
-  type CompletionSource,
-  closeBrackets,
-  closeBracketsKeymap,
-} from '@codemirror/autocomplete'
+import { acceptCompletion, autocompletion, type CompletionSource } from '@codemirror/autocomplete'
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands'
 import { javascriptLanguage } from '@codemirror/lang-javascript'
 import { bracketMatching, indentOnInput } from '@codemirror/language'
@@ -28,7 +22,7 @@ export function createEditor(host: HTMLElement, session: LabSession): EditorView
     history(),
     indentOnInput(),
     bracketMatching(),
-    closeBrackets(),
+    EditorView.domEventHandlers({ beforeinput: typeOverSelection }),
     highlightSpecialChars(),
     autocompletion({ override: [completeMember], icons: false }),
     keymap.of([
@@ -36,7 +30,6 @@ export function createEditor(host: HTMLElement, session: LabSession): EditorView
       { key: 'Mod-s', run },
       { key: 'Tab', run: acceptCompletion },
       indentWithTab,
-      ...closeBracketsKeymap,
       ...defaultKeymap,
       ...historyKeymap,
     ]),
@@ -63,6 +56,13 @@ export function createEditor(host: HTMLElement, session: LabSession): EditorView
 export const EDITOR_HELP = t(
   'Click a line number or press F9 to set a breakpoint. To leave the editor, press Esc and then Tab.',
 )
+
+/** Chrome would carry the style of the replaced text over in an attribute, against the Content Security Policy. */
+function typeOverSelection({ inputType, data }: InputEvent, view: EditorView): boolean {
+  if (inputType !== 'insertText' || data === null || view.state.selection.main.empty) return false
+  view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true })
+  return true
+}
 
 /** After `this.`, offers what `Server` provides and what the class declares. A name that is complete needs no list. */
 const completeMember: CompletionSource = (context) => {
