@@ -12,6 +12,7 @@ const createWorker = () =>
 /** Starts a simulation worker whose servers run a program. */
 export function startProgramWorker(source: string): FrameSourcePort {
   const port = connectFrameSource(createWorker)
+  port.firstResponseTimeoutMs = START_LIMIT * 1000
   const jobs: Pick<WorkerPort<unknown, never>, 'postMessage'> = port
   jobs.postMessage({ kind: 'play', source } satisfies LabJob)
   return port

@@ -42,6 +42,18 @@ test('reports a timeout once after ten seconds without a response', () => {
   expect(failures).toEqual([FAILED])
 })
 
+test('a port can allow more time for its first response only', () => {
+  Object.assign(port, { firstResponseTimeoutMs: 60_000 })
+  client = new SimulationWorkerClient(port, (message) => failures.push(message))
+  void sendRequest()
+  wait(59)
+  port.respond(1)
+  expect(failures).toEqual([])
+  void sendRequest()
+  wait(11)
+  expect(failures).toEqual([FAILED])
+})
+
 test('an idle worker never times out', async () => {
   const first = sendRequest()
   port.respond(1)

@@ -26,6 +26,7 @@ export class SimulationWorkerClient {
   private failure: string | null = null
   /** How long the worker has been silent with a request pending. */
   private silentMs = 0
+  private timeoutMs: number
   /** The functions that start the tasks of `withFrameLock`, oldest first. The oldest is running. */
   private readonly frameTasks: (() => void)[] = []
 
@@ -35,6 +36,7 @@ export class SimulationWorkerClient {
    */
   constructor(port: FrameSourcePort, onFailure: (message: string | null) => void) {
     this.port = port
+    this.timeoutMs = port.firstResponseTimeoutMs ?? RESPONSE_TIMEOUT_MS
     this.onFailure = onFailure
     port.onmessage = ({ data }) => {
       this.resetWatchdog()
@@ -81,17 +83,18 @@ export class SimulationWorkerClient {
     if (this.pending.size === 0 || this.failure !== null) return
     const before = this.silentMs
     this.silentMs += ms
-    if (before < RESPONSE_TIMEOUT_MS && this.silentMs >= RESPONSE_TIMEOUT_MS)
+    if (before < this.timeoutMs && this.silentMs >= this.timeoutMs)
       this.onFailure(
         t(/* id: workerUnresponsive */ 'no response for {seconds} seconds', {
-          seconds: RESPONSE_TIMEOUT_MS / 1000,
+          seconds: this.timeoutMs / 1000,
         }),
       )
   }
 
   private resetWatchdog(): void {
-    if (this.silentMs >= RESPONSE_TIMEOUT_MS && this.failure === null) this.onFailure(null)
+    if (this.silentMs >= this.timeoutMs && this.failure === null) this.onFailure(null)
     this.silentMs = 0
+    this.timeoutMs = RESPONSE_TIMEOUT_MS
   }
 
   /** Marks the worker as permanently failed, rejects pending requests and calls `onFailure`. */
@@ -115,7 +118,10 @@ export class SimulationWorkerClient {
 }
 
 /** A connection to a worker that serves a simulation or a recorded trace. Its responses are decoded. */
-export type FrameSourcePort = WorkerPort<WorkerRequestEnvelope, WorkerResponseEnvelope>
+export interface FrameSourcePort extends WorkerPort<WorkerRequestEnvelope, WorkerResponseEnvelope> {
+  /** Gives more time to a worker that has much to download and compile before it can respond. */
+  firstResponseTimeoutMs?: number
+}
 
 let spareWorker: FrameSourcePort | null = null
 
