@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { leaderButton, waitForCluster } from '../support/app.ts'
+import { expectLabToRun } from '../support/lab-smoke.ts'
 import { startStaticServer } from '../support/serve.mjs'
 import { DIST_DIR, expect, test } from '../support/test.ts'
 
@@ -35,7 +36,7 @@ test('the theme is set before any script file has loaded', async ({ page }) => {
 test.describe('when the server’s CSP forbids inline scripts and styles', () => {
   test.use({ expectedErrors: /inline/ })
 
-  test('the app is still styled and elects a leader', async ({ page }) => {
+  test('the app is still styled, elects a leader and runs a program', async ({ page }) => {
     const site = await startStaticServer(DIST_DIR, 0, { strict: true })
     try {
       await page.addInitScript(() => {
@@ -47,6 +48,7 @@ test.describe('when the server’s CSP forbids inline scripts and styles', () =>
       await waitForCluster(page)
       await expect(leaderButton(page)).toHaveCount(1)
       await expect(page.locator('.workbench')).toHaveCSS('display', 'grid')
+      await expectLabToRun(page, site.url)
       // The old-browser check and the theme script.
       expect(await page.evaluate('refusals')).toEqual(['script-src-elem', 'script-src-elem'])
     } finally {

@@ -5,12 +5,14 @@ import { pathToFileURL } from 'node:url'
 import { runNpm } from '#tooling/testing/npm.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { leaderButton, serverButton, setSlowdown } from '../support/app.ts'
+import { expectLabToRun } from '../support/lab-smoke.ts'
 import { getStepText } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
-test('the single-file build runs the sandbox, lessons, log board and experiments from disk', async ({
+test('the single-file build runs the sandbox, lessons, log board, experiments and Build Raft from disk', async ({
   page,
 }) => {
+  test.slow()
   const folder = mkdtempSync(join(tmpdir(), 'one-file-'))
   runNpm(['run', 'build:single', '--', '--outDir', folder])
   expect(readdirSync(folder)).toEqual(['index.html'])
@@ -29,5 +31,6 @@ test('the single-file build runs the sandbox, lessons, log board and experiments
   await expect(page.getByText(sourceText('boardReachable'))).toBeVisible()
   await page.goto(`${url}#/experiments/back-off`)
   await expect(page.getByText(/^([\d,]+) of \1 runs$/)).toBeVisible()
+  await expectLabToRun(page, url)
   rmSync(folder, { recursive: true })
 })

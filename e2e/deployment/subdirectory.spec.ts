@@ -14,6 +14,7 @@ import {
   setSlowdown,
   waitForCluster,
 } from '../support/app.ts'
+import { expectLabToRun } from '../support/lab-smoke.ts'
 import { startStaticServer } from '../support/serve.mjs'
 import { DIST_DIR, expect, test } from '../support/test.ts'
 
@@ -36,6 +37,7 @@ test('the build works from a subdirectory and requests nothing outside it', asyn
     await setSlowdown(page, 1)
     await clickPlay(page)
     await expect(leaderButton(page)).toHaveCount(1)
+    await expectLabToRun(page, site.url + PATH)
     expect(site.requests.length).toBeGreaterThan(8)
     expect(site.requests.filter(({ file }) => !file.startsWith(PATH))).toEqual([])
   } finally {

@@ -45,14 +45,15 @@ const STRICT_CSP = [
  * HTML pages get it only if `strict` is set.
  * @param {string} folder
  * @param {number} [port] defaults to an unused port
- * @param {{ readonly strict?: boolean, readonly gzip?: boolean, readonly headers?: Record<string, string> }} [options]
+ * @param {{ readonly strict?: boolean, readonly gzip?: boolean, readonly headers?: Record<string, string>,
+ *   readonly mimeTypes?: Record<string, string> }} [options]
  *   `headers` are sent with every file. With `gzip`, each file is compressed once, so it must not change.
  * @returns {Promise<{ url: string, requests: ServedRequest[], close: () => void }>} `requests` is a live log of the files served
  */
 export async function startStaticServer(
   folder,
   port = 0,
-  { strict = false, gzip = false, headers = {} } = {},
+  { strict = false, gzip = false, headers = {}, mimeTypes = {} } = {},
 ) {
   /** @type {ServedRequest[]} */
   const requests = []
@@ -75,7 +76,7 @@ export async function startStaticServer(
       response.writeHead(200, {
         ...headers,
         ...(gzip ? { 'content-encoding': 'gzip' } : {}),
-        'content-type': MIME_TYPES[extname(file)] ?? 'application/octet-stream',
+        'content-type': { ...MIME_TYPES, ...mimeTypes }[extname(file)] ?? 'application/octet-stream',
         ...(strict || extname(file) !== '.html' ? { 'content-security-policy': STRICT_CSP } : {}),
       })
       response.end(body)

@@ -67,7 +67,8 @@ export const buildContentSecurityPolicy = (html: string, { isSingleFile = false 
     // For the embed preview in the Share dialog.
     "frame-src 'self'",
     "manifest-src 'self'",
-    "connect-src 'self'",
+    // The interpreter fetches its WebAssembly, even if that is inlined.
+    isSingleFile ? "connect-src 'self' data:" : "connect-src 'self'",
     "base-uri 'none'",
     "form-action 'none'",
   ].join('; ')
