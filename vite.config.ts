@@ -2,7 +2,7 @@ import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
 import { compiledContentPlugin } from './src/cli/bundle.mjs'
 import { catalogPlugin } from './src/tooling/vite/catalog-plugin.ts'
-import { STARTUP_CHUNK_GROUPS } from './src/tooling/vite/chunks.ts'
+import { nameChunkFile, STARTUP_CHUNK_GROUPS } from './src/tooling/vite/chunks.ts'
 import { contentSecurityPolicyPlugin, linkPreviewPlugin } from './src/tooling/vite/html-plugins.ts'
 import { markdownPlugin } from './src/tooling/vite/markdown-plugin.ts'
 import { preloadPlugin } from './src/tooling/vite/preload-plugin.ts'
@@ -39,6 +39,8 @@ export default defineConfig({
     plugins: () => [compiledContentPlugin(process.cwd())],
     rolldownOptions: { output: { codeSplitting: false } },
   },
+  // The development server does not scan workers, and reloads the page when it meets a new dependency.
+  optimizeDeps: { entries: ['*.html', 'src/engine/worker/lab/main.ts'] },
   build: {
     outDir: 'dist',
     sourcemap: false,
@@ -48,7 +50,7 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rolldownOptions: {
       input: ['index.html', 'embed.html'],
-      output: { codeSplitting: { groups: STARTUP_CHUNK_GROUPS } },
+      output: { chunkFileNames: nameChunkFile, codeSplitting: { groups: STARTUP_CHUNK_GROUPS } },
     },
   },
   test: {

@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test'
 import { preview } from 'vite'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { serverButton, waitForCluster } from '../support/app.ts'
+import { expectLabToRun } from '../support/lab-smoke.ts'
 import { startStaticServer } from '../support/serve.mjs'
 import { test as base, expect as baseExpect, DIST_DIR } from '../support/test.ts'
 
@@ -67,7 +68,7 @@ const filesIn = async (folder: string) =>
 /** Replaces a deployment with a copy of the build in which every chunk has a new name and every page a new revision. */
 async function deploy(folder: string, version: string): Promise<void> {
   await rm(join(folder, 'assets'), { recursive: true, force: true })
-  const rename = (text: string) => text.replace(/(?<!raft)(-[\w-]{8})\.(js|css)\b/g, `$1-${version}.$2`)
+  const rename = (text: string) => text.replace(/(?<!raft)(-[\w-]{8})\.(js|css|wasm)\b/g, `$1-${version}.$2`)
   for (const name of await filesIn(DIST_DIR)) {
     const [from, to] = [join(DIST_DIR, name), join(folder, rename(name))]
     await mkdir(dirname(to), { recursive: true })
@@ -93,8 +94,8 @@ async function deployLegacyWorker(folder: string): Promise<void> {
 }
 
 /** Visits a deployment and waits until its own service worker controls the page. */
-async function install(page: Page, url: string): Promise<void> {
-  await page.goto(`${url}#/board`)
+async function install(page: Page, url: string, fragment = '#/board'): Promise<void> {
+  await page.goto(url + fragment)
   await expect
     .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.scriptURL), { intervals: [100] })
     .toBe(`${url}service-worker.js`)
@@ -130,6 +131,20 @@ const cachedUrls = (page: Page) =>
       .join('\n')
   })
 
+/** Finds the editor and the interpreter by their content, since the service worker goes by their names. */
+async function listLabFiles(folder: string): Promise<string[]> {
+  const found = []
+  for (const name of await filesIn(folder))
+    if (/cm-scroller|QTS_Eval|^\0asm/.test(await readFile(join(folder, name), 'latin1'))) found.push(name)
+  expect(found.length).toBeGreaterThanOrEqual(3)
+  return found
+}
+
+async function expectLabCached(page: Page, site: Site): Promise<void> {
+  for (const name of await listLabFiles(site.folder))
+    await expect.poll(() => cachedUrls(page)).toContain(name)
+}
+
 for (const host of ['vite preview', 'GitHub Pages'] as const) {
   test.describe(host, () => {
     test.use({ host })
@@ -143,6 +158,13 @@ for (const host of ['vite preview', 'GitHub Pages'] as const) {
       await goOffline(page, site)
       for (const path of ['', 'index.html', '?from=slides', 'embed.html?theme=dark'])
         await expectLessonAt(page, site.url + path)
+    })
+
+    test('Build Raft works offline if it was the first page visited', async ({ page, site }) => {
+      await install(page, site.url, '#/build')
+      await expectLabCached(page, site)
+      await goOffline(page, site)
+      await expectLabToRun(page, `${site.url}index.html`)
     })
 
     test('an update waits until it is accepted, and then replaces the old files', async ({ page, site }) => {
@@ -159,6 +181,40 @@ for (const host of ['vite preview', 'GitHub Pages'] as const) {
     })
   })
 }
+
+test.describe('until Build Raft is opened', () => {
+  test.use({ expectedErrors: /ERR_FAILED|Failed to fetch/ })
+
+  test('its editor and interpreter are not downloaded, and it says so offline', async ({ page, site }) => {
+    const host = await startStaticServer(site.folder)
+    try {
+      await install(page, host.url, '')
+      for (const fragment of ['#/learn', '#/homework']) {
+        await page.goto(`${host.url}?page=${fragment.slice(2)}${fragment}`)
+        await page.getByRole('heading').first().waitFor()
+      }
+      await expectLessonAt(page, host.url)
+    } finally {
+      await goOffline(page, { ...site, ...host })
+    }
+    const labFiles = await listLabFiles(site.folder)
+    expect(host.requests.filter(({ file }) => labFiles.includes(file))).toEqual([])
+    await page.goto(`${host.url}#/build`)
+    await expect(page.getByText(sourceText('labNotDownloaded'))).toBeVisible()
+  })
+})
+
+test('once Build Raft has been opened, an update replaces its files too', async ({ page, site }) => {
+  await install(page, site.url)
+  await expectLabToRun(page, site.url)
+  await expectLabCached(page, site)
+  await install(page, site.url)
+  await deploy(site.folder, 'v2')
+  await acceptUpdate(page, 'v2')
+  expect(await cachedUrls(page)).not.toContain('-v1.')
+  await goOffline(page, site)
+  await expectLabToRun(page, site.url)
+})
 
 test('a lecture keeps running and loading its chunks while another tab updates twice', async ({
   page,

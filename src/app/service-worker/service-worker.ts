@@ -1,18 +1,25 @@
-// Precaches the whole app with Workbox. A new version waits until a tab asks for it or all tabs are closed.
+// Precaches the app with Workbox. A new version waits until a tab asks for it or all tabs are closed.
 //
 // Deployments may share an origin, even one inside another's folder. That rules out two common Workbox features:
 // a navigation fallback would answer for a nested deployment, and `cleanupOutdatedCaches` would delete its cache.
-import { PrecacheController, PrecacheRoute } from 'workbox-precaching'
+import { PrecacheController, type PrecacheEntry, PrecacheRoute } from 'workbox-precaching'
 import { registerRoute } from 'workbox-routing'
+import { CACHE_LAB_MESSAGE, getLabCacheName } from '#engine/protocol/lab-cache.ts'
 
 declare const self: ServiceWorkerGlobalScope
 
+/** The editor (see `nameChunkFile`) and the interpreter, which are left out until Build Raft has been opened. */
+const LAB_FILE = /^assets\/(lab-(editor|worker)-.+\.js|.+\.wasm)$/
+
 const { scope } = self.registration
+const manifest = self.__WB_MANIFEST as PrecacheEntry[]
+const labUrls = manifest.filter(({ url }) => LAB_FILE.test(url)).map(({ url }) => scope + url)
 const precache = new PrecacheController()
-precache.addToCacheList(self.__WB_MANIFEST)
+precache.addToCacheList(manifest.filter(({ url }) => !LAB_FILE.test(url)))
 
 registerRoute(new PrecacheRoute(precache, { ignoreURLParametersMatching: [/.*/] }))
-// Tabs that still run an earlier version need its chunks. Their names contain a content hash, so any copy will do.
+// Serves Build Raft's files, and the chunks of an earlier version to tabs that still run it.
+// Their names contain a content hash, so any copy will do.
 registerRoute(
   ({ url }) => url.href.startsWith(`${scope}assets/`),
   async ({ request }) => (await caches.match(request, { ignoreVary: true })) ?? fetch(request),
@@ -26,7 +33,9 @@ let reloadingClientId: string | null = null
 
 self.addEventListener('install', (event) => event.waitUntil(install(event)))
 self.addEventListener('activate', (event) => event.waitUntil(activate(event)))
-self.addEventListener('message', ({ data, source }) => {
+self.addEventListener('message', (event) => {
+  const { data, source } = event
+  if (data === CACHE_LAB_MESSAGE) event.waitUntil(cacheLabFiles())
   // The sender is a page of an earlier version, so this message must never change.
   if (data !== 'take over') return
   if (source instanceof Client) reloadingClientId = source.id
@@ -35,6 +44,7 @@ self.addEventListener('message', ({ data, source }) => {
 
 async function install(event: ExtendableEvent): Promise<void> {
   await precache.install(event)
+  await cacheLabFiles()
   // Under `Vary: Origin` the legacy worker misses its cached scripts, so its page cannot start and offer this update.
   const isStuck = (await legacyCaches()).some(({ page }) => /origin/i.test(page.headers.get('vary') ?? ''))
   if (isStuck) void self.skipWaiting()
@@ -47,8 +57,28 @@ async function activate(event: ExtendableEvent): Promise<void> {
   // Old files stay until an update finds no tab that could still need them.
   if (tabs.some(({ id }) => id !== reloadingClientId)) return
   // All versions share one cache, and an even newer one may be filling it.
-  if (self.registration.installing === null) await precache.activate(event)
+  if (self.registration.installing === null)
+    await Promise.all([precache.activate(event), deleteOldLabFiles()])
   for (const { name } of await legacyCaches()) await caches.delete(name)
+}
+
+/** Resolves to `null` if Build Raft has never been opened. */
+async function openLabCache(): Promise<Cache | null> {
+  const name = getLabCacheName(scope)
+  return (await caches.has(name)) ? caches.open(name) : null
+}
+
+async function cacheLabFiles(): Promise<void> {
+  const cache = await openLabCache()
+  if (cache === null) return
+  const cachedUrls = (await cache.keys()).map(({ url }) => url)
+  await cache.addAll(labUrls.filter((url) => !cachedUrls.includes(url)))
+}
+
+async function deleteOldLabFiles(): Promise<void> {
+  const cache = await openLabCache()
+  if (cache === null) return
+  for (const request of await cache.keys()) if (!labUrls.includes(request.url)) await cache.delete(request)
 }
 
 /** Returns the caches left by this site's old service worker, each with its cached copy of the start page. */

@@ -13,6 +13,10 @@ export const STARTUP_CHUNK_GROUPS = Object.entries(STARTUP_MODULES).map(([name, 
   priority: Object.keys(STARTUP_MODULES).length - i,
 }))
 
+/** Returns a chunk's file name pattern. The service worker knows the code editor by its name, whichever pages share it. */
+export const nameChunkFile = ({ moduleIds }: Rolldown.PreRenderedChunk): string =>
+  `assets/${moduleIds.some((id) => id.includes('/@codemirror/')) ? 'lab-editor' : '[name]'}-[hash].js`
+
 /** Returns the chunks that every page downloads before it renders: the entry script, React and the main script. */
 export const listStartupChunks = (bundle: Rolldown.OutputBundle): Rolldown.OutputChunk[] => [
   ...new Set(Object.values(STARTUP_MODULES).flatMap((module) => listChunksOf(module, bundle))),

@@ -10,6 +10,7 @@ const STARTUP_ASSETS = /^assets\/(worker-.+\.js|.+\.woff2)$/
 const ON_DEMAND_MODULES = [
   /\/@base-ui\/react\/(menu|dialog|popover|autocomplete|tabs)\//,
   /\/node_modules\/(d3|react-resizable-panels)\//,
+  /\/node_modules\/(@codemirror|@lezer|@jitl|quickjs-emscripten-core|acorn)\//,
   /\/src\/ui\/cluster\/(timeline\/Timeline|algorithm\/AlgorithmPanel)\.tsx/,
   /\/src\/content\/(lessons\/course\/|library\/library\.ts)/,
   /\/src\/content\/(narration\/(facts\/describe-fact|glossary)|algorithm\/rule-text)\.ts/,

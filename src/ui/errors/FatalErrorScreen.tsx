@@ -23,7 +23,13 @@ export function FatalErrorScreen({ message }: { message: string }) {
     return (
       <div className="failure" role="alert">
         <h2>{t('This page could not be loaded')}</h2>
-        <p>{t('The site may have been updated. Check your connection, then reload the page.')}</p>
+        <p>
+          {currentRoute().kind === 'build'
+            ? t(
+                /* id: labNotDownloaded */ 'Build Raft works offline only after you have opened it online. Check your connection, then reload the page.',
+              )
+            : t('The site may have been updated. Check your connection, then reload the page.')}
+        </p>
         <div className="failure-actions">
           <ReloadButton />
         </div>

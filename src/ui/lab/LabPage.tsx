@@ -4,6 +4,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import { BUILT_IN_UI_COMMANDS } from '#services/commands/core-commands.ts'
 import { type LabOptions, LabSession } from '#services/lab/lab-session.ts'
+import { keepLabOffline } from '#services/lab/offline-cache.ts'
 import { isPresenting, stopPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '../components/Button.tsx'
 import { smoothScrollIntoView } from '../components/dom.ts'
@@ -45,6 +46,7 @@ export function LabPage({ options, brief, header }: Props) {
   const cluster = useRef<HTMLDivElement>(null)
   const presenting = useUiState(isPresenting)
   useEffect(() => session.start(), [session])
+  useEffect(() => void keepLabOffline(), [])
   useKeyboardCommands({ target: session.run, only: COMMANDS })
   useFocusRecovery()
   usePageTitle(t('Build Raft'))
