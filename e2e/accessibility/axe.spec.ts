@@ -16,6 +16,7 @@ import {
   tourBar,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
+import { showLabFailure } from '../support/lab-smoke.ts'
 import { expect, test } from '../support/test.ts'
 import { injectSafetyViolation, injectWorkerError } from '../support/worker-faults.ts'
 
@@ -89,6 +90,15 @@ test.describe('no axe violations in either theme', () => {
     await page.keyboard.press('p')
     await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
     await expectNoAxeViolations(page, 'the steps in present mode')
+  })
+
+  test('in Build Raft', async ({ page }) => {
+    test.slow()
+    await page.goto('/#/build')
+    await serverButton(page, 1).waitFor()
+    await expectNoAxeViolations(page, 'the first stage')
+    await showLabFailure(page)
+    await expectNoAxeViolations(page, 'a failure')
   })
 
   test('at a safety violation', async ({ page }) => {

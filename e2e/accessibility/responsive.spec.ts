@@ -20,6 +20,7 @@ import {
   scenarioWithServers,
   serverButton,
 } from '../support/app.ts'
+import { showLabFailure } from '../support/lab-smoke.ts'
 import { expect, test } from '../support/test.ts'
 
 const link = await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 900)
@@ -87,6 +88,23 @@ for (const [width, height] of [
         await openPanelTab(page, panel)
         await expectFitsWidth(page, width)
       }
+    })
+
+    test('the tabs of Learn and the Build Raft page fit the screen', async ({ page }) => {
+      const expectNoOverflow = async () => {
+        expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
+      }
+      await page.goto('/#/learn')
+      const tab = page.getByRole('link', { name: 'Build Raft', exact: true })
+      await expect(tab).toBeInViewport({ ratio: 1 })
+      await expectNoOverflow()
+      await tab.tap()
+      await page.getByRole('textbox', { name: 'Code' }).waitFor()
+      await serverButton(page, 1).waitFor()
+      await expectNoOverflow()
+      await showLabFailure(page)
+      await expect(serverButton(page, 1)).toBeInViewport()
+      await expectNoOverflow()
     })
 
     test('dialogs fit the screen', async ({ page }) => {

@@ -248,6 +248,20 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
     await expect(walker.page.getByText(walker.text('Analyzing the logs…'))).toBeHidden()
     await walker.visit('answers')
   },
+  async 'Build Raft'(walker) {
+    const { page } = walker
+    // This turns off autoplay. The text of a running clock does not settle.
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    await page.goto('/?lang=zh-CN#/build')
+    await page.locator('.server').first().waitFor()
+    await walker.visit('first stage')
+    await walker.menus('first stage')
+    await walker.open('bug', '#/build/bug-1')
+    await page.locator('.lab-run-bar').getByRole('button').first().click()
+    await page.getByRole('button', { name: walker.text('Show failure') }).click()
+    await page.locator('.lab-caption[data-failure=true]').waitFor()
+    await walker.visit('failure')
+  },
   async trace(walker) {
     await walker.open('start', '#/trace')
     await walker.click('Try an example')
