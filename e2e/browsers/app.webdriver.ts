@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url'
 import { ALL_FORMATS, BufferSource, Input } from 'mediabunny'
 import { By, Key, type WebDriver } from 'selenium-webdriver'
 import { afterEach, beforeAll, expect, inject, test, vi } from 'vitest'
+import { describeProgramFault } from '#content/lab/faults.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { millis } from '#core/base/ids.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
@@ -267,6 +268,69 @@ test('runs an experiment and opens one of its runs', async () => {
   await expectShown('.plot-area')
 })
 
+/** Checking a program takes seconds even on a fast machine. */
+const LAB_CHECK = { timeout: 150_000 }
+
+const readEditor = (selector: string): Promise<string[]> =>
+  driver.executeScript(
+    (css: string) =>
+      [...(document.querySelector('.lab-editor')?.shadowRoot?.querySelectorAll(css) ?? [])].map((it) =>
+        it.textContent.trim(),
+      ),
+    selector,
+  )
+
+/** Types a program with only an election timeout handler, and runs it. The editor closes the blocks. */
+async function runElectionTimeout(...body: string[]): Promise<void> {
+  await open(`${site}#/build`)
+  await expectShown(SERVERS)
+  await driver
+    .actions()
+    .move({ origin: find('.lab-editor') })
+    .click()
+    .perform()
+  await driver.actions().keyDown(Key.CONTROL).sendKeys('a').keyUp(Key.CONTROL).perform()
+  const fields = "currentTerm = 0; votedFor = null; role = 'follower'"
+  const lines = ['class Raft extends Server {', fields, 'onElectionTimeout() {', ...body]
+  await press(Key.BACK_SPACE, lines.join(Key.RETURN))
+  await expect.poll(() => readEditor('.cm-line')).toEqual([...lines, '}', '}'])
+  await click('Run')
+}
+
+test('Build Raft passes a typed first stage and marks the lines that ran', async () => {
+  await runElectionTimeout(
+    'this.currentTerm++',
+    "this.role = 'candidate'",
+    'this.votedFor = this.id;',
+    'this.resetElectionTimer()',
+    'for (const peer of this.peers) this.sendRequestVote(peer, { term: this.currentTerm, candidateId: this.id })',
+  )
+  await expect.poll(pageText, LAB_CHECK).toContain(sourceText('labPassed', { stage: 1 }))
+  await expect.poll(() => readEditor('.line-ran')).toContain('this.currentTerm++')
+})
+
+test('Build Raft shows the failure of a program with a bug', async () => {
+  await open(`${site}#/build/bug-4`)
+  await click('Run')
+  await expect.poll(pageText, LAB_CHECK).toMatch(sourcePattern('labFailed'))
+  await click('Show failure')
+  await expectShown('.lab-caption[data-failure=true]')
+  await expect.poll(() => readEditor('.line-fault')).toHaveLength(1)
+})
+
+test.for([
+  ['endless recursion', 'tooDeep', 'this.onElectionTimeout()'],
+  ['deeply nested data', 'tooDeep', "JSON.parse('['.repeat(1e6))"],
+  ['an endless loop', 'tooSlow', 'while (true);'],
+  ['runaway memory', 'outOfMemory', 'for (const all = []; ; ) all.push(new ArrayBuffer(1e6))'],
+] as const)('Build Raft reports %s with its line', async ([, kind, code]) => {
+  await runElectionTimeout(code)
+  await expect
+    .poll(() => read('.lab-finding p > *'), LAB_CHECK)
+    .toEqual(expect.arrayContaining(['Line 4', describeProgramFault({ kind })]))
+  await expect.poll(() => readEditor('.line-fault')).toEqual([code])
+})
+
 test('exports a video with every frame', async () => {
   await open(`${site}#/scenario/figure-8/3`)
   await expectShown(PICTURE)
@@ -312,7 +376,7 @@ test('plays in an embed and reports to the host page', async () => {
   await expect.poll(pageText).toContain('Event received.')
 })
 
-test('opens the example trace and a trace file in the single-file build', async () => {
+test('opens the example trace and a trace file, and runs a program, in the single-file build', async () => {
   const single = join(folder, 'single')
   runNpm(['run', 'build:single', '--', '--outDir', single])
   const url = `${pathToFileURL(join(single, 'index.html'))}#/trace`
@@ -326,4 +390,7 @@ test('opens the example trace and a trace file in the single-file build', async 
   await expectShown('input[type=file]')
   await find('input[type=file]').sendKeys(trace)
   await expect.poll(() => read(SERVERS)).toHaveLength(3)
+
+  await open(url.replace('#/trace', '#/build'))
+  await expect.poll(() => readEditor('.line-ran'), LAB_CHECK).not.toEqual([])
 })

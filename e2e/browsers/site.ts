@@ -17,6 +17,7 @@ const NEWER_APIS = {
   'URLSearchParams.prototype': ['size'],
   'Set.prototype': ['union', 'intersection', 'difference', 'isSubsetOf', 'isSupersetOf', 'isDisjointFrom'],
   'HTMLElement.prototype': ['popover', 'showPopover', 'hidePopover', 'togglePopover'],
+  'Selection.prototype': ['getComposedRanges', 'direction'],
   'Element.prototype': ['checkVisibility', 'requestFullscreen'],
   'Document.prototype': ['startViewTransition', 'fullscreenElement', 'fullscreenEnabled', 'exitFullscreen'],
 }
