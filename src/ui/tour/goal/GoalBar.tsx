@@ -105,7 +105,7 @@ function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAt
     if (question.isImpossible)
       return t(/* id: goalHolds */ 'That has not worked yet. Keep going, or give up.')
     if (suggestsReset && needsSimultaneousMoves(question))
-      return t(/* id: goalMoveAtOnce */ 'Reset, and try again without pressing Play.')
+      return t(/* id: goalMoveAtOnce */ 'Reset, and make all your moves while time stands still.')
     if (suggestsReset) return t(/* id: goalNotYet */ 'Not there yet. If you are stuck, reset and try again.')
     return needsSimultaneousMoves(question)
       ? t(/* id: goalFrozen */ 'Time stands still. Make your next move.')
