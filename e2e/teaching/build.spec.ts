@@ -59,6 +59,8 @@ test('a learner writes Raft stage by stage, plants the Figure 8 bug, watches it 
   await run(page, writeProgramUpTo(8))
   await expect(check(page)).toContainText(sourceText('labAllPassed'), CHECK)
   await expect(serverButton(page, 1, 'leader, term 4')).toBeVisible(CHECK)
+  await button(page, 'Close test run').click()
+  await expect(button(page, 'Close test run')).toBeHidden()
 })
 
 test('a breakpoint pauses the learner’s cluster, which can be rewound and crashed @journey', async ({
@@ -90,7 +92,7 @@ test('hostile code gets an error at its line, and is still there after a reload'
   await page.goto('/#/build')
   const cases = [
     ['if ()', 'Unexpected token'],
-    ['fetch("/")', 'ReferenceError'],
+    ['fetch("/")', 'fetch'],
     ['this.sendRequestVote(99, { term: 1 })', '99'],
     ['for (;;);', describeProgramFault({ kind: 'tooSlow' })],
     [

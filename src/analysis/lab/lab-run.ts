@@ -1,3 +1,4 @@
+import { mode } from 'd3'
 import { millis } from '#core/base/ids.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/script.ts'
 import { World } from '#core/simulation/world.ts'
@@ -134,9 +135,11 @@ export class LabRun {
     this.stallPosition = this.lastProgress
   }
 
-  /** Ends the run for lack of progress, unless it has failed already. */
+  /** Ends the run for lack of progress, unless it has failed already. A flood is blamed on the line that sent most. */
   fail(stall: LabStall): void {
-    this.failure ??= { kind: 'stall', ...stall, line: this.sandbox.lineOf(HANDLER_BY_STALL[stall.stall]) }
+    const sends = stall.stall === 'flood' ? [...this.positions.keys()].flatMap((step) => step.sends) : []
+    const line = mode(sends, (sent) => sent.line) ?? this.sandbox.lineOf(HANDLER_BY_STALL[stall.stall])
+    this.failure ??= { kind: 'stall', ...stall, line }
   }
 
   /** Ends the run, and returns its first failure. An exception or a stall often follows from an earlier broken rule. */

@@ -117,6 +117,21 @@ const BUGS = [
     '!this.log[prevLogIndex]',
     'success: true',
   ],
+  [
+    5,
+    'ConsistencyCheck',
+    'if (this.log[prevLogIndex]?.',
+    'if (entries.length && this.log[prevLogIndex]?.',
+    'success: true',
+  ],
+  [1, 'TimeoutRaisesTerm', 'onElectionTimeout', 'onElectionTimeOut', 'onElectionTimeOut'],
+  [
+    2,
+    'flood',
+    "if (this.role !== 'candidate' ||",
+    "for (let i = 0; i < 150; i++) this.sendRequestVote(peer, request)\nif (this.role !== 'candidate' ||",
+    'i < 150',
+  ],
   [5, 'notReplicated', 'this.nextIndex[peer]--', 'return', 'onAppendEntriesReply'],
   [6, 'VotesForUpToDateLog', '&& isUpToDate', '', 'this.votedFor = candidateId'],
   [6, 'CommitsOwnTerm', 'if (this.log[index].term !== this.currentTerm) return', '', 'this.commitIndex ='],
@@ -191,6 +206,7 @@ describe('a hostile or half-written handler', () => {
     ['malformed', 'this.currentTerm += undefined'],
     ['malformed', 'this.role = "Leader"'],
     ['malformed', 'this.log = []'],
+    ['malformed', 'this.commitIndex = 1n'],
   ] as const)('gets the error %s at its line: %s', async ([rule, code]) => {
     expect(await check(inHandler(code))).toMatchObject({
       passed: false,

@@ -8,12 +8,7 @@ export function describeProgramFault(fault: ProgramFault): string {
     case 'syntax':
       return t('The program has a syntax error: {message}', fault)
     case 'exception':
-      return /^ReferenceError.* is not defined$/.test(fault.message)
-        ? t(
-            'The program threw an exception: {message}. Fields and methods need “this.” before their names.',
-            fault,
-          )
-        : t('The program threw an exception: {message}', fault)
+      return describeException(fault.message)
     case 'noClass':
       return t('The program has to declare “class Raft extends Server”.')
     case 'async':
@@ -35,6 +30,14 @@ export function describeProgramFault(fault: ProgramFault): string {
       )
     }
   }
+}
+
+function describeException(message: string): string {
+  const name = /^ReferenceError: '?(\w+)'? is not defined$/.exec(message)?.[1]
+  if (name === undefined) return t('The program threw an exception: {message}', { message })
+  return /^(setTimeout|setInterval|Date|performance|fetch|require|window|document)$/.test(name)
+    ? t('{name} is not available. A program has no clock or I/O, apart from what Server provides.', { name })
+    : t('{name} is not defined. If it is a field or a method, write “this.{name}”.', { name })
 }
 
 const EXPECTATIONS = {

@@ -24,7 +24,10 @@ export function describeLabFailure(failure: LabFailure): LabFinding {
       return { sentence: describeProgramFault(failure.fault), section: null, line, rule: failure.fault.kind }
     case 'handler':
       return {
-        sentence: describeHandlerFinding(failure),
+        sentence:
+          failure.missingHandler === null
+            ? describeHandlerFinding(failure)
+            : t('The class has no method named {name}.', { name: failure.missingHandler }),
         section: HANDLER_RULES[failure.rule].section,
         line,
         rule: failure.rule,

@@ -125,7 +125,7 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
         run: () => goTo(fragment),
       }),
     ),
-    ...listSettingItems(offers('dialog.settings')),
+    ...(run.hasProgram ? [] : listSettingItems(offers('dialog.settings'))),
     ...SCENARIO_LIBRARY.map(
       ({ id, title, description, scenario }): PaletteItem => ({
         category: 'Scenario',

@@ -46,13 +46,15 @@ export interface LabState {
   /** The program that the cluster runs, and that `check` is about. */
   readonly runningSource: string
   readonly stage: number
-  /** The last stage that was passed, and has not failed since. */
+  /** The last stage that was passed, and has not broken a rule since. */
   readonly passedStage: number
   readonly check:
     | { readonly kind: 'none' | 'unavailable' }
     | ({ readonly kind: 'running' } & LabTestId)
     | { readonly kind: 'shrinking'; readonly stage: number }
     | ({ readonly kind: 'done' } & ProgramCheck)
+  /** Whether the open scenario came from a failed check. It stays when the code changes, to show the difference. */
+  readonly isTestRun: boolean
   /** The failure that the open scenario leads to. */
   readonly shownFailure: LabCounterexample | null
 }
@@ -82,6 +84,7 @@ export class LabSession {
       stage,
       passedStage: loadProgramStage(id, 'passed'),
       check: { kind: 'none' },
+      isTestRun: false,
       shownFailure: null,
     }))
     this.run = new Run(scenario ?? getLabStage(stage).scenario, { hasProgram: true })
@@ -142,6 +145,7 @@ export class LabSession {
 
   /** Returns to the open stage's own scenario. */
   resetCluster(): void {
+    this.state.setState({ isTestRun: false })
     this.restartCluster(getLabStage(this.state.getState().stage).scenario)
     autoplay(this.run)
   }
@@ -149,6 +153,7 @@ export class LabSession {
   /** Opens the run of a failed check, paused at the failure. */
   showFailure(failure: LabCounterexample): void {
     this.restartCluster({ ...FRESH_SCENARIO, ...failure.setup })
+    this.state.setState({ isTestRun: true })
     this.setShownFailure(failure)
     // The logs follow the selected server.
     if (failure.server !== undefined)
@@ -205,8 +210,10 @@ export class LabSession {
     }).catch(() => null)
     if (signal.aborted) return
     if (result === null) return state.setState({ check: { kind: 'unavailable' } })
-    const { passed, stage } = result.verdict
-    const passedStage = passed ? Math.max(stage, state.getState().passedStage) : stage - 1
+    const { passed, stage, finding } = result.verdict
+    const reached = passed ? stage : stage - 1
+    // A typo should not wipe out the learner's progress.
+    const passedStage = finding?.section ? reached : Math.max(reached, state.getState().passedStage)
     saveProgramStage(options.id, 'passed', passedStage)
     state.setState({ check: { kind: 'done', ...result }, passedStage })
     options.onChecked?.(source, result)

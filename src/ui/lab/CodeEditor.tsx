@@ -3,13 +3,15 @@ import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef, useS
 import { useElementSize } from '../hooks/browser.ts'
 import { useRunState } from '../hooks/run-context.ts'
 import { createEditor } from './editor/create-editor.ts'
-import { revealRange, setLineMarks } from './editor/line-marks.ts'
+import { findFaultLine, revealRange, setLineMarks } from './editor/line-marks.ts'
 import { useFailureHere, useLab, useLabState, useProgramError, useShownEvent } from './lab-context.ts'
 
 /** Lets other parts of the page lead to the code. */
 export interface CodeEditorHandle {
   /** Focuses the editor with the cursor at the end of a line, which counts from 1. */
   goToLine(line: number): void
+  /** Like `goToLine`, for the line of a finding, which may have moved since the code ran. */
+  goToFault(line: number): void
 }
 
 /** The editor of the open program. It marks and follows the lines that the displayed event ran. */
@@ -32,6 +34,10 @@ export function CodeEditor({ ref }: { readonly ref: Ref<CodeEditorHandle> }) {
     }
   }, [session])
   useImperativeHandle(ref, () => ({
+    goToFault(line) {
+      const { source, runningSource } = session.state.getState()
+      this.goToLine((source !== runningSource && view && findFaultLine(view.state)) || line)
+    },
     goToLine(line) {
       if (view === null) return
       const anchor = getLine(view, line).to

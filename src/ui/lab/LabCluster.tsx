@@ -1,4 +1,4 @@
-import { RotateCcw } from 'lucide-react'
+import { RotateCcw, X } from 'lucide-react'
 import { type CSSProperties, type Ref, useRef, useState } from 'react'
 import { LAB_STAGE } from '#analysis/lab/checks/stage.ts'
 import { formatNodeName, serverId } from '#core/base/ids.ts'
@@ -22,6 +22,13 @@ export function LabCluster({ ref }: { readonly ref: Ref<HTMLDivElement> }) {
   const hasLogs = useLabState(({ stage }) => stage >= LAB_STAGE.replicate)
   const [hasVariables, setHasVariables] = useState(false)
   const status = useRunState((state) => state.status.kind)
+  const isTestRun = useLabState((state) => state.isTestRun)
+  const leaveButton = (
+    <Button small className="lab-leave" onClick={() => session.resetCluster()}>
+      <X aria-hidden="true" />
+      {t('Close test run')}
+    </Button>
+  )
   const servers = useRunState(({ scenario }) => scenario.servers)
   return (
     <div className="lab-cluster" ref={ref} style={{ '--servers': servers } as CSSProperties}>
@@ -34,7 +41,7 @@ export function LabCluster({ ref }: { readonly ref: Ref<HTMLDivElement> }) {
       ) : (
         <div className="lab-picture" aria-busy={status === 'starting'}>
           <div className="app-stage">
-            <ClusterStage showsLogs={!hasLogs || hasVariables} />
+            <ClusterStage showsLogs={!hasLogs || hasVariables} safetyChip={isTestRun && leaveButton} />
           </div>
           {hasVariables ? <Variables /> : hasLogs && <Logs />}
         </div>

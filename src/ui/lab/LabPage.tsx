@@ -63,7 +63,7 @@ export function LabPage({ options, brief, header }: Props) {
             <div className="lab-code">
               <StageTask brief={brief} onGoToLine={goToLine} />
               <CodeEditor ref={editor} />
-              <RunBar onGoToLine={goToLine} onShowCluster={showCluster}>
+              <RunBar onGoToLine={(line) => editor.current?.goToFault(line)} onShowCluster={showCluster}>
                 <ProgramMenu />
                 {presenting && (
                   <Button variant="quiet" label={t('Leave present mode')} onClick={stopPresenting}>

@@ -8,13 +8,14 @@ import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { formatNodeList } from '#content/narration/sentence.ts'
 import { formatNodeName, serverId } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
-import { useRunState } from '../hooks/run-context.ts'
+import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useFailureHere, useProgramError, useShownEvent } from './lab-context.ts'
 
 /** Shows the call that the displayed event made, with its arguments and effects, or else what the simulator did. */
 export function ProgramCaption() {
+  const run = useRun()
   const playing = useRunState((state) => state.playing)
-  const hasEnded = useRunState(({ frame }) => frame?.end != null)
+  const hasEnded = useRunState(({ frame }) => frame?.end != null && run.isCurrentFrame(frame))
   const isAtStart = useRunState(({ frame }) => frame?.events === 0)
   const event = useShownEvent()
   const error = useProgramError()
@@ -101,8 +102,8 @@ const Output = ({ lines }: { readonly lines: readonly string[] }) =>
   ))
 
 function Call({ call }: { readonly call: CallSummary }) {
-  const { handler, ran, changes, sends, applies, returned, persists, resetsTimer, output } = call
-  if (handler === 'onStart' && ran.length === 0) return null
+  const { handler, isMissing, changes, sends, applies, returned, persists, resetsTimer, output } = call
+  if (handler === 'onStart' && isMissing) return null
   const recipientsOf = (kind: string) => [
     ...new Set(sends.filter((sent) => sent.kind === kind).map(({ peer }) => serverId(peer))),
   ]
@@ -111,11 +112,10 @@ function Call({ call }: { readonly call: CallSummary }) {
     ...[...new Set(sends.map(({ kind }) => kind))].map((kind) =>
       t('sent {kind} to {servers}', { kind, servers: formatNodeList(recipientsOf(kind)) }),
     ),
-    applies.length > 0 &&
-      t('{count, plural, one {applied entry {indexes}} other {applied entries {indexes}}}', {
-        count: applies.length,
-        indexes: applies.join(', '),
-      }),
+    ...applies.map(({ index, command }) =>
+      t('applied {command} at index {index}', { index, command: formatValue(command) }),
+    ),
+    isMissing && t('The class has no method named {name}.', { name: handler }),
     resetsTimer && t('reset its timer'),
     persists && t('saved to disk'),
   ].filter((text) => text !== false)
@@ -132,8 +132,8 @@ function Call({ call }: { readonly call: CallSummary }) {
             </code>
           </li>
         ))}
-        {effects.map((text) => (
-          <li key={text}>{text}</li>
+        {effects.map((text, i) => (
+          <li key={i}>{text}</li>
         ))}
         {changes.length + effects.length === 0 && <li>{t('no visible effect')}</li>}
       </ul>

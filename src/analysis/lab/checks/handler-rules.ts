@@ -218,6 +218,8 @@ type HandlerRuleId = keyof typeof HANDLER_RULES
 export interface HandlerFinding extends HandlerViolation {
   readonly rule: HandlerRuleId
   readonly server: number
+  /** Set if the class lacks the handler that should have acted. */
+  readonly missingHandler: HandlerStep['handler'] | null
 }
 
 /** Returns a function that checks the calls of one run, in order, against the rules up to `stage`. */
@@ -238,7 +240,13 @@ export function createHandlerChecker(stage: number): (step: HandlerStep) => Hand
       byPeer.set(message.from, Math.max(acknowledgedBy(message.from), message.lastVouchedIndex))
     for (const [rule, { check }] of rules) {
       const violation = check(step, acknowledgedBy)
-      if (violation !== null) return { ...violation, rule: rule as HandlerRuleId, server }
+      if (violation !== null)
+        return {
+          ...violation,
+          rule: rule as HandlerRuleId,
+          server,
+          missingHandler: step.isMissing ? step.handler : null,
+        }
     }
     return null
   }

@@ -77,12 +77,27 @@ export function findBrokenTraceRule(calls: readonly TracedCall[], stage: number)
   for (const finding of checkTrace(trace).findings) {
     const rule = LAB_TRACE_RULES[finding.rule]
     const step = calls[finding.line - 1]?.step
-    if (rule === undefined || step === undefined || isTolerated(finding, step)) continue
+    if (rule === undefined || step === undefined) continue
+    if (isTolerated(finding, step) && !(finding.rule === 'ConsistencyCheck' && isReliedOn(step, calls)))
+      continue
     const [firstStage, blames] = rule
     const line = (blames === 'send' ? step.sends[0]?.line : step.lines[blames]) ?? step.lines.first
     if (firstStage <= stage) return { finding, trace, step, line }
   }
   return null
+}
+
+/** Whether the reply to a call's AppendEntries made the leader count the follower's log as matching. */
+function isReliedOn({ message: request }: HandlerStep, calls: readonly TracedCall[]): boolean {
+  if (request?.kind !== 'AppendEntries') return false
+  return calls.some(
+    ({ step: { message, lines, matchIndexes, peers } }) =>
+      message?.kind === 'AppendEntriesReply' &&
+      message.requestTerm === request.term &&
+      message.rpcId === request.rpcId &&
+      lines.matchIndex !== undefined &&
+      (matchIndexes[peers.indexOf(request.to)] ?? 0) >= request.prevLogIndex,
+  )
 }
 
 /** Whether a working program can depart from Figure 2 in this way. If it does harm, another rule or a goal shows that. */

@@ -1,6 +1,7 @@
 // Runs a learner's program in place of the built-in Raft. The program owns the state, and after each of its handlers
 // that state is copied into the simulator's `Server`. The timers, the store and the replies to clients stay here.
 
+import { dequal } from 'dequal'
 import { logIndex, micros, NEVER, serverId, term } from '#core/base/ids.ts'
 import { RandomPurpose, randomUint32 } from '#core/base/random.ts'
 import { setElectionTimer } from '#core/raft/election/election-timer.ts'
@@ -73,8 +74,7 @@ export class ProgramCluster {
     this.copyState(server, step)
     updateTimers(server, step, context)
     this.sendMessages(server, step, invocation, context)
-    const lastToApply = Math.min(step.applies.at(-1)?.index ?? 0, server.log.length)
-    while (server.lastApplied < lastToApply) applyNextEntry(server, context)
+    applyEntries(server, step, context)
     return step
   }
 
@@ -167,6 +167,16 @@ export class ProgramCluster {
         handler: `on${message.kind}Reply`,
         args: [server.id, ...args, reply],
       })
+  }
+}
+
+/** The state machine takes only the log's next command, so that the picture never makes up for a wrong `apply`. */
+function applyEntries(server: Server, { applies, state: { log } }: HandlerStep, context: RaftContext): void {
+  for (const { index, command } of applies) {
+    const commands = log.slice(server.lastApplied + 1, index + 1).map((entry) => entry.command ?? null)
+    const isNext =
+      index < log.length && dequal(commands.pop(), command) && commands.every((skipped) => skipped === null)
+    while (isNext && server.lastApplied < index) applyNextEntry(server, context)
   }
 }
 

@@ -10,8 +10,8 @@ export interface CallSummary extends Omit<HandlerCall, 'start'>, Pick<CallInspec
   /** The fields that differ afterward, as text. The log is given by its length. */
   readonly changes: readonly { readonly name: string; readonly from: string; readonly to: string }[]
   readonly sends: readonly Pick<SentRequest, 'kind' | 'peer'>[]
-  /** The indexes of the entries that it applied. */
-  readonly applies: readonly number[]
+  readonly applies: HandlerResult['applies']
+  readonly isMissing: boolean
   readonly returned: HandlerResult['reply'] | boolean
   readonly persists: boolean
   readonly resetsTimer: boolean
@@ -44,11 +44,16 @@ export function summarizeCall(
     output: inspection.output,
     changes: listChanges(server, before, result),
     sends: sends.map(({ kind, peer }) => ({ kind, peer })),
-    applies: applies.map(({ index }) => index),
+    applies,
+    isMissing: result.isMissing,
     returned: reply ?? acceptsCommand,
     persists: saved !== null,
     resetsTimer: lines.timer !== undefined,
-    isRoutine: HEARTBEAT_HANDLERS.includes(handler) && isUnchanged && reply?.success !== false,
+    isRoutine:
+      HEARTBEAT_HANDLERS.includes(handler) &&
+      isUnchanged &&
+      reply?.success !== false &&
+      inspection.output.length === 0,
   }
 }
 

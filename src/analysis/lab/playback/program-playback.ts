@@ -29,10 +29,10 @@ export interface ProgramEvent {
 
 /** What a frame shows of a learner's program. */
 export interface ProgramView {
-  /** `null` at the start of the run. */
-  readonly lastEvent: ProgramEvent | null
+  /** Before the first event, it holds the calls of `onStart`. */
+  readonly lastEvent: ProgramEvent
   /** The last event that was not routine. */
-  readonly lastNotableEvent: ProgramEvent | null
+  readonly lastNotableEvent: ProgramEvent
   /** The fields of each server, which has none while it is down. */
   readonly fields: readonly CallInspection['fields'][]
   /** Whether a leader has a nextIndex to draw. */
@@ -47,6 +47,7 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
   readonly initialViolation = null
   endsRun = false
   private readonly journal: CallJournal
+  private readonly boot: ProgramEvent
   private readonly events: ProgramEvent[] = []
   /** Each server's number of calls after the last of `events`. */
   private callCounts: readonly number[] = []
@@ -71,7 +72,7 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
       }
     }
     this.history = new SimulationHistory<never, never>(setup, () => this, undefined, raft)
-    this.restore(null, this.history.world)
+    this.boot = { calls: this.takeNewCalls(this.history.world.hosts), fact: null, isRoutine: false }
   }
 
   /** Describes the history's current position. */
@@ -80,8 +81,8 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
     const inspect = ({ id, up, programCallCount }: Host) =>
       up ? this.journal.get(id, programCallCount - 1)?.inspection : null
     return {
-      lastEvent: this.events[event] ?? null,
-      lastNotableEvent: this.events.findLast(({ isRoutine }, i) => i <= event && !isRoutine) ?? null,
+      lastEvent: this.events[event] ?? this.boot,
+      lastNotableEvent: this.events.findLast(({ isRoutine }, i) => i <= event && !isRoutine) ?? this.boot,
       fields: hosts.map((host) => inspect(host)?.fields ?? []),
       hasIndexes: hosts.some(
         (host) => host.server.role === 'leader' && inspect(host)?.nextIndexes.some(Boolean),
@@ -98,13 +99,8 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
   }
 
   afterEvent({ hosts, events }: World): null {
-    const { journal, callCounts, history } = this
-    const calls = hosts.flatMap(({ id, programCallCount }, i) =>
-      range(callCounts[i] ?? 0, programCallCount).flatMap((index) => {
-        const entry = journal.get(id, index)
-        return (entry && summarizeCall(entry, journal.get(id, index - 1))) ?? []
-      }),
-    )
+    const { history } = this
+    const calls = this.takeNewCalls(hosts)
     const fact =
       history.lastEvent?.facts.find((each) => !('rule' in each) && each.kind !== 'MessageDuplicated') ?? null
     const isRoutine =
@@ -112,7 +108,6 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
       fact?.kind !== 'ClientAnswered' &&
       calls.every((call) => call.isRoutine)
     this.events.push({ calls, fact, isRoutine })
-    this.callCounts = hosts.map(({ programCallCount }) => programCallCount)
     this.endsRun = events > MAX_LAB_EVENTS || hosts.some((host) => this.findError(host) !== null)
     return null
   }
@@ -124,6 +119,18 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
   restore(_: unknown, { hosts, events }: World): void {
     this.events.length = events
     this.callCounts = hosts.map(({ programCallCount }) => programCallCount)
+  }
+
+  private takeNewCalls(hosts: readonly Host[]): CallSummary[] {
+    const { journal, callCounts } = this
+    const calls = hosts.flatMap(({ id, programCallCount }, i) =>
+      range(callCounts[i] ?? 0, programCallCount).flatMap((index) => {
+        const entry = journal.get(id, index)
+        return (entry && summarizeCall(entry, journal.get(id, index - 1))) ?? []
+      }),
+    )
+    this.callCounts = hosts.map(({ programCallCount }) => programCallCount)
+    return calls
   }
 
   private findError({ id, programCallCount }: Host): ProgramView['error'] {

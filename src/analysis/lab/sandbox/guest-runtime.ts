@@ -15,19 +15,24 @@ export const GUEST_RUNTIME = `(() => {
   const indexFor = (indexes, peer) => (indexes instanceof Map ? indexes.get(peer) : indexes?.[peer])
 
   // Getters are skipped, so that looking at a run does not change it.
-  const listFields = (object) => Object.entries(Object.getOwnPropertyDescriptors(object))
+  const listFields = (object) => Object.keys(object).slice(0, 40)
+    .map((name) => [name, Object.getOwnPropertyDescriptor(object, name)])
     .filter(([, field]) => 'value' in field && typeof field.value !== 'function')
     .map(([name, { value }]) => [name, value])
   function show(value, depth = 2) {
+    try { return describe(value, depth) } catch { return '…' }
+  }
+  function describe(value, depth) {
     if (typeof value === 'string') return "'" + value.slice(0, 60) + "'"
     if (typeof value === 'function') return 'function'
     if (typeof value !== 'object' || value === null) return String(value)
     if (depth === 0) return '…'
     const inner = (item) => show(item, depth - 1)
     const join = (items, format) => items.slice(0, 9).map(format).join(', ') + (items.length > 9 ? ', …' : '')
-    if (Array.isArray(value)) return '[' + join(value, inner) + ']'
-    if (value instanceof Set) return '{' + join([...value], inner) + '}'
-    const pairs = value instanceof Map ? [...value] : listFields(value)
+    const firstItems = () => [...value[Symbol.iterator]().take(10)]
+    if (Array.isArray(value) || ArrayBuffer.isView(value)) return '[' + join(firstItems(), inner) + ']'
+    if (value instanceof Set) return '{' + join(firstItems(), inner) + '}'
+    const pairs = value instanceof Map ? firstItems() : listFields(value)
     return '{' + join(pairs, ([key, item]) => (typeof key === 'string' ? key : inner(key)) + ': ' + inner(item)) + '}'
   }
   function print(...values) {
@@ -108,6 +113,7 @@ export const GUEST_RUNTIME = `(() => {
     probe.after(line)
     result.lines = {}
     probe.ran = tracer ?? {}
+    if (server[handler] === undefined) result.isMissing = true
     result.returned = server[handler]?.(...args)
     isWatching = false
     result.lines.last = probe.line
@@ -115,6 +121,7 @@ export const GUEST_RUNTIME = `(() => {
     if (!/^on(RequestVote|AppendEntries|Command)$/.test(handler)) result.returned = undefined
     const { currentTerm, votedFor, role, commitIndex, log } = server
     result.state = { currentTerm, votedFor, role, commitIndex, log }
+    for (const name in result.state) if (typeof result.state[name] === 'bigint') result.state[name] += 'n'
     if (role === 'leader') result.matchIndexes = peers.map((peer) => indexFor(server.matchIndex, peer))
     if (inspects) inspect(server)
     return stringify(result)

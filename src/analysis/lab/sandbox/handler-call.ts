@@ -87,6 +87,8 @@ export interface HandlerResult {
   readonly state: ProgramState
   /** A leader's matchIndex for each peer, in order, with `null` where it has none. */
   readonly matchIndexes: readonly (number | null)[]
+  /** Whether the class has no such handler. */
+  readonly isMissing: boolean
   readonly inspection: CallInspection
   /** The length of the JSON that this was read from. */
   readonly size: number
@@ -130,6 +132,7 @@ export function parseHandlerResult(
   const atHandler = new ValueReader(line)
   const {
     fault,
+    isMissing,
     state,
     saved,
     sends,
@@ -159,6 +162,7 @@ export function parseHandlerResult(
     },
     matchIndexes: readIndexes(matchIndexes),
     inspection: readInspection(inspected),
+    isMissing: isMissing === true,
     size: json.length,
     saved: typeof saved === 'string' ? readSaved(atEnd.json(saved)) : null,
     sends: atEnd.objects('sends', sends, MAX_SENDS_PER_CALL).map((send) => readSend(send, peers)),

@@ -40,8 +40,16 @@ test('shows any field and output without running getters or following cycles', a
     votes = new Set([1, 2])
     acks = new Map([[2, 5n]])
     odd = { get trap() { throw 1 } }
+    large = new Uint8Array(1e6)
+    closed = new Proxy({}, { ownKeys() { throw 1 } })
     onStart() { this.odd.self = this.odd; console.log('votes:', this.votes) }
   }`)
-  expect(fields.slice(0, 3).map(({ value }) => value)).toEqual(['{1, 2}', '{2: 5}', '{self: {self: …}}'])
+  expect(fields.slice(0, 5).map(({ value }) => value)).toEqual([
+    '{1, 2}',
+    '{2: 5}',
+    '{self: {self: …}}',
+    `[${'0, '.repeat(9)}…]`,
+    '…',
+  ])
   expect(output).toEqual(['votes: {1, 2}'])
 })

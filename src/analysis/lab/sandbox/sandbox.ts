@@ -132,9 +132,14 @@ export class ProgramSandbox {
     context.callMethod(this.runtime, 'traceLines', [listener])
   }
 
-  /** Returns the line on which a handler is declared, or 1 if it is missing. */
+  /** Returns the line on which a handler is declared, even with the wrong capitals, or 1 if it is missing. */
   lineOf(handler: HandlerName): number {
-    return this.memberLines.get(handler) ?? 1
+    const { memberLines } = this
+    return (
+      memberLines.get(handler) ??
+      [...memberLines].find(([name]) => name.toLowerCase() === handler.toLowerCase())?.[1] ??
+      1
+    )
   }
 
   /** Returns the line that the program ran last. This also works after a watchdog has stopped it. */

@@ -73,6 +73,19 @@ test('an exception ends the run at its line, and an edit that avoids it lets the
   expect(run.at(900)).toMatchObject({ end: null, program: { error: null } })
 })
 
+test('a state machine shows no command that the program did not pass to it', async () => {
+  const run = await open(
+    SOLUTION_PROGRAM.replace('this.log[this.lastApplied].command', 'null'),
+    scenarioOf(4),
+  )
+  expect(run.at(450).servers).toMatchObject(Array(3).fill({ commitIndex: 1, store: [] }))
+})
+
+test('output from onStart appears before the first event', async () => {
+  const run = await open('class Raft extends Server { onStart() { console.log(this.id) } }', scenarioOf(1))
+  expect(run.after(0).program?.lastEvent.calls.flatMap(({ output }) => output)).toEqual(['1', '2', '3'])
+})
+
 test('a program that does not compile has its error from the start', async () => {
   expect((await open('\nclass {', FRESH_SCENARIO)).at(0).program?.error).toMatchObject({
     fault: { kind: 'syntax' },

@@ -51,6 +51,13 @@ const marks = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 })
 
+/** Returns the line at fault, wherever edits have moved it, or `null` if none is marked. */
+export function findFaultLine(state: EditorState): number | null {
+  for (const mark = state.field(marks).iter(); mark.value !== null; mark.next())
+    if (mark.value === FAULT) return state.doc.lineAt(mark.from).number
+  return null
+}
+
 const BREAKPOINT = new (class extends GutterMarker {
   override elementClass = 'line-breakpoint'
 })()

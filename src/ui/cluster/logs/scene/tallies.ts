@@ -79,6 +79,9 @@ function listLabels(
       locate(t('earlier term: not committed')),
       locate(t('earlier term')),
     ]
+  // A learner's program may be wrong about it.
+  if (status === 'committed' && layout.frame.program !== undefined)
+    return [t('{server} treats {entry} as committed', { server, entry }), short]
   if (status === 'committed') {
     const alone = t('{entry} is committed', { entry })
     return commitsEarlier
