@@ -280,7 +280,7 @@ const readEditor = (selector: string): Promise<string[]> =>
     selector,
   )
 
-/** Types a program with only an election timeout handler, and runs it. The editor closes the blocks. */
+/** Types a program with only an election timeout handler, and runs it. */
 async function runElectionTimeout(...body: string[]): Promise<void> {
   await open(`${site}#/build`)
   await expectShown(SERVERS)
@@ -291,9 +291,9 @@ async function runElectionTimeout(...body: string[]): Promise<void> {
     .perform()
   await driver.actions().keyDown(Key.CONTROL).sendKeys('a').keyUp(Key.CONTROL).perform()
   const fields = "currentTerm = 0; votedFor = null; role = 'follower'"
-  const lines = ['class Raft extends Server {', fields, 'onElectionTimeout() {', ...body]
+  const lines = ['class Raft extends Server {', fields, 'onElectionTimeout() {', ...body, '}', '}']
   await press(Key.BACK_SPACE, lines.join(Key.RETURN))
-  await expect.poll(() => readEditor('.cm-line')).toEqual([...lines, '}', '}'])
+  await expect.poll(() => readEditor('.cm-line')).toEqual(lines)
   await click('Run')
 }
 

@@ -26,7 +26,7 @@ test('stages are assigned, continued from a result file, and graded by running t
   }
   const labRequests: string[] = []
   page.on('request', (request) => {
-    if (/LabPage|lab-worker|\.wasm/.test(request.url())) labRequests.push(request.url())
+    if (/lab-editor|lab-worker|\.wasm/.test(request.url())) labRequests.push(request.url())
   })
 
   await page.goto('/#/homework')
@@ -43,7 +43,7 @@ test('stages are assigned, continued from a result file, and graded by running t
   await button(/^Programming/).click()
   await button(/^Stage 2/).click()
   await expect(button(/^Stage \d/)).toHaveCount(2)
-  expect(labRequests.join()).toContain('LabPage')
+  expect(labRequests.join()).toContain('lab-editor')
   await picker.setInputFiles(toFile('raft.js', SOLUTION_PROGRAM))
   await expect(page.getByText(sourceText('labPassed', { stage: 2 }))).toBeVisible(CHECK_TIMEOUT)
   await editor.press('ControlOrMeta+Home')

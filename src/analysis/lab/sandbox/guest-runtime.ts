@@ -1,8 +1,10 @@
 /**
  * The source of the code that runs beside a learner's program, inside the interpreter. It provides `Server`
- * (docs/build-raft.md), and evaluates to an object with `probe` and three functions. `call` takes the program and a `HandlerCall` as JSON, and
- * returns a `HandlerResult` as JSON. `traceLines` takes a function to call with each line that is about to run.
- * `inspectLastCall` returns a `CallInspection` as JSON.
+ * (docs/build-raft.md), and evaluates to an object with `probe` and three functions:
+ * - `call` takes the program and a `HandlerCall` as JSON, and returns a `HandlerResult` as JSON.
+ * - `inspectLastCall` returns a `CallInspection` as JSON.
+ * - `traceLines` takes a function to call with each line that is about to run.
+ *
  * The program can tamper with all of this, so the host trusts none of it.
  */
 export const GUEST_RUNTIME = `(() => {
