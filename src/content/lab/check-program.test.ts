@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { PROBE } from '#analysis/lab/sandbox/instrument.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { checkLabProgram } from './check-program.ts'
 import { SOLUTION_PROGRAM as SOLUTION } from './programs.ts'
@@ -133,6 +134,7 @@ const BUGS = [
     'i < 150',
   ],
   [5, 'notReplicated', 'this.nextIndex[peer]--', 'return', 'onAppendEntriesReply'],
+  [5, 'notReplicated', 'slice(prevLogIndex + 1)', 'slice(prevLogIndex + 1, 100)', 'onAppendEntriesReply'],
   [6, 'VotesForUpToDateLog', '&& isUpToDate', '', 'this.votedFor = candidateId'],
   [6, 'CommitsOwnTerm', 'if (this.log[index].term !== this.currentTerm) return', '', 'this.commitIndex ='],
   [7, 'SavesBeforeSending', 'this.persist() // the vote', '', 'this.votedFor = candidateId'],
@@ -183,6 +185,7 @@ describe('a hostile or half-written handler', () => {
     ['exception', 'throw null'],
     ['exception', 'throw Promise.resolve(1n)'],
     ['exception', 'throw { stack: "raft.js:" + "9".repeat(400) }'],
+    ['exception', 'throw { stack: "raft.js:0:1" }'],
     ['async', 'Promise.resolve().then(() => this.currentTerm++)'],
     ['exception', 'undeclared = 1'],
     ['exception', 'globalThis.shared = 1'],
@@ -225,6 +228,27 @@ describe('a hostile or half-written handler', () => {
     ['malformed', inHandler('Object.prototype.toJSON = () => undefined')],
   ] as const)('gets the error %s: %s', async ([rule, source]) => {
     expect((await check(source)).finding?.rule).toBe(rule)
+  })
+
+  test.for([
+    'this.sendRequestVote(2, { term: 1, deep: JSON.parse(deep) })',
+    'Object.prototype.toJSON = function () { if (this.sends) this.saved = deep; return this }',
+  ])('cannot hand over deeply nested data: %s', async (code) => {
+    const source = inHandler(`const deep = '['.repeat(200) + ']'.repeat(200); ${code}`)
+    expect((await check(source)).finding?.rule).toBe('tooDeep')
+  })
+
+  test('cannot make up a line for its exception', async () => {
+    const source = inHandler(`throw (${PROBE}.line = -Infinity)`)
+    expect((await check(source)).finding).toMatchObject({ rule: 'exception', line: 1 })
+  })
+
+  test.for([
+    ['this.resetElectionTimeout()', 'this.resetElectionTimeout'],
+    ['/* 选举 😀 */ if (this.id) this.sendRequestVote(2, { term: this.log.last(1) })', 'this.log.last'],
+    ['this.log[0].term()', 'term'],
+  ])('names what is not a function: %s', async ([code = '', name]) => {
+    expect((await check(inHandler(code))).finding?.sentence).toContain(`: ${name} is not a function`)
   })
 
   test('draws the same random numbers each time', async () => {

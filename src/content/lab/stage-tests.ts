@@ -149,6 +149,11 @@ const REPAIR = [
       expectAgreement(run)
     },
   ),
+  // A batch size that is mistaken for an index does no harm until the log is longer than that.
+  directedTest(t('The logs have more than a hundred entries'), Array(3).fill(repeat(105, 1)), (run) => {
+    elect(run, 1)
+    expectAgreement(run)
+  }),
   directedTest(t('A leader in a minority loses its entries'), 5, (run) => {
     elect(run, 1)
     expectAgreement(run)

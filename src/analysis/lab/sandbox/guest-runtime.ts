@@ -143,7 +143,8 @@ export const GUEST_RUNTIME = `(() => {
   // A run depends only on its scenario: no clock, no garbage collector to observe, and seeded random numbers.
   for (const name of ['Date', 'WeakRef', 'FinalizationRegistry']) delete globalThis[name]
   Math.random = () => (instance.seed = (Math.imul(instance.seed, 1664525) + 1013904223) >>> 0) / 2 ** 32
-  globalThis.console = { log: print, debug: print, info: print, warn: print, error: print, assert() {} }
+  globalThis.console = { assert() {} }
+  for (const name of ['log', 'debug', 'info', 'warn', 'error', 'table', 'dir', 'trace']) console[name] = print
   globalThis.structuredClone = copy
   Object.preventExtensions(globalThis)
   return { probe, call, inspectLastCall, traceLines }

@@ -112,6 +112,8 @@ const MAX_VALUE_LENGTH = 60
 const MAX_TEXT_LENGTH = 200
 const MAX_ITEMS = 30
 const MAX_LINES = 1000
+/** Whatever handles a value later, such as `JSON.stringify`, must not run out of stack. */
+const MAX_DEPTH = 100
 
 interface CallSite {
   readonly call: HandlerCall
@@ -231,6 +233,11 @@ type Expectation = Extract<ProgramFault, { kind: 'malformed' }>['expected']
 const isInteger = (value: unknown): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= MAX_INTEGER
 
+const isDeeperThan = (depth: number, value: unknown): boolean =>
+  typeof value === 'object' &&
+  value !== null &&
+  (depth === 0 || Object.values(value).some((item) => isDeeperThan(depth - 1, item)))
+
 /** Checks the values that one line of a program has produced. Each method returns its value, or throws. */
 class ValueReader {
   readonly line: number
@@ -274,11 +281,14 @@ class ValueReader {
   json(text: string): Fields {
     // The interpreter returns an empty string if it has no memory left for the real one.
     if (text === '') throw new ProgramError({ kind: 'outOfMemory' }, this.line)
+    let value: unknown
     try {
-      return this.object('state', JSON.parse(text))
+      value = JSON.parse(text)
     } catch {
       return this.reject('state', text, 'object')
     }
+    if (isDeeperThan(MAX_DEPTH, value)) throw new ProgramError({ kind: 'tooDeep' }, this.line)
+    return this.object('state', value)
   }
 
   private reject(name: string, value: unknown, expected: Expectation): never {

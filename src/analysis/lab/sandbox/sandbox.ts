@@ -54,6 +54,8 @@ export class ProgramSandbox {
   private readonly guestCall: QuickJSHandle
   private readonly program: QuickJSHandle
   private readonly memberLines: ReadonlyMap<string, number>
+  /** The lines that the interpreter was given, to which its stack traces refer. */
+  private readonly compiledLines: readonly string[] = []
   private polls = 0
   private pollLimit = MAX_POLLS_PER_CALL
 
@@ -84,6 +86,7 @@ export class ProgramSandbox {
     const { source, memberLines } = this.guardStack(() => instrumentProgram(original))
     this.memberLines = memberLines
     const wrapped = `(function (Server, ${PROBE}) { 'use strict'; ${source}\n;return typeof Raft === 'function' ? Raft : null })`
+    this.compiledLines = wrapped.split(/\r\n?|\n/)
     this.program = this.evaluate(() => context.evalCode(wrapped, FILE_NAME))
   }
 
@@ -147,7 +150,8 @@ export class ProgramSandbox {
     const { context } = this
     const readNumber = (value: QuickJSHandle) =>
       context.typeof(value) === 'number' ? context.getNumber(value) : 1
-    return context.getProp(this.probe, 'line').consume(readNumber) || 1
+    const line = context.getProp(this.probe, 'line').consume(readNumber)
+    return line - 1 in this.compiledLines ? line : 1
   }
 
   private evaluate(action: () => ReturnType<QuickJSContext['evalCode']>): QuickJSHandle {
@@ -163,8 +167,11 @@ export class ProgramSandbox {
     const thrown: unknown = this.guardStack(() => this.context.dump(result.error))
     if (this.polls > this.pollLimit) throw new ProgramError({ kind: 'tooSlow' }, lastLine)
     const { stack }: { readonly stack?: unknown } = Object(thrown)
-    const stackLine = typeof stack === 'string' ? stack.match(`${FILE_NAME}:(\\d{1,6})\\b`)?.[1] : undefined
-    throw new ProgramError(classifyThrown(thrown), Number(stackLine ?? lastLine))
+    const position = typeof stack === 'string' ? stack.match(`${FILE_NAME}:(\\d+):(\\d+)`) : null
+    const [, line = 0, column = 1] = position?.map(Number) ?? []
+    const code = this.compiledLines[line - 1]
+    const codeBefore = [...(code ?? '')].slice(0, column - 1).join('')
+    throw new ProgramError(classifyThrown(thrown, codeBefore), code === undefined ? lastLine : line)
   }
 
   /** Deeply nested code or data can exhaust the host's stack before the interpreter's. */
@@ -178,13 +185,18 @@ export class ProgramSandbox {
   }
 }
 
-function classifyThrown(thrown: unknown): ProgramFault {
+/** @param codeBefore The part of the line that comes before the error. */
+function classifyThrown(thrown: unknown, codeBefore: string): ProgramFault {
   const { name, message }: { readonly name?: unknown; readonly message?: unknown } = Object(thrown)
   if (message === 'out of memory') return { kind: 'outOfMemory' }
   if (message === 'stack overflow') return { kind: 'tooDeep' }
+  // The interpreter does not say what it failed to call, which is usually a misspelled name.
+  const callee = /[\w$][\w$.]*$/.exec(codeBefore.slice(-MAX_MESSAGE_LENGTH))?.[0]
+  if (message === 'not a function' && callee !== undefined)
+    return { kind: 'exception', message: `TypeError: ${callee} is not a function` }
   const isError = typeof name === 'string' && typeof message === 'string'
   // Converting any other object to text could throw here.
   const description = typeof thrown === 'object' && thrown !== null ? '{…}' : String(thrown)
   const text = isError ? `${name}: ${message}` : description
-  return { kind: 'exception', message: text.slice(0, MAX_MESSAGE_LENGTH) }
+  return { kind: 'exception', message: text.slice(0, MAX_MESSAGE_LENGTH) || '…' }
 }
