@@ -1,4 +1,4 @@
-import { logIndex, term as toTerm } from '#core/base/ids.ts'
+import { formatDefaultNodeName, logIndex, term as toTerm } from '#core/base/ids.ts'
 import { formatEntryPayload } from '#core/raft/model/format-command.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { ProgramEntry } from '../sandbox/handler-call.ts'
@@ -13,7 +13,7 @@ export class CommandTable {
 
   /** Returns the string for a command. A retried request gets the same one. */
   encode({ command, request }: EntryContent): string {
-    const suffix = request === null ? '' : ` #${request.client}.${request.serial}`
+    const suffix = request === null ? '' : ` (${formatDefaultNodeName(request.client)} #${request.serial})`
     const text = formatEntryPayload(command) + suffix
     if (!this.contents.has(text)) this.contents.set(text, { command, request })
     return text
