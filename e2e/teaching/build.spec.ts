@@ -41,6 +41,7 @@ test('a learner writes Raft stage by stage, plants the Figure 8 bug, watches it 
   }
   await run(page, writeProgramUpTo(8).replace(OWN_TERM_CHECK, ''))
   await expect(check(page)).toContainText(sourceText('labFailed', { stage: 6 }), CHECK)
+  await expect(page.locator('.lab-stage-bar [data-failed="true"]')).toHaveText('6')
   await button(page, 'Show failure').click()
   await expect(check(page)).toContainText('§5.4.2')
   await expect(page.locator('.line-fault')).toContainText('++this.commitIndex')
@@ -58,7 +59,7 @@ test('a learner writes Raft stage by stage, plants the Figure 8 bug, watches it 
 
   await run(page, writeProgramUpTo(8))
   await expect(check(page)).toContainText(sourceText('labAllPassed'), CHECK)
-  await expect(serverButton(page, 1, 'leader, term 4')).toBeVisible(CHECK)
+  await expect(serverButton(page, 5, 'leader, term 5')).toBeVisible(CHECK)
   await button(page, 'Close test run').click()
   await expect(button(page, 'Close test run')).toBeHidden()
 })
@@ -91,7 +92,7 @@ test('hostile code gets an error at its line, and is still there after a reload'
   test.slow()
   await page.goto('/#/build')
   const cases = [
-    ['if ()', 'Unexpected token'],
+    ['if ()', describeProgramFault({ kind: 'syntax', message: 'Unexpected token' })],
     ['fetch("/")', 'fetch'],
     ['this.sendRequestVote(99, { term: 1 })', '99'],
     ['for (;;);', describeProgramFault({ kind: 'tooSlow' })],

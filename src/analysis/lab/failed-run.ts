@@ -1,7 +1,7 @@
 // Plays a test, and reduces a run that fails to a short scenario that the page can open.
 
 import { micros, millis } from '#core/base/ids.ts'
-import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { Intervention, SimulationConfig } from '#core/simulation/script.ts'
 import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/settings.ts'
 import type { StartRun } from '../search/search.ts'
 import { shrinkStepwise } from '../search/shrink.ts'
@@ -15,7 +15,9 @@ export interface LabTest {
   /** Starts a run, drives it, and returns it. */
   readonly play: (start: StartRun<LabRun>) => LabRun
   /** What the cluster then has to achieve. This also holds if some of the interventions are left out. */
-  readonly expectGoal?: (run: LabRun) => unknown
+  readonly expectGoal?: ((run: LabRun) => unknown) | undefined
+  /** Shows the harm to someone who plays on after a failure. Each time is in ms after that failure. */
+  readonly sequel?: readonly (readonly [number, Intervention])[]
 }
 
 /** A test that a program has failed. */
@@ -67,7 +69,11 @@ export function shrinkFailedLabRun(failed: FailedLabRun, sandbox: ProgramSandbox
       run.advanceTo(Infinity, events, () => isStall && run?.world.scriptDone === candidate.script.length)
       return run
     }
-    const found = playLabTest(sandbox, stage, isStall ? { ...test, play } : { name: test.name, play })
+    const found = playLabTest(sandbox, stage, {
+      ...test,
+      play,
+      expectGoal: isStall ? test.expectGoal : undefined,
+    })
     budget =
       found !== null && isFatal(found.failure) ? 0 : budget - (run?.world.events ?? 0) - RUN_OVERHEAD_EVENTS
     return found !== null && found.position.events <= events && isSameFailure(found.failure, failure)
@@ -107,12 +113,15 @@ export function nameLabFailure(failure: LabFailure) {
 const TIMEOUT_STEP = millis(150)
 
 /**
- * Returns a setup that leads to the same failure, and in which election timers expire soon after it. A directed test sets
- * them so long that the cluster could not be played on.
+ * Returns a setup that leads to the same failure, followed by the test's sequel. Its election timers expire soon after the
+ * failure. A directed test sets them so long that the cluster could not be played on.
  */
-export function toPlayableSetup({ replay, position }: FailedLabRun): SimulationConfig {
+export function toPlayableSetup({ replay, position, test }: FailedLabRun): SimulationConfig {
+  const sequel =
+    test.sequel?.map(([ms, act]) => ({ at: micros(position.now + millis(ms)), skip: 0, act })) ?? []
+  const setup = { ...replay, script: [...replay.script, ...sequel] }
   const timeout = micros(TIMEOUT_STEP * (1 + Math.floor(position.now / TIMEOUT_STEP)))
-  if (replay.settings.electionTimeoutMin <= timeout) return replay
+  if (replay.settings.electionTimeoutMin <= timeout) return setup
   const timers = { electionTimeoutMin: timeout, electionTimeoutMax: micros(2 * timeout) }
-  return { ...replay, settings: { ...replay.settings, ...timers } }
+  return { ...setup, settings: { ...replay.settings, ...timers } }
 }

@@ -36,7 +36,7 @@ export type LabFailure = { readonly line: number } & (
   | { readonly kind: 'error'; readonly fault: ProgramFault }
   | ({ readonly kind: 'handler' } & HandlerFinding)
   | ({ readonly kind: 'trace' } & TracedFinding)
-  | ({ readonly kind: 'stall' } & LabStall)
+  | ({ readonly kind: 'stall' } & LabStall & Pick<HandlerFinding, 'missingHandler'>)
 )
 
 /** A position in a run, just after an event. */
@@ -137,9 +137,12 @@ export class LabRun {
 
   /** Ends the run for lack of progress, unless it has failed already. A flood is blamed on the line that sent most. */
   fail(stall: LabStall): void {
-    const sends = stall.stall === 'flood' ? [...this.positions.keys()].flatMap((step) => step.sends) : []
-    const line = mode(sends, (sent) => sent.line) ?? this.sandbox.lineOf(HANDLER_BY_STALL[stall.stall])
-    this.failure ??= { kind: 'stall', ...stall, line }
+    const steps = [...this.positions.keys()]
+    const handler = HANDLER_BY_STALL[stall.stall]
+    const sends = stall.stall === 'flood' ? steps.flatMap((step) => step.sends) : []
+    const line = mode(sends, (sent) => sent.line) ?? this.sandbox.lineOf(handler)
+    const isMissing = sends.length === 0 && steps.some((step) => step.handler === handler && step.isMissing)
+    this.failure ??= { kind: 'stall', ...stall, line, missingHandler: isMissing ? handler : null }
   }
 
   /** Ends the run, and returns its first failure. An exception or a stall often follows from an earlier broken rule. */

@@ -168,6 +168,15 @@ test.for(BUGS)('stage %i finds %s when “%s” becomes “%s”', async ([stage
   expect(await check(source)).toMatchObject({ stage, finding: { rule, line: lineOf(source, culprit) } })
 })
 
+test('a stall names the handler that is misspelled', async () => {
+  const source = SOLUTION.replaceAll('onHeartbeatTimeout', 'onHeartBeatTimeout')
+  expect((await check(source)).finding).toMatchObject({
+    rule: 'leaderDeposed',
+    line: lineOf(source, '  onHeartBeatTimeout'),
+    sentence: expect.stringContaining('onHeartbeatTimeout'),
+  })
+})
+
 test('a broken rule is reported instead of the exception that follows it', async () => {
   const throwsLater = edit('this.votes.add(peer)', 'this.votes.add(this.peers.length === 4 ? null.x : peer)')
   expect((await check(throwsLater)).finding?.rule).toBe('exception')

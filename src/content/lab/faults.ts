@@ -6,7 +6,9 @@ import { t } from '#core/i18n/translate.ts'
 export function describeProgramFault(fault: ProgramFault): string {
   switch (fault.kind) {
     case 'syntax':
-      return t('The program has a syntax error: {message}', fault)
+      return fault.message === 'Unexpected token'
+        ? t('The program has a syntax error. Look on this line, or for an unclosed bracket above it.')
+        : t('The program has a syntax error: {message}', fault)
     case 'exception':
       return describeException(fault.message)
     case 'noClass':

@@ -1,6 +1,7 @@
 import { HANDLER_RULES, type HandlerFinding } from '#analysis/lab/checks/handler-rules.ts'
 import type { LabFailure, LabStall } from '#analysis/lab/lab-run.ts'
 import { formatNodeName, serverId } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { describeTraceFinding } from '../narration/trace/report.ts'
 import { describeProgramFault } from './faults.ts'
@@ -24,10 +25,7 @@ export function describeLabFailure(failure: LabFailure): LabFinding {
       return { sentence: describeProgramFault(failure.fault), section: null, line, rule: failure.fault.kind }
     case 'handler':
       return {
-        sentence:
-          failure.missingHandler === null
-            ? describeHandlerFinding(failure)
-            : t('The class has no method named {name}.', { name: failure.missingHandler }),
+        sentence: describeMissingHandler(failure) || describeHandlerFinding(failure),
         section: HANDLER_RULES[failure.rule].section,
         line,
         rule: failure.rule,
@@ -39,7 +37,7 @@ export function describeLabFailure(failure: LabFailure): LabFinding {
     case 'stall': {
       const isAboutElections = failure.stall === 'noLeader' || failure.stall === 'leaderDeposed'
       return {
-        sentence: describeStall(failure),
+        sentence: joinSentences(describeStall(failure), describeMissingHandler(failure)),
         section: isAboutElections ? '§5.2' : '§5.3',
         line,
         rule: failure.stall,
@@ -47,6 +45,9 @@ export function describeLabFailure(failure: LabFailure): LabFinding {
     }
   }
 }
+
+const describeMissingHandler = ({ missingHandler: name }: Pick<HandlerFinding, 'missingHandler'>): string =>
+  name === null ? '' : t('The class has no method named {name}.', { name })
 
 function describeHandlerFinding({ rule, server, peer = 0, index = 0, name = '' }: HandlerFinding): string {
   const values = {

@@ -1,7 +1,7 @@
 // A hint asks the question that leads to the mistake. The finding says what happened, and neither says what to write.
 
-import { nameLabFailure } from '#analysis/lab/failed-run.ts'
-import type { LabFailure } from '#analysis/lab/lab-run.ts'
+import { type FailedLabRun, nameLabFailure } from '#analysis/lab/failed-run.ts'
+import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 
 const HINTS: readonly (readonly [readonly ReturnType<typeof nameLabFailure>[], string])[] = [
@@ -128,5 +128,9 @@ const HINTS: readonly (readonly [readonly ReturnType<typeof nameLabFailure>[], s
 ]
 
 /** Returns a hint for a failure, or `null` for an error whose message is advice enough. */
-export const findLabHint = (failure: LabFailure): string | null =>
-  HINTS.find(([names]) => names.includes(nameLabFailure(failure)))?.[1] ?? null
+export function findLabHint({ failure, test }: FailedLabRun): string | null {
+  const name = nameLabFailure(failure)
+  const hint = HINTS.find(([names]) => names.includes(name))?.[1] ?? null
+  const isAnsweredBySequel = name === 'CommitsOwnTerm' && test.sequel !== undefined
+  return hint !== null && isAnsweredBySequel ? joinSentences(hint, t('Press Play to find out.')) : hint
+}

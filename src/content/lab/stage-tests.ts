@@ -169,17 +169,26 @@ const REPAIR = [
 
 const KEEP_COMMITTED = [
   // These come first, because here a premature commit can be lost.
-  ...[[1], [1, 2]].map((third) =>
-    directedTest(
-      t('An old entry reaches a majority, as in Figure 8'),
-      [[1, 2], [1, 2], third, [1], [1, 3]],
-      (run) => {
-        run.intervene(separate(1, 2, 3))
-        elect(run, 1)
-        run.wait(5 * ROUND_MS)
-        expectRecovery(run)
-      },
-    ),
+  ...[[1], [1, 2]].map(
+    (third): LabTest => ({
+      ...directedTest(
+        t('An old entry reaches a majority, as in Figure 8'),
+        [[1, 2], [1, 2], third, [1], [1, 3]],
+        (run) => {
+          run.intervene(separate(1, 2, 3))
+          elect(run, 1)
+          run.wait(5 * ROUND_MS)
+          expectRecovery(run)
+        },
+      ),
+      // Figure 8(d). S5's first election is in S1's term, in which the others have voted.
+      sequel: [
+        [2, { kind: 'Crash', server: serverId(1) }],
+        [15, HEAL],
+        [20, timeOut(5)],
+        [55, timeOut(5)],
+      ],
+    }),
   ),
   ...[1, 2, 3, 4].map((id) =>
     directedTest(

@@ -115,7 +115,7 @@ export const LAB_STAGES: readonly LabStage[] = [
       [
         'onAppendEntriesReply',
         t(
-          'On success, raise `matchIndex` to that sum for the `request`, and `nextIndex` past it. Raise `commitIndex` to an index that a majority has reached, counting yourself.',
+          'On success, raise `matchIndex` to the last index that the `request` covered, and `nextIndex` past it. Raise `commitIndex` to an index that a majority has reached, counting yourself.',
         ),
       ],
       [null, t('Call `apply(index, command)` for each newly committed entry.')],

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react'
 import { LAB_STAGE } from '#analysis/lab/checks/stage.ts'
 import { BUGGY_PROGRAMS, SOLUTION_PROGRAM, STARTER_PROGRAM } from '#content/lab/programs.ts'
 import { LAB_STAGES } from '#content/lab/stages.ts'
+import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { crc32 } from '#core/scenario/encoding/url-fragment.ts'
 import { describeOlderEngine } from '#core/scenario/scenario.ts'
@@ -75,7 +76,13 @@ async function resolveContent(source: string | null): Promise<Content | string> 
   if (typeof link === 'string') return link
   const { stage, scenario } = link
   if (link.source === null)
-    return { options: { ...OWN_PROGRAM, stage, scenario }, notice: describeOlderEngine(scenario) }
+    return {
+      options: { ...OWN_PROGRAM, stage, scenario },
+      notice: joinSentences(
+        t('This link has a scenario but no code, so the servers run yours.'),
+        describeOlderEngine(scenario),
+      ),
+    }
   const id = `link-${crc32(new TextEncoder().encode(link.source))}`
   return openCopy(
     { id, initialSource: link.source, stage, scenario },

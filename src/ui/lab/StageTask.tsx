@@ -1,4 +1,4 @@
-import { Check, ChevronDown, ChevronUp } from 'lucide-react'
+import { Check, ChevronDown, ChevronUp, X } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { SERVER_API } from '#content/lab/server-api.ts'
 import { LAB_STAGES } from '#content/lab/stages.ts'
@@ -69,6 +69,9 @@ function StageButtons() {
   const session = useLab()
   const stage = useLabState((state) => state.stage)
   const passedStage = useLabState((state) => state.passedStage)
+  const failedStage = useLabState(({ check }) =>
+    check.kind === 'done' && check.verdict.finding?.section ? check.verdict.stage : null,
+  )
   return (
     <nav aria-label={t('Stages')}>
       {LAB_STAGES.slice(0, session.lastStage).map(({ title }, i) => {
@@ -85,10 +88,12 @@ function StageButtons() {
             aria-label={label}
             aria-current={number === stage ? 'step' : undefined}
             data-passed={isPassed}
+            data-failed={number === failedStage}
             onClick={() => session.openStage(number)}
           >
             {number}
             {isPassed && <Check aria-hidden="true" />}
+            {number === failedStage && <X aria-hidden="true" />}
           </button>
         )
       })}

@@ -7,7 +7,7 @@ import { ProgramError } from '../sandbox/program-error.ts'
 export interface CallSummary extends Omit<HandlerCall, 'start'>, Pick<CallInspection, 'ran' | 'output'> {
   /** The handler's first line, and the line that ran last. */
   readonly lines: Pick<HandlerResult['lines'], 'first' | 'last'>
-  /** The fields that differ afterward, as text. The log is given by its length. */
+  /** The fields that differ afterward, as text. */
   readonly changes: readonly { readonly name: string; readonly from: string; readonly to: string }[]
   readonly sends: readonly Pick<SentRequest, 'kind' | 'peer'>[]
   readonly applies: HandlerResult['applies']
@@ -68,7 +68,6 @@ function listChanges(server: number, before: HandlerResult, after: HandlerResult
   const replaced = log.findIndex(({ term }, i) => i < old.length && old[i]?.term !== term)
   return [
     { name: `log[${replaced}].term`, from: `${old[replaced]?.term}`, to: `${log[replaced]?.term}` },
-    { name: 'log.length', from: `${old.length}`, to: `${log.length}` },
     ...listFields(after).map(({ name, value }) => ({
       name,
       from: listFields(before).find((field) => field.name === name)?.value ?? 'undefined',

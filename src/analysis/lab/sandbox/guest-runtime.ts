@@ -44,7 +44,8 @@ export const GUEST_RUNTIME = `(() => {
   function inspect(server) {
     result.ran = Object.entries(probe.ran).map(([first, last]) => ({ first: Number(first), last }))
     result.fields = listFields(server)
-      .filter(([name]) => !['id', 'peers', 'log'].includes(name))
+      .filter(([name]) => name !== 'id' && name !== 'peers')
+      .map(([name, value]) => (name === 'log' ? ['log.length', value?.length] : [name, value]))
       .slice(0, 30)
       .map(([name, value]) => ({ name, value: show(value).slice(0, 200) }))
     result.nextIndexes = instance.peers.map((peer) => indexFor(server.nextIndex, peer))

@@ -74,7 +74,7 @@ export type LineEffect = keyof ProgramState | 'matchIndex' | 'truncate' | 'timer
 export interface CallInspection {
   /** The ranges of lines that ran, inclusive. */
   readonly ran: readonly { readonly first: number; readonly last: number }[]
-  /** The server's own fields after the call, apart from its log, as abbreviated text. */
+  /** The server's own fields after the call, as abbreviated text. The log is given by its length. */
   readonly fields: readonly { readonly name: string; readonly value: string }[]
   /** What the program wrote to `console`. */
   readonly output: readonly string[]

@@ -33,7 +33,7 @@ async function check(
     const { failure, position } = failed
     const server =
       failure.kind === 'trace' ? failure.step.server : 'server' in failure ? failure.server : undefined
-    const text = { finding: describeLabFailure(failure), hint: findLabHint(failure) }
+    const text = { finding: describeLabFailure(failure), hint: findLabHint(failed) }
     report({
       kind: 'counterexample',
       counterexample: { ...text, server, setup: toPlayableSetup(failed), events: position.events },

@@ -68,6 +68,7 @@ test('an exception ends the run at its line, and an edit that avoids it lets the
   })
   expect(run.at(900).program?.error?.inspection?.output).toEqual(['lost'])
   expect(run.at(900).program?.fields[2]).toContainEqual({ name: 'role', value: "'lost'" })
+  expect(run.at(900).program?.fields[2]).toContainEqual({ name: 'log.length', value: '2' })
   expect(run.at(200).program?.error).toBeNull()
   run.session.load({ scenario: scenarioOf(2), epoch: 2 })
   expect(run.at(900)).toMatchObject({ end: null, program: { error: null } })
@@ -192,10 +193,17 @@ test('a stall opens soon after it begins, in the state that its sentence describ
   expect(servers.map(({ lastIndex, commitIndex }) => lastIndex - commitIndex)).toEqual([0, 1, 1])
 })
 
-test('§5.4.2: the entry that the Figure 8 bug commits can still be overwritten, as the hint suggests', async () => {
-  const source = SOLUTION_PROGRAM.replace(OWN_TERM_CHECK, '')
-  const [, { setup, events }] = await findCounterexamples(source)
-  const { servers } = (await open(source, { ...FRESH_SCENARIO, ...setup })).after(events)
-  expect(servers.find(({ role }) => role === 'leader')).toMatchObject({ commitIndex: 2, tail: [1, 2] })
-  expect(servers[4]).toMatchObject({ tail: [1, 3], pendingTruncationIndex: null })
-})
+test.for([SOLUTION_PROGRAM, writeProgramUpTo(8)])(
+  '§5.4.2: playing on overwrites the entry that the Figure 8 bug has committed in program %$',
+  async (correct) => {
+    const source = correct.replace(OWN_TERM_CHECK, '')
+    const [, { setup, events }] = await findCounterexamples(source)
+    const run = await open(source, { ...FRESH_SCENARIO, ...setup })
+    const { servers } = run.after(events)
+    expect(servers.find(({ role }) => role === 'leader')).toMatchObject({ commitIndex: 2, tail: [1, 2] })
+    expect(servers[4]).toMatchObject({ tail: [1, 3], pendingTruncationIndex: null })
+    expect(run.at(400).servers.slice(1)).toMatchObject(Array(4).fill({ tail: [1, 3] }))
+    const fixed = await open(correct, { ...FRESH_SCENARIO, ...setup })
+    expect(fixed.at(400).committed).toBe(0)
+  },
+)

@@ -54,7 +54,7 @@ export function createEditor(host: HTMLElement, session: LabSession): EditorView
 
 /** What cannot be seen of the editor. */
 export const EDITOR_HELP = t(
-  'Click a line number or press F9 to set a breakpoint. To leave the editor, press Esc and then Tab.',
+  'Click a line number or press F9 to pause after each handler that runs that line. To leave the editor, press Esc and then Tab.',
 )
 
 /** Chrome would carry the style of the replaced text over in an attribute, against the Content Security Policy. */
