@@ -151,3 +151,50 @@ test('links, files, resets and other tabs lose no code', async ({ page, context 
   await choose(other, 'Code options', 'Restore')
   await expect(editor(page)).toHaveText(program('mine'))
 })
+
+test('a file that is dropped on the editor is never mixed into the code', async ({ page }) => {
+  const program = (name: string) => `class Raft extends Server {} // ${name}`
+  const drop = async (text: string) => {
+    const dataTransfer = await page.evaluateHandle(
+      `{ const data = new DataTransfer(); data.items.add(new File([${JSON.stringify(text)}], 'a.js')); data }`,
+    )
+    await editor(page).dispatchEvent('drop', { dataTransfer })
+  }
+  await page.goto('/#/build')
+  await write(page, program('mine'))
+  await drop('notes')
+  await expect(page.getByText(sourceText('labNotAProgram'))).toBeVisible()
+  await drop(program('file'))
+  await expect(editor(page)).toHaveText(program('file'))
+  await choose(page, 'Code options', 'Restore')
+  await expect(editor(page)).toHaveText(program('mine'))
+})
+
+test('code that a reset cannot keep in a full storage is offered as a file', async ({ page }) => {
+  const source = writeProgramUpTo(8)
+  await page.goto('/#/build')
+  await write(page, source)
+  await page.evaluate(`for (let i = 0, size = 1e6; size >= 1; i++)
+    try { localStorage.setItem(i, 'x'.repeat(size)) } catch { size /= 10 }`)
+  await choose(page, 'Code options', 'Reset')
+  await expect(page.getByText(sourceText('storageUnavailable'))).toBeVisible()
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save to file').click()])
+  expect(readFileSync(await download.path(), 'utf8')).toBe(source)
+})
+
+test('the shortcut runs the code from outside the editor, and a finding follows its line through edits', async ({
+  page,
+}) => {
+  await page.goto('/#/build')
+  await write(page, 'class Raft extends Server {\n\n  onElectionTimeout() {}\n}')
+  await caption(page).press('ControlOrMeta+Enter')
+  await button(page, 'Show failure').click(CHECK)
+  await expect(page.locator('.line-fault')).toBeVisible()
+  await playheadSlider(page).press('Home')
+  await expect(page.locator('.line-fault')).toHaveCount(0)
+  await editor(page).press('ControlOrMeta+Home')
+  await page.keyboard.insertText('\n\n\n')
+  await button(page, 'Line 3').click()
+  await page.keyboard.insertText('// here')
+  await expect(editor(page)).toContainText('onElectionTimeout() {}// here')
+})

@@ -119,11 +119,12 @@ export class LabSession {
     pausePlayback(this.run)
   }
 
-  /** Replaces the whole program and runs it. The old one is kept as an earlier version. */
-  replace(source: string): void {
-    replaceProgram(this.options.id, source)
+  /** Replaces the whole program and runs it. Returns whether both it and the old one are in the browser's storage. */
+  replace(source: string): boolean {
+    const isStored = replaceProgram(this.options.id, source)
     this.state.setState({ source })
     this.runCode()
+    return isStored
   }
 
   /** Plays the open scenario from its start with the editor's code, and checks that code up to the open stage. */

@@ -18,22 +18,27 @@ const confirmLeaving = (event: Event) => {
   if (unsaved.size > 0) event.preventDefault()
 }
 
-/** Saves a program. If the browser can keep it only in memory, warns once, and closing the page needs confirmation. */
-export function saveProgram(id: string, source: string): void {
-  if (safeLocalStorage.set(keyOf(id, 'source'), source)) unsaved.delete(id)
-  else if (!unsaved.has(id)) {
-    unsaved.add(id)
+/** If the browser can keep a value only in memory, warns once and offers `getSource()`. Closing then needs confirmation. */
+function store(key: string, value: string, getSource: () => string): boolean {
+  if (safeLocalStorage.set(key, value)) unsaved.delete(key)
+  else if (!unsaved.has(key)) {
+    unsaved.add(key)
     addEventListener('beforeunload', confirmLeaving)
-    const run = () => downloadProgram(loadProgram(id) ?? source)
+    const run = () => downloadProgram(getSource())
     showToast(STORAGE_WARNINGS.forbidden, 'bad', { label: t('Save to file'), run })
   }
   setHasVolatileWork('program', unsaved.size > 0)
+  return !unsaved.has(key)
 }
+
+/** Saves a program. Returns false, and warns the user, if the browser can keep it only in memory. */
+export const saveProgram = (id: string, source: string): boolean =>
+  store(keyOf(id, 'source'), source, () => loadProgram(id) ?? source)
 
 /** Calls a listener when another tab changes a program. Returns a function that stops. */
 export function onProgramSavedElsewhere(id: string, listener: (source: string) => void): () => void {
   const onStorage = ({ key, newValue }: StorageEvent) => {
-    if (key === keyOf(id, 'source') && newValue !== null && !unsaved.has(id)) listener(newValue)
+    if (key === keyOf(id, 'source') && newValue !== null && !unsaved.has(key)) listener(newValue)
   }
   addEventListener('storage', onStorage)
   return () => removeEventListener('storage', onStorage)
@@ -66,12 +71,11 @@ export function listEarlierPrograms(id: string): { readonly source: string; read
 }
 
 /** Like `saveProgram`, but keeps what was saved before as an earlier version. */
-export function replaceProgram(id: string, source: string): void {
+export function replaceProgram(id: string, source: string): boolean {
   const old = loadProgram(id)
-  if (old !== null && old !== source) {
-    const others = listEarlierPrograms(id).filter((version) => ![old, source].includes(version.source))
-    const versions = [{ source: old, savedAt: Date.now() }, ...others].slice(0, MAX_EARLIER_VERSIONS)
-    safeLocalStorage.set(keyOf(id, 'earlier'), JSON.stringify(versions))
-  }
-  saveProgram(id, source)
+  const isSaved = saveProgram(id, source)
+  if (old === null || old === source) return isSaved
+  const others = listEarlierPrograms(id).filter((version) => ![old, source].includes(version.source))
+  const versions = [{ source: old, savedAt: Date.now() }, ...others].slice(0, MAX_EARLIER_VERSIONS)
+  return store(keyOf(id, 'earlier'), JSON.stringify(versions), () => old) && isSaved
 }

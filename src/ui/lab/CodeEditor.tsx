@@ -3,7 +3,7 @@ import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef, useS
 import { useElementSize } from '../hooks/browser.ts'
 import { useRunState } from '../hooks/run-context.ts'
 import { createEditor } from './editor/create-editor.ts'
-import { findFaultLine, revealRange, setLineMarks } from './editor/line-marks.ts'
+import { findMovedLine, revealRange, setLineMarks } from './editor/line-marks.ts'
 import { useFailureHere, useLab, useLabState, useProgramError, useShownEvent } from './lab-context.ts'
 
 /** Lets other parts of the page lead to the code. */
@@ -35,8 +35,7 @@ export function CodeEditor({ ref }: { readonly ref: Ref<CodeEditorHandle> }) {
   }, [session])
   useImperativeHandle(ref, () => ({
     goToFault(line) {
-      const { source, runningSource } = session.state.getState()
-      this.goToLine((source !== runningSource && view && findFaultLine(view.state)) || line)
+      if (view !== null) this.goToLine(findMovedLine(view.state, line))
     },
     goToLine(line) {
       if (view === null) return

@@ -61,8 +61,7 @@ function EarlierVersions() {
 
 function replace(session: LabSession, source: string): void {
   if (source === session.state.getState().source) return
-  session.replace(source)
-  showToast(t('The code was replaced. The menu beside Run can restore it.'))
+  if (session.replace(source)) showToast(t('The code was replaced. The menu beside Run can restore it.'))
 }
 
 /** A UTF-16 code unit takes at most three bytes. */

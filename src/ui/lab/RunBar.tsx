@@ -1,11 +1,12 @@
 import { Play } from 'lucide-react'
-import type { ReactNode } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import { LAB_STAGES } from '#content/lab/stages.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { LabState } from '#services/lab/lab-session.ts'
 import { Button } from '../components/Button.tsx'
 import { PaperSectionLink } from '../components/rich-text.tsx'
 import { IS_APPLE_DEVICE } from '../hooks/browser.ts'
+import { isKeyEventInsideElement } from '../keyboard/use-keyboard-commands.ts'
 import { useLab, useLabState } from './lab-context.ts'
 
 interface Props {
@@ -30,6 +31,18 @@ export function RunBar({ onGoToLine, onShowCluster, children }: Props) {
     session.runCode()
     onShowCluster()
   }
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      const isShortcut = event.key === 'Enter' && (event.ctrlKey || event.metaKey)
+      if (!isShortcut || isKeyEventInsideElement(event, 'a, dialog, [role=dialog]')) return
+      event.preventDefault()
+      event.stopPropagation()
+      run()
+    }
+    // It comes before the editor, which would insert a line.
+    addEventListener('keydown', onKeyDown, true)
+    return () => removeEventListener('keydown', onKeyDown, true)
+  })
   const show = () => {
     if (canShow) session.showFailure(counterexample)
     onShowCluster()

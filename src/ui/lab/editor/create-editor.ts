@@ -22,11 +22,14 @@ export function createEditor(host: HTMLElement, session: LabSession): EditorView
     history(),
     indentOnInput(),
     bracketMatching(),
-    EditorView.domEventHandlers({ beforeinput: typeOverSelection }),
+    EditorView.domEventHandlers({
+      beforeinput: typeOverSelection,
+      // The page opens a dropped file as a whole, so its text must not also be inserted.
+      drop: ({ dataTransfer }) => (dataTransfer?.files.length ?? 0) > 0,
+    }),
     highlightSpecialChars(),
     autocompletion({ override: [completeMember], icons: false }),
     keymap.of([
-      { key: 'Mod-Enter', run },
       { key: 'Mod-s', run },
       { key: 'Tab', run: acceptCompletion },
       indentWithTab,

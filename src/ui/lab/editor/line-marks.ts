@@ -1,6 +1,7 @@
 // What the editor shows on top of the code: the lines that ran, the line at fault, and breakpoints.
 
 import {
+  ChangeSet,
   EditorSelection,
   type EditorState,
   RangeSet,
@@ -51,11 +52,20 @@ const marks = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 })
 
-/** Returns the line at fault, wherever edits have moved it, or `null` if none is marked. */
-export function findFaultLine(state: EditorState): number | null {
-  for (const mark = state.field(marks).iter(); mark.value !== null; mark.next())
-    if (mark.value === FAULT) return state.doc.lineAt(mark.from).number
-  return null
+/** The text that was last marked, which is the one that runs, and the edits since. */
+const marked = StateField.define<{ readonly doc: Text; readonly edits: ChangeSet }>({
+  create: ({ doc }) => ({ doc, edits: ChangeSet.empty(doc.length) }),
+  update: ({ doc, edits }, { effects, changes, newDoc }) =>
+    effects.some((each) => each.is(setLineMarks))
+      ? { doc: newDoc, edits: ChangeSet.empty(newDoc.length) }
+      : { doc, edits: edits.compose(changes) },
+})
+
+/** Returns the number that a line of the running code has after the edits since. */
+export function findMovedLine(state: EditorState, line: number): number {
+  const { doc, edits } = state.field(marked)
+  const { from } = doc.line(Math.max(1, Math.min(line, doc.lines)))
+  return state.doc.lineAt(edits.mapPos(from, 1)).number
 }
 
 const BREAKPOINT = new (class extends GutterMarker {
@@ -109,6 +119,7 @@ const scrollWithinEditor = EditorView.scrollHandler.of((view, { from, to }, { y 
 /** Adds line numbers and marks. A click on a number, or F9, toggles a breakpoint. */
 export const LINE_MARKS = [
   marks,
+  marked,
   scrollWithinEditor,
   breakpoints,
   lineNumbers({ domEventHandlers: { click: (view, { from }) => toggleAt(view, from) } }),
