@@ -117,7 +117,10 @@ function Call({ call }: { readonly call: CallSummary }) {
     ),
     isMissing && t('The class has no method named {name}.', { name: handler }),
     resetsTimer && t('reset its timer'),
-    persists && t('saved to disk'),
+    persists &&
+      (call.changedAfterSave === undefined
+        ? t('saved to disk')
+        : t('saved to disk, and then changed {name}', { name: call.changedAfterSave })),
   ].filter((text) => text !== false)
   return (
     <>

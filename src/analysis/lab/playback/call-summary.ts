@@ -14,11 +14,14 @@ export interface CallSummary extends Omit<HandlerCall, 'start'>, Pick<CallInspec
   readonly isMissing: boolean
   readonly returned: HandlerResult['reply'] | boolean
   readonly persists: boolean
+  /** A persistent field that changed again after the last call of `persist`. */
+  readonly changedAfterSave: string | undefined
   readonly resetsTimer: boolean
   /** Whether it only keeps heartbeats going. */
   readonly isRoutine: boolean
 }
 
+const PERSISTENT_FIELDS = ['currentTerm', 'votedFor', 'log'] as const
 const HEARTBEAT_HANDLERS = ['onHeartbeatTimeout', 'onAppendEntries', 'onAppendEntriesReply']
 
 /** Summarizes a call, given the same server's call before it. Returns `null` if it ended in an error. */
@@ -48,6 +51,7 @@ export function summarizeCall(
     isMissing: result.isMissing,
     returned: reply ?? acceptsCommand,
     persists: saved !== null,
+    changedAfterSave: PERSISTENT_FIELDS.find((name) => saved && !dequal(saved[name], result.state[name])),
     resetsTimer: lines.timer !== undefined,
     isRoutine:
       HEARTBEAT_HANDLERS.includes(handler) &&

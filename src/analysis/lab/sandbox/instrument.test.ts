@@ -20,6 +20,7 @@ test.for([
   'switch (1) { case 1: const a = 2; out.push(a)\ndefault: out.push(3) }',
   'let a = 1, b = 2\n;[a, b] = [b, a] // swap\nout.push(a);out.push(b)',
   'class A {} class B extends A { #x = 1; constructor() { super(); out.push(this.#x) } } new B()',
+  'out.push(0 ??\n1, 0 ||\n(() => 2)(), 1\n? out.length\n: 4, 1 &&\n(0 ||\n5)); out.push.apply(out, 0 ||\n[6])',
   'out.push(f()); function f() { try { throw 1 } catch (e) { return e } finally { out.push(0) } }',
 ])('line tracking changes neither the behavior nor the lines of: %s', (original) => {
   const { source } = instrumentProgram(original)

@@ -20,6 +20,20 @@ test('reports exactly the lines that ran', async () => {
         continue // ran
         this.unused()
       }
+      if (this.id === 1 && // ran
+          this.peers.length > 1 && // ran
+          this.unused()) {
+        // A comment in a branch that is not taken.
+        this.unused()
+      }
+      const size = // ran
+        this.id === 2 // ran
+          ? this.unused()
+          : Math.max(1, // ran
+              2) // ran
+      while (Math.min(size, // ran
+          0)) // ran
+        this.unused()
       this.peers.slice(1).forEach(() => { // ran
         this.unused()
       })

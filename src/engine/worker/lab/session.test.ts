@@ -133,6 +133,17 @@ test('each call’s summary agrees with the states around it', async () => {
   )
 })
 
+test('a summary tells a vote that was saved from one that came after the save', async () => {
+  const summarizeVote = async (source: string) =>
+    (await open(source, scenarioOf(2))).after(2).program?.lastEvent.calls[0]
+  const vote = { handler: 'onRequestVote', persists: true }
+  expect(await summarizeVote(SOLUTION_PROGRAM)).toMatchObject({ ...vote, changedAfterSave: undefined })
+  expect(await summarizeVote(SOLUTION_PROGRAM.replace('this.persist() // the vote', ''))).toMatchObject({
+    ...vote,
+    changedAfterSave: 'votedFor',
+  })
+})
+
 describe('a stage’s scenario shows what the stage adds', () => {
   const logs = ({ servers }: Frame) => servers.map(({ tail }) => tail.join('')).join(' ')
   const play = (stage: number, ms: number) =>
