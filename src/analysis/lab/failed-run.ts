@@ -16,8 +16,8 @@ export interface LabTest {
   readonly play: (start: StartRun<LabRun>) => LabRun
   /** What the cluster then has to achieve. This also holds if some of the interventions are left out. */
   readonly expectGoal?: ((run: LabRun) => unknown) | undefined
-  /** Shows the harm to someone who plays on after a failure. Each time is in ms after that failure. */
-  readonly sequel?: readonly (readonly [number, Intervention])[]
+  /** By rule, what shows its harm to someone who plays on. Each time is in ms after the rule was broken. */
+  readonly sequels?: { readonly [Rule in LabFailureName]?: readonly (readonly [number, Intervention])[] }
 }
 
 /** A test that a program has failed. */
@@ -110,16 +110,19 @@ export function nameLabFailure(failure: LabFailure) {
   return failure.kind === 'stall' ? failure.stall : failure.rule
 }
 
+/** The name of a broken rule, a stall or a kind of error. */
+export type LabFailureName = ReturnType<typeof nameLabFailure>
+
 const TIMEOUT_STEP = millis(150)
 
 /**
  * Returns a setup that leads to the same failure, followed by the test's sequel. Its election timers expire soon after the
  * failure. A directed test sets them so long that the cluster could not be played on.
  */
-export function toPlayableSetup({ replay, position, test }: FailedLabRun): SimulationConfig {
-  const sequel =
-    test.sequel?.map(([ms, act]) => ({ at: micros(position.now + millis(ms)), skip: 0, act })) ?? []
-  const setup = { ...replay, script: [...replay.script, ...sequel] }
+export function toPlayableSetup({ replay, position, test, failure }: FailedLabRun): SimulationConfig {
+  const sequel = test.sequels?.[nameLabFailure(failure)] ?? []
+  const later = sequel.map(([ms, act]) => ({ at: micros(position.now + millis(ms)), skip: 0, act }))
+  const setup = { ...replay, script: [...replay.script, ...later] }
   const timeout = micros(TIMEOUT_STEP * (1 + Math.floor(position.now / TIMEOUT_STEP)))
   if (replay.settings.electionTimeoutMin <= timeout) return setup
   const timers = { electionTimeoutMin: timeout, electionTimeoutMax: micros(2 * timeout) }

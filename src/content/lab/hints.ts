@@ -1,10 +1,10 @@
 // A hint asks the question that leads to the mistake. The finding says what happened, and neither says what to write.
 
-import { type FailedLabRun, nameLabFailure } from '#analysis/lab/failed-run.ts'
+import { type FailedLabRun, type LabFailureName, nameLabFailure } from '#analysis/lab/failed-run.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 
-const HINTS: readonly (readonly [readonly ReturnType<typeof nameLabFailure>[], string])[] = [
+const HINTS: readonly (readonly [readonly LabFailureName[], string])[] = [
   [['TimeoutRaisesTerm'], t('How would the others tell this election from the one before it?')],
   [['TimeoutAsksForVotes'], t('Who has to hear about the election, and which term do they hear of?')],
   [
@@ -131,6 +131,7 @@ const HINTS: readonly (readonly [readonly ReturnType<typeof nameLabFailure>[], s
 export function findLabHint({ failure, test }: FailedLabRun): string | null {
   const name = nameLabFailure(failure)
   const hint = HINTS.find(([names]) => names.includes(name))?.[1] ?? null
-  const isAnsweredBySequel = name === 'CommitsOwnTerm' && test.sequel !== undefined
-  return hint !== null && isAnsweredBySequel ? joinSentences(hint, t('Press Play to find out.')) : hint
+  return hint !== null && test.sequels?.[name] !== undefined
+    ? joinSentences(hint, t('Press Play to find out.'))
+    : hint
 }

@@ -167,6 +167,14 @@ const REPAIR = [
   }),
 ]
 
+/** S5 needs two elections, because the first is in S1's term, in which the others have voted. */
+const FIGURE_8_D = [
+  [2, { kind: 'Crash', server: serverId(1) }],
+  [15, HEAL],
+  [20, timeOut(5)],
+  [55, timeOut(5)],
+] as const
+
 const KEEP_COMMITTED = [
   // These come first, because here a premature commit can be lost.
   ...[[1], [1, 2]].map(
@@ -181,13 +189,7 @@ const KEEP_COMMITTED = [
           expectRecovery(run)
         },
       ),
-      // Figure 8(d). S5's first election is in S1's term, in which the others have voted.
-      sequel: [
-        [2, { kind: 'Crash', server: serverId(1) }],
-        [15, HEAL],
-        [20, timeOut(5)],
-        [55, timeOut(5)],
-      ],
+      sequels: { CommitsOwnTerm: FIGURE_8_D },
     }),
   ),
   ...[1, 2, 3, 4].map((id) =>

@@ -70,7 +70,7 @@ export function listEarlierPrograms(id: string): { readonly source: string; read
   }
 }
 
-/** Like `saveProgram`, but keeps what was saved before as an earlier version. */
+/** Like `saveProgram`, but also stores what was saved before, as an earlier version. */
 export function replaceProgram(id: string, source: string): boolean {
   const old = loadProgram(id)
   const isSaved = saveProgram(id, source)
