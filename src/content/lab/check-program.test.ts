@@ -30,13 +30,21 @@ const LEGAL_CHOICES = [
       ].reduce((source, [from = '', to = '']) => edit(from, to, source), SOLUTION),
   ],
   [
+    'no-ops that have a name',
+    () =>
+      [
+        ['this.onHeartbeatTimeout() // to claim the term', "this.onCommand('NOOP')"],
+        ['].command)', "].command === 'NOOP' ? null : this.log[this.lastApplied].command)"],
+      ].reduce((source, [from = '', to = '']) => edit(from, to, source), SOLUTION),
+  ],
+  [
     'a top-level variable, and backing up at random',
     () =>
       `let votes\n${edit('this.nextIndex[peer]--', 'this.nextIndex[peer] = 1 + Math.floor(Math.random() * request.prevLogIndex)').replaceAll('this.votes', 'votes')}`,
   ],
 ] as const
 
-test.for(LEGAL_CHOICES.slice(0, byTestSize({ quick: 1, full: 3 })))(
+test.for(LEGAL_CHOICES.slice(0, byTestSize({ quick: 1, full: LEGAL_CHOICES.length })))(
   '%s passes every stage',
   async ([, write]) => {
     expect(await check(write())).toEqual({ passed: true, stage: 8, finding: null })

@@ -1,7 +1,6 @@
 // A trace shows neither timers nor disks, but the sandbox does. These rules test each call of a handler against the
 // parts of Figure 2 that the trace checker cannot see.
 
-import { dequal } from 'dequal'
 import type { PaperSection } from '#core/raft/model/paper-section.ts'
 import type { HandlerStep } from '../cluster/program-cluster.ts'
 import type { SentRequest } from '../sandbox/handler-call.ts'
@@ -117,16 +116,8 @@ function answersCommand({ handler, acceptsCommand, state, lines }: HandlerStep) 
 }
 
 /** Apply each entry once, in order. No-ops may be skipped. */
-function appliesNextEntry({ applies, before, state }: HandlerStep) {
-  let lastApplied: number = before.lastApplied
-  for (const { index, line } of applies) {
-    const skipsCommand = state.log
-      .slice(lastApplied + 1, index)
-      .some(({ command = null }) => command !== null)
-    if (index <= lastApplied || skipsCommand) return { line, index }
-    lastApplied = index
-  }
-  return null
+function appliesNextEntry({ applies }: HandlerStep) {
+  return applies.find(({ isNext }) => !isNext) ?? null
 }
 
 /** Apply an entry only once it is committed. */
@@ -135,8 +126,8 @@ function appliesCommittedEntry({ applies, state }: HandlerStep) {
 }
 
 /** Apply the command that the log holds at that index. */
-function appliesLoggedCommand({ applies, state }: HandlerStep) {
-  return applies.find(({ index, command }) => !dequal(command, state.log[index]?.command ?? null)) ?? null
+function appliesLoggedCommand({ applies }: HandlerStep) {
+  return applies.find(({ isLogged }) => !isLogged) ?? null
 }
 
 /**

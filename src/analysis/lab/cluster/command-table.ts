@@ -19,6 +19,11 @@ export class CommandTable {
     return text
   }
 
+  /** Whether a value came from `encode`. Any other is the program's own, such as a name for a no-op. */
+  has(value: unknown): boolean {
+    return this.contents.has(value)
+  }
+
   /** Returns the simulator's entry for a program's. A command that the program made up has no effect. */
   decode({ term, command = null }: ProgramEntry, index: number): LogEntry {
     const known = command === null ? NO_OP : this.contents.get(command)

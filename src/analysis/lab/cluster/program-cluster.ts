@@ -30,6 +30,13 @@ export interface HandlerStep extends HandlerResult {
   readonly before: Pick<Server, 'currentTerm' | 'role' | 'commitIndex' | 'lastApplied'>
   /** What the server would restart with after the call. */
   readonly disk: SavedState
+  /** What it passed to `apply`, and how that compares with its log. */
+  readonly applies: readonly (HandlerResult['applies'][number] & {
+    /** Whether the value is the entry's. For an entry that no client sent, `null` will do too. */
+    readonly isLogged: boolean
+    /** Whether the entry is the next to apply, leaving aside those that no client sent. */
+    readonly isNext: boolean
+  })[]
 }
 
 type Invocation = Omit<HandlerCall, 'server'>
@@ -70,12 +77,30 @@ export class ProgramCluster {
       message: input.kind === 'Message' ? input.message : null,
       before: { currentTerm, role, commitIndex, lastApplied },
       disk: disk ?? EMPTY_DISK,
+      applies: this.compareApplies(result, lastApplied),
     }
     this.copyState(server, step)
     updateTimers(server, step, context)
     this.sendMessages(server, step, invocation, context)
     applyEntries(server, step, context)
     return step
+  }
+
+  private compareApplies(
+    { applies, state: { log } }: HandlerResult,
+    lastApplied: number,
+  ): HandlerStep['applies'] {
+    return applies.map((applied, i) => {
+      const { index, command } = applied
+      const previous = applies[i - 1]?.index ?? lastApplied
+      const skipped = log.slice(previous + 1, index)
+      const logged = log[index]?.command
+      return {
+        ...applied,
+        isLogged: dequal(command, logged) || (command === null && !this.commands.has(logged)),
+        isNext: index > previous && !skipped.some((entry) => this.commands.has(entry.command)),
+      }
+    })
   }
 
   private chooseHandler(host: Host, input: ServerInput, { now }: RaftContext): Invocation | null {
@@ -172,11 +197,9 @@ export class ProgramCluster {
 
 /** The state machine takes only the log's next command, so that the picture never makes up for a wrong `apply`. */
 function applyEntries(server: Server, { applies, state: { log } }: HandlerStep, context: RaftContext): void {
-  for (const { index, command } of applies) {
-    const commands = log.slice(server.lastApplied + 1, index + 1).map((entry) => entry.command ?? null)
-    const isNext =
-      index < log.length && dequal(commands.pop(), command) && commands.every((skipped) => skipped === null)
-    while (isNext && server.lastApplied < index) applyNextEntry(server, context)
+  for (const { index, isLogged, isNext } of applies) {
+    if (!isLogged || !isNext || index >= log.length) return
+    while (server.lastApplied < index) applyNextEntry(server, context)
   }
 }
 
