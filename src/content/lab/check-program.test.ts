@@ -144,6 +144,13 @@ const BUGS = [
   [5, 'notReplicated', 'this.nextIndex[peer]--', 'return', 'onAppendEntriesReply'],
   [5, 'notReplicated', 'slice(prevLogIndex + 1)', 'slice(prevLogIndex + 1, 100)', 'onAppendEntriesReply'],
   [6, 'VotesForUpToDateLog', '&& isUpToDate', '', 'this.votedFor = candidateId'],
+  ...[
+    '100 * lastLogTerm + lastLogIndex >= 100 * ownTerm + this.lastIndex',
+    '(isUpToDate || [lastLogTerm, lastLogIndex] > [ownTerm, this.lastIndex])',
+  ].map(
+    (isUpToDate) =>
+      [6, 'VotesForUpToDateLog', '&& isUpToDate', `&& ${isUpToDate}`, 'this.votedFor = candidateId'] as const,
+  ),
   [6, 'CommitsOwnTerm', 'if (this.log[index].term !== this.currentTerm) return', '', 'this.commitIndex ='],
   [7, 'SavesBeforeSending', 'this.persist() // the vote', '', 'this.votedFor = candidateId'],
   [7, 'SavesCountedEntries', 'this.persist() // the entries', '', 'this.log.push(entry)'],

@@ -199,6 +199,16 @@ const KEEP_COMMITTED = [
       (run) => act(run, timeOut(id)),
     ),
   ),
+  // These defeat comparisons that join the term and the index into one number or string.
+  ...[
+    { behind: repeat(105, 1), ahead: [1, 2] },
+    { behind: repeat(9, 1), ahead: repeat(10, 1) },
+    { behind: [1, 9], ahead: [1, 10] },
+  ].map(({ behind, ahead }) =>
+    directedTest(t('Servers with different logs vote'), [behind, ahead, ahead], (run) =>
+      act(run, timeOut(1)),
+    ),
+  ),
 ]
 
 const CRASH = [
