@@ -38,10 +38,15 @@ export function estimateLabelWidth(text: string, fontSize: number): number {
 /** Shortens a label with an ellipsis until it fits into `maxWidth` CSS pixels. */
 export function truncateLabel(text: string, fontSize: number, maxWidth: number): string {
   const fits = (candidate: string) => estimateLabelWidth(candidate, fontSize) <= maxWidth + 0.01
-  if (fits(text)) return text
-  const kept = [...text]
-  while (kept.length > 0 && !fits(`${kept.join('')}…`)) kept.pop()
-  return `${kept.join('')}…`
+  // The text can come from a trace or a program, so only as much of it is measured as there is room for.
+  let prefix = ''
+  let shortened = '…'
+  for (const letter of text) {
+    prefix += letter
+    if (!fits(prefix)) return shortened
+    if (fits(`${prefix}…`)) shortened = `${prefix}…`
+  }
+  return text
 }
 
 /** The outline of a leader's crown, which is 26 units wide and 16 high. */
