@@ -21,6 +21,8 @@ const HIDDEN_SLIDE = ['.slides > section', '.slides > section > section']
 class RaftScenario extends HTMLElement {
   static readonly observedAttributes = ['src', ...OPTIONS]
   private frame: HTMLIFrameElement | null = null
+  /** Until the iframe is heard from, it may still be blank, and posting to it would log a warning. */
+  private hasFrameStarted = false
   private lastId = 0
 
   connectedCallback(): void {
@@ -74,7 +76,7 @@ class RaftScenario extends HTMLElement {
         resolve(event.detail)
       }
       this.addEventListener('state', onState)
-      // The iframe drops commands until it has started, so repeat the request once it has.
+      // Commands are dropped until the iframe has started, so repeat the request once it has.
       for (const type of LOAD_EVENTS) this.addEventListener(type, request)
       request()
     })
@@ -91,6 +93,7 @@ class RaftScenario extends HTMLElement {
     else frame.style.height = '100%'
     this.frame?.remove()
     this.frame = frame
+    this.hasFrameStarted = false
     this.append(frame)
   }
 
@@ -111,6 +114,7 @@ class RaftScenario extends HTMLElement {
   }
 
   private sendCommand(type: string, payload: Readonly<Record<string, unknown>> = {}): void {
+    if (!this.hasFrameStarted) return
     this.frame?.contentWindow?.postMessage({ ...payload, whitewater: type }, SCRIPT_URL.origin)
   }
 
@@ -125,6 +129,7 @@ class RaftScenario extends HTMLElement {
   /** Dispatches messages from the iframe as DOM events on this element. */
   private readonly onMessage = ({ source, origin, data }: MessageEvent): void => {
     if (source !== this.frame?.contentWindow || origin !== SCRIPT_URL.origin) return
+    this.hasFrameStarted = true
     const { whitewater: type, ...detail } = data ?? {}
     if (type === 'listening') return this.notifyIfSlideVisible()
     if (typeof type === 'string') this.dispatchEvent(new CustomEvent(type, { detail }))
