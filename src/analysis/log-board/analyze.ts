@@ -1,4 +1,5 @@
 import {
+  commonPrefixLength,
   findLogBoardCommit,
   getLogBoardNumbering,
   type LogBasedElectionResult,
@@ -12,7 +13,6 @@ import {
   type MajorityPrefix,
 } from './claims.ts'
 import {
-  commonPrefixLength,
   findLeaderHistoryProducingLogs,
   type LeaderTermHistory,
   MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS,

@@ -119,3 +119,10 @@ export function predictElectionsFromLogs(board: LogBoardState): readonly LogBase
     return { server: serverId(candidate + 1), up, wins, voters, newer }
   })
 }
+
+/** Returns the number of leading entries that two logs, given as lists of terms, have in common. */
+export function commonPrefixLength(a: readonly Term[], b: readonly Term[]): number {
+  let length = 0
+  while (length < a.length && length < b.length && a[length] === b[length]) length++
+  return length
+}

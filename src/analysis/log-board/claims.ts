@@ -2,6 +2,7 @@
 
 import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 import {
+  commonPrefixLength,
   findLogBoardCommit,
   findLogBoardLeader,
   getLogEnd,
@@ -9,12 +10,7 @@ import {
   type LogBoardCell,
   type LogBoardState,
 } from './board.ts'
-import {
-  commonPrefixLength,
-  findLeaderHistoryProducingLogs,
-  type HistoryConstraints,
-  type LeaderTermHistory,
-} from './history.ts'
+import { findLeaderHistoryProducingLogs, type HistoryConstraints, type LeaderTermHistory } from './history.ts'
 import { couldHaveVotedFor } from './votes.ts'
 
 /**

@@ -2,12 +2,12 @@ import { type Micros, type ServerId, serverId, type Term } from '#core/base/ids.
 import type { SimulationConfig } from '#core/simulation/script.ts'
 import type { LogBoardCell, LogBoardState } from './board.ts'
 import {
+  commonPrefixLength,
   getLogEnd,
   isLogEndUpToDate,
   type LogBasedElectionResult,
   predictElectionsFromLogs,
 } from './board.ts'
-import { commonPrefixLength } from './history.ts'
 import { ScriptedCluster } from './scripted-cluster.ts'
 
 /** A possible election whose winner lacks a given log entry and would therefore overwrite it. */

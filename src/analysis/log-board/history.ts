@@ -1,5 +1,11 @@
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
-import { findLogBoardLeader, isLogEndUpToDate, type LogBoardState, type LogEndPosition } from './board.ts'
+import {
+  commonPrefixLength,
+  findLogBoardLeader,
+  isLogEndUpToDate,
+  type LogBoardState,
+  type LogEndPosition,
+} from './board.ts'
 import {
   couldHaveBeenCandidate,
   couldHaveVotedFor,
@@ -373,13 +379,6 @@ function* combinations<T>(choices: readonly (readonly T[])[]): Generator<readonl
   const [first, ...rest] = choices
   if (first === undefined) return yield []
   for (const others of combinations(rest)) for (const choice of first) yield [choice, ...others]
-}
-
-/** Returns the number of leading entries that two logs, given as lists of terms, have in common. */
-export function commonPrefixLength(a: readonly Term[], b: readonly Term[]): number {
-  let length = 0
-  while (length < a.length && length < b.length && a[length] === b[length]) length++
-  return length
 }
 
 /**

@@ -2,8 +2,7 @@
 // qualifies, and grading a class regenerates thousands of questions, so the search works on bare logs.
 
 import { serverId, type Term, term } from '#core/base/ids.ts'
-import { getLogEnd, isLogEndUpToDate } from '../log-board/board.ts'
-import { commonPrefixLength } from '../log-board/history.ts'
+import { commonPrefixLength, getLogEnd, isLogEndUpToDate } from '../log-board/board.ts'
 import type { RandomChoices } from './clusters.ts'
 import type { PracticeCluster } from './question.ts'
 

@@ -12,6 +12,7 @@ import {
   scriptItemAtMs,
 } from '#core/scenario/script-builders.ts'
 import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
+import { type BuiltInExperimentId, EXPERIMENT_TITLES } from '../lectures/experiment-titles.ts'
 
 /** An experiment that ships with Whitewater. Its title, labels and scenario are stored in English (see stored-text.ts). */
 export interface BuiltInExperiment extends ExperimentDefinition {
@@ -20,6 +21,8 @@ export interface BuiltInExperiment extends ExperimentDefinition {
   /** What the results show, as long as the experiment is not edited. The tests check each claim. */
   readonly finding: string
 }
+
+const named = (id: BuiltInExperimentId) => ({ id, title: EXPERIMENT_TITLES[id] })
 
 const FIVE_EMPTY_LOGS = ['', '', '', '', '']
 
@@ -144,8 +147,7 @@ const DIVERGED_LOGS = [`1${'3'.repeat(10)}`, `1${'3'.repeat(10)}`, `1${'2'.repea
 /** The experiment that the Experiments page opens with. */
 export const DEFAULT_EXPERIMENT: BuiltInExperiment = {
   ...FAILOVER,
-  id: 'random-timeouts',
-  title: msg('Why are election timeouts random?'),
+  ...named('random-timeouts'),
   finding: t(
     'With a narrow timeout range, servers time out at nearly the same time and split the vote, often many times in a row.',
   ),
@@ -157,8 +159,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
   DEFAULT_EXPERIMENT,
   {
     ...FAILOVER,
-    id: 'figure-16',
-    title: msg('Figure 16: replacing a crashed leader'),
+    ...named('figure-16'),
     finding: t(
       'More randomness resolves split votes sooner, and shorter timeouts let followers detect the crash sooner.',
     ),
@@ -169,8 +170,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
   },
   {
     ...SHORT_RUNS,
-    id: 'cluster-size',
-    title: msg('Three, five, seven or nine servers?'),
+    ...named('cluster-size'),
     finding: t(
       'The leader waits only for a majority, so on this uniform network, adding servers barely increases command latency.',
     ),
@@ -180,8 +180,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
   },
   {
     ...SHORT_RUNS,
-    id: 'message-loss',
-    title: msg('How much message loss can Raft take?'),
+    ...named('message-loss'),
     finding: t('As more messages are lost, more commands fail to complete within the client’s timeout.'),
     scenario: STEADY_COMMANDS,
     metric: 'commands-answered',
@@ -192,8 +191,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
   },
   {
     ...SHORT_RUNS,
-    id: 'pre-vote',
-    title: msg('What does PreVote do on a flaky link?'),
+    ...named('pre-vote'),
     finding: t(
       'Without PreVote, a follower that misses heartbeats but can still send messages deposes healthy leaders again and again.',
     ),
@@ -207,8 +205,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
   },
   {
     ...SHORT_RUNS,
-    id: 'back-off',
-    title: msg('Back off by entry or by term?'),
+    ...named('back-off'),
     finding: t(
       'Repairing a log with ten conflicting entries takes one round trip per entry, unless the leader skips all of a term’s entries at once.',
     ),
@@ -221,8 +218,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
   },
   {
     ...HEAVY_LOAD,
-    id: 'batching',
-    title: msg('How many messages does batching save?'),
+    ...named('batching'),
     finding: t(
       'Batching and pipelining each save messages under this load, and together they halve the message count.',
     ),
@@ -230,8 +226,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
   },
   {
     ...HEAVY_LOAD,
-    id: 'pipelining',
-    title: msg('How much time does pipelining save?'),
+    ...named('pipelining'),
     finding: t(
       'Under this load, one AppendEntries per round trip is not enough. Pipelining keeps commands from queuing, while batching adds a delay of its own.',
     ),
@@ -239,8 +234,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
   },
   {
     ...SHORT_RUNS,
-    id: 'leader-placement',
-    title: msg('Which region should the leader be in?'),
+    ...named('leader-placement'),
     finding: t(
       'With three servers, a command needs one round trip between the client and the leader, and another between the leader and its nearest follower.',
     ),

@@ -1,8 +1,10 @@
 // The messages of the worker that runs a learner's program. Each worker gets one job, and is then terminated.
 
+import type { ProgramView } from '#analysis/lab/playback/program-playback.ts'
 import type { LabTestId, LabVerdict } from '#content/lab/check-program.ts'
 import type { LabFinding } from '#content/lab/findings.ts'
 import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { Frame } from './protocol.ts'
 
 /** What to do with the program in `source`. */
 export type LabJob = {
@@ -31,3 +33,6 @@ export type LabJobReport =
   | { readonly kind: 'verdict'; readonly verdict: LabVerdict }
   | { readonly kind: 'counterexample'; readonly counterexample: LabCounterexample }
   | { readonly kind: 'alive' | 'done' }
+
+/** Returns what a frame shows of the learner's program, or `undefined` if there is no frame or no program. */
+export const getProgramView = (frame: Frame | null) => frame?.program as ProgramView | undefined

@@ -4,7 +4,6 @@ import type { ClusterQuestion, ClusterQuestionAnswer } from '#analysis/ask/ask.t
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import type { CausalEvent } from '#analysis/causes/causal-events.ts'
 import type { RunDifferences } from '#analysis/compare/run-diff.ts'
-import type { ProgramView } from '#analysis/lab/playback/program-playback.ts'
 import type { SafetyCheckSummary } from '#analysis/queries/safety.ts'
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '#core/base/ids.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
@@ -202,8 +201,8 @@ export interface Frame {
   readonly violation: SafetyViolation | null
   readonly safety: SafetyCheckSummary
   readonly recordDelta: RunRecordsDelta
-  /** Set if the servers run a learner's program. */
-  readonly program?: ProgramView
+  /** Set if the servers run a learner's program. Build Raft defines its contents. */
+  readonly program?: object
 }
 
 /** A server as it was just before its election timer was fired. */

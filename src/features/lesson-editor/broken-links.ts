@@ -1,4 +1,4 @@
-import { findBuiltInExperiment } from '#content/experiments/built-in.ts'
+import { isBuiltInExperimentId } from '#content/lectures/experiment-titles.ts'
 import { findReadyLecture } from '#content/lectures/ready-lectures.ts'
 import type { LessonMistake } from '#content/lessons/markdown/lesson-file.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -44,6 +44,6 @@ function findLinkNotice(address: string): string | null {
   }
   if (route.kind === 'talk') return findReadyLecture(route.source) === undefined ? null : ''
   if (route.kind === 'experiments' && route.source !== null && route.source !== OPEN_SCENARIO_SOURCE)
-    return findBuiltInExperiment(route.source) === undefined ? null : ''
+    return isBuiltInExperimentId(route.source) ? '' : null
   return route.kind === 'unknown' ? null : ''
 }

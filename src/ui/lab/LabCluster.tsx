@@ -3,6 +3,7 @@ import { type CSSProperties, type Ref, useRef, useState } from 'react'
 import { LAB_STAGE } from '#analysis/lab/checks/stage.ts'
 import { formatNodeName, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
+import { getProgramView } from '#engine/protocol/lab-protocol.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { ActionBar } from '../cluster/actions/ActionBar.tsx'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
@@ -67,7 +68,7 @@ function Logs() {
   // The font size depends on the size of the window.
   useElementSize(box, {})
   const minFontSize = useUiState(isPresenting) ? presentationMinFontSize() : undefined
-  const hasIndexes = useRunState(({ frame }) => frame?.program?.hasIndexes === true)
+  const hasIndexes = useRunState(({ frame }) => getProgramView(frame)?.hasIndexes === true)
   return (
     <div className="workbench-logs" ref={box}>
       <PanelErrorBoundary name={t('The log view')}>
@@ -83,9 +84,9 @@ function Variables() {
   const id = useRunState(({ selection, frame }) =>
     selection?.kind === 'server'
       ? selection.server
-      : (frame?.program?.error?.call.server ?? call?.server ?? 1),
+      : (getProgramView(frame)?.error?.call.server ?? call?.server ?? 1),
   )
-  const fields = useThrottledRunState(({ frame }) => frame?.program?.fields[id - 1]) ?? []
+  const fields = useThrottledRunState(({ frame }) => getProgramView(frame)?.fields[id - 1]) ?? []
   const isChanged = (name: string) =>
     call?.server === id &&
     call.changes.some((change) => change.name === name || change.name.startsWith(`${name}[`))

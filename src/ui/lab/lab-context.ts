@@ -2,6 +2,7 @@ import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
 import type { ProgramEvent } from '#analysis/lab/playback/program-playback.ts'
 import type { LabCounterexample } from '#engine/protocol/lab-protocol.ts'
+import { getProgramView } from '#engine/protocol/lab-protocol.ts'
 import type { LabSession, LabState } from '#services/lab/lab-session.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useDeep } from '../hooks/use-deep.ts'
@@ -27,8 +28,8 @@ export function useShownEvent(): ProgramEvent | null {
   const run = useRun()
   return useRunState(
     useDeep(({ frame, playing }) =>
-      frame?.program && run.isCurrentFrame(frame)
-        ? frame.program[playing ? 'lastNotableEvent' : 'lastEvent']
+      frame !== null && run.isCurrentFrame(frame)
+        ? (getProgramView(frame)?.[playing ? 'lastNotableEvent' : 'lastEvent'] ?? null)
         : null,
     ),
   )
@@ -38,7 +39,9 @@ export function useShownEvent(): ProgramEvent | null {
 export function useProgramError() {
   const run = useRun()
   return useRunState(
-    useDeep(({ frame }) => (frame?.program && run.isCurrentFrame(frame) ? frame.program.error : null)),
+    useDeep(({ frame }) =>
+      frame !== null && run.isCurrentFrame(frame) ? (getProgramView(frame)?.error ?? null) : null,
+    ),
   )
 }
 

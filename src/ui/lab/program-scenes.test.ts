@@ -4,6 +4,7 @@ import { LAB_STAGES } from '#content/lab/stages.ts'
 import { millis } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
+import { getProgramView } from '#engine/protocol/lab-protocol.ts'
 import { ProgramWorkerSession } from '#engine/worker/lab/session.ts'
 import { buildLogsScene } from '../cluster/logs/scene/logs-scene.ts'
 import { buildRingScene } from '../cluster/stage/scene/ring-scene.ts'
@@ -41,7 +42,7 @@ test.for(SEEDS)('the picture can draw states that Raft never reaches (seed %i)',
   const { scenario } = LAB_STAGES[3 + (seed % 5)] ?? expect.unreachable()
   const size = { width: 420, height: 400 }
   for (const moment of playMoments({ ...scenario, seed }, { session, stepMs: 270, until: millis(800) })) {
-    expect(moment.frame.program?.error).toBeNull()
+    expect(getProgramView(moment.frame)?.error).toBeNull()
     expect(buildLogsScene(moment, { ...size, hasIndexMarkers: true }).rows).toHaveLength(scenario.servers)
     expect(buildRingScene(moment, { ...size, minFontSize: 12, showsLogs: true }).servers).toHaveLength(
       scenario.servers,

@@ -1,6 +1,6 @@
 import { analyzeLogBoard } from '../analyze.ts'
 import type { LogBoardState } from '../board.ts'
-import { commonPrefixLength } from '../history.ts'
+import { commonPrefixLength } from '../board.ts'
 import { runRandomRaftModel } from '../random-model.ts'
 import { serializeLogBoardState } from './boards.ts'
 

@@ -6,6 +6,7 @@ import { millis, serverId } from '#core/base/ids.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import type { LabCounterexample } from '../../protocol/lab-protocol.ts'
+import { getProgramView } from '../../protocol/lab-protocol.ts'
 import type { Frame, Position } from '../../protocol/protocol.ts'
 import { runLabJob } from './jobs.ts'
 import { ProgramWorkerSession } from './session.ts'
@@ -66,10 +67,10 @@ test('an exception ends the run at its line, and an edit that avoids it lets the
     end: {},
     program: { error: { line: 2, call: { handler: 'onCommand' } } },
   })
-  expect(run.at(900).program?.error?.inspection?.output).toEqual(['lost'])
-  expect(run.at(900).program?.fields[2]).toContainEqual({ name: 'role', value: "'lost'" })
-  expect(run.at(900).program?.fields[2]).toContainEqual({ name: 'log.length', value: '2' })
-  expect(run.at(200).program?.error).toBeNull()
+  expect(getProgramView(run.at(900))?.error?.inspection?.output).toEqual(['lost'])
+  expect(getProgramView(run.at(900))?.fields[2]).toContainEqual({ name: 'role', value: "'lost'" })
+  expect(getProgramView(run.at(900))?.fields[2]).toContainEqual({ name: 'log.length', value: '2' })
+  expect(getProgramView(run.at(200))?.error).toBeNull()
   run.session.load({ scenario: scenarioOf(2), epoch: 2 })
   expect(run.at(900)).toMatchObject({ end: null, program: { error: null } })
 })
@@ -84,11 +85,15 @@ test('a state machine shows no command that the program did not pass to it', asy
 
 test('output from onStart appears before the first event', async () => {
   const run = await open('class Raft extends Server { onStart() { console.log(this.id) } }', scenarioOf(1))
-  expect(run.after(0).program?.lastEvent.calls.flatMap(({ output }) => output)).toEqual(['1', '2', '3'])
+  expect(getProgramView(run.after(0))?.lastEvent.calls.flatMap(({ output }) => output)).toEqual([
+    '1',
+    '2',
+    '3',
+  ])
 })
 
 test('a program that does not compile has its error from the start', async () => {
-  expect((await open('\nclass {', FRESH_SCENARIO)).at(0).program?.error).toMatchObject({
+  expect(getProgramView((await open('\nclass {', FRESH_SCENARIO)).at(0))?.error).toMatchObject({
     fault: { kind: 'syntax' },
     line: 2,
   })
@@ -110,7 +115,7 @@ test('each call’s summary agrees with the states around it', async () => {
   const seen = new Set<string>()
   for (let events = 1; events < 150; events++) {
     const [before, after] = [run.after(events - 1), run.after(events)]
-    const call = after.program?.lastEvent?.calls[0]
+    const call = getProgramView(after)?.lastEvent?.calls[0]
     if (call === undefined) continue
     const read = ({ servers }: Frame): Record<string, unknown> => {
       const server = servers[call.server - 1] ?? expect.unreachable()
@@ -135,7 +140,7 @@ test('each call’s summary agrees with the states around it', async () => {
 
 test('a summary tells a vote that was saved from one that came after the save', async () => {
   const summarizeVote = async (source: string) =>
-    (await open(source, scenarioOf(2))).after(2).program?.lastEvent.calls[0]
+    getProgramView((await open(source, scenarioOf(2))).after(2))?.lastEvent.calls[0]
   const vote = { handler: 'onRequestVote', persists: true }
   expect(await summarizeVote(SOLUTION_PROGRAM)).toMatchObject({ ...vote, changedAfterSave: undefined })
   expect(await summarizeVote(SOLUTION_PROGRAM.replace('this.persist() // the vote', ''))).toMatchObject({
@@ -189,7 +194,7 @@ test.for(BUGGY_PROGRAMS)(
     expect(hint).toContain('?')
     const scenario = { ...FRESH_SCENARIO, ...setup }
     expect(await decodeScenarioLink(await encodeScenarioLink(scenario, null))).toMatchObject({ scenario })
-    const call = (await open(source, scenario)).after(events).program?.lastEvent?.calls[0]
+    const call = getProgramView((await open(source, scenario)).after(events))?.lastEvent?.calls[0]
     expect(call?.ran.map(({ first }) => first)).toContain(finding.line)
     expect(finding.sentence).toContain(`S${call?.server}`)
   },
