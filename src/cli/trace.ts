@@ -2,23 +2,23 @@
 
 import { createReadStream, existsSync, readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import { parseTraceMapping, type TraceMapping } from '#analysis/trace/normalize/conventions.ts'
-import { locateTraceLine, type ParsedTrace, TraceParser } from '#analysis/trace/parsing/parser.ts'
-import { readTraceFiles } from '#analysis/trace/parsing/read-files.ts'
+import { escapeControlChars } from '#core/base/visible.ts'
+import { parseTraceMapping, type TraceMapping } from '#features/trace/model/normalize/conventions.ts'
+import { locateTraceLine, type ParsedTrace, TraceParser } from '#features/trace/model/parsing/parser.ts'
+import { readTraceFiles } from '#features/trace/model/parsing/read-files.ts'
 import {
   buildTraceReport,
   type ReportedTraceProblem,
   type TraceProblemSummary,
   type TraceReport,
-} from '#content/narration/trace/report.ts'
-import type { ReportedProgress } from '#content/narration/trace/run-progress.ts'
+} from '#features/trace/model/text/report.ts'
+import type { ReportedProgress } from '#features/trace/model/text/run-progress.ts'
 import {
   describeTraceConventions,
   formatTraceLines,
   getTraceOutcome,
   TRACE_OUTCOME_TEXT,
-} from '#content/narration/trace/summary.ts'
-import { escapeControlChars } from '#core/base/visible.ts'
+} from '#features/trace/model/text/summary.ts'
 import { formatCount, messageOf, printError, printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: trace FILE... [--merge] [--mapping FILE] [--json]

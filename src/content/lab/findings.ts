@@ -3,7 +3,7 @@ import type { LabFailure, LabStall } from '#analysis/lab/lab-run.ts'
 import { formatNodeName, serverId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { describeTraceFinding } from '../narration/trace/report.ts'
+import { describeTraceFinding } from '#features/trace/model/text/report.ts'
 import { describeProgramFault } from './faults.ts'
 
 /** What is wrong with a learner's program. */

@@ -1,6 +1,5 @@
 import { useMemo } from 'react'
 import { RULE_IDS, RULE_TEXT } from '#content/algorithm/rule-text.ts'
-import { formatTraceLines } from '#content/narration/trace/summary.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import { seekToEvent } from '#services/actions/playback.ts'
@@ -9,6 +8,7 @@ import type { RuleResult } from '#ui/cluster/algorithm/RuleRow.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
 import { PaperSectionLink } from '#ui/components/rich-text.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
+import { formatTraceLines } from './model/text/summary.ts'
 import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
 
 /** The rules of basic Raft. A trace does not say which extensions its program implements. */

@@ -1,12 +1,11 @@
 import { useEffect, useRef } from 'react'
-import type { TraceProblemSummary } from '#content/narration/trace/report.ts'
-import { formatTraceLines } from '#content/narration/trace/summary.ts'
 import { MAX_SERVERS } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
-
 import { PaperSectionLink } from '#ui/components/rich-text.tsx'
+import type { TraceProblemSummary } from './model/text/report.ts'
+import { formatTraceLines } from './model/text/summary.ts'
 import { saveTraceReport } from './report/html-report.tsx'
 import {
   formatTraceSize,

@@ -1,21 +1,17 @@
 import { type ReactNode, useRef, useState } from 'react'
-import {
-  parseTraceMapping,
-  TRACE_CONVENTION_CHOICES,
-  TRACE_NAME_CHOICES,
-  type TraceMapping,
-} from '#analysis/trace/normalize/conventions.ts'
-import {
-  formatTraceConvention,
-  formatTraceLines,
-  TRACE_CONVENTION_LABELS,
-} from '#content/narration/trace/summary.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { downloadFile } from '#services/persistence/files.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
+import {
+  parseTraceMapping,
+  TRACE_CONVENTION_CHOICES,
+  TRACE_NAME_CHOICES,
+  type TraceMapping,
+} from './model/normalize/conventions.ts'
+import { formatTraceConvention, formatTraceLines, TRACE_CONVENTION_LABELS } from './model/text/summary.ts'
 import { type LoadedTrace, startTraceCheck } from './state/trace-check.ts'
 import type { TraceCheckResult } from './worker/protocol.ts'
 import '#ui/components/field.css'

@@ -2,8 +2,6 @@
 
 import { renderToStaticMarkup } from 'react-dom/server'
 import { afterEach, expect, test } from 'vitest'
-import { TraceReplay } from '#analysis/trace/replay/replay.ts'
-import { InMemoryTraceWriter, parseTraceLines } from '#analysis/trace/testing/helpers.ts'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { describeMessageContents } from '#content/narration/messages.ts'
 import { formatSentenceParts } from '#content/narration/sentence.ts'
@@ -21,6 +19,8 @@ import { PAGE_LOG_WINDOW } from '#ui/cluster/logs/testing/logs-runs.ts'
 import { RingDrawing } from '#ui/cluster/stage/drawing/RingDrawing.tsx'
 import { buildRingScene } from '#ui/cluster/stage/scene/ring-scene.ts'
 import { getLibraryScenario } from '#ui/cluster/stage/testing/ring-runs.ts'
+import { TraceReplay } from './model/replay/replay.ts'
+import { InMemoryTraceWriter, parseTraceLines } from './model/testing/helpers.ts'
 import { TraceReplaySession } from './worker/replay-session.ts'
 import { TraceLineStore } from './worker/trace-file.ts'
 

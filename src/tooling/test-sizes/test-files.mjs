@@ -16,9 +16,9 @@ export const LONG_TEST_PARTS = {
   'log-board': 'src/analysis/log-board/',
   episodes: 'src/analysis/episodes/',
   schedule: 'src/engine/client/schedule/',
-  traces: 'src/analysis/trace/correct-runs.',
-  mutants: 'src/analysis/trace/mutants.',
-  snippets: 'src/analysis/trace/snippets.',
+  traces: 'src/features/trace/model/correct-runs.',
+  mutants: 'src/features/trace/model/mutants.',
+  snippets: 'src/features/trace/model/snippets.',
   captions: 'src/ui/cluster/caption/',
   verdicts: 'src/ui/cluster/stage/',
 }

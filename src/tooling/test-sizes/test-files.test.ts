@@ -24,6 +24,6 @@ test('the weekly workflow runs every part', () => {
 
 test('a file runs at a larger size only if it declares that size', () => {
   expect(listTestFilesWithSize('full')).toContain('src/core/check/properties.test.ts')
-  expect(listTestFilesWithSize('full')).not.toContain('src/analysis/trace/snippets.test.ts')
-  expect(listTestFilesWithSize('long')).toContain('src/analysis/trace/snippets.test.ts')
+  expect(listTestFilesWithSize('full')).not.toContain('src/features/trace/model/snippets.test.ts')
+  expect(listTestFilesWithSize('long')).toContain('src/features/trace/model/snippets.test.ts')
 })

@@ -1,11 +1,11 @@
 // Applies the trace checker to a run of a learner's program, and follows a finding back to a line of that program.
 
-import { checkTrace } from '../../trace/checks/checker.ts'
-import type { TraceFinding, TraceRuleId } from '../../trace/checks/finding.ts'
-import { TRACE_RULES } from '../../trace/checks/rules/rules.ts'
-import { DEFAULT_TRACE_CONVENTIONS } from '../../trace/normalize/conventions.ts'
-import { type ParsedTrace, TraceParser } from '../../trace/parsing/parser.ts'
-import type { TraceOutputLine } from '../../trace/writing/trace-writer.ts'
+import { checkTrace } from '#features/trace/model/checks/checker.ts'
+import type { TraceFinding, TraceRuleId } from '#features/trace/model/checks/finding.ts'
+import { TRACE_RULES } from '#features/trace/model/checks/rules/rules.ts'
+import { DEFAULT_TRACE_CONVENTIONS } from '#features/trace/model/normalize/conventions.ts'
+import { type ParsedTrace, TraceParser } from '#features/trace/model/parsing/parser.ts'
+import type { TraceOutputLine } from '#features/trace/model/writing/trace-writer.ts'
 import type { HandlerStep } from '../cluster/program-cluster.ts'
 import type { LineEffect } from '../sandbox/handler-call.ts'
 import { LAB_STAGE } from './stage.ts'

@@ -1,4 +1,4 @@
-import { locateTraceLine } from '#analysis/trace/parsing/parser.ts'
+import { locateTraceLine } from '../model/parsing/parser.ts'
 import type { TraceCheckResult } from '../worker/protocol.ts'
 import { TraceLines } from './TraceLines.tsx'
 

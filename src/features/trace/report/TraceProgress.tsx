@@ -1,7 +1,7 @@
 import { Fragment, type ReactNode } from 'react'
-import { formatTraceLines } from '#content/narration/trace/summary.ts'
 import { t } from '#core/i18n/translate.ts'
 import { tRich } from '#ui/components/rich-message.ts'
+import { formatTraceLines } from '../model/text/summary.ts'
 import type { SeekableLineNote, TraceCheckResult } from '../worker/protocol.ts'
 
 interface Props {

@@ -1,8 +1,8 @@
 import { CircleCheck } from 'lucide-react'
-import { formatRuleNames } from '#content/narration/trace/not-checked.ts'
-import { formatTraceLines, getTraceOutcome, TRACE_OUTCOME_TEXT } from '#content/narration/trace/summary.ts'
 import { t } from '#core/i18n/translate.ts'
 import { tRich } from '#ui/components/rich-message.ts'
+import { formatRuleNames } from '../model/text/not-checked.ts'
+import { formatTraceLines, getTraceOutcome, TRACE_OUTCOME_TEXT } from '../model/text/summary.ts'
 
 import type { TraceCheckResult } from '../worker/protocol.ts'
 

@@ -1,8 +1,8 @@
 import type { CausalEvent } from '#analysis/causes/causal-events.ts'
-import type { TraceEvent } from '#analysis/trace/event.ts'
-import { isReplyMessage } from '#analysis/trace/parsed-line.ts'
-import { deriveReplayFacts } from '#analysis/trace/replay/facts.ts'
-import type { TraceReplay } from '#analysis/trace/replay/replay.ts'
+import type { TraceEvent } from '../model/event.ts'
+import { isReplyMessage } from '../model/parsed-line.ts'
+import { deriveReplayFacts } from '../model/replay/facts.ts'
+import type { TraceReplay } from '../model/replay/replay.ts'
 
 const MAX_CRASHES = 6
 

@@ -1,4 +1,3 @@
-import { TraceWriter } from '#analysis/trace/writing/trace-writer.ts'
 import { millis } from '#core/base/ids.ts'
 import {
   buildPutCommand,
@@ -13,6 +12,7 @@ import {
 } from '#core/scenario/script-builders.ts'
 import { advanceWorldTo } from '#core/simulation/position.ts'
 import { World } from '#core/simulation/world.ts'
+import { TraceWriter } from '../model/writing/trace-writer.ts'
 
 /**
  * The scenario behind the example trace: S3 lacks an entry but is elected, because voters do not compare

@@ -1,6 +1,6 @@
-import { TraceReplay } from '#analysis/trace/replay/replay.ts'
 import { MAX_SERVERS } from '#core/base/ids.ts'
 import { createWorkerRequestHandler } from '#engine/worker/dispatcher.ts'
+import { TraceReplay } from '../model/replay/replay.ts'
 import { generateExampleTrace } from './example-trace.ts'
 import type { TraceWorkerRequest, TraceWorkerResponse } from './protocol.ts'
 import { TraceReplaySession } from './replay-session.ts'

@@ -1,14 +1,10 @@
-import type { TraceMapping } from '#analysis/trace/normalize/conventions.ts'
-import type { ParsedTrace } from '#analysis/trace/parsing/parser.ts'
-import type {
-  ReportedTraceProblem,
-  TraceProblemSummary,
-  TraceReport,
-} from '#content/narration/trace/report.ts'
-import type { LineNote, ReportedProgress } from '#content/narration/trace/run-progress.ts'
 import type { Micros, ServerId } from '#core/base/ids.ts'
 import type { Numbering } from '#core/base/numbering.ts'
 import type { SafetyPropertyId } from '#core/check/properties.ts'
+import type { TraceMapping } from '../model/normalize/conventions.ts'
+import type { ParsedTrace } from '../model/parsing/parser.ts'
+import type { ReportedTraceProblem, TraceProblemSummary, TraceReport } from '../model/text/report.ts'
+import type { LineNote, ReportedProgress } from '../model/text/run-progress.ts'
 
 /** Tells the trace worker what to check. Sent with a MessagePort for playback requests. */
 export interface TraceWorkerRequest {

@@ -1,7 +1,3 @@
-import { deriveReplayFacts } from '#analysis/trace/replay/facts.ts'
-import { toPeerMessage } from '#analysis/trace/replay/peer-message.ts'
-import { nodeIndexToServerId, type TraceReplay } from '#analysis/trace/replay/replay.ts'
-import type { ReplayMessage } from '#analysis/trace/replay/replay-messages.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Micros } from '#core/base/ids.ts'
 import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/message-progress.ts'
@@ -15,6 +11,10 @@ import {
   toMessageRecord,
 } from '#core/simulation/records.ts'
 import type { RunRecordsSource } from '#engine/worker/record-sync.ts'
+import { deriveReplayFacts } from '../model/replay/facts.ts'
+import { toPeerMessage } from '../model/replay/peer-message.ts'
+import { nodeIndexToServerId, type TraceReplay } from '../model/replay/replay.ts'
+import type { ReplayMessage } from '../model/replay/replay-messages.ts'
 
 /** How many trace events before the playback position to build records for. */
 const EVENTS_BEFORE = 3000

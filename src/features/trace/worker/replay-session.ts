@@ -1,9 +1,4 @@
 import type { SafetyCheckSummary } from '#analysis/queries/safety.ts'
-import type { TraceServerState } from '#analysis/trace/event.ts'
-import { locateTraceLine } from '#analysis/trace/parsing/parser.ts'
-import { deriveReplayFacts } from '#analysis/trace/replay/facts.ts'
-import { nodeIndexToServerId, type TraceReplay } from '#analysis/trace/replay/replay.ts'
-import { shortenServerNames } from '#analysis/trace/replay/server-names.ts'
 import {
   type LogIndex,
   logIndex,
@@ -32,6 +27,11 @@ import {
 } from '#engine/protocol/protocol.ts'
 import { getTermsOfLastLogEntries } from '#engine/worker/frame.ts'
 import { RunRecordsBatcher } from '#engine/worker/record-sync.ts'
+import type { TraceServerState } from '../model/event.ts'
+import { locateTraceLine } from '../model/parsing/parser.ts'
+import { deriveReplayFacts } from '../model/replay/facts.ts'
+import { nodeIndexToServerId, type TraceReplay } from '../model/replay/replay.ts'
+import { shortenServerNames } from '../model/replay/server-names.ts'
 import { findTraceCausalChain, findTraceEventCauses } from './causes.ts'
 import type { TraceLinePosition, TraceMetadata } from './protocol.ts'
 import { InFlightMessageIndex, TraceTimelineCache } from './replay-records.ts'

@@ -1,17 +1,13 @@
-import { checkTraceIncrementally } from '#analysis/trace/checks/checker.ts'
-import type { TraceVerdict } from '#analysis/trace/checks/finding.ts'
-import type { TraceMapping } from '#analysis/trace/normalize/conventions.ts'
-import type { ParsedTrace } from '#analysis/trace/parsing/parser.ts'
-import { readTraceFiles } from '#analysis/trace/parsing/read-files.ts'
-import { shortenServerNames } from '#analysis/trace/replay/server-names.ts'
-import {
-  buildTraceReport,
-  type ReportedTraceProblem,
-  type TraceReport,
-} from '#content/narration/trace/report.ts'
-import type { LineNote } from '#content/narration/trace/run-progress.ts'
 import { type Micros, serverId } from '#core/base/ids.ts'
 import { FIGURE_3_PROPERTIES } from '#core/check/properties.ts'
+import { checkTraceIncrementally } from '../model/checks/checker.ts'
+import type { TraceVerdict } from '../model/checks/finding.ts'
+import type { TraceMapping } from '../model/normalize/conventions.ts'
+import type { ParsedTrace } from '../model/parsing/parser.ts'
+import { readTraceFiles } from '../model/parsing/read-files.ts'
+import { shortenServerNames } from '../model/replay/server-names.ts'
+import { buildTraceReport, type ReportedTraceProblem, type TraceReport } from '../model/text/report.ts'
+import type { LineNote } from '../model/text/run-progress.ts'
 import type { SeekableTraceProblem, TraceCheckResult, TraceFileData, TraceLinePosition } from './protocol.ts'
 
 /** The number of trace lines shown before and after a line that has a problem. */

@@ -1,7 +1,4 @@
 import { expect, test } from 'vitest'
-import { TraceParser } from '#analysis/trace/parsing/parser.ts'
-import { TraceReplay } from '#analysis/trace/replay/replay.ts'
-import { InMemoryTraceWriter } from '#analysis/trace/testing/helpers.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 import { advanceWorldTo } from '#core/simulation/position.ts'
@@ -13,6 +10,9 @@ import {
   scriptItemAt,
 } from '#core/simulation/testing/observed-run.ts'
 import { World } from '#core/simulation/world.ts'
+import { TraceParser } from '../model/parsing/parser.ts'
+import { TraceReplay } from '../model/replay/replay.ts'
+import { InMemoryTraceWriter } from '../model/testing/helpers.ts'
 import { convertTraceToScenario } from './trace-to-scenario.ts'
 
 const original = createTestSimulationConfig({

@@ -1,12 +1,12 @@
-import type { TraceEvent } from '#analysis/trace/event.ts'
-import { membershipSeemsToChange } from '#analysis/trace/history/membership.ts'
-import { nodeIndexToServerId, type TraceReplay } from '#analysis/trace/replay/replay.ts'
-import type { ReplayMessage } from '#analysis/trace/replay/replay-messages.ts'
 import type { Micros, ServerId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { DEFAULT_SCENARIO, MAX_SCRIPT_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
 import type { Intervention, ScriptItem } from '#core/simulation/script.ts'
 import type { Settings } from '#core/simulation/settings.ts'
+import type { TraceEvent } from '../model/event.ts'
+import { membershipSeemsToChange } from '../model/history/membership.ts'
+import { nodeIndexToServerId, type TraceReplay } from '../model/replay/replay.ts'
+import type { ReplayMessage } from '../model/replay/replay-messages.ts'
 
 interface TraceConversionResult {
   readonly scenario: Scenario

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { PROGRESS_EXAMPLES } from '#analysis/trace/testing/progress-examples.ts'
-import { LOG_RULE_EXAMPLES, SERVER_RULE_EXAMPLES } from '#analysis/trace/testing/rule-examples.ts'
-import { reportOnTrace } from '#analysis/trace/testing/trace-builders.ts'
-import { importInChinese } from '../../locales/testing/chinese.ts'
+import { importInChinese } from '#content/locales/testing/chinese.ts'
+import { PROGRESS_EXAMPLES } from '../testing/progress-examples.ts'
+import { LOG_RULE_EXAMPLES, SERVER_RULE_EXAMPLES } from '../testing/rule-examples.ts'
+import { reportOnTrace } from '../testing/trace-builders.ts'
 
 const TRACES = [
   ...Object.values({ ...SERVER_RULE_EXAMPLES, ...LOG_RULE_EXAMPLES })
@@ -15,7 +15,7 @@ const TRACES = [
 const PROSE_KEYS = ['reason', 'sentence', 'detail', 'hint']
 
 test('in Chinese, a report’s prose is translated and everything else is the same', async () => {
-  const chinese = await importInChinese(() => import('#analysis/trace/testing/trace-builders.ts'))
+  const chinese = await importInChinese(() => import('../testing/trace-builders.ts'))
   const withoutProse = (report: object) =>
     JSON.stringify(report, (key, value) => (PROSE_KEYS.includes(key) ? '' : value))
   for (const lines of TRACES) {

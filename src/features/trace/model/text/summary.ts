@@ -1,7 +1,7 @@
-import type { TraceConventions } from '#analysis/trace/normalize/conventions.ts'
-import { locateTraceLine, type ParsedTrace } from '#analysis/trace/parsing/parser.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { activeCatalog, t } from '#core/i18n/translate.ts'
+import type { TraceConventions } from '../normalize/conventions.ts'
+import { locateTraceLine, type ParsedTrace } from '../parsing/parser.ts'
 import type { TraceReport } from './report.ts'
 
 /** The headline for each overall result of a trace check. Only `clean` is an all-clear. */

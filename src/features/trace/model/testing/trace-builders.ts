@@ -1,6 +1,6 @@
-import { buildTraceReport, describeTraceFinding, type TraceReport } from '#content/narration/trace/report.ts'
 import { checkTrace } from '../checks/checker.ts'
 import type { TraceMapping } from '../normalize/conventions.ts'
+import { buildTraceReport, describeTraceFinding, type TraceReport } from '../text/report.ts'
 import { parseTraceLines } from './helpers.ts'
 
 /** A trace line as a JSON object. */

@@ -1,5 +1,5 @@
+import { describeDuration } from '#content/narration/sentence.ts'
 import { t } from '#core/i18n/translate.ts'
-import { describeDuration } from '../../sentence.ts'
 import type { TraceRuleTexts } from './formatter.ts'
 import { describeWait, STALL_TEXT } from './stalls.ts'
 

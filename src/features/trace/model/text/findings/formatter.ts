@@ -1,8 +1,8 @@
-import type { TraceFindingDetails, TraceRuleId } from '#analysis/trace/checks/finding.ts'
-import type { TraceConventions } from '#analysis/trace/normalize/conventions.ts'
-import type { RecordedEntryId } from '#analysis/trace/parsed-line.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
+import type { TraceFindingDetails, TraceRuleId } from '../../checks/finding.ts'
+import type { TraceConventions } from '../../normalize/conventions.ts'
+import type { RecordedEntryId } from '../../parsed-line.ts'
 
 const MAX_COMMAND_LENGTH = 40
 

@@ -18,7 +18,7 @@ import { sourceText } from '#tooling/testing/source-text.ts'
 import { listTraceFindings } from './testing/trace-builders.ts'
 
 const SNIPPETS_DIR = fileURLToPath(new URL('testing/snippets/', import.meta.url))
-const GUIDE = readFileSync(new URL('../../../docs/your-own-raft.md', import.meta.url), 'utf8')
+const GUIDE = readFileSync(new URL('../../../../docs/your-own-raft.md', import.meta.url), 'utf8')
 const IS_WINDOWS = process.platform === 'win32'
 const PYTHON = IS_WINDOWS ? 'py' : 'python3'
 const GSON = process.env['WHITEWATER_GSON'] ?? '/usr/share/java/gson.jar' // Debian's libgoogle-gson-java

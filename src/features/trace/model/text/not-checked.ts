@@ -1,9 +1,9 @@
-import type { UncheckedRules } from '#analysis/trace/checks/finding.ts'
-import type { MissingEvidence } from '#analysis/trace/checks/rules/evidence.ts'
-import type { MissingField } from '#analysis/trace/normalize/missing-fields.ts'
-import type { ParsedTrace } from '#analysis/trace/parsing/parser.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { UncheckedRules } from '../checks/finding.ts'
+import type { MissingEvidence } from '../checks/rules/evidence.ts'
+import type { MissingField } from '../normalize/missing-fields.ts'
+import type { ParsedTrace } from '../parsing/parser.ts'
 import { TRACE_RULE_TEXT } from './findings/findings.ts'
 
 /** Rules that could not be checked at `count` lines, starting at `line`. `hint` says what to add to the trace. */

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { getTraceOutcome } from '#content/narration/trace/summary.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   acceptLine,
@@ -18,6 +17,7 @@ import {
   stateLine,
   timeoutLine,
 } from '../testing/trace-builders.ts'
+import { getTraceOutcome } from '../text/summary.ts'
 
 /** A correct run in which S1 is elected, and commits and applies one entry. */
 const COMPLETE = [

@@ -1,6 +1,5 @@
 import { range } from 'd3'
 import { describe, expect, test } from 'vitest'
-import { getTraceOutcome } from '#content/narration/trace/summary.ts'
 import { checkTrace } from '../checks/checker.ts'
 import { parseTraceLines } from '../testing/helpers.ts'
 import {
@@ -18,6 +17,7 @@ import {
   type TestTraceLine,
   timeoutLine,
 } from '../testing/trace-builders.ts'
+import { getTraceOutcome } from '../text/summary.ts'
 
 const at = (ms: number, ...lines: readonly TestTraceLine[]) =>
   lines.map((line) => ({ ...line, t: 1000 * ms }))

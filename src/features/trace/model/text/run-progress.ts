@@ -1,8 +1,8 @@
-import type { TraceEvent } from '#analysis/trace/event.ts'
-import type { ParsedTrace } from '#analysis/trace/parsing/parser.ts'
-import type { RunProgress, Straggler } from '#analysis/trace/progress/progress.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { TraceEvent } from '../event.ts'
+import type { ParsedTrace } from '../parsing/parser.ts'
+import type { RunProgress, Straggler } from '../progress/progress.ts'
 import { createTraceFormatter, type TraceFormatter } from './findings/formatter.ts'
 import { describeWait, STALL_TEXT } from './findings/stalls.ts'
 

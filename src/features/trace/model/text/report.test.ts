@@ -1,5 +1,6 @@
 import { range } from 'd3'
 import { expect, test } from 'vitest'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   acceptLine,
   appendEntries,
@@ -14,8 +15,7 @@ import {
   type TestTraceLine,
   timeoutLine,
   voteReply,
-} from '#analysis/trace/testing/trace-builders.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+} from '../testing/trace-builders.ts'
 
 const listChains = (lines: readonly TestTraceLine[]) =>
   reportOnTrace(lines).problems.map(({ rule, then }) => [rule, ...then.map((other) => other.rule)])

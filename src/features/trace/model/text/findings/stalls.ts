@@ -1,6 +1,6 @@
-import type { StallSymptom } from '#analysis/trace/progress/progress.ts'
+import { describeDuration } from '#content/narration/sentence.ts'
 import { t } from '#core/i18n/translate.ts'
-import { describeDuration } from '../../sentence.ts'
+import type { StallSymptom } from '../../progress/progress.ts'
 
 /** What a trace shows from the line at which a stall begins, and the causes that would look like that. */
 export const STALL_TEXT: Readonly<

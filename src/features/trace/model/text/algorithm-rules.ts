@@ -1,5 +1,5 @@
-import type { TraceRuleId } from '#analysis/trace/checks/finding.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
+import type { TraceRuleId } from '../checks/finding.ts'
 
 /**
  * Returns the listed rule that a finding in a trace violates, or `null` if the finding concerns an invariant,

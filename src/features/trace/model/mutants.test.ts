@@ -15,7 +15,7 @@ import { parseTraceLines } from './testing/helpers.ts'
 import { RAFT_MUTANTS, type RaftMutant } from './testing/mutants.ts'
 import { MutationTestOracle } from './testing/oracle.ts'
 
-const SRC = fileURLToPath(new URL('../..', import.meta.url))
+const SRC = fileURLToPath(new URL('../../..', import.meta.url))
 const CACHE = join(SRC, '../node_modules/.cache/whitewater/mutants')
 
 /** Bundles and returns a fuzz runner whose Raft core has the mutation applied. */
