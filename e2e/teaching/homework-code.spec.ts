@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import { SOLUTION_PROGRAM } from '#content/lab/programs.ts'
+import { SOLUTION_PROGRAM } from '#features/build/model/stages/programs.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'

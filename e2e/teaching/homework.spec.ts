@@ -8,8 +8,8 @@ import {
   type Assignment,
   decodeAssignmentLink,
   encodeAssignmentLink,
-} from '#features/homework/model/assignment.ts'
-import { getAssignmentVariant } from '#features/homework/model/variant.ts'
+} from '#features/homework/data/assignment.ts'
+import { getAssignmentVariant } from '#features/homework/data/variant.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { serverButton } from '../support/app.ts'

@@ -3,9 +3,13 @@
 import { readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { runInNewContext } from 'node:vm'
-import { checkLabProgram, type LabVerdict, type Watchdog } from '#content/lab/check-program.ts'
-import { LAB_STAGES } from '#content/lab/stages.ts'
 import { escapeControlChars } from '#core/base/visible.ts'
+import {
+  checkLabProgram,
+  type LabVerdict,
+  type Watchdog,
+} from '#features/build/model/stages/check-program.ts'
+import { LAB_STAGES } from '#features/build/model/stages/stages.ts'
 import { messageOf, printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: lab FILE... [--json]

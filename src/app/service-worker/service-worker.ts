@@ -4,7 +4,7 @@
 // a navigation fallback would answer for a nested deployment, and `cleanupOutdatedCaches` would delete its cache.
 import { PrecacheController, type PrecacheEntry, PrecacheRoute } from 'workbox-precaching'
 import { registerRoute } from 'workbox-routing'
-import { CACHE_LAB_MESSAGE, getLabCacheName } from '#engine/protocol/lab-cache.ts'
+import { CACHE_LAB_MESSAGE, getLabCacheName } from '#features/build/worker/lab-cache.ts'
 
 declare const self: ServiceWorkerGlobalScope
 

@@ -1,9 +1,7 @@
 import { ChevronDown } from 'lucide-react'
-import { BUGGY_PROGRAMS } from '#content/lab/programs.ts'
 import { t } from '#core/i18n/translate.ts'
 import { fitsShareUrlLimit } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
-import type { LabSession } from '#services/lab/lab-session.ts'
 import { toAbsoluteUrl } from '#services/routing/navigation.ts'
 import { BUILD_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { copyTextToClipboard } from '#services/sharing/share.ts'
@@ -11,9 +9,11 @@ import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { DropdownMenu, Menu } from '#ui/components/DropdownMenu.tsx'
-import { useLab } from '#ui/lab/lab-context.ts'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import { encodeBuildLink } from './build-link.ts'
+import { BUGGY_PROGRAMS } from './model/stages/programs.ts'
+import type { LabSession } from './state/lab-session.ts'
+import { useLab } from './views/lab-context.ts'
 
 const PROGRAMS = [
   { path: '', label: t('My code') },

@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto'
 import { expect, test } from 'vitest'
-import { SOLUTION_PROGRAM } from '#content/lab/programs.ts'
-import { LAB_STAGES } from '#content/lab/stages.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { decodeBuildLink, encodeBuildLink } from './build-link.ts'
+import { SOLUTION_PROGRAM } from './model/stages/programs.ts'
+import { LAB_STAGES } from './model/stages/stages.ts'
 
 test.for([null, SOLUTION_PROGRAM])(
   'every stage survives a link, without and with code (%#)',

@@ -1,11 +1,11 @@
 // A link to Build Raft holds a stage, a scenario and, if its author chooses, the code: `#/build/b1.…`.
 
-import { MAX_PROGRAM_LENGTH } from '#analysis/lab/sandbox/program-error.ts'
-import { LAB_STAGES } from '#content/lab/stages.ts'
 import { t } from '#core/i18n/translate.ts'
 import { decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import { MAX_PROGRAM_LENGTH } from './model/sandbox/program-error.ts'
+import { LAB_STAGES } from './model/stages/stages.ts'
 
 /** What a link holds. Without `source`, the recipient's own program runs the scenario. */
 export interface BuildLink {

@@ -13,9 +13,9 @@ import { useNotice } from '#ui/hooks/use-notice.ts'
 import { PracticeQuestionView } from '#ui/practice/PracticeQuestionView.tsx'
 import { ChallengePage } from '#ui/tour/ChallengePage.tsx'
 import { TourPage } from '#ui/tour/TourPage.tsx'
-import type { Assignment } from './model/assignment.ts'
-import type { Submission } from './model/result-file.ts'
-import { getAssignmentVariant, type PracticeSlot } from './model/variant.ts'
+import type { Assignment } from './data/assignment.ts'
+import type { Submission } from './data/result-file.ts'
+import { getAssignmentVariant, type PracticeSlot } from './data/variant.ts'
 
 interface Props {
   readonly assignment: Assignment

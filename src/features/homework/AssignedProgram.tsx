@@ -1,14 +1,14 @@
 import { ArrowLeft } from 'lucide-react'
-import { STARTER_PROGRAM } from '#content/lab/programs.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { LabOptions } from '#services/lab/lab-session.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { LabPage } from '#ui/lab/LabPage.tsx'
-import { useLab, useLabState } from '#ui/lab/lab-context.ts'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
-import type { SubmittedProgram } from './model/program.ts'
+import { STARTER_PROGRAM } from '../build/model/stages/programs.ts'
+import type { LabOptions } from '../build/state/lab-session.ts'
+import { LabPage } from '../build/views/LabPage.tsx'
+import { useLab, useLabState } from '../build/views/lab-context.ts'
+import type { SubmittedProgram } from './data/program.ts'
 
 interface Props extends Omit<LabOptions, 'initialSource'> {
   /** The URL fragment of the assignment. */

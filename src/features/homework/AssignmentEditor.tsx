@@ -1,7 +1,6 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
-import { LAB_STAGES } from '#content/lab/stages.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/question-text.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -14,14 +13,15 @@ import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
+import { LAB_STAGES } from '../build/model/stages/stages.ts'
 import {
   type AssignmentDefinition,
   encodeAssignmentLink,
   MAX_NAME_LENGTH,
   MAX_PRACTICE_COUNT,
   resolveAssignment,
-} from './model/assignment.ts'
-import { listQuestionIds } from './model/result-file.ts'
+} from './data/assignment.ts'
+import { listQuestionIds } from './data/result-file.ts'
 import { listOwnLessonChoices, withOwnLesson } from './own-lesson-choices.ts'
 import { EMPTY_DRAFT, loadDraft, saveDraft } from './storage.ts'
 

@@ -3,7 +3,7 @@ import { t, tInContext } from '#core/i18n/translate.ts'
 import { downloadFile } from '#services/persistence/files.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
 import { Button } from '#ui/components/Button.tsx'
-import type { ClassReport, StudentResult } from './model/class-report.ts'
+import type { ClassReport, StudentResult } from './data/class-report.ts'
 import {
   describeIrregularities,
   describeProgramCheck,

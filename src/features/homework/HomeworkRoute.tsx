@@ -4,13 +4,13 @@ import type { RouteOfKind } from '#services/routing/routes.ts'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { useNotice } from '#ui/hooks/use-notice.ts'
 import { AssignmentEditor } from './AssignmentEditor.tsx'
-import { AssignmentLinkForm, GradingPage } from './GradingPage.tsx'
 import {
   type Assignment,
   type AssignmentLinkProblem,
   decodeAssignmentLink,
   hasAssignedItem,
-} from './model/assignment.ts'
+} from './data/assignment.ts'
+import { AssignmentLinkForm, GradingPage } from './GradingPage.tsx'
 import { StudentAssignment } from './StudentAssignment.tsx'
 import '#ui/components/field.css'
 import './homework.css'

@@ -4,10 +4,10 @@ import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
+import { type Assignment, MAX_NAME_LENGTH } from './data/assignment.ts'
+import { createSimilarNameFinder } from './data/similar-names.ts'
+import { normalizeStudentName } from './data/variant.ts'
 import { LoadResultButton } from './LoadResultButton.tsx'
-import { type Assignment, MAX_NAME_LENGTH } from './model/assignment.ts'
-import { createSimilarNameFinder } from './model/similar-names.ts'
-import { normalizeStudentName } from './model/variant.ts'
 import { listSavedStudents } from './storage.ts'
 
 interface Props {

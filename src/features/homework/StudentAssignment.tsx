@@ -13,10 +13,10 @@ import { Button } from '#ui/components/Button.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
 import { AssignedChallenge, AssignedLesson, AssignedPractice } from './AssignedItems.tsx'
+import { type Assignment, PROGRAM_ITEM_ID } from './data/assignment.ts'
+import { gradeSubmission, type ItemGrade } from './data/grading.ts'
+import { type Submission, serializeResultFile } from './data/result-file.ts'
 import { LoadResultButton } from './LoadResultButton.tsx'
-import { type Assignment, PROGRAM_ITEM_ID } from './model/assignment.ts'
-import { gradeSubmission, type ItemGrade } from './model/grading.ts'
-import { type Submission, serializeResultFile } from './model/result-file.ts'
 import { NameForm } from './NameForm.tsx'
 import {
   getAnswerKey,

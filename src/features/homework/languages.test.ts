@@ -2,17 +2,17 @@ import { expect, test } from 'vitest'
 import { PRACTICE_KINDS } from '#analysis/practice/practice.ts'
 import { importInChinese } from '#content/locales/testing/chinese.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
-import type { Assignment } from './model/assignment.ts'
+import type { Assignment } from './data/assignment.ts'
 
 async function loadHomework() {
   return {
     ...(await import('#content/challenges/challenges.ts')),
-    ...(await import('./model/assignment.ts')),
-    ...(await import('./model/class-report.ts')),
-    ...(await import('./model/grading.ts')),
-    ...(await import('./model/result-file.ts')),
-    ...(await import('./model/testing/submissions.ts')),
-    ...(await import('./model/variant.ts')),
+    ...(await import('./data/assignment.ts')),
+    ...(await import('./data/class-report.ts')),
+    ...(await import('./data/grading.ts')),
+    ...(await import('./data/result-file.ts')),
+    ...(await import('./data/testing/submissions.ts')),
+    ...(await import('./data/variant.ts')),
     ...(await import('#content/lessons/course/course.ts')),
     ...(await import('#services/lessons/grading.ts')),
     ...(await import('#services/lessons/option-order.ts')),

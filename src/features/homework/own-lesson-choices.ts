@@ -6,7 +6,7 @@ import { removeSpeakerNotes } from '#core/scenario/lesson-text.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { listOwnLessons, loadOwnLesson, peekLessonTitle } from '#services/lessons/own-lessons.ts'
 import { sanitizeNameInput } from '#services/persistence/names.ts'
-import type { AssignmentDefinition } from './model/assignment.ts'
+import type { AssignmentDefinition } from './data/assignment.ts'
 
 /** Adds a saved lesson to a draft, in place of any with the same title. A draft without a title takes the lesson's. */
 export function withOwnLesson(draft: AssignmentDefinition, id: string | null): AssignmentDefinition {

@@ -1,19 +1,19 @@
 // @vitest-environment jsdom
 import { beforeEach, expect, test, vi } from 'vitest'
-import type { LabVerdict } from '#content/lab/check-program.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
-import { checkProgramInWorker } from '#engine/client/lab/lab-workers.ts'
-import { listEarlierPrograms, loadProgram, saveProgram } from '#services/lab/saved-programs.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
-import { decodeAssignmentLink, encodeAssignmentLink, resolveAssignment } from './model/assignment.ts'
-import { buildClassReport } from './model/class-report.ts'
-import { type GradedFile, gradeFile, readResultFile } from './model/grading.ts'
-import { createProgramChecker, type SubmittedProgram } from './model/program.ts'
-import { serializeResultFile } from './model/result-file.ts'
+import type { LabVerdict } from '../build/model/stages/check-program.ts'
+import { checkProgramInWorker } from '../build/state/lab-workers.ts'
+import { listEarlierPrograms, loadProgram, saveProgram } from '../build/state/saved-programs.ts'
+import { decodeAssignmentLink, encodeAssignmentLink, resolveAssignment } from './data/assignment.ts'
+import { buildClassReport } from './data/class-report.ts'
+import { type GradedFile, gradeFile, readResultFile } from './data/grading.ts'
+import { createProgramChecker, type SubmittedProgram } from './data/program.ts'
+import { serializeResultFile } from './data/result-file.ts'
 import { describeIrregularities, describeProgramCheck, formatGradesAsCsv } from './report-text.ts'
 import { getProgramId, importSubmission, loadSubmission, saveCheckedProgram } from './storage.ts'
 
-vi.mock('#engine/client/lab/lab-workers.ts', () => ({ checkProgramInWorker: vi.fn() }))
+vi.mock('../build/state/lab-workers.ts', () => ({ checkProgramInWorker: vi.fn() }))
 
 const choices = { title: 'Lab', lessons: [], practice: [], challenges: [] }
 const assignment = resolveAssignment({ ...choices, lastStage: 5 })

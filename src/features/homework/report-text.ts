@@ -2,8 +2,8 @@ import { revealInvisibleChars } from '#core/base/visible.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { formatCsv } from '#services/persistence/csv.ts'
-import type { ClassReport, StudentResult } from './model/class-report.ts'
-import type { GradedFile, ItemGrade, RejectedFile } from './model/grading.ts'
+import type { ClassReport, StudentResult } from './data/class-report.ts'
+import type { GradedFile, ItemGrade, RejectedFile } from './data/grading.ts'
 
 /** Why a file cannot be graded, in words for the teacher. */
 export const RESULT_FILE_PROBLEM_TEXT: Readonly<Record<RejectedFile['problem'], string>> = {

@@ -1,22 +1,22 @@
-import { MAX_PROGRAM_LENGTH } from '#analysis/lab/sandbox/program-error.ts'
-import type { LabVerdict } from '#content/lab/check-program.ts'
 import { activeCatalog } from '#core/i18n/translate.ts'
-import { loadProgram, replaceProgram, saveProgramStage } from '#services/lab/saved-programs.ts'
 import { saveHomeworkAnswer } from '#services/persistence/homework-answer.ts'
 import { safeSessionStorage } from '#services/persistence/tab-state.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
+import { MAX_PROGRAM_LENGTH } from '../build/model/sandbox/program-error.ts'
+import type { LabVerdict } from '../build/model/stages/check-program.ts'
+import { loadProgram, replaceProgram, saveProgramStage } from '../build/state/saved-programs.ts'
 import {
   type Assignment,
   type AssignmentDefinition,
   isAssignmentDefinition,
   PROGRAM_ITEM_ID,
   resolveAssignment,
-} from './model/assignment.ts'
-import { type GradedSubmission, gradeSubmission } from './model/grading.ts'
-import { type MergedSubmission, mergeSubmissions } from './model/merge.ts'
-import { getPassedStage, isSubmittedProgram, type SubmittedProgram } from './model/program.ts'
-import { isAnswer, isChallengeScript, listQuestionIds, type Submission } from './model/result-file.ts'
-import { normalizeStudentName } from './model/variant.ts'
+} from './data/assignment.ts'
+import { type GradedSubmission, gradeSubmission } from './data/grading.ts'
+import { type MergedSubmission, mergeSubmissions } from './data/merge.ts'
+import { getPassedStage, isSubmittedProgram, type SubmittedProgram } from './data/program.ts'
+import { isAnswer, isChallengeScript, listQuestionIds, type Submission } from './data/result-file.ts'
+import { normalizeStudentName } from './data/variant.ts'
 
 const DRAFT_KEY = 'whitewater.homework.draft'
 /** Takes the place of a question's ID in the key that holds a student's name as it was typed. */

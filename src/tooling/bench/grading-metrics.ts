@@ -6,9 +6,9 @@ import {
   type AssignmentDefinition,
   encodeAssignmentLink,
   resolveAssignment,
-} from '#features/homework/model/assignment.ts'
-import { listQuestionIds, serializeResultFile } from '#features/homework/model/result-file.ts'
-import { buildPerfectSubmission } from '#features/homework/model/testing/submissions.ts'
+} from '#features/homework/data/assignment.ts'
+import { listQuestionIds, serializeResultFile } from '#features/homework/data/result-file.ts'
+import { buildPerfectSubmission } from '#features/homework/data/testing/submissions.ts'
 
 /** A large assignment: ten lessons, twenty practice questions and every challenge. */
 const DEFINITION: AssignmentDefinition = {

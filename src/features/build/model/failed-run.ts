@@ -1,0 +1,130 @@
+// Plays a test, and reduces a run that fails to a short scenario that the page can open.
+
+import type { StartRun } from '#analysis/search/search.ts'
+import { shrinkStepwise } from '#analysis/search/shrink.ts'
+import { micros, millis } from '#core/base/ids.ts'
+import type { Intervention, SimulationConfig } from '#core/simulation/script.ts'
+import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/settings.ts'
+import { type LabFailure, type LabPosition, LabRun } from './lab-run.ts'
+import { isRecoverableFault } from './sandbox/program-error.ts'
+import type { ProgramSandbox } from './sandbox/sandbox.ts'
+
+/** One run that a learner's program has to get through. */
+export interface LabTest {
+  readonly name: string
+  /** Starts a run, drives it, and returns it. */
+  readonly play: (start: StartRun<LabRun>) => LabRun
+  /** What the cluster then has to achieve. This also holds if some of the interventions are left out. */
+  readonly expectGoal?: ((run: LabRun) => unknown) | undefined
+  /** By rule, what shows its harm to someone who plays on. Each time is in ms after the rule was broken. */
+  readonly sequels?: { readonly [Rule in LabFailureName]?: readonly (readonly [number, Intervention])[] }
+}
+
+/** A test that a program has failed. */
+export interface FailedLabRun {
+  readonly stage: number
+  readonly test: LabTest
+  readonly failure: LabFailure
+  readonly position: LabPosition
+  /** Leads to the failure. */
+  readonly replay: SimulationConfig
+  /** The part of `replay` that can be shrunk. For a stall, it lacks the interventions of the goal. */
+  readonly setup: SimulationConfig
+}
+
+/** Plays a test under the rules up to `stage`. Returns `null` if the program passes. */
+export function playLabTest(sandbox: ProgramSandbox, stage: number, test: LabTest): FailedLabRun | null {
+  const run = test.play((setup) => new LabRun(sandbox, stage, setup))
+  const beforeGoal = run.world.scriptDone
+  test.expectGoal?.(run)
+  const failure = run.finish()
+  if (failure === null) return null
+  const position = run.locate(failure)
+  const { seed, servers, settings, initial, script } = run.world.setup
+  const replay = { seed, servers, settings, initial, script: script.slice(0, position.scriptDone) }
+  const setup = failure.kind === 'stall' ? { ...replay, script: script.slice(0, beforeGoal) } : replay
+  return { stage, test, failure, position, replay, setup }
+}
+
+/** Shrinking simulates about this many events, which takes a few seconds. */
+const SHRINK_BUDGET_EVENTS = 12_000
+/** What starting and checking a run costs, in events. */
+const RUN_OVERHEAD_EVENTS = 40
+/** With fewer, a majority tolerates no failure. */
+const MIN_SERVERS = 3
+
+/** Searches for a simpler run that fails in the same way at the same line, and takes no more events to do so. */
+export function shrinkFailedLabRun(failed: FailedLabRun, sandbox: ProgramSandbox): FailedLabRun {
+  const { stage, test, failure, setup } = failed
+  const isStall = failure.kind === 'stall'
+  // A directed test expects progress only because of its own interventions.
+  if (isFatal(failure) || (isStall && test.expectGoal === undefined)) return failed
+  let budget = SHRINK_BUDGET_EVENTS
+  const reproduce = (candidate: SimulationConfig, best: FailedLabRun): FailedLabRun | null => {
+    if (!isSensible(candidate)) return null
+    const { events } = best.position
+    let run: LabRun | undefined
+    const play: LabTest['play'] = (start) => {
+      run = start({ ...candidate, script: [...candidate.script] })
+      run.advanceTo(Infinity, events, () => isStall && run?.world.scriptDone === candidate.script.length)
+      return run
+    }
+    const found = playLabTest(sandbox, stage, {
+      ...test,
+      play,
+      expectGoal: isStall ? test.expectGoal : undefined,
+    })
+    budget =
+      found !== null && isFatal(found.failure) ? 0 : budget - (run?.world.events ?? 0) - RUN_OVERHEAD_EVENTS
+    return found !== null && found.position.events <= events && isSameFailure(found.failure, failure)
+      ? found
+      : null
+  }
+  // A mixture of two sets of timings could stall any program.
+  const steps = shrinkStepwise(
+    failed,
+    { settings: isStall ? setup.settings : BASIC_CLUSTER_SETTINGS },
+    reproduce,
+  )
+  let step = steps.next()
+  while (!step.done && budget > 0) step = steps.next()
+  return step.value
+}
+
+const isFatal = (failure: LabFailure): boolean =>
+  failure.kind === 'error' && !isRecoverableFault(failure.fault)
+
+const isSensible = ({ servers, initial, settings }: SimulationConfig): boolean =>
+  servers >= (initial?.length ?? MIN_SERVERS) &&
+  settings.latencyMin <= settings.latencyMax &&
+  settings.electionTimeoutMin <= settings.electionTimeoutMax &&
+  settings.electionTimeoutMax <= 10 * settings.electionTimeoutMin
+
+const isSameFailure = (a: LabFailure, b: LabFailure): boolean =>
+  a.line === b.line && nameLabFailure(a) === nameLabFailure(b)
+
+/** Returns a stable name for the broken rule, the stall or the kind of error. */
+export function nameLabFailure(failure: LabFailure) {
+  if (failure.kind === 'error') return failure.fault.kind
+  if (failure.kind === 'trace') return failure.finding.rule
+  return failure.kind === 'stall' ? failure.stall : failure.rule
+}
+
+/** The name of a broken rule, a stall or a kind of error. */
+export type LabFailureName = ReturnType<typeof nameLabFailure>
+
+const TIMEOUT_STEP = millis(150)
+
+/**
+ * Returns a setup that leads to the same failure, followed by the test's sequel. Its election timers expire soon after the
+ * failure. A directed test sets them so long that the cluster could not be played on.
+ */
+export function toPlayableSetup({ replay, position, test, failure }: FailedLabRun): SimulationConfig {
+  const sequel = test.sequels?.[nameLabFailure(failure)] ?? []
+  const later = sequel.map(([ms, act]) => ({ at: micros(position.now + millis(ms)), skip: 0, act }))
+  const setup = { ...replay, script: [...replay.script, ...later] }
+  const timeout = micros(TIMEOUT_STEP * (1 + Math.floor(position.now / TIMEOUT_STEP)))
+  if (replay.settings.electionTimeoutMin <= timeout) return setup
+  const timers = { electionTimeoutMin: timeout, electionTimeoutMax: micros(2 * timeout) }
+  return { ...setup, settings: { ...replay.settings, ...timers } }
+}

@@ -1,0 +1,167 @@
+import { mode } from 'd3'
+import { millis } from '#core/base/ids.ts'
+import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/script.ts'
+import { World } from '#core/simulation/world.ts'
+import { DEFAULT_RUN_LIMITS } from '#core/simulation/world-state.ts'
+import { TraceWriter } from '../../trace/model/writing/trace-writer.ts'
+import { createHandlerChecker, type HandlerFinding } from './checks/handler-rules.ts'
+import { findBrokenTraceRule, type TracedCall, type TracedFinding } from './checks/trace-rules.ts'
+import { CallJournal } from './cluster/call-journal.ts'
+import { type HandlerStep, ProgramCluster } from './cluster/program-cluster.ts'
+import type { HandlerName } from './sandbox/handler-call.ts'
+import { ProgramError, type ProgramFault } from './sandbox/program-error.ts'
+import type { ProgramSandbox } from './sandbox/sandbox.ts'
+
+/** Each way in which a cluster can fail to make progress, and the handler that is likeliest to be at fault. */
+const HANDLER_BY_STALL = {
+  noLeader: 'onRequestVoteReply',
+  leaderDeposed: 'onHeartbeatTimeout',
+  notAppended: 'onCommand',
+  notReplicated: 'onAppendEntriesReply',
+  notCommitted: 'onAppendEntriesReply',
+  commitNotLearned: 'onAppendEntries',
+  notAppliedByLeader: 'onAppendEntriesReply',
+  notAppliedByFollower: 'onAppendEntries',
+  flood: 'onAppendEntriesReply',
+} as const satisfies Record<string, HandlerName>
+
+/** A way in which a learner's cluster fails to make progress, with the server concerned if there is one. */
+export interface LabStall {
+  readonly stall: keyof typeof HANDLER_BY_STALL
+  readonly server?: number
+}
+
+/** Why a run of a learner's program failed. `line` counts from 1 in the program. */
+export type LabFailure = { readonly line: number } & (
+  | { readonly kind: 'error'; readonly fault: ProgramFault }
+  | ({ readonly kind: 'handler' } & HandlerFinding)
+  | ({ readonly kind: 'trace' } & TracedFinding)
+  | ({ readonly kind: 'stall' } & LabStall & Pick<HandlerFinding, 'missingHandler'>)
+)
+
+/** A position in a run, just after an event. */
+export type LabPosition = Pick<World, 'events' | 'now' | 'scriptDone'>
+
+/** The most events in a run of a program. A correct one needs a few thousand in the longest test. */
+export const MAX_LAB_EVENTS = 20_000
+
+/** It takes long to be sure of a stall, but this much of it shows what keeps happening. */
+const STALL_SHOWN = { time: millis(600), events: 120 }
+
+/** A simulation of a learner's program. It stops at the first failure, after which its methods do nothing. */
+export class LabRun {
+  readonly world: World
+  private readonly sandbox: ProgramSandbox
+  private readonly stage: number
+  private readonly script: ScriptItem[]
+  private readonly writer: TraceWriter
+  private readonly calls: TracedCall[] = []
+  private readonly positions = new Map<HandlerStep, LabPosition>()
+  private lastProgress = this.getPosition()
+  private stallPosition = this.getPosition()
+  private lastStep: HandlerStep | null = null
+  private failure: LabFailure | null = null
+
+  /** The run is checked against the rules up to `stage`. Its interventions are added to `setup.script`. */
+  constructor(
+    sandbox: ProgramSandbox,
+    stage: number,
+    setup: SimulationConfig & { readonly script: ScriptItem[] },
+  ) {
+    this.sandbox = sandbox
+    this.stage = stage
+    this.script = setup.script
+    const latestSteps = new Map<number, HandlerStep>()
+    const checkHandler = createHandlerChecker(stage)
+    const cluster = new ProgramCluster(new CallJournal(sandbox), setup.seed)
+    this.world = new World(setup, DEFAULT_RUN_LIMITS, (_, input, context, host) => {
+      try {
+        const step = this.failure === null ? cluster.step(host, input, context) : null
+        if (step === null) return
+        latestSteps.set(step.server, step)
+        this.lastStep = step
+        this.positions.set(step, this.getPosition())
+        const finding = checkHandler(step)
+        if (finding !== null) this.failure = { kind: 'handler', ...finding }
+      } catch (error) {
+        if (!(error instanceof ProgramError)) throw error
+        this.failure = { kind: 'error', fault: error.fault, line: error.line }
+      }
+    })
+    this.writer = new TraceWriter(this.world, (output) => {
+      const step = latestSteps.get(output.node)
+      // A handler that throws leaves its message unhandled, which would look like a broken rule.
+      if (step !== undefined && this.failure?.kind !== 'error') this.calls.push({ output, step })
+    })
+    this.world.observer = this.writer
+  }
+
+  /** Executes at most the given number of events. Returns false if the run has failed. */
+  advance(events: number): boolean {
+    const { world } = this
+    for (let i = 0; i < events && this.failure === null && world.advance(); i++) {
+      if (world.scriptDone > this.lastProgress.scriptDone) this.noteProgress()
+      const isSoonAfter =
+        world.now - this.lastProgress.now <= STALL_SHOWN.time &&
+        world.events - this.lastProgress.events <= STALL_SHOWN.events
+      if (isSoonAfter) this.stallPosition = this.getPosition()
+      if (world.halted !== null || world.events > MAX_LAB_EVENTS) this.fail({ stall: 'flood' })
+    }
+    return this.failure === null
+  }
+
+  /** Like `advance`, but also stops at the given time (µs), or as soon as `isDone`. */
+  advanceTo(at: number, events: number, isDone = () => false): boolean {
+    for (let i = 0; i < events && this.world.nextAt() <= at && !isDone(); i++) if (!this.advance(1)) break
+    return this.failure === null
+  }
+
+  /** Runs for at most `ms` of simulated time, until a condition holds. Returns whether it does. */
+  wait(ms: number, isDone = () => false): boolean {
+    return this.advanceTo(this.world.now + millis(ms), MAX_LAB_EVENTS + 1, isDone) && isDone()
+  }
+
+  /** Executes interventions now. The script so far must have been played. */
+  intervene(...interventions: readonly Intervention[]): void {
+    for (const act of interventions) {
+      this.script.push({ at: this.world.now, skip: this.world.eventsNow, act })
+      this.advance(1)
+    }
+  }
+
+  /** Records that a stall has not begun before now. An intervention does so too. */
+  noteProgress(): void {
+    this.lastProgress = this.getPosition()
+    this.stallPosition = this.lastProgress
+  }
+
+  /** Ends the run for lack of progress, unless it has failed already. A flood is blamed on the line that sent most. */
+  fail(stall: LabStall): void {
+    const steps = [...this.positions.keys()]
+    const handler = HANDLER_BY_STALL[stall.stall]
+    const sends = stall.stall === 'flood' ? steps.flatMap((step) => step.sends) : []
+    const line = mode(sends, (sent) => sent.line) ?? this.sandbox.lineOf(handler)
+    const isMissing = sends.length === 0 && steps.some((step) => step.handler === handler && step.isMissing)
+    this.failure ??= { kind: 'stall', ...stall, line, missingHandler: isMissing ? handler : null }
+  }
+
+  /** Ends the run, and returns its first failure. An exception or a stall often follows from an earlier broken rule. */
+  finish(): LabFailure | null {
+    this.writer.end()
+    const broken = findBrokenTraceRule(this.calls, this.stage)
+    const isSameCall = this.failure?.kind === 'handler' && broken?.step === this.lastStep
+    return broken === null || isSameCall ? this.failure : { kind: 'trace', ...broken }
+  }
+
+  /** Returns where the failure from `finish` happened. */
+  locate(failure: LabFailure): LabPosition {
+    if (failure.kind === 'stall' && failure.stall !== 'flood') return this.stallPosition
+    return (failure.kind === 'trace' && this.positions.get(failure.step)) || this.getPosition()
+  }
+
+  private getPosition(): LabPosition {
+    // The servers start while the world is still being constructed.
+    const { events = 0, now = millis(0), scriptDone = 0 }: Partial<World> = this.world ?? {}
+    return { events, now, scriptDone }
+  }
+}

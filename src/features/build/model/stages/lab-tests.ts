@@ -1,0 +1,80 @@
+// The three kinds of test that a stage consists of: directed runs, library scenarios and random runs.
+
+import { planCounterexampleSearchRun } from '#analysis/search/plan.ts'
+import { CounterexampleSearchRng } from '#analysis/search/random-actions.ts'
+import { executeSearchPlan } from '#analysis/search/search.ts'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { assert } from '#core/base/assert.ts'
+import { millis } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { BASIC_CLUSTER_SETTINGS, type Settings } from '#core/simulation/settings.ts'
+import type { LabTest } from '../failed-run.ts'
+import { expectRecovery } from '../goals.ts'
+import type { LabRun } from '../lab-run.ts'
+import { createServersWithLogs } from './initial-logs.ts'
+
+/** Election timers that never expire within a test, so that it decides who runs. */
+const MANUAL_TIMERS: Partial<Settings> = {
+  electionTimeoutMin: millis(600_000),
+  electionTimeoutMax: millis(600_000),
+}
+
+/**
+ * Returns a test in which only `drive` starts elections.
+ * @param cluster The number of servers, or the terms of the entries in each server's log.
+ */
+export function directedTest(
+  name: string,
+  cluster: number | readonly (readonly number[])[],
+  drive: (run: LabRun) => void,
+): LabTest {
+  const settings = { ...BASIC_CLUSTER_SETTINGS, ...MANUAL_TIMERS }
+  const [servers, initial] =
+    typeof cluster === 'number' ? [cluster, null] : [cluster.length, createServersWithLogs(cluster)]
+  return {
+    name,
+    play(start) {
+      const run = start({ seed: 1, servers, settings, initial, script: [] })
+      drive(run)
+      return run
+    },
+  }
+}
+
+/** Returns a test that plays the script of a library scenario, and then expects a goal. */
+export function libraryTest(id: string, expectGoal: (run: LabRun) => unknown = expectRecovery): LabTest {
+  const entry = SCENARIO_LIBRARY.find((each) => each.id === id)
+  assert(entry !== undefined, `the library has the scenario ${id}`)
+  const { scenario, title } = entry
+  return {
+    name: title,
+    play(start) {
+      const run = start({ ...scenario, script: [...scenario.script] })
+      run.wait(Number.POSITIVE_INFINITY, () => run.world.scriptDone === scenario.script.length)
+      return run
+    },
+    expectGoal,
+  }
+}
+
+const SEARCH_SEED = 1
+const SEARCH_TARGETS = (['votes', 'commitment', 'replication'] as const).map((focus) => ({
+  focus,
+  preferredSettings: [],
+  extraFaults: [],
+}))
+
+/** Returns run `number` of the counterexample search, followed by a recovery from its faults. */
+export const randomTest = (number: number): LabTest => ({
+  name: t('Random faults, run {number}', { number }),
+  play(start) {
+    const random = new CounterexampleSearchRng(SEARCH_SEED, number)
+    const plan = planCounterexampleSearchRun(random, BASIC_CLUSTER_SETTINGS, SEARCH_TARGETS)
+    return executeSearchPlan(plan, random, start)
+  },
+  expectGoal(run) {
+    const { latencyMin, latencyMax } = BASIC_CLUSTER_SETTINGS
+    run.intervene({ kind: 'Change', settings: { latencyMin, latencyMax } })
+    expectRecovery(run)
+  },
+})

@@ -1,0 +1,287 @@
+// The tests of the stages of Build Raft. A test only sets up a situation and asks for progress: the rules decide what is wrong, so
+// that every legal way of handling the situation passes. No test needs what a later stage teaches.
+
+import { range } from 'd3'
+import { millis, serverId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { MessageKind } from '#core/raft/model/messages.ts'
+import type { Intervention } from '#core/simulation/script.ts'
+import type { LabTest } from '../failed-run.ts'
+import {
+  elect,
+  expectAgreement,
+  expectLeader,
+  expectRecovery,
+  expectStableLeader,
+  ROUND_MS,
+  sendCommand,
+} from '../goals.ts'
+import type { LabRun } from '../lab-run.ts'
+import { directedTest, libraryTest, randomTest } from './lab-tests.ts'
+
+const RANDOM_RUNS = 120
+const HOLD_MS = 100_000
+const HEAL: Intervention = { kind: 'Heal' }
+const DUPLICATE_ALL: Intervention = { kind: 'Change', settings: { duplicate: 1_000_000 } }
+
+const timeOut = (id: number): Intervention => ({ kind: 'TimeOut', server: serverId(id) })
+const separate = (...ids: readonly number[]): Intervention => ({
+  kind: 'Partition',
+  groups: [ids.map(serverId)],
+})
+const link = (kind: 'Cut' | 'Mend', from: number, to: number): Intervention => ({
+  kind,
+  from: serverId(from),
+  to: serverId(to),
+})
+
+/** Executes interventions, and gives the cluster time to react. */
+function act(run: LabRun, ...interventions: readonly Intervention[]): void {
+  run.intervene(...interventions)
+  run.wait(2 * ROUND_MS)
+}
+
+/** Sends a server commands in quick succession, and gives the cluster time to react. */
+function write(run: LabRun, id: number, count: number): void {
+  for (let i = 0; i < count; i++) {
+    sendCommand(run, id)
+    run.wait(ROUND_MS / 8)
+  }
+  run.wait(3 * ROUND_MS)
+}
+
+/** Holds back the next messages of a kind from a server. Returns the interventions that deliver them. */
+function hold(run: LabRun, kind: MessageKind, from: number): Intervention[] {
+  const list = () =>
+    run.world.network.inFlight
+      .all()
+      .filter(({ message, lost }) => message.kind === kind && message.from === from && lost === null)
+  run.wait(2 * ROUND_MS, () => list().length > 0)
+  const messages = list().map(({ name }) => name)
+  for (const message of messages) run.intervene({ kind: 'Delay', message, by: millis(HOLD_MS) })
+  return messages.map((message) => ({ kind: 'Deliver', message }))
+}
+
+const ASK_FOR_VOTES = [
+  directedTest(t('A server times out twice'), 3, (run) => run.intervene(timeOut(1), timeOut(1))),
+]
+
+const VOTE = [
+  directedTest(t('Each server runs in turn'), 3, (run) => {
+    for (const id of [1, 2, 3]) {
+      elect(run, id)
+      act(run)
+    }
+  }),
+  directedTest(t('Two candidates run at once'), 5, (run) => act(run, timeOut(1), timeOut(2))),
+  ...[4, 5].map((servers) =>
+    directedTest(t('A candidate reaches one server at a time, and then two'), servers, (run) => {
+      act(run, separate(1, 2), timeOut(1))
+      act(run, separate(1, 3), timeOut(1))
+      act(run, separate(1, 2, 3))
+      elect(run, 1)
+    }),
+  ),
+  directedTest(t('A candidate is in an old term'), 5, (run) => {
+    act(run, separate(2, 3), timeOut(2), timeOut(2), timeOut(2))
+    act(run, separate(3, 4), timeOut(4))
+    act(run, separate(1, 4), timeOut(1))
+  }),
+  libraryTest('split-vote', expectLeader),
+]
+
+const HEARTBEATS = [
+  directedTest(t('Two candidates run at once'), 3, (run) => act(run, timeOut(1), timeOut(2))),
+  directedTest(t('A replaced leader returns'), 3, (run) => {
+    elect(run, 1)
+    act(run)
+    act(run, separate(1))
+    elect(run, 2)
+    act(run, link('Mend', 1, 3), link('Mend', 3, 1))
+  }),
+  libraryTest('first-election', (run) => {
+    const leader = expectStableLeader(run)
+    if (leader !== undefined) run.intervene({ kind: 'Crash', server: leader.id })
+    expectStableLeader(run)
+  }),
+]
+
+const REPLICATE = [
+  directedTest(t('Commands go to the leader and to a follower'), 3, (run) => {
+    elect(run, 1)
+    expectAgreement(run)
+    write(run, 2, 1)
+    write(run, 1, 4)
+    expectAgreement(run)
+  }),
+  ...[4, 5].map((servers) =>
+    directedTest(t('The leader reaches two followers, and then one'), servers, (run) => {
+      elect(run, 1)
+      act(run, separate(1, 2, 3))
+      expectAgreement(run, [1, 2, 3])
+      act(run, separate(1, 2))
+      write(run, 1, 1)
+    }),
+  ),
+  // The indexes reach two digits, which `sort()` without a comparator puts before one.
+  directedTest(t('Many commands arrive while a follower is cut off'), 3, (run) => {
+    run.intervene(separate(1, 2))
+    elect(run, 1)
+    write(run, 1, 14)
+    expectAgreement(run, [1, 2])
+  }),
+]
+
+const repeat = (count: number, term: number): number[] => Array(count).fill(term)
+/** The part that all logs share is longer than a usual batch, so that a request can end within it. */
+const LONG_LOG = [...repeat(34, 1), ...repeat(3, 3)]
+
+const REPAIR = [
+  libraryTest('figure-7'),
+  directedTest(
+    t('Followers with wrong logs return after a commit'),
+    [LONG_LOG, LONG_LOG, LONG_LOG, repeat(24, 1), repeat(40, 1)],
+    (run) => {
+      run.intervene(separate(1, 2, 3))
+      elect(run, 1)
+      expectAgreement(run, [1, 2, 3])
+      act(run, HEAL)
+      expectAgreement(run)
+    },
+  ),
+  // A batch size that is mistaken for an index does no harm until the log is longer than that.
+  directedTest(t('The logs have more than a hundred entries'), Array(3).fill(repeat(105, 1)), (run) => {
+    elect(run, 1)
+    expectAgreement(run)
+  }),
+  directedTest(t('A leader in a minority loses its entries'), 5, (run) => {
+    elect(run, 1)
+    expectAgreement(run)
+    act(run, separate(1, 2))
+    write(run, 1, 3)
+    elect(run, 3)
+    expectAgreement(run, [3, 4, 5])
+    expectRecovery(run)
+    elect(run, 1)
+    expectAgreement(run)
+  }),
+]
+
+/** S5 needs two elections, because the first is in S1's term, in which the others have voted. */
+const FIGURE_8_D = [
+  [2, { kind: 'Crash', server: serverId(1) }],
+  [15, HEAL],
+  [20, timeOut(5)],
+  [55, timeOut(5)],
+] as const
+
+const KEEP_COMMITTED = [
+  // These come first, because here a premature commit can be lost.
+  ...[[1], [1, 2]].map(
+    (third): LabTest => ({
+      ...directedTest(
+        t('An old entry reaches a majority, as in Figure 8'),
+        [[1, 2], [1, 2], third, [1], [1, 3]],
+        (run) => {
+          run.intervene(separate(1, 2, 3))
+          elect(run, 1)
+          run.wait(5 * ROUND_MS)
+          expectRecovery(run)
+        },
+      ),
+      sequels: { CommitsOwnTerm: FIGURE_8_D },
+    }),
+  ),
+  ...[1, 2, 3, 4].map((id) =>
+    directedTest(
+      t('Servers with different logs vote'),
+      [[1], [1, 1, 1, 1], [1, 2], [1, 2, 2], [1, 2]],
+      (run) => act(run, timeOut(id)),
+    ),
+  ),
+  // These defeat comparisons that join the term and the index into one number or string.
+  ...[
+    { behind: repeat(105, 1), ahead: [1, 2] },
+    { behind: repeat(9, 1), ahead: repeat(10, 1) },
+    { behind: [1, 9], ahead: [1, 10] },
+  ].map(({ behind, ahead }) =>
+    directedTest(t('Servers with different logs vote'), [behind, ahead, ahead], (run) =>
+      act(run, timeOut(1)),
+    ),
+  ),
+]
+
+const CRASH = [
+  directedTest(t('All servers restart'), 3, (run) => {
+    elect(run, 1)
+    expectAgreement(run)
+    for (const server of run.world.ids())
+      run.intervene({ kind: 'Crash', server }, { kind: 'Restart', server })
+    elect(run, 2)
+    expectAgreement(run)
+  }),
+  ...['kept-vote', 'kept-disk', 'figure-7', 'figure-8', 'figure-8-overwritten'].map((id) => libraryTest(id)),
+]
+
+const BAD_NETWORK = [
+  directedTest(t('Every message arrives twice'), 5, (run) => {
+    act(run, DUPLICATE_ALL, separate(1, 2), timeOut(1))
+    run.intervene(HEAL)
+    elect(run, 1)
+    act(run, separate(1, 2))
+    write(run, 1, 1)
+    expectRecovery(run)
+  }),
+  ...[1, 3].map((nextCandidate) =>
+    directedTest(t('A vote arrives after its election'), 3, (run) => {
+      run.intervene(link('Cut', 1, 3), timeOut(1))
+      const lateVote = hold(run, 'RequestVoteReply', 2)
+      act(run, link('Cut', 1, 2), timeOut(nextCandidate), timeOut(nextCandidate))
+      act(run, ...lateVote)
+    }),
+  ),
+  directedTest(t('A rival’s request arrives after the first heartbeat'), [[1], [1], [1]], (run) => {
+    run.intervene(link('Cut', 1, 3), timeOut(3))
+    const lateRequests = hold(run, 'RequestVote', 3)
+    elect(run, 1)
+    act(run)
+    act(run, ...lateRequests)
+  }),
+  directedTest(t('An old AppendEntries arrives after newer ones'), 3, (run) => {
+    elect(run, 1)
+    sendCommand(run, 1)
+    run.wait(ROUND_MS / 4)
+    const lateRequests = hold(run, 'AppendEntries', 1)
+    write(run, 1, 2)
+    act(run, ...lateRequests)
+    expectAgreement(run)
+  }),
+  directedTest(t('An acknowledgment arrives after a reelection'), 5, (run) => {
+    elect(run, 1)
+    act(run)
+    act(run, separate(1, 2))
+    write(run, 1, 4)
+    const lateReplies = hold(run, 'AppendEntriesReply', 2)
+    elect(run, 3)
+    run.intervene(link('Cut', 1, 2), ...[3, 4].flatMap((id) => [link('Mend', 1, id), link('Mend', id, 1)]))
+    expectAgreement(run, [1, 3, 4, 5])
+    elect(run, 1)
+    run.intervene(link('Cut', 1, 4), ...lateReplies)
+    write(run, 1, 3)
+    expectRecovery(run)
+  }),
+  libraryTest('minority-leader'),
+  ...range(1, RANDOM_RUNS + 1).map(randomTest),
+]
+
+/** The tests of each stage in order, so that those of stage 1 are at index 0. */
+export const LAB_STAGE_TESTS: readonly (readonly LabTest[])[] = [
+  ASK_FOR_VOTES,
+  VOTE,
+  HEARTBEATS,
+  REPLICATE,
+  REPAIR,
+  KEEP_COMMITTED,
+  CRASH,
+  BAD_NETWORK,
+]

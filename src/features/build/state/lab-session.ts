@@ -1,0 +1,218 @@
+import { createStore, type StoreApi } from 'zustand/vanilla'
+import { serverId } from '#core/base/ids.ts'
+import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { Run } from '#engine/client/run/run.ts'
+import type { FrameSourcePort } from '#engine/client/workers/simulation-client.ts'
+import { autoplay, pausePlayback, seekToEvent, setPlaying } from '#services/actions/playback.ts'
+import { cancelWaitingActions } from '#services/actions/quick-actions.ts'
+import { setSelection } from '#services/selection/selection.ts'
+import type { LabTestId } from '../model/stages/check-program.ts'
+import { LAB_STAGES, type LabStage } from '../model/stages/stages.ts'
+import type { LabCounterexample } from '../worker/protocol.ts'
+import { checkProgramInWorker, type ProgramCheck, startProgramWorker } from './lab-workers.ts'
+import {
+  loadProgram,
+  loadProgramStage,
+  onProgramSavedElsewhere,
+  replaceProgram,
+  saveProgram,
+  saveProgramStage,
+} from './saved-programs.ts'
+
+/** What Build Raft opens with. */
+export interface LabOptions {
+  /** The ID under which the program is saved. */
+  readonly id: string
+  /** The source to start from if none is saved. */
+  readonly initialSource: string
+  /** From 1. Defaults to the stage that was last open. */
+  readonly stage?: number
+  /** The last stage to offer. Defaults to all. */
+  readonly lastStage?: number
+  /** Defaults to the stage's own. */
+  readonly scenario?: Scenario
+  /** Called after each check, with the source that was checked. */
+  readonly onChecked?: (source: string, check: ProgramCheck) => void
+}
+
+/** The state of Build Raft, apart from that of its run. */
+export interface LabState {
+  /** The text in the editor. */
+  readonly source: string
+  /** The program that the cluster runs, and that `check` is about. */
+  readonly runningSource: string
+  readonly stage: number
+  /** The last stage that was passed, and has not broken a rule since. */
+  readonly passedStage: number
+  readonly check:
+    | { readonly kind: 'none' | 'unavailable' }
+    | ({ readonly kind: 'running' } & LabTestId)
+    | { readonly kind: 'shrinking'; readonly stage: number }
+    | ({ readonly kind: 'done' } & ProgramCheck)
+  /** Whether the open scenario came from a failed check. It stays when the code changes, to show the difference. */
+  readonly isTestRun: boolean
+  /** The failure that the open scenario leads to. */
+  readonly shownFailure: LabCounterexample | null
+}
+
+/** Returns a stage by its number, which must exist. */
+export const getLabStage = (stage: number): LabStage => LAB_STAGES[stage - 1] as LabStage
+
+/** One program in Build Raft: its text, the cluster that runs it, and its checks. */
+export class LabSession {
+  readonly options: LabOptions
+  readonly lastStage: number
+  readonly state: StoreApi<LabState>
+  readonly run: Run
+  private port: FrameSourcePort | null = null
+  private checking = new AbortController()
+  private breakpoints: readonly number[] = []
+
+  constructor(options: LabOptions) {
+    const { id, initialSource, lastStage = LAB_STAGES.length, scenario } = options
+    const source = loadProgram(id) ?? initialSource
+    const stage = Math.max(1, Math.min(options.stage ?? loadProgramStage(id, 'stage'), lastStage))
+    this.options = options
+    this.lastStage = lastStage
+    this.state = createStore<LabState>(() => ({
+      source,
+      runningSource: source,
+      stage,
+      passedStage: loadProgramStage(id, 'passed'),
+      check: { kind: 'none' },
+      isTestRun: false,
+      shownFailure: null,
+    }))
+    this.run = new Run(scenario ?? getLabStage(stage).scenario, { hasProgram: true })
+  }
+
+  /** Starts the cluster. Returns a function that stops all workers. */
+  start(): () => void {
+    const { run, state } = this
+    const stopSyncing = onProgramSavedElsewhere(this.options.id, (source) => state.setState({ source }))
+    const stopWatching = run.state.subscribe(({ status, scenario, edited, frame }, before) => {
+      // A program that hangs would keep a processor busy.
+      if (status.kind === 'failed') this.port?.terminate()
+      const isBeforeFailure = frame !== null && frame.events < (state.getState().shownFailure?.events ?? 0)
+      if (edited && scenario !== before.scenario && isBeforeFailure) this.setShownFailure(null)
+    })
+    this.restartCluster(run.state.getState().scenario)
+    autoplay(run, run.state.getState().scenario.view.at === 0)
+    run.player.start()
+    return () => {
+      stopSyncing()
+      stopWatching()
+      this.checking.abort()
+      run.close()
+    }
+  }
+
+  /** Saves the editor's text. The cluster pauses, since it no longer shows that code. */
+  edit(source: string): void {
+    if (source === this.state.getState().source) return
+    saveProgram(this.options.id, source)
+    this.state.setState({ source })
+    pausePlayback(this.run)
+  }
+
+  /** Replaces the whole program and runs it. Returns whether both it and the old one are in the browser's storage. */
+  replace(source: string): boolean {
+    const isStored = replaceProgram(this.options.id, source)
+    this.state.setState({ source })
+    this.runCode()
+    return isStored
+  }
+
+  /** Plays the open scenario from its start with the editor's code, and checks that code up to the open stage. */
+  runCode(): void {
+    this.state.setState(({ source }) => ({ runningSource: source }))
+    this.restartCluster(this.run.state.getState().scenario)
+    seekToEvent(this.run, 0)
+    setPlaying(this.run, true)
+    void this.check()
+  }
+
+  /** Opens a stage, and plays its scenario with the editor's code. */
+  openStage(stage: number): void {
+    this.checking.abort()
+    saveProgramStage(this.options.id, 'stage', stage)
+    this.state.setState(({ source }) => ({ stage, runningSource: source, check: { kind: 'none' } }))
+    this.resetCluster()
+  }
+
+  /** Returns to the open stage's own scenario. */
+  resetCluster(): void {
+    this.state.setState({ isTestRun: false })
+    this.restartCluster(getLabStage(this.state.getState().stage).scenario)
+    autoplay(this.run)
+  }
+
+  /** Opens the run of a failed check, paused at the failure. */
+  showFailure(failure: LabCounterexample): void {
+    this.restartCluster({ ...FRESH_SCENARIO, ...failure.setup })
+    this.state.setState({ isTestRun: true })
+    this.setShownFailure(failure)
+    // The logs follow the selected server.
+    if (failure.server !== undefined)
+      setSelection(this.run, { kind: 'server', server: serverId(failure.server) })
+    seekToEvent(this.run, failure.events)
+  }
+
+  /** Sets the lines of the editor's text after which playback pauses. They take effect once that text runs. */
+  setBreakpoints(lines: readonly number[]): void {
+    this.breakpoints = lines
+    this.sendPauses()
+  }
+
+  /** Each run gets a new worker, because a program can leave the interpreter in any state. */
+  private restartCluster(scenario: Scenario): void {
+    const { run } = this
+    const { scenario: open, slowdown } = run.state.getState()
+    cancelWaitingActions(run)
+    run.dropQueuedActions()
+    run.state.setState({ status: { kind: 'starting' } })
+    if (scenario !== open) void run.open({ ...scenario, view: { ...scenario.view, slowdown } })
+    run.start(() => {
+      this.port = startProgramWorker(this.state.getState().runningSource)
+      return this.port
+    })
+    this.setShownFailure(null)
+  }
+
+  private setShownFailure(shownFailure: LabCounterexample | null): void {
+    this.state.setState({ shownFailure })
+    this.sendPauses()
+  }
+
+  private sendPauses(): void {
+    const { source, runningSource, shownFailure } = this.state.getState()
+    const lines = source === runningSource ? this.breakpoints : []
+    void this.run.request({ kind: 'pauseAt', lines, events: shownFailure ? [shownFailure.events - 1] : [] })
+  }
+
+  private async check(): Promise<void> {
+    this.checking.abort()
+    this.checking = new AbortController()
+    const { state, options } = this
+    const { signal } = this.checking
+    const { source, stage: lastStage } = state.getState()
+    const onTestStarted = (test: LabTestId) => state.setState({ check: { kind: 'running', ...test } })
+    onTestStarted({ stage: 1, index: 0 })
+    const result = await checkProgramInWorker(source, {
+      lastStage,
+      shrinks: true,
+      signal,
+      onTestStarted,
+      onVerdict: ({ passed, stage }) => passed || state.setState({ check: { kind: 'shrinking', stage } }),
+    }).catch(() => null)
+    if (signal.aborted) return
+    if (result === null) return state.setState({ check: { kind: 'unavailable' } })
+    const { passed, stage, finding } = result.verdict
+    const reached = passed ? stage : stage - 1
+    // A typo should not wipe out the learner's progress.
+    const passedStage = finding?.section ? reached : Math.max(reached, state.getState().passedStage)
+    saveProgramStage(options.id, 'passed', passedStage)
+    state.setState({ check: { kind: 'done', ...result }, passedStage })
+    options.onChecked?.(source, result)
+  }
+}

@@ -1,0 +1,106 @@
+// Starts the workers that run a learner's program, and ends those that hang.
+
+import { connectFrameSource, type FrameSourcePort } from '#engine/client/workers/simulation-client.ts'
+import { openWorkerPort, type WorkerPort } from '#engine/client/workers/worker-port.ts'
+import type { LabTestId, LabVerdict } from '../model/stages/check-program.ts'
+import { describeProgramFault } from '../model/stages/faults.ts'
+import type { LabCounterexample, LabJob, LabJobReport } from '../worker/protocol.ts'
+
+const createWorker = () => new Worker(new URL('../worker/lab-worker.ts', import.meta.url), { type: 'module' })
+
+/** Starts a simulation worker whose servers run a program. */
+export function startProgramWorker(source: string): FrameSourcePort {
+  const port = connectFrameSource(createWorker)
+  port.firstResponseTimeoutMs = START_LIMIT * 1000
+  const jobs: Pick<WorkerPort<unknown, never>, 'postMessage'> = port
+  jobs.postMessage({ kind: 'play', source } satisfies LabJob)
+  return port
+}
+
+/** A verdict, and for most failures a run that shows it. */
+export interface ProgramCheck {
+  readonly verdict: LabVerdict
+  readonly counterexample: LabCounterexample | null
+}
+
+interface CheckOptions {
+  readonly lastStage: number
+  /** Whether to spend a few more seconds on shortening the counterexample. */
+  readonly shrinks?: boolean
+  readonly signal?: AbortSignal
+  readonly onTestStarted?: (test: LabTestId) => void
+  /** Called before the counterexample is shortened. */
+  readonly onVerdict?: (verdict: LabVerdict) => void
+}
+
+/** In seconds. A worker is silent only while one call runs. A correct program takes about ten for all stages. */
+const CHECK_LIMITS = { silent: 15, total: 300 }
+const TRACE_LIMITS = { silent: 3, total: 10 }
+
+/**
+ * Checks an untrusted program up to a stage. One that hangs fails as too slow.
+ * Rejects if the worker cannot be started or `signal` aborts, neither of which says anything about the program.
+ */
+export async function checkProgramInWorker(source: string, options: CheckOptions): Promise<ProgramCheck> {
+  const { lastStage, shrinks = false, signal, onTestStarted, onVerdict } = options
+  const known = {
+    test: { stage: 1, index: 0 },
+    line: 1,
+    verdict: null as LabVerdict | null,
+    counterexample: null,
+  }
+  const onReport = (report: LabJobReport) => {
+    Object.assign(known, report)
+    if (report.kind === 'testStarted') onTestStarted?.(report.test)
+    if (report.kind === 'verdict') onVerdict?.(report.verdict)
+  }
+  await runJob({ kind: 'check', source, lastStage, shrinks }, CHECK_LIMITS, onReport, signal)
+  const { verdict, counterexample, test } = known
+  if (verdict !== null) return { verdict, counterexample }
+  // A terminated worker cannot be asked where it was.
+  await runJob({ kind: 'trace', source, test }, TRACE_LIMITS, onReport, signal)
+  const sentence = describeProgramFault({ kind: 'tooSlow' })
+  const finding = { sentence, section: null, line: known.line, rule: 'tooSlow' }
+  return { verdict: { passed: false, stage: test.stage, finding, test: null }, counterexample: null }
+}
+
+/** How long the worker may take to download and to compile the program, in seconds. */
+const START_LIMIT = 120
+
+/** Resolves when the job is done, or has exceeded a limit since its first report. */
+function runJob(
+  job: LabJob,
+  limits: typeof CHECK_LIMITS,
+  onReport: (report: LabJobReport) => void,
+  signal?: AbortSignal,
+) {
+  return new Promise<void>((resolve, reject) => {
+    signal?.throwIfAborted()
+    const port = openWorkerPort<LabJob, LabJobReport>(createWorker)
+    const seconds = { silent: 0, total: 0 }
+    let hasStarted = false
+    const end = (error?: unknown) => {
+      clearInterval(timer)
+      signal?.removeEventListener('abort', abort)
+      port.terminate()
+      if (error === undefined) resolve()
+      else reject(error)
+    }
+    const abort = () => end(signal?.reason)
+    // Counting intervals instead of reading a clock leaves out the time in which the machine was asleep.
+    const timer = setInterval(() => {
+      seconds.silent++
+      if (hasStarted && (++seconds.total > limits.total || seconds.silent > limits.silent)) end()
+      else if (seconds.silent > START_LIMIT) end(new Error('the worker did not start'))
+    }, 1000)
+    signal?.addEventListener('abort', abort)
+    port.onerror = ({ message }) => end(new Error(message))
+    port.onmessage = ({ data }) => {
+      hasStarted = true
+      seconds.silent = 0
+      if (data.kind === 'done') end()
+      else onReport(data)
+    }
+    port.postMessage(job)
+  })
+}

@@ -1,0 +1,116 @@
+import { RotateCcw, X } from 'lucide-react'
+import { type CSSProperties, type Ref, useRef, useState } from 'react'
+import { formatNodeName, serverId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
+import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
+import { LogMatrix } from '#ui/cluster/logs/LogMatrix.tsx'
+import { PlaybackBar } from '#ui/cluster/playback/PlaybackBar.tsx'
+import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
+import { presentationMinFontSize } from '#ui/cluster/stage/layout/stage-layout.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { PanelErrorBoundary } from '#ui/errors/boundaries.tsx'
+import { useElementSize } from '#ui/hooks/browser.ts'
+import { useRunState, useThrottledRunState } from '#ui/hooks/run-context.ts'
+import { LAB_STAGE } from '../model/checks/stage.ts'
+import { getProgramView } from '../worker/protocol.ts'
+import { useLab, useLabState, useShownEvent } from './lab-context.ts'
+import { ProgramCaption } from './ProgramCaption.tsx'
+
+/** The cluster that runs the open program, with the usual actions and playback controls. */
+export function LabCluster({ ref }: { readonly ref: Ref<HTMLDivElement> }) {
+  const session = useLab()
+  const hasLogs = useLabState(({ stage }) => stage >= LAB_STAGE.replicate)
+  const [hasVariables, setHasVariables] = useState(false)
+  const status = useRunState((state) => state.status.kind)
+  const isTestRun = useLabState((state) => state.isTestRun)
+  const leaveButton = (
+    <Button small className="lab-leave" onClick={() => session.resetCluster()}>
+      <X aria-hidden="true" />
+      {t('Close test run')}
+    </Button>
+  )
+  const servers = useRunState(({ scenario }) => scenario.servers)
+  return (
+    <div className="lab-cluster" ref={ref} style={{ '--servers': servers } as CSSProperties}>
+      {status === 'failed' ? (
+        <p className="lab-stopped" role="alert">
+          {t(
+            /* id: labStopped */ 'The cluster stopped responding, or could not start. Your code is unchanged. Press Run to check it and try again.',
+          )}
+        </p>
+      ) : (
+        <div className="lab-picture" aria-busy={status === 'starting'}>
+          <div className="app-stage">
+            <ClusterStage showsLogs={!hasLogs || hasVariables} safetyChip={isTestRun && leaveButton} />
+          </div>
+          {hasVariables ? <Variables /> : hasLogs && <Logs />}
+        </div>
+      )}
+      <ActionBar hasDetails={false} />
+      <PanelErrorBoundary name={t('The caption')}>
+        <ProgramCaption />
+      </PanelErrorBoundary>
+      <PlaybackBar hasClock={false}>
+        <Button variant="quiet" label={t('Reset the cluster')} onClick={() => session.resetCluster()}>
+          <RotateCcw aria-hidden="true" />
+        </Button>
+        <Button aria-pressed={hasVariables} onClick={() => setHasVariables(!hasVariables)}>
+          {t('Variables')}
+        </Button>
+      </PlaybackBar>
+    </div>
+  )
+}
+
+function Logs() {
+  const box = useRef<HTMLDivElement>(null)
+  // The font size depends on the size of the window.
+  useElementSize(box, {})
+  const minFontSize = useUiState(isPresenting) ? presentationMinFontSize() : undefined
+  const hasIndexes = useRunState(({ frame }) => getProgramView(frame)?.hasIndexes === true)
+  return (
+    <div className="workbench-logs" ref={box}>
+      <PanelErrorBoundary name={t('The log view')}>
+        <LogMatrix minFontSize={minFontSize} hasIndexMarkers={hasIndexes} />
+      </PanelErrorBoundary>
+    </div>
+  )
+}
+
+/** The program's own fields on the selected server, or else on the one that the displayed event called. */
+function Variables() {
+  const call = useShownEvent()?.calls[0]
+  const id = useRunState(({ selection, frame }) =>
+    selection?.kind === 'server'
+      ? selection.server
+      : (getProgramView(frame)?.error?.call.server ?? call?.server ?? 1),
+  )
+  const fields = useThrottledRunState(({ frame }) => getProgramView(frame)?.fields[id - 1]) ?? []
+  const isChanged = (name: string) =>
+    call?.server === id &&
+    call.changes.some((change) => change.name === name || change.name.startsWith(`${name}[`))
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard has to be able to scroll it
+    <section tabIndex={0} className="lab-variables" aria-label={t('Variables')}>
+      <h2>{formatNodeName(serverId(id))}</h2>
+      <dl>
+        {fields.map(({ name, value }) => (
+          <div key={name} data-changed={isChanged(name)}>
+            <dt>
+              <code>{name}</code>
+            </dt>
+            <dd>
+              <code>{value}</code>
+            </dd>
+          </div>
+        ))}
+      </dl>
+      <p>
+        {fields.length === 0
+          ? t('This server is not running.')
+          : t('Click a server to follow its variables.')}
+      </p>
+    </section>
+  )
+}

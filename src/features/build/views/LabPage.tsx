@@ -1,0 +1,81 @@
+import { X } from 'lucide-react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import type { UiCommandId } from '#services/commands/command.ts'
+import { BUILT_IN_UI_COMMANDS } from '#services/commands/core-commands.ts'
+import { isPresenting, stopPresenting, useUiState } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { smoothScrollIntoView } from '#ui/components/dom.ts'
+import { ToastRegion } from '#ui/components/ToastRegion.tsx'
+import { usePageTitle } from '#ui/hooks/browser.ts'
+import { RunContext } from '#ui/hooks/run-context.ts'
+import { useFocusRecovery } from '#ui/keyboard/focus.ts'
+import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
+import { type LabOptions, LabSession } from '../state/lab-session.ts'
+import { keepLabOffline } from '../state/offline-cache.ts'
+import { CodeEditor, type CodeEditorHandle } from './CodeEditor.tsx'
+import { LabCluster } from './LabCluster.tsx'
+import { LabContext } from './lab-context.ts'
+import { ProgramMenu } from './ProgramMenu.tsx'
+import { RunBar } from './RunBar.tsx'
+import { type LabBrief, StageTask } from './StageTask.tsx'
+import '#ui/workspace/workbench.css'
+import './lab.css'
+
+interface Props {
+  /** Read only once. Give the page a new `key` to open something else. */
+  readonly options: LabOptions
+  readonly brief?: LabBrief | undefined
+  /** A `SiteHeader`, which can use `useLab`. */
+  readonly header: ReactNode
+}
+
+/** These need an extension of Raft, or the reasons that only the built-in server reports. */
+const UNSUPPORTED_COMMANDS: readonly UiCommandId[] = ['time.why', 'tool.members', 'cluster.addLearner']
+
+const COMMANDS: readonly UiCommandId[] = [
+  ...BUILT_IN_UI_COMMANDS.map(({ id }) => id).filter((id) => !UNSUPPORTED_COMMANDS.includes(id)),
+  'presentation.toggle',
+  'dialog.palette',
+]
+
+/** Build Raft: a task and an editor beside a cluster that runs the code. Load it lazily, since it holds the editor. */
+export function LabPage({ options, brief, header }: Props) {
+  const [session] = useState(() => new LabSession(options))
+  const editor = useRef<CodeEditorHandle>(null)
+  const cluster = useRef<HTMLDivElement>(null)
+  const presenting = useUiState(isPresenting)
+  useEffect(() => session.start(), [session])
+  useEffect(() => void keepLabOffline(), [])
+  useKeyboardCommands({ target: session.run, only: COMMANDS })
+  useFocusRecovery()
+  usePageTitle(t('Build Raft'))
+  const goToLine = (line: number) => editor.current?.goToLine(line)
+  // On a small screen, the cluster is below the code.
+  const showCluster = () =>
+    requestAnimationFrame(() => cluster.current && smoothScrollIntoView(cluster.current, 'nearest'))
+  return (
+    <LabContext value={session}>
+      <RunContext value={session.run}>
+        <div className="lab" data-presenting={presenting}>
+          {presenting ? <ToastRegion /> : header}
+          <main>
+            <div className="lab-code">
+              <StageTask brief={brief} onGoToLine={goToLine} />
+              <CodeEditor ref={editor} />
+              <RunBar onGoToLine={(line) => editor.current?.goToFault(line)} onShowCluster={showCluster}>
+                <ProgramMenu />
+                {presenting && (
+                  <Button variant="quiet" label={t('Leave present mode')} onClick={stopPresenting}>
+                    <X aria-hidden="true" />
+                  </Button>
+                )}
+              </RunBar>
+            </div>
+            <LabCluster ref={cluster} />
+          </main>
+        </div>
+      </RunContext>
+    </LabContext>
+  )
+}

@@ -1,0 +1,133 @@
+import { Play } from 'lucide-react'
+import { type ReactNode, useEffect } from 'react'
+import { t, tInContext } from '#core/i18n/translate.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { PaperSectionLink } from '#ui/components/rich-text.tsx'
+import { IS_APPLE_DEVICE } from '#ui/hooks/browser.ts'
+import { isKeyEventInsideElement } from '#ui/keyboard/use-keyboard-commands.ts'
+import { LAB_STAGES } from '../model/stages/stages.ts'
+import type { LabState } from '../state/lab-session.ts'
+import { useLab, useLabState } from './lab-context.ts'
+
+interface Props {
+  readonly onGoToLine: (line: number) => void
+  /** Called when a button has given the cluster something to show. */
+  readonly onShowCluster: () => void
+  /** Ends the bar. */
+  readonly children: ReactNode
+}
+
+/** The Run button, with the result of the check that it starts and what to do next. */
+export function RunBar({ onGoToLine, onShowCluster, children }: Props) {
+  const session = useLab()
+  const check = useLabState((state) => state.check)
+  const isEdited = useLabState(({ source, runningSource }) => source !== runningSource)
+  const isShown = useLabState(({ shownFailure }) => shownFailure !== null)
+  const result = check.kind === 'done' && !isEdited ? check : null
+  const { verdict, counterexample = null } = result ?? {}
+  const nextStage = verdict?.passed && verdict.stage < session.lastStage ? verdict.stage + 1 : null
+  const canShow = counterexample !== null && counterexample.events > 0
+  const run = () => {
+    session.runCode()
+    onShowCluster()
+  }
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      const isShortcut = event.key === 'Enter' && (event.ctrlKey || event.metaKey)
+      if (!isShortcut || isKeyEventInsideElement(event, 'a, dialog, [role=dialog]')) return
+      event.preventDefault()
+      event.stopPropagation()
+      run()
+    }
+    // It comes before the editor, which would insert a line.
+    addEventListener('keydown', onKeyDown, true)
+    return () => removeEventListener('keydown', onKeyDown, true)
+  })
+  const show = () => {
+    if (canShow) session.showFailure(counterexample)
+    onShowCluster()
+  }
+  return (
+    <section className="lab-run" aria-label={t('Check')}>
+      <div aria-live="polite">
+        <Finding onGoToLine={onGoToLine} />
+      </div>
+      <div className="lab-run-bar">
+        <Button
+          variant={nextStage === null && !canShow ? 'primary' : 'plain'}
+          title={IS_APPLE_DEVICE ? '⌘↵' : 'Ctrl+Enter'}
+          onClick={run}
+        >
+          <Play aria-hidden="true" />
+          {tInContext('code', 'Run')}
+        </Button>
+        <p role="status" aria-busy={check.kind === 'running'} data-passed={verdict?.passed}>
+          {isEdited ? t('Run to try your changes.') : describeCheck(check)}
+        </p>
+        {nextStage !== null && (
+          <Button variant="primary" onClick={() => session.openStage(nextStage)}>
+            {t('Next stage')}
+          </Button>
+        )}
+        {canShow && (
+          <Button variant={isShown ? 'plain' : 'primary'} onClick={show}>
+            {t('Show failure')}
+          </Button>
+        )}
+        {children}
+      </div>
+    </section>
+  )
+}
+
+function describeCheck(check: LabState['check']): string {
+  switch (check.kind) {
+    case 'none':
+      return ''
+    case 'unavailable':
+      return t(/* id: labCheckUnavailable */ 'The check could not run. Reload the page and try again.')
+    case 'running':
+      return t('Checking stage {stage}, run {number}…', { stage: check.stage, number: check.index + 1 })
+    case 'shrinking':
+      return t('Found a failure in stage {stage}. Shortening its run…', { stage: check.stage })
+    case 'done': {
+      const { passed, stage, finding } = check.verdict
+      if (!passed)
+        return finding.section === null
+          ? t(/* id: labError */ 'The code has an error.')
+          : t(/* id: labFailed */ 'Stage {stage} failed.', { stage })
+      return stage === LAB_STAGES.length
+        ? t(/* id: labAllPassed */ 'All stages passed. No run showed a bug.')
+        : t(/* id: labPassed */ 'Stage {stage} passed.', { stage })
+    }
+  }
+}
+
+/** An error appears at once. A broken rule waits for its run, whose servers the sentence is about. */
+function Finding({ onGoToLine }: Pick<Props, 'onGoToLine'>) {
+  const check = useLabState((state) => state.check)
+  const isShown = useLabState(({ shownFailure }) => shownFailure !== null)
+  if (check.kind !== 'done' || check.verdict.passed) return null
+  const { finding, hint = null, events = 0 } = { ...check.verdict, ...check.counterexample }
+  const { sentence, section, line } = finding
+  if (section !== null && events > 0 && !isShown) return null
+  return (
+    <div className="lab-finding">
+      <p>
+        <button type="button" onClick={() => onGoToLine(line)}>
+          {t('Line {line}', { line })}
+        </button>{' '}
+        <span>{sentence}</span> {section !== null && <PaperSectionLink rule={section} />}
+      </p>
+      {events > 0 && !isShown && (
+        <p>{t('This happened in the test “{test}”.', { test: check.verdict.test ?? '' })}</p>
+      )}
+      {hint !== null && isShown && (
+        <details>
+          <summary>{t('Hint')}</summary>
+          {hint}
+        </details>
+      )}
+    </div>
+  )
+}

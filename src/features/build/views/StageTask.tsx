@@ -1,0 +1,159 @@
+import { Check, ChevronDown, ChevronUp, X } from 'lucide-react'
+import { useEffect, useState } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { PaperSectionLink } from '#ui/components/rich-text.tsx'
+import { SERVER_API } from '../model/stages/server-api.ts'
+import { LAB_STAGES } from '../model/stages/stages.ts'
+import { getLabStage } from '../state/lab-session.ts'
+import { EDITOR_HELP } from './editor/create-editor.ts'
+import { useLab, useLabState } from './lab-context.ts'
+
+/** A title and a task that take the place of the stage's, such as finding a bug. */
+export interface LabBrief {
+  readonly title: string
+  readonly task: string
+}
+
+interface Props {
+  readonly brief: LabBrief | undefined
+  readonly onGoToLine: (line: number) => void
+}
+
+/** The open stage's task and its part of Figure 2, below the buttons that lead to the other stages. */
+export function StageTask({ brief, onGoToLine }: Props) {
+  const stage = useLabState((state) => state.stage)
+  const hasFailure = useLabState(({ shownFailure }) => shownFailure !== null)
+  const presenting = useUiState(isPresenting)
+  const [choice, setChoice] = useState<{ stage: number; pane: keyof typeof PANE_LABELS | null }>()
+  // The code needs the room.
+  useEffect(() => {
+    if (hasFailure || presenting) setChoice({ stage, pane: null })
+  }, [hasFailure, presenting, stage])
+  const open = choice?.stage === stage ? choice.pane : 'task'
+  const { title, task } = brief ?? getLabStage(stage)
+  return (
+    <>
+      <div className="lab-stage-bar">
+        <h1>{title}</h1>
+        {(['task', 'api'] as const).map((pane) => (
+          <Button
+            key={pane}
+            variant="quiet"
+            aria-expanded={open === pane}
+            onClick={() => setChoice({ stage, pane: open === pane ? null : pane })}
+          >
+            {PANE_LABELS[pane]}
+            {open === pane ? <ChevronUp aria-hidden="true" /> : <ChevronDown aria-hidden="true" />}
+          </Button>
+        ))}
+        {(open !== null || !presenting) && <StageButtons />}
+      </div>
+      {open === 'api' && <Reference />}
+      {open === 'task' && (
+        <section className="lab-task" key={stage} aria-label={PANE_LABELS.task}>
+          <p>
+            {task} {brief === undefined && <PaperSectionLink rule={getLabStage(stage).section} />}
+          </p>
+          {brief === undefined && <StageRules stage={stage} onGoToLine={onGoToLine} />}
+        </section>
+      )}
+    </>
+  )
+}
+
+const PANE_LABELS = { task: t('Task'), api: t('API') }
+
+function StageButtons() {
+  const session = useLab()
+  const stage = useLabState((state) => state.stage)
+  const passedStage = useLabState((state) => state.passedStage)
+  const failedStage = useLabState(({ check }) =>
+    check.kind === 'done' && check.verdict.finding?.section ? check.verdict.stage : null,
+  )
+  return (
+    <nav aria-label={t('Stages')}>
+      {LAB_STAGES.slice(0, session.lastStage).map(({ title }, i) => {
+        const number = i + 1
+        const isPassed = number <= passedStage
+        const label = isPassed
+          ? t('Stage {number}: {title} (passed)', { number, title })
+          : t('Stage {number}: {title}', { number, title })
+        return (
+          <button
+            key={number}
+            type="button"
+            title={label}
+            aria-label={label}
+            aria-current={number === stage ? 'step' : undefined}
+            data-passed={isPassed}
+            data-failed={number === failedStage}
+            onClick={() => session.openStage(number)}
+          >
+            {number}
+            {isPassed && <Check aria-hidden="true" />}
+            {number === failedStage && <X aria-hidden="true" />}
+          </button>
+        )
+      })}
+    </nav>
+  )
+}
+
+function StageRules({ stage, onGoToLine }: { stage: number } & Pick<Props, 'onGoToLine'>) {
+  const { state } = useLab()
+  const goTo = (handler: string) =>
+    onGoToLine(
+      1 +
+        state
+          .getState()
+          .source.split('\n')
+          .findIndex((line) => line.trimStart().startsWith(`${handler}(`)),
+    )
+  return (
+    <dl aria-label={t('Rules from Figure 2')}>
+      {getLabStage(stage).rules.map(([handler, text]) => (
+        <div key={handler}>
+          <dt>
+            {handler === null ? (
+              t('Everywhere')
+            ) : (
+              <button type="button" onClick={() => goTo(handler)}>
+                <code>{handler}</code>
+              </button>
+            )}
+          </dt>
+          <dd>{withCode(text)}</dd>
+        </div>
+      ))}
+    </dl>
+  )
+}
+
+const Reference = () => (
+  // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard has to be able to scroll it
+  <section tabIndex={0} className="lab-task" aria-label={PANE_LABELS.api}>
+    <ul>
+      {SERVER_API.map(({ name, parameters, text }) => (
+        <li key={name}>
+          <b>
+            <code>{`this.${name}${parameters}`}</code>
+          </b>{' '}
+          {withCode(text)}
+        </li>
+      ))}
+      <li>
+        {withCode(
+          t(
+            'Add any fields and methods that you need. The output of `console.log` appears below the cluster.',
+          ),
+        )}
+      </li>
+      <li>{EDITOR_HELP}</li>
+    </ul>
+  </section>
+)
+
+const withCode = (text: string) =>
+  text.split('`').map((part, i) => (i % 2 === 1 ? <code key={i}>{part}</code> : <span key={i}>{part}</span>))

@@ -1,0 +1,38 @@
+// The messages of the worker that runs a learner's program. Each worker gets one job, and is then terminated.
+
+import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import type { ProgramView } from '../model/playback/program-playback.ts'
+import type { LabTestId, LabVerdict } from '../model/stages/check-program.ts'
+import type { LabFinding } from '../model/stages/findings.ts'
+
+/** What to do with the program in `source`. */
+export type LabJob = {
+  readonly source: string
+} /** Answer the requests of a simulation worker from now on. */ & (
+  | { readonly kind: 'play' }
+  | { readonly kind: 'check'; readonly lastStage: number; readonly shrinks: boolean }
+  /** Repeat a test that hung, and report each line. */
+  | { readonly kind: 'trace'; readonly test: LabTestId }
+)
+
+/** A run that shows a failure after `events` events. Its finding may name other servers than the test's. */
+export interface LabCounterexample {
+  readonly setup: SimulationConfig
+  readonly events: number
+  readonly finding: LabFinding
+  /** The server that the finding is about, if there is one. */
+  readonly server: number | undefined
+  readonly hint: string | null
+}
+
+/** What the worker reports during a check or a trace. A shrunk counterexample follows the original one. */
+export type LabJobReport =
+  | { readonly kind: 'testStarted'; readonly test: LabTestId }
+  | { readonly kind: 'line'; readonly line: number }
+  | { readonly kind: 'verdict'; readonly verdict: LabVerdict }
+  | { readonly kind: 'counterexample'; readonly counterexample: LabCounterexample }
+  | { readonly kind: 'alive' | 'done' }
+
+/** Returns what a frame shows of the learner's program, or `undefined` if there is no frame or no program. */
+export const getProgramView = (frame: Frame | null) => frame?.program as ProgramView | undefined

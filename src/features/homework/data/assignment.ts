@@ -1,0 +1,191 @@
+import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
+import { COURSE_CHALLENGES, type CourseChallenge } from '#content/challenges/challenges.ts'
+import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { parseLessonFile } from '#content/lessons/markdown/lesson-file.ts'
+import { Hasher } from '#core/base/hash.ts'
+import { sanitizeDisplayName } from '#core/base/visible.ts'
+import { ByteReader, ByteWriter, DecodeError } from '#core/scenario/encoding/bytes.ts'
+import {
+  arrayCodec,
+  enumCodec,
+  integerCodec,
+  isJsonObject,
+  objectCodec,
+  textCodec,
+} from '#core/scenario/encoding/codec.ts'
+import { crc32, decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
+import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
+import { listGradedQuestions } from '#services/lessons/grading.ts'
+import { findLesson } from '#services/lessons/lesson-parts.ts'
+import { LAB_STAGES } from '../../build/model/stages/stages.ts'
+
+/** The maximum length of an assignment's title or a student's name, in UTF-16 code units. */
+export const MAX_NAME_LENGTH = 80
+/** The maximum number of practice questions of one kind in an assignment. */
+export const MAX_PRACTICE_COUNT = 20
+/** The ID of Build Raft among an assignment's items. */
+export const PROGRAM_ITEM_ID = 'build-raft'
+
+/** What a teacher has picked, as stored in an assignment link. Lessons and challenges are given by ID. */
+export interface AssignmentDefinition {
+  readonly title: string
+  readonly lessons: readonly string[]
+  readonly practice: readonly { readonly kind: PracticeKind; readonly count: number }[]
+  readonly challenges: readonly string[]
+  /** The teacher's own lessons, as Markdown. */
+  readonly ownLessons?: readonly string[]
+  /** Build Raft is assigned from stage 1 through this one. Defaults to 0, which leaves it out. */
+  readonly lastStage?: number
+  /** The version of the practice generator, and of the rules for students’ names. Defaults to the latest. */
+  readonly version?: number
+}
+
+/** An assignment with its lessons and challenges looked up. */
+export interface Assignment {
+  /** A checksum of the definition. The same title, choices and version always give the same ID. */
+  readonly id: string
+  readonly title: string
+  readonly lessons: readonly Lesson[]
+  readonly practice: AssignmentDefinition['practice']
+  readonly challenges: readonly CourseChallenge[]
+  readonly lastStage: number
+  readonly version: number
+  /** Whether the lessons' questions may have changed since the assignment's link was made. */
+  readonly isRevised?: boolean
+}
+
+/** Why an assignment link cannot be opened. */
+export type AssignmentLinkProblem = 'truncated' | 'damaged' | 'otherVersion'
+
+const LINK_PREFIX = 'h'
+/** Starts the ID that one of the teacher's own lessons has within an assignment. */
+const OWN_LESSON_PREFIX = 'own-'
+const MAX_ITEMS = 200
+
+/** Validates and encodes text of up to `MAX_NAME_LENGTH` characters. */
+export const shortTextCodec = textCodec(MAX_NAME_LENGTH)
+
+/** Validates and encodes a stage of Build Raft, or 0 for none. */
+export const stageCodec = integerCodec<number>(0, LAB_STAGES.length)
+
+const versionCodec = integerCodec<number>(1, PRACTICE_GENERATOR_VERSION)
+const ownLessonsCodec = arrayCodec(textCodec(MAX_LESSON_FILE_LENGTH), MAX_ITEMS)
+const choicesCodec = objectCodec<Omit<AssignmentDefinition, 'version' | 'ownLessons' | 'lastStage'>>({
+  title: shortTextCodec,
+  lessons: arrayCodec(shortTextCodec, MAX_ITEMS),
+  practice: arrayCodec(
+    objectCodec({ kind: enumCodec(PRACTICE_KINDS), count: integerCodec<number>(1, MAX_PRACTICE_COUNT) }),
+    PRACTICE_KINDS.length,
+  ),
+  challenges: arrayCodec(shortTextCodec, MAX_ITEMS),
+})
+
+/** Whether untrusted data has the shape of an assignment definition. */
+export function isAssignmentDefinition(value: unknown): value is AssignmentDefinition {
+  if (!isJsonObject(value)) return false
+  const { version = PRACTICE_GENERATOR_VERSION, ownLessons = [], lastStage = 0, ...choices } = value
+  return (
+    versionCodec.validate(version) === null &&
+    ownLessonsCodec.validate(ownLessons) === null &&
+    stageCodec.validate(lastStage) === null &&
+    choicesCodec.validate(choices) === null
+  )
+}
+
+/**
+ * Encodes a definition. Later versions of the format added fields at the end, and leave them out where they can, so
+ * that the IDs of existing assignments do not change.
+ * @param questions The lessons' checksum, which a link has but an ID does not.
+ */
+function toBytes(
+  { version = PRACTICE_GENERATOR_VERSION, ownLessons = [], lastStage = 0, ...choices }: AssignmentDefinition,
+  questions?: string,
+): Uint8Array<ArrayBuffer> {
+  const writer = new ByteWriter()
+  choicesCodec.write(writer, { ...choices, title: sanitizeDisplayName(choices.title) })
+  const hasQuestionsField = questions !== undefined || lastStage > 0
+  const hasOwnLessonsField = ownLessons.length > 0 || hasQuestionsField
+  if (version > 1 || hasOwnLessonsField) versionCodec.write(writer, version)
+  if (hasOwnLessonsField) ownLessonsCodec.write(writer, ownLessons)
+  if (hasQuestionsField) shortTextCodec.write(writer, questions ?? '')
+  if (lastStage > 0) stageCodec.write(writer, lastStage)
+  return writer.toBytes()
+}
+
+/** Looks up a definition's lessons and challenges, in course order. Unknown, invalid and repeated items are left out. */
+export const resolveAssignment = (definition: AssignmentDefinition): Assignment => ({
+  id: crc32(toBytes(definition)).toString(36),
+  title: sanitizeDisplayName(definition.title),
+  lessons: [
+    ...COURSE_LESSONS.filter((lesson) => definition.lessons.some((id) => findLesson(id) === lesson)),
+    ...(definition.ownLessons ?? []).flatMap((text, i) => {
+      const parsed = parseLessonFile(text)
+      return parsed.ok ? [{ ...parsed.lesson, id: `${OWN_LESSON_PREFIX}${i + 1}` }] : []
+    }),
+  ],
+  practice: PRACTICE_KINDS.flatMap((kind) => definition.practice.find((set) => set.kind === kind) ?? []),
+  challenges: COURSE_CHALLENGES.filter(({ id }) => definition.challenges.includes(id)),
+  lastStage: definition.lastStage ?? 0,
+  version: definition.version ?? PRACTICE_GENERATOR_VERSION,
+})
+
+/** Whether an assignment has an item that has or once had this ID. The ID of practice is its kind. */
+export const hasAssignedItem = (
+  { lessons, practice, challenges, lastStage }: Assignment,
+  item: string,
+): boolean =>
+  (item === PROGRAM_ITEM_ID && lastStage > 0) ||
+  [...lessons, ...challenges].some(({ id, formerIds }) => id === item || formerIds?.includes(item)) ||
+  practice.some(({ kind }) => kind === item)
+
+/** Returns a checksum of the lessons' graded questions, which does not depend on their wording. */
+const hashLessonQuestions = ({ lessons }: Assignment): string =>
+  new Hasher()
+    .string(
+      lessons
+        .flatMap(listGradedQuestions)
+        .map(({ id }) => id)
+        .join(),
+    )
+    .value()
+    .toString(36)
+
+/** Encodes an assignment as URL-safe text such as `h1.…`. */
+export async function encodeAssignmentLink(definition: AssignmentDefinition): Promise<string> {
+  const assignment = resolveAssignment(definition)
+  const questions = assignment.lessons.length > 0 ? hashLessonQuestions(assignment) : undefined
+  return (await encodeUrlFragment(LINK_PREFIX, toBytes(definition, questions))).slice(1)
+}
+
+/** Reverses `encodeAssignmentLink`. Problems are returned, not thrown. */
+export async function decodeAssignmentLink(encoded: string): Promise<Assignment | AssignmentLinkProblem> {
+  const payload = await decodeUrlFragment(LINK_PREFIX, encoded)
+  if (payload === 'cut short') return 'truncated'
+  if (payload === 'newer version') return 'otherVersion'
+  if (typeof payload === 'string') return 'damaged'
+  try {
+    const reader = new ByteReader(payload)
+    const choices = choicesCodec.read(reader) as object
+    const version = reader.atEnd ? 1 : (versionCodec.read(reader) as number)
+    if (version > PRACTICE_GENERATOR_VERSION) return 'otherVersion'
+    const ownLessons = reader.atEnd ? [] : (ownLessonsCodec.read(reader) as string[])
+    const questions = reader.atEnd ? null : shortTextCodec.read(reader)
+    const lastStage = reader.atEnd ? 0 : (stageCodec.read(reader) as number)
+    if (lastStage > LAB_STAGES.length) return 'otherVersion'
+    const definition: unknown = { ...choices, version, ownLessons, lastStage }
+    if (!isAssignmentDefinition(definition)) return 'damaged'
+    const assignment = resolveAssignment(definition)
+    const isComplete =
+      reader.atEnd &&
+      definition.lessons.every(findLesson) &&
+      assignment.lessons.filter(({ id }) => id.startsWith(OWN_LESSON_PREFIX)).length === ownLessons.length &&
+      assignment.challenges.length === definition.challenges.length
+    // A link without the checksum is older than the current lessons.
+    const isRevised = assignment.lessons.length > 0 && questions !== hashLessonQuestions(assignment)
+    return isComplete ? { ...assignment, ...(isRevised && { isRevised }) } : 'otherVersion'
+  } catch (error) {
+    if (error instanceof DecodeError) return 'damaged'
+    throw error
+  }
+}
