@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { type ExperimentDefinition, resolveExperiment } from '#analysis/experiments/definition.ts'
-import { measureSeries, summarizeSeries } from '#analysis/experiments/experiment.ts'
-import { encodeExperimentLink, parseExperimentFile } from '#analysis/experiments/experiment-file.ts'
-import { DEFAULT_EXPERIMENT, figure16Variation } from '#content/experiments/built-in.ts'
 import { millis } from '#core/base/ids.ts'
+import { DEFAULT_EXPERIMENT, figure16Variation } from '#features/experiments/model/built-in.ts'
+import { type ExperimentDefinition, resolveExperiment } from '#features/experiments/model/definition.ts'
+import { measureSeries, summarizeSeries } from '#features/experiments/model/experiment.ts'
+import { encodeExperimentLink, parseExperimentFile } from '#features/experiments/model/experiment-file.ts'
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickLastTourStep,

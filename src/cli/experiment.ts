@@ -1,23 +1,23 @@
 // `whitewater experiment`: simulates a scenario with many seeds and prints the distribution of a metric.
 
 import { readFileSync } from 'node:fs'
-import {
-  type ExperimentDefinition,
-  InvalidExperimentError,
-  resolveExperiment,
-} from '#analysis/experiments/definition.ts'
-import { findRunAtQuantile, summarizeSeries } from '#analysis/experiments/experiment.ts'
-import { decodeExperimentLink, parseExperimentFile } from '#analysis/experiments/experiment-file.ts'
-import { METRICS, type Measurement } from '#analysis/experiments/metrics.ts'
-import { TrialMeasurer } from '#analysis/experiments/trial-measurer.ts'
-import { BUILT_IN_EXPERIMENTS, findBuiltInExperiment } from '#content/experiments/built-in.ts'
-import { findPaperResult, isFigure16Setup } from '#content/experiments/figure-16.ts'
-import { getWorstQuantile, METRIC_TEXT } from '#content/experiments/metric-text.ts'
-import { buildRunTour } from '#content/experiments/run-tour.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { describeOlderEngine } from '#core/scenario/scenario.ts'
+import { BUILT_IN_EXPERIMENTS, findBuiltInExperiment } from '#features/experiments/model/built-in.ts'
+import {
+  type ExperimentDefinition,
+  InvalidExperimentError,
+  resolveExperiment,
+} from '#features/experiments/model/definition.ts'
+import { findRunAtQuantile, summarizeSeries } from '#features/experiments/model/experiment.ts'
+import { decodeExperimentLink, parseExperimentFile } from '#features/experiments/model/experiment-file.ts'
+import { findPaperResult, isFigure16Setup } from '#features/experiments/model/figure-16.ts'
+import { getWorstQuantile, METRIC_TEXT } from '#features/experiments/model/metric-text.ts'
+import { METRICS, type Measurement } from '#features/experiments/model/metrics.ts'
+import { buildRunTour } from '#features/experiments/model/run-tour.ts'
+import { TrialMeasurer } from '#features/experiments/model/trial-measurer.ts'
 import { printError, printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: experiment NAME|FILE|LINK [--json]

@@ -2,7 +2,6 @@
 
 import { expect, test } from 'vitest'
 import * as cases from '#analysis/causes/testing/cases.ts'
-import { measureRun } from '#analysis/experiments/metrics.ts'
 import { buildRunVerdict } from '#cli/run-verdict.ts'
 import { getOutageRuns, OUTAGES } from '#content/lessons/course/course.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
@@ -10,6 +9,7 @@ import type { Micros } from '#core/base/ids.ts'
 import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { SimulationWorkerSession } from '#engine/worker/session.ts'
+import { measureRun } from '#features/experiments/model/metrics.ts'
 
 test.for<{ id: string; scenario: Scenario }>([
   ...SCENARIO_LIBRARY,

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { resolveExperiment } from '#analysis/experiments/definition.ts'
-import { buildRunScenario } from '#analysis/experiments/experiment.ts'
-import { parseExperimentFile, serializeExperiment } from '#analysis/experiments/experiment-file.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { micros, millis } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { advanceWorldTo } from '#core/simulation/position.ts'
 import { World } from '#core/simulation/world.ts'
+import { resolveExperiment } from './model/definition.ts'
+import { buildRunScenario } from './model/experiment.ts'
+import { parseExperimentFile, serializeExperiment } from './model/experiment-file.ts'
 import { createExperiment, withSettings } from './state/edits.ts'
 
 const scenario = SCENARIO_LIBRARY.find(({ id }) => id === 'leader-crash')?.scenario as Scenario

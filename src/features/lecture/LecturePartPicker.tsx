@@ -15,11 +15,11 @@ import { parseEditJournal } from '#services/persistence/journal.ts'
 import { SCENARIO_LIBRARY_GROUPS } from '#services/persistence/library.ts'
 import { listSavedScenariosExceptOpen } from '#services/persistence/open-scenario.ts'
 import { parseRoute } from '#services/routing/routes.ts'
-import { createExperimentPart } from '#services/sharing/experiment-source.ts'
 import { countTourSteps } from '#services/tour/tour.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
+import { createExperimentPart } from '../experiments/model/experiment-source.ts'
 
 interface Props {
   readonly lectureId: string

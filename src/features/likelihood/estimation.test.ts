@@ -5,7 +5,7 @@ import type { Micros } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { type FakeWorker, stubWorkers } from '#engine/client/workers/testing/fake-worker.ts'
-import { type TrialRequest, type TrialResponse, TrialWorkerSession } from '#engine/worker/trials/session.ts'
+import { type TrialRequest, type TrialResponse, TrialWorkerSession } from '../experiments/worker/session.ts'
 import {
   clearProbabilityEstimate,
   getProbabilityEstimateStore,

@@ -10,12 +10,12 @@ import type { MonteCarloOutcomeKind } from '#analysis/likelihood/outcome.ts'
 import type { MonteCarloStartPosition } from '#analysis/likelihood/sampling.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { TrialRunner } from '#engine/client/experiments/trial-runner.ts'
-import { startTrialWorker } from '#engine/client/experiments/trial-workers.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
-import type { TrialResponse } from '#engine/worker/trials/session.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
+import { TrialRunner } from '../experiments/runner/trial-runner.ts'
+import { startTrialWorker } from '../experiments/runner/trial-workers.ts'
+import type { TrialResponse } from '../experiments/worker/session.ts'
 
 /** Progress and results of a Monte Carlo estimate of an outcome's probability at several points of a run. */
 export interface ProbabilityEstimateState {

@@ -3,8 +3,8 @@ import { importInChinese } from '#content/locales/testing/chinese.ts'
 
 async function loadPage() {
   return {
-    ...(await import('#analysis/experiments/experiment-file.ts')),
-    ...(await import('#content/experiments/built-in.ts')),
+    ...(await import('#features/experiments/model/experiment-file.ts')),
+    ...(await import('#features/experiments/model/built-in.ts')),
     ...(await import('#content/library/library.ts')),
     ...(await import('#core/scenario/file.ts')),
     ...(await import('#core/scenario/link.ts')),

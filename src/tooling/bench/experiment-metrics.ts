@@ -1,10 +1,10 @@
 // Measurements of one experiment, without a UI and on the Experiments page.
 import type { Page } from '@playwright/test'
-import { type ExperimentDefinition, resolveExperiment } from '#analysis/experiments/definition.ts'
-import { buildRunScenario } from '#analysis/experiments/experiment.ts'
-import { encodeExperimentLink } from '#analysis/experiments/experiment-file.ts'
-import { METRICS } from '#analysis/experiments/metrics.ts'
 import { World } from '#core/simulation/world.ts'
+import { type ExperimentDefinition, resolveExperiment } from '#features/experiments/model/definition.ts'
+import { buildRunScenario } from '#features/experiments/model/experiment.ts'
+import { encodeExperimentLink } from '#features/experiments/model/experiment-file.ts'
+import { METRICS } from '#features/experiments/model/metrics.ts'
 
 /** Runs an experiment on this thread, and returns the number of events and the seconds that it took. */
 export function runExperimentHeadless(definition: ExperimentDefinition): { events: number; seconds: number } {

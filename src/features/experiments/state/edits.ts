@@ -1,11 +1,11 @@
 // The changes that the form makes to an experiment. Each keeps the experiment runnable where it can.
 
-import { type ExperimentDefinition, MAX_LIMIT_MS, sendsCommands } from '#analysis/experiments/definition.ts'
-import { METRICS, type MetricId } from '#analysis/experiments/metrics.ts'
 import { millis } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { diffSettings } from '#core/scenario/settings/definition.ts'
 import type { Settings } from '#core/simulation/settings.ts'
+import { type ExperimentDefinition, MAX_LIMIT_MS, sendsCommands } from '../model/definition.ts'
+import { METRICS, type MetricId } from '../model/metrics.ts'
 import { listVariedKeys, type Parameter, suggestElectionTimeouts } from './parameters.ts'
 
 /** How long runs continue after the last intervention, unless the user sets a time limit. */

@@ -1,7 +1,6 @@
 // The things that the form can vary between the series of an experiment. A file can combine any of them.
 
 import { range } from 'd3'
-import type { ExperimentDefinition, Variation } from '#analysis/experiments/definition.ts'
 import { MAX_SERVERS, micros, serverId } from '#core/base/ids.ts'
 import { msg, t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -15,6 +14,7 @@ import {
   type NumericSettingDefinition,
   parseSettingInput,
 } from '#ui/settings/setting-scale.ts'
+import type { ExperimentDefinition, Variation } from '../model/definition.ts'
 
 /** Something that can differ between the series of an experiment. */
 export interface Parameter {

@@ -1,17 +1,17 @@
 // @vitest-environment jsdom
 import { act, cleanup, renderHook, waitFor } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
-import type { ExperimentDefinition } from '#analysis/experiments/definition.ts'
-import { BUILT_IN_EXPERIMENTS, type BuiltInExperiment } from '#content/experiments/built-in.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { safeSessionStorage } from '#services/persistence/tab-state.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import { setToast, uiStore } from '#services/ui-state/ui-store.ts'
+import { BUILT_IN_EXPERIMENTS, type BuiltInExperiment } from '../model/built-in.ts'
+import type { ExperimentDefinition } from '../model/definition.ts'
 import { followScenarioEdits, openExperiment, useRoutedExperiment } from './persistence.ts'
 import { listSavedExperiments, MAX_SAVED_EXPERIMENTS } from './saved-experiments.ts'
 import { experimentStore, setExperiment, undoExperimentEdit } from './store.ts'
 
-vi.mock('#engine/client/experiments/run-experiment.ts', () => ({ runExperiment: async () => [] }))
+vi.mock('../runner/run-experiment.ts', () => ({ runExperiment: async () => [] }))
 vi.mock('#ui/hooks/run-context.ts', () => ({ useRun: () => run }))
 
 const run = new Run()

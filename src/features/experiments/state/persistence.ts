@@ -2,17 +2,6 @@
 // Edits also go to the saved experiments, which outlive the tab.
 
 import { useEffect, useState } from 'react'
-import type { ExperimentDefinition } from '#analysis/experiments/definition.ts'
-import {
-  encodeExperimentLink,
-  parseExperimentFile,
-  serializeExperiment,
-} from '#analysis/experiments/experiment-file.ts'
-import {
-  BUILT_IN_EXPERIMENTS,
-  type BuiltInExperiment,
-  DEFAULT_EXPERIMENT,
-} from '#content/experiments/built-in.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { t } from '#core/i18n/translate.ts'
 import { describeOlderEngine } from '#core/scenario/scenario.ts'
@@ -27,11 +16,14 @@ import {
   OPEN_SCENARIO_SOURCE,
   type RouteOfKind,
 } from '#services/routing/routes.ts'
-import { loadExperimentSource } from '#services/sharing/experiment-source.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { useNotice } from '#ui/hooks/use-notice.ts'
+import { BUILT_IN_EXPERIMENTS, type BuiltInExperiment, DEFAULT_EXPERIMENT } from '../model/built-in.ts'
+import type { ExperimentDefinition } from '../model/definition.ts'
+import { encodeExperimentLink, parseExperimentFile, serializeExperiment } from '../model/experiment-file.ts'
+import { loadExperimentSource } from '../model/experiment-source.ts'
 import { createExperiment, withScenario } from './edits.ts'
 import {
   isExperimentSaved,

@@ -2,9 +2,9 @@
 // that still completes a write while the tab is closing.
 
 import { dequal } from 'dequal'
-import { type ExperimentDefinition, InvalidExperimentError } from '#analysis/experiments/definition.ts'
-import { parseExperimentFile, serializeExperiment } from '#analysis/experiments/experiment-file.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
+import { type ExperimentDefinition, InvalidExperimentError } from '../model/definition.ts'
+import { parseExperimentFile, serializeExperiment } from '../model/experiment-file.ts'
 
 const STORAGE_KEY = 'whitewater.experiments'
 /** How many edited experiments are kept. */

@@ -2,15 +2,11 @@
 
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
-import {
-  type ExperimentDefinition,
-  InvalidExperimentError,
-  resolveExperiment,
-} from '#analysis/experiments/definition.ts'
-import type { Experiment, ExperimentSeries } from '#analysis/experiments/experiment.ts'
-import type { Measurement } from '#analysis/experiments/metrics.ts'
-import { runExperiment } from '#engine/client/experiments/run-experiment.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
+import { type ExperimentDefinition, InvalidExperimentError, resolveExperiment } from '../model/definition.ts'
+import type { Experiment, ExperimentSeries } from '../model/experiment.ts'
+import type { Measurement } from '../model/metrics.ts'
+import { runExperiment } from '../runner/run-experiment.ts'
 
 /** Measurements, by series and then by run, together with the experiment that they belong to. */
 export interface ExperimentResults {

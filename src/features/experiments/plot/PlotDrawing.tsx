@@ -1,6 +1,6 @@
 import { line, symbol, symbolsFill } from 'd3'
 import { memo } from 'react'
-import { termColor } from '../components/format.ts'
+import { termColor } from '#ui/components/format.ts'
 import type { PlotLayout, PlotPoint } from './plot-layout.ts'
 import './plot.css'
 

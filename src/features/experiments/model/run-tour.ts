@@ -1,11 +1,11 @@
-import { buildRunScenario, type Experiment, type ExperimentSeries } from '#analysis/experiments/experiment.ts'
-import type { Measurement } from '#analysis/experiments/metrics.ts'
 import { type Micros, micros } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
 import type { TourStep } from '#core/scenario/tour-step.ts'
+import { buildRunScenario, type Experiment, type ExperimentSeries } from './experiment.ts'
 import { formatMetricValue, METRIC_TEXT } from './metric-text.ts'
+import type { Measurement } from './metrics.ts'
 
 /**
  * Returns the scenario that replays one run (0-based) of an experiment. Its tour has one step where the

@@ -1,5 +1,6 @@
 // The quantities that an experiment can measure. Each reduces one simulated run to one number.
 
+import { logHasEntry } from '#analysis/queries/world.ts'
 import { isServer, type Micros } from '#core/base/ids.ts'
 import { lastIndex, lastTerm } from '#core/raft/model/log.ts'
 import { currentConfiguration, findPeer } from '#core/raft/model/server.ts'
@@ -10,7 +11,6 @@ import { isFault } from '#core/simulation/intervention-traits.ts'
 import { advanceWorldTo } from '#core/simulation/position.ts'
 import type { SimulationConfig } from '#core/simulation/script.ts'
 import type { World } from '#core/simulation/world.ts'
-import { logHasEntry } from '../queries/world.ts'
 import { Connectivity } from './connectivity.ts'
 import { createTrialWorld } from './trial-world.ts'
 

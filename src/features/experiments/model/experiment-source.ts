@@ -1,9 +1,10 @@
 // An experiment's source is the part of its link after `#/experiments/`: a built-in ID, or an encoded experiment.
-import { type ExperimentDefinition, resolveExperiment } from '#analysis/experiments/definition.ts'
-import { decodeExperimentLink } from '#analysis/experiments/experiment-file.ts'
-import { findBuiltInExperiment } from '#content/experiments/built-in.ts'
-import { METRIC_TEXT } from '#content/experiments/metric-text.ts'
+
 import type { LecturePart } from '#core/scenario/lecture.ts'
+import { findBuiltInExperiment } from './built-in.ts'
+import { type ExperimentDefinition, resolveExperiment } from './definition.ts'
+import { decodeExperimentLink } from './experiment-file.ts'
+import { METRIC_TEXT } from './metric-text.ts'
 
 /** Returns the experiment that a source names. Rejects with an `InvalidExperimentError` if there is none. */
 export const loadExperimentSource = async (source: string): Promise<ExperimentDefinition> =>

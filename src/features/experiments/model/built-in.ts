@@ -1,4 +1,4 @@
-import type { ExperimentDefinition, Variation } from '#analysis/experiments/definition.ts'
+import { type BuiltInExperimentId, EXPERIMENT_TITLES } from '#content/lectures/experiment-titles.ts'
 import { clientId, millis, serverId } from '#core/base/ids.ts'
 import { msg, t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -12,7 +12,7 @@ import {
   scriptItemAtMs,
 } from '#core/scenario/script-builders.ts'
 import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
-import { type BuiltInExperimentId, EXPERIMENT_TITLES } from '../lectures/experiment-titles.ts'
+import type { ExperimentDefinition, Variation } from './definition.ts'
 
 /** An experiment that ships with Whitewater. Its title, labels and scenario are stored in English (see stored-text.ts). */
 export interface BuiltInExperiment extends ExperimentDefinition {

@@ -11,10 +11,10 @@ import {
   scalePoint,
   sort,
 } from 'd3'
-import type { ExperimentDefinition } from '#analysis/experiments/definition.ts'
-import { findRunAtQuantile } from '#analysis/experiments/experiment.ts'
-import type { Measurement } from '#analysis/experiments/metrics.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { ExperimentDefinition } from '../model/definition.ts'
+import { findRunAtQuantile } from '../model/experiment.ts'
+import type { Measurement } from '../model/metrics.ts'
 
 /** What to plot. */
 export interface PlotData {

@@ -1,7 +1,7 @@
-import { InvalidExperimentError } from '#analysis/experiments/definition.ts'
-import type { Experiment } from '#analysis/experiments/experiment.ts'
-import type { Measurement } from '#analysis/experiments/metrics.ts'
-import type { TrialRequest } from '../../worker/trials/session.ts'
+import { InvalidExperimentError } from '../model/definition.ts'
+import type { Experiment } from '../model/experiment.ts'
+import type { Measurement } from '../model/metrics.ts'
+import type { TrialRequest } from '../worker/session.ts'
 import { TrialRunner } from './trial-runner.ts'
 import { borrowTrialWorker } from './trial-workers.ts'
 

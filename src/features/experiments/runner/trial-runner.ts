@@ -1,5 +1,5 @@
-import type { TrialRequest, TrialResponse } from '../../worker/trials/session.ts'
-import { startWorkerPool, type WorkerPool, workerPoolSize } from '../workers/worker-pool.ts'
+import { startWorkerPool, type WorkerPool, workerPoolSize } from '#engine/client/workers/worker-pool.ts'
+import type { TrialRequest, TrialResponse } from '../worker/session.ts'
 import type { TrialPort } from './trial-workers.ts'
 
 /** Work that can be split into batches of trials. Batches may finish in any order. */

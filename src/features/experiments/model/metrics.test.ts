@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest'
+import { canServerReachQuorum } from '#analysis/queries/cluster.ts'
+import { summarizeCluster } from '#analysis/queries/world.ts'
 import { millis } from '#core/base/ids.ts'
 import type { SimulationConfig } from '#core/simulation/script.ts'
 import {
@@ -8,8 +10,6 @@ import {
   ELECT_S1_SCRIPT,
   RecordingTestSimulation,
 } from '#core/simulation/testing/observed-run.ts'
-import { canServerReachQuorum } from '../queries/cluster.ts'
-import { summarizeCluster } from '../queries/world.ts'
 import { type MetricId, measureRun } from './metrics.ts'
 
 type Options = NonNullable<Parameters<typeof createTestSimulationConfig>[0]>

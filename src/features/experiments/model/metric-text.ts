@@ -1,5 +1,5 @@
-import { METRICS, type MetricId } from '#analysis/experiments/metrics.ts'
 import { t } from '#core/i18n/translate.ts'
+import { METRICS, type MetricId } from './metrics.ts'
 
 interface MetricText {
   readonly name: string

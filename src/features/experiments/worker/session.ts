@@ -1,9 +1,6 @@
 // A trial is one of many simulations that differ only in their seed. Experiments and probability estimates
 // both run theirs in this worker. Every request gets exactly one response.
-import { InvalidExperimentError } from '#analysis/experiments/definition.ts'
-import type { Experiment } from '#analysis/experiments/experiment.ts'
-import type { Measurement } from '#analysis/experiments/metrics.ts'
-import { TrialMeasurer } from '#analysis/experiments/trial-measurer.ts'
+
 import type { MonteCarloOutcomeKind } from '#analysis/likelihood/outcome.ts'
 import {
   createMonteCarloSamplingPlan,
@@ -15,6 +12,10 @@ import {
 import { assert, unreachable } from '#core/base/assert.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { SimulationConfig } from '#core/simulation/script.ts'
+import { InvalidExperimentError } from '../model/definition.ts'
+import type { Experiment } from '../model/experiment.ts'
+import type { Measurement } from '../model/metrics.ts'
+import { TrialMeasurer } from '../model/trial-measurer.ts'
 
 /** A request to a trial worker. `load` must precede `sample`, and `loadExperiment` must precede `measure`. */
 export type TrialRequest =

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { type Experiment, measureSeries } from '#analysis/experiments/experiment.ts'
-import type { Measurement } from '#analysis/experiments/metrics.ts'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { type FakeWorker, stubWorkers } from '#engine/client/workers/testing/fake-worker.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
-import { type TrialRequest, type TrialResponse, TrialWorkerSession } from '../../worker/trials/session.ts'
-import { type FakeWorker, stubWorkers } from '../workers/testing/fake-worker.ts'
+import { type Experiment, measureSeries } from '../model/experiment.ts'
+import type { Measurement } from '../model/metrics.ts'
+import { type TrialRequest, type TrialResponse, TrialWorkerSession } from '../worker/session.ts'
 import { runExperiment } from './run-experiment.ts'
 
 const experimentWith = (...sizes: number[]): Experiment => ({

@@ -1,7 +1,7 @@
-import type { ExperimentDefinition } from '#analysis/experiments/definition.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { FIGURE_16_SCENARIO } from './built-in.ts'
+import type { ExperimentDefinition } from './definition.ts'
 
 /** The figures that the text of §9.3 gives, by range of election timeouts in milliseconds. */
 const PAPER_RESULTS: Readonly<Record<string, string>> = {

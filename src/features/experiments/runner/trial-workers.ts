@@ -1,7 +1,8 @@
 // Starts trial workers, and keeps them for a while between tasks. A new worker must load its script and warm up
 // the compiler, which takes longer than a small experiment, and a slider restarts one many times per second.
-import type { TrialRequest, TrialResponse } from '../../worker/trials/session.ts'
-import { openWorkerPort, type WorkerPort } from '../workers/worker-port.ts'
+
+import { openWorkerPort, type WorkerPort } from '#engine/client/workers/worker-port.ts'
+import type { TrialRequest, TrialResponse } from '../worker/session.ts'
 
 /** The page's connection to a trial worker. */
 export type TrialPort = WorkerPort<TrialRequest, TrialResponse>
@@ -9,7 +10,7 @@ export type TrialPort = WorkerPort<TrialRequest, TrialResponse>
 /** Starts a new trial worker. See `openWorkerPort` for `onLoadError`. */
 export const startTrialWorker = (onLoadError?: () => void): TrialPort =>
   openWorkerPort(
-    () => new Worker(new URL('../../worker/trials/trial-worker.ts', import.meta.url), { type: 'module' }),
+    () => new Worker(new URL('../worker/trial-worker.ts', import.meta.url), { type: 'module' }),
     onLoadError,
   )
 

@@ -1,13 +1,4 @@
 import { expect, test } from 'vitest'
-import { resolveExperiment } from '#analysis/experiments/definition.ts'
-import {
-  buildRunScenario,
-  type Experiment,
-  type ExperimentSeries,
-  measureSeries,
-  summarizeSeries,
-} from '#analysis/experiments/experiment.ts'
-import { measureRun } from '#analysis/experiments/metrics.ts'
 import { micros, millis } from '#core/base/ids.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
@@ -26,6 +17,15 @@ import {
   figure16Variation,
   findBuiltInExperiment,
 } from './built-in.ts'
+import { resolveExperiment } from './definition.ts'
+import {
+  buildRunScenario,
+  type Experiment,
+  type ExperimentSeries,
+  measureSeries,
+  summarizeSeries,
+} from './experiment.ts'
+import { measureRun } from './metrics.ts'
 
 function builtIn(name: string, runs: number): Experiment {
   const found = findBuiltInExperiment(name)

@@ -1,8 +1,8 @@
+import { areConnected, type ClusterSummary, canServerReachQuorum } from '#analysis/queries/cluster.ts'
+import { summarizeCluster } from '#analysis/queries/world.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
 import type { Host } from '#core/simulation/host.ts'
 import type { World } from '#core/simulation/world.ts'
-import { areConnected, type ClusterSummary, canServerReachQuorum } from '../queries/cluster.ts'
-import { summarizeCluster } from '../queries/world.ts'
 
 /**
  * Answers questions about who can reach whom, cheaply enough to ask after every event. The answers change only

@@ -1,12 +1,13 @@
 // A script names servers by number, but its author means roles: "crash S3" was written because S3 was the
 // leader. With another seed, another server leads. This file rewrites a script so that it keeps its meaning.
+
+import { findLeaderHost } from '#analysis/queries/world.ts'
 import type { Micros, ServerId } from '#core/base/ids.ts'
 import { INTERVENTION_TRAITS, isFault, renameServers } from '#core/simulation/intervention-traits.ts'
 import { advanceWorldTo } from '#core/simulation/position.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/script.ts'
 import { World } from '#core/simulation/world.ts'
 import { DEFAULT_RUN_LIMITS, type RunLimits } from '#core/simulation/world-state.ts'
-import { findLeaderHost } from '../queries/world.ts'
 
 /** The limits on one run of an experiment, which keep it to a few seconds. */
 export const EXPERIMENT_RUN_LIMITS: RunLimits = { ...DEFAULT_RUN_LIMITS, events: 5_000_000 }

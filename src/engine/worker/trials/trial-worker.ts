@@ -1,3 +1,0 @@
-import { startWorker } from '../start-worker.ts'
-
-startWorker(() => import('./main.ts'))

@@ -1,0 +1,3 @@
+import { startWorker } from '#engine/worker/start-worker.ts'
+
+startWorker(() => import('./main.ts'))
