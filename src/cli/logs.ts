@@ -1,11 +1,18 @@
 // `whitewater logs`: gives the log board's answers about a set of logs.
 
 import { type ParseArgsConfig, parseArgs } from 'node:util'
-import { analyzeLogBoard, type LogBoardAnalysis } from '#analysis/log-board/analyze.ts'
-import { getLogBoardNumbering, getServerLabel, type LogBoardState } from '#analysis/log-board/board.ts'
-import { findServersWithEntry, listLogEntryOverwritePlans } from '#analysis/log-board/entry-loss.ts'
-import { findServerByName, formatClusterLogs, parseClusterLogs } from '#analysis/log-board/text/board-text.ts'
-import { decodeClusterLogsFromUrl } from '#analysis/log-board/text/board-url.ts'
+import { getLogBoardNumbering, getServerLabel, type LogBoardState } from '#analysis/logs/board.ts'
+import { serverId } from '#core/base/ids.ts'
+import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
+import { encodeScenarioLink } from '#core/scenario/link.ts'
+import { analyzeLogBoard, type LogBoardAnalysis } from '#features/log-board/model/analyze.ts'
+import { findServersWithEntry, listLogEntryOverwritePlans } from '#features/log-board/model/entry-loss.ts'
+import {
+  findServerByName,
+  formatClusterLogs,
+  parseClusterLogs,
+} from '#features/log-board/model/notation/board-text.ts'
+import { decodeClusterLogsFromUrl } from '#features/log-board/model/notation/board-url.ts'
 import {
   askWhetherEntryIsSafe,
   describeEarlierEntries,
@@ -14,14 +21,11 @@ import {
   describeWhetherLogsCanOccur,
   formatVerdict,
   withServerLabels,
-} from '#content/narration/log-board.ts'
+} from '#features/log-board/model/text/answers.ts'
 import {
   buildScenarioProducingLogs,
   describeSimulatorDifferences,
-} from '#content/narration/log-board-scenarios.ts'
-import { serverId } from '#core/base/ids.ts'
-import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
-import { encodeScenarioLink } from '#core/scenario/link.ts'
+} from '#features/log-board/model/text/scenarios.ts'
 import { printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: logs LOG…|LINK [--down SERVERS] [--json]

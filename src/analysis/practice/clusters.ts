@@ -2,8 +2,8 @@
 
 import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 import { RandomPurpose, randomIntBetween } from '#core/base/random.ts'
-import { predictElectionsFromLogs } from '../log-board/board.ts'
-import { runRandomRaftModel } from '../log-board/random-model.ts'
+import { predictElectionsFromLogs } from '../logs/board.ts'
+import { runRandomRaftModel } from '../logs/random-model.ts'
 import { getPracticeServer, type PracticeCluster, type PracticeServer } from './question.ts'
 
 /** A sequence of random choices that depends only on a seed and a stream number. */

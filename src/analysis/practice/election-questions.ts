@@ -1,5 +1,5 @@
 import { type ServerId, term } from '#core/base/ids.ts'
-import { getLogEnd, isLogEndUpToDate, predictElectionsFromLogs } from '../log-board/board.ts'
+import { getLogEnd, isLogEndUpToDate, predictElectionsFromLogs } from '../logs/board.ts'
 import { listServerIds, type RandomChoices, withServer } from './clusters.ts'
 import {
   getPracticeServer,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { getLogEnd } from '../log-board/board.ts'
-import { findLeaderHistoryProducingLogs } from '../log-board/history.ts'
+import { findLeaderHistoryProducingLogs } from '#features/log-board/model/history.ts'
+import { getLogEnd } from '../logs/board.ts'
 import {
   generatePracticeQuestion,
   isPracticeAnswerCorrect,

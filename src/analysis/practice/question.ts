@@ -1,5 +1,5 @@
 import type { ServerId, Term } from '#core/base/ids.ts'
-import type { LogBoardServer } from '../log-board/board.ts'
+import type { LogBoardServer } from '../logs/board.ts'
 
 /** A server in a practice question. Unlike on the log board, its term and vote are always given. */
 export interface PracticeServer extends LogBoardServer {

@@ -2,7 +2,7 @@ import { logIndex, type Micros, micros, millis, type ServerId, term } from '#cor
 import type { Message } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/network.ts'
 import type { InitialServerState, MessageId, SimulationConfig } from '#core/simulation/script.ts'
-import { ScriptedCluster } from '../log-board/scripted-cluster.ts'
+import { ScriptedCluster } from '../logs/scripted-cluster.ts'
 import { listServerIds, withServer } from './clusters.ts'
 import {
   type AppendQuestion,

@@ -1,6 +1,6 @@
 import { serverId, term } from '#core/base/ids.ts'
 import { createConfiguration, highestValueReachedByQuorum } from '#core/raft/model/configuration.ts'
-import { commonPrefixLength } from '../log-board/board.ts'
+import { commonPrefixLength } from '../logs/board.ts'
 import { electLeader, listServerIds, type RandomChoices, withServer } from './clusters.ts'
 import {
   type AppendQuestion,

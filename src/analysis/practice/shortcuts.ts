@@ -2,7 +2,7 @@
 // qualifies, and grading a class regenerates thousands of questions, so the search works on bare logs.
 
 import { serverId, type Term, term } from '#core/base/ids.ts'
-import { commonPrefixLength, getLogEnd, isLogEndUpToDate } from '../log-board/board.ts'
+import { commonPrefixLength, getLogEnd, isLogEndUpToDate } from '../logs/board.ts'
 import type { RandomChoices } from './clusters.ts'
 import type { PracticeCluster } from './question.ts'
 

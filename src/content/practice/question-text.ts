@@ -1,6 +1,6 @@
 // The wording of practice questions and of their explanations.
 
-import { getLogEnd, predictElectionsFromLogs } from '#analysis/log-board/board.ts'
+import { getLogEnd, predictElectionsFromLogs } from '#analysis/logs/board.ts'
 import type { PracticeKind } from '#analysis/practice/practice.ts'
 import {
   type AppendQuestion,

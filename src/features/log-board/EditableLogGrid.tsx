@@ -1,9 +1,7 @@
 import { Crown } from 'lucide-react'
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from 'react'
-import type { CommitStatus } from '#analysis/log-board/analyze.ts'
-import type { LogBoardCell, LogBoardServer, LogBoardState } from '#analysis/log-board/board.ts'
-import { getLogBoardNumbering, getServerLabel } from '#analysis/log-board/board.ts'
-import { COMMIT_STATUS_LABELS } from '#content/narration/log-board.ts'
+import type { LogBoardCell, LogBoardServer, LogBoardState } from '#analysis/logs/board.ts'
+import { getLogBoardNumbering, getServerLabel } from '#analysis/logs/board.ts'
 import { type ServerId, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { termColor } from '#ui/components/format.ts'
@@ -15,6 +13,8 @@ import {
   withLogBoardServerUp,
 } from './edits.ts'
 import type { LogBoardChangeHandler } from './hooks.ts'
+import type { CommitStatus } from './model/analyze.ts'
+import { COMMIT_STATUS_LABELS } from './model/text/answers.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
 interface Props {

@@ -1,22 +1,5 @@
 import { Check, CircleHelp, Play, X } from 'lucide-react'
-import type { LogBoardAnalysis } from '#analysis/log-board/analyze.ts'
-import type { LogBasedElectionResult, LogBoardCell, LogBoardState } from '#analysis/log-board/board.ts'
-import { findServersWithEntry, type LogEntryOverwritePlan } from '#analysis/log-board/entry-loss.ts'
-import {
-  askWhetherEntryIsSafe,
-  describeEarlierEntries,
-  describeElectionResultFromLogs,
-  describeWhetherEntryIsSafe,
-  REACHABILITY_VERDICTS,
-  summarizeRunThatProducesLogs,
-  withServerLabels,
-} from '#content/narration/log-board.ts'
-import {
-  buildScenarioProducingLogs,
-  buildScenarioStartingFromLogs,
-  describeSimulatorDifferences,
-} from '#content/narration/log-board-scenarios.ts'
-import { explainUnreachableLogs } from '#content/narration/log-board-unreachable.ts'
+import type { LogBasedElectionResult, LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -25,6 +8,23 @@ import { Button } from '#ui/components/Button.tsx'
 import { GlossaryText } from '#ui/components/GlossaryText.tsx'
 import { PaperSectionLink } from '#ui/components/rich-text.tsx'
 import { pickLogEntryToExplain, withTourExplainingLogs } from './analysis.ts'
+import type { LogBoardAnalysis } from './model/analyze.ts'
+import { findServersWithEntry, type LogEntryOverwritePlan } from './model/entry-loss.ts'
+import {
+  askWhetherEntryIsSafe,
+  describeEarlierEntries,
+  describeElectionResultFromLogs,
+  describeWhetherEntryIsSafe,
+  REACHABILITY_VERDICTS,
+  summarizeRunThatProducesLogs,
+  withServerLabels,
+} from './model/text/answers.ts'
+import {
+  buildScenarioProducingLogs,
+  buildScenarioStartingFromLogs,
+  describeSimulatorDifferences,
+} from './model/text/scenarios.ts'
+import { explainUnreachableLogs } from './model/text/unreachable.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
 interface Props {

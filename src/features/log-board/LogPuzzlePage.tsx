@@ -1,14 +1,7 @@
 import { Check } from 'lucide-react'
 import { useState } from 'react'
-import type { CommitStatus } from '#analysis/log-board/analyze.ts'
-import type { LogBoardCell, LogBoardState } from '#analysis/log-board/board.ts'
-import { getLogBoardNumbering, getServerLabel, toShownIndex } from '#analysis/log-board/board.ts'
-import { decodeClusterLogsFromUrl } from '#analysis/log-board/text/board-url.ts'
-import {
-  describeEarlierEntries,
-  describeLeaderAndCommitIndex,
-  withServerLabels,
-} from '#content/narration/log-board.ts'
+import type { LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
+import { getLogBoardNumbering, getServerLabel, toShownIndex } from '#analysis/logs/board.ts'
 import { LOG_PUZZLES, puzzleProgressId } from '#content/practice/log-puzzles.ts'
 import { type ServerId, serverId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -29,6 +22,13 @@ import { pickLogEntryToExplain } from './analysis.ts'
 import { EditableLogGrid } from './EditableLogGrid.tsx'
 import { useLogAnalysis } from './hooks.ts'
 import { LogAnalysisPanel } from './LogAnalysisPanel.tsx'
+import type { CommitStatus } from './model/analyze.ts'
+import { decodeClusterLogsFromUrl } from './model/notation/board-url.ts'
+import {
+  describeEarlierEntries,
+  describeLeaderAndCommitIndex,
+  withServerLabels,
+} from './model/text/answers.ts'
 import {
   EMPTY_PUZZLE_GUESS,
   explainPuzzleMistakes,

@@ -1,10 +1,10 @@
 import { useId } from 'react'
-import type { LogBoardState } from '#analysis/log-board/board.ts'
-import { formatClusterLogs } from '#analysis/log-board/text/board-text.ts'
+import type { LogBoardState } from '#analysis/logs/board.ts'
 import { t } from '#core/i18n/translate.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
 import type { LogBoardInput, LogBoardTextHandler } from './hooks.ts'
+import { formatClusterLogs } from './model/notation/board-text.ts'
 
 interface Props {
   readonly board: LogBoardState

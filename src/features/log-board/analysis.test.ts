@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { analyzeLogBoard } from '#analysis/log-board/analyze.ts'
-import { findServersWithEntry, listLogEntryOverwritePlans } from '#analysis/log-board/entry-loss.ts'
-import { decodeClusterLogsFromUrl } from '#analysis/log-board/text/board-url.ts'
-import { buildScenarioProducingLogs } from '#content/narration/log-board-scenarios.ts'
 import { serverId } from '#core/base/ids.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 import { pickLogEntryToExplain, withTourExplainingLogs } from './analysis.ts'
 import { LOG_BOARD_EXAMPLES } from './examples.ts'
+import { analyzeLogBoard } from './model/analyze.ts'
+import { findServersWithEntry, listLogEntryOverwritePlans } from './model/entry-loss.ts'
+import { decodeClusterLogsFromUrl } from './model/notation/board-url.ts'
+import { buildScenarioProducingLogs } from './model/text/scenarios.ts'
 
 function analyzeEncodedLogs(encodedLogs: string) {
   const decoded = decodeClusterLogsFromUrl(encodedLogs)

@@ -1,10 +1,10 @@
-import { getLogBoardNumbering, type LogBoardCell } from '#analysis/log-board/board.ts'
-import { findServersWithEntry } from '#analysis/log-board/entry-loss.ts'
+import { getLogBoardNumbering, type LogBoardCell } from '#analysis/logs/board.ts'
 import { type Micros, serverId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { TourStep } from '#core/scenario/tour-step.ts'
+import { findServersWithEntry } from './model/entry-loss.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
 /**

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { analyzeLogBoard } from '#analysis/log-board/analyze.ts'
-import { decodeClusterLogsFromUrl } from '#analysis/log-board/text/board-url.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { LIGHT_THEME_TERM_COLORS, renderLogDiagramSvg } from './board-image.ts'
+import { analyzeLogBoard } from './model/analyze.ts'
+import { decodeClusterLogsFromUrl } from './model/notation/board-url.ts'
 
 const font = 'AAAA'
 

@@ -1,6 +1,10 @@
-import type { CommitStatus, LogBoardAnalysis } from '#analysis/log-board/analyze.ts'
-import type { LogBasedElectionResult, LogBoardState } from '#analysis/log-board/board.ts'
-import { getLogBoardNumbering, getServerLabel } from '#analysis/log-board/board.ts'
+import type { LogBasedElectionResult, LogBoardState } from '#analysis/logs/board.ts'
+import { getLogBoardNumbering, getServerLabel } from '#analysis/logs/board.ts'
+import { formatCitation } from '#content/narration/paper-sections.ts'
+import { t } from '#core/i18n/translate.ts'
+import { countTextColumns } from '#ui/components/text-width.ts'
+import { escapeXml } from '#ui/images/svg-attributes.ts'
+import type { CommitStatus, LogBoardAnalysis } from './model/analyze.ts'
 import {
   COMMIT_STATUS_LABELS,
   describeEarlierEntries,
@@ -9,12 +13,8 @@ import {
   formatVerdict,
   REACHABILITY_VERDICTS,
   withServerLabels,
-} from '#content/narration/log-board.ts'
-import { explainUnreachableLogs } from '#content/narration/log-board-unreachable.ts'
-import { formatCitation } from '#content/narration/paper-sections.ts'
-import { t } from '#core/i18n/translate.ts'
-import { countTextColumns } from '#ui/components/text-width.ts'
-import { escapeXml } from '#ui/images/svg-attributes.ts'
+} from './model/text/answers.ts'
+import { explainUnreachableLogs } from './model/text/unreachable.ts'
 
 interface LogDiagramOptions {
   /** Whether to color entries by term. Otherwise the image is black on white. */

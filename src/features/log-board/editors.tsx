@@ -8,9 +8,7 @@ import {
   type LogBoardCell,
   type LogBoardServer,
   type LogBoardState,
-} from '#analysis/log-board/board.ts'
-import { SERVER_LABEL_RULE } from '#analysis/log-board/text/board-text.ts'
-import { MAX_LOG_BOARD_TERM } from '#analysis/log-board/text/read-logs.ts'
+} from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -27,6 +25,8 @@ import {
   withoutLogBoardEntry,
 } from './edits.ts'
 import type { LogBoardChangeHandler } from './hooks.ts'
+import { SERVER_LABEL_RULE } from './model/notation/board-text.ts'
+import { MAX_LOG_BOARD_TERM } from './model/notation/read-logs.ts'
 
 interface Props {
   readonly board: LogBoardState

@@ -1,8 +1,5 @@
 import { expect, test } from 'vitest'
-import type { LogBoardState } from '#analysis/log-board/board.ts'
-import { logBoardFromStrings } from '#analysis/log-board/testing/boards.ts'
-import { parseClusterLogs } from '#analysis/log-board/text/board-text.ts'
-import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from '#analysis/log-board/text/board-url.ts'
+import type { LogBoardState } from '#analysis/logs/board.ts'
 import { serverId, term } from '#core/base/ids.ts'
 import {
   applyLogGridKeyPress,
@@ -16,6 +13,9 @@ import {
   withLogBoardVotedFor,
   withoutLogBoardEntry,
 } from './edits.ts'
+import { parseClusterLogs } from './model/notation/board-text.ts'
+import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from './model/notation/board-url.ts'
+import { logBoardFromStrings } from './model/testing/boards.ts'
 
 function boardAt(encodedLogs: string): LogBoardState {
   const decoded = decodeClusterLogsFromUrl(encodedLogs)

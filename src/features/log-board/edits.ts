@@ -4,11 +4,11 @@ import {
   type LogBoardCell,
   type LogBoardServer,
   type LogBoardState,
-} from '#analysis/log-board/board.ts'
-import { chooseCommitIndexOwner, suggestLeaderTerm } from '#analysis/log-board/claims.ts'
-import { formatClusterLogs, parseClusterLogs } from '#analysis/log-board/text/board-text.ts'
-import { MAX_LOG_BOARD_ENTRIES, MAX_LOG_BOARD_TERM } from '#analysis/log-board/text/read-logs.ts'
+} from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
+import { chooseCommitIndexOwner, suggestLeaderTerm } from './model/claims.ts'
+import { formatClusterLogs, parseClusterLogs } from './model/notation/board-text.ts'
+import { MAX_LOG_BOARD_ENTRIES, MAX_LOG_BOARD_TERM } from './model/notation/read-logs.ts'
 
 // Immutable edits of the logs in the log board, and their keyboard bindings.
 

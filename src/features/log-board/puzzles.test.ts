@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { analyzeLogBoard } from '#analysis/log-board/analyze.ts'
-import { findLogEntryOverwritePlan } from '#analysis/log-board/entry-loss.ts'
-import { decodeClusterLogsFromUrl } from '#analysis/log-board/text/board-url.ts'
 import { LOG_PUZZLES } from '#content/practice/log-puzzles.ts'
 import { serverId } from '#core/base/ids.ts'
 import { pickLogEntryToExplain } from './analysis.ts'
+import { analyzeLogBoard } from './model/analyze.ts'
+import { findLogEntryOverwritePlan } from './model/entry-loss.ts'
+import { decodeClusterLogsFromUrl } from './model/notation/board-url.ts'
 import { EMPTY_PUZZLE_GUESS, explainPuzzleMistakes, isPuzzleGuessComplete } from './puzzles.ts'
 import { generateLogPuzzles, ratePuzzleDifficulty } from './testing/puzzle-generator.ts'
 

@@ -1,16 +1,16 @@
-import type { CommitStatus } from '#analysis/log-board/analyze.ts'
-import { type LogBoardCell, type LogBoardState, toShownIndex } from '#analysis/log-board/board.ts'
-import { findServersWithEntry, type LogEntryOverwritePlan } from '#analysis/log-board/entry-loss.ts'
+import { type LogBoardCell, type LogBoardState, toShownIndex } from '#analysis/logs/board.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { CommitStatus } from './model/analyze.ts'
+import { findServersWithEntry, type LogEntryOverwritePlan } from './model/entry-loss.ts'
 import {
   describeElectionResultFromLogs,
   describeLeaderHistory,
   describeWhetherEntryIsSafe,
   formatVerdict,
-} from '#content/narration/log-board.ts'
-import { explainUnreachableLogs } from '#content/narration/log-board-unreachable.ts'
-import type { ServerId } from '#core/base/ids.ts'
-import { joinSentences } from '#core/i18n/join.ts'
-import { t } from '#core/i18n/translate.ts'
+} from './model/text/answers.ts'
+import { explainUnreachableLogs } from './model/text/unreachable.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
 /** The user's answers to a log puzzle. `null` marks an unanswered question. */

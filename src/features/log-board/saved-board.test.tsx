@@ -1,10 +1,10 @@
 // @vitest-environment jsdom
 import { act, renderHook } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { encodeClusterLogsForUrl } from '#analysis/log-board/text/board-url.ts'
 import { withLogBoardServerCount } from './edits.ts'
 import { DEFAULT_EXAMPLE_LOGS } from './examples.ts'
 import { useLogBoardEditor } from './hooks.ts'
+import { encodeClusterLogsForUrl } from './model/notation/board-url.ts'
 
 function open(logs: string | null) {
   history.replaceState(null, '', '#/board')

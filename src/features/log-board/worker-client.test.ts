@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import type { LogBoardState } from '#analysis/log-board/board.ts'
+import type { LogBoardState } from '#analysis/logs/board.ts'
 import { stubWorkers } from '#engine/client/workers/testing/fake-worker.ts'
 import { LogAnalysisWorkerClient } from './worker-client.ts'
 

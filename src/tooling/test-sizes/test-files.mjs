@@ -13,7 +13,7 @@ export const LONG_TEST_PARTS = {
   liveness: 'src/core/check/liveness.',
   linearizability: 'src/core/check/linearizability/',
   search: 'src/analysis/search/',
-  'log-board': 'src/analysis/log-board/',
+  'log-board': 'src/features/log-board/model/',
   episodes: 'src/analysis/episodes/',
   schedule: 'src/engine/client/schedule/',
   traces: 'src/features/trace/model/correct-runs.',

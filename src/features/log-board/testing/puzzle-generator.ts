@@ -1,16 +1,16 @@
-import { computeCommitStatuses } from '#analysis/log-board/analyze.ts'
 import {
   getLogEnd,
   isLogEndUpToDate,
   type LogBoardState,
   predictElectionsFromLogs,
-} from '#analysis/log-board/board.ts'
-import { findLeaderHistoryProducingLogs } from '#analysis/log-board/history.ts'
-import { runRandomRaftModel } from '#analysis/log-board/random-model.ts'
-import { encodeClusterLogsForUrl } from '#analysis/log-board/text/board-url.ts'
-import { findUnreachableLogsReason, type UnreachableLogsReason } from '#analysis/log-board/unreachable.ts'
+} from '#analysis/logs/board.ts'
+import { runRandomRaftModel } from '#analysis/logs/random-model.ts'
 import { term } from '#core/base/ids.ts'
 import { RandomPurpose, randomIntBetween } from '#core/base/random.ts'
+import { computeCommitStatuses } from '../model/analyze.ts'
+import { findLeaderHistoryProducingLogs } from '../model/history.ts'
+import { encodeClusterLogsForUrl } from '../model/notation/board-url.ts'
+import { findUnreachableLogsReason, type UnreachableLogsReason } from '../model/unreachable.ts'
 
 const PUZZLE_COUNT = 20
 const UNREACHABLE_PUZZLE_NUMBERS = [3, 7, 10, 14, 17, 20]

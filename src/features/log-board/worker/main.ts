@@ -1,7 +1,7 @@
-import { analyzeLogBoard } from '#analysis/log-board/analyze.ts'
-import { listLogEntryOverwritePlans } from '#analysis/log-board/entry-loss.ts'
-import { buildEntryLossScenario } from '#content/narration/log-board-scenarios.ts'
 import { unreachable } from '#core/base/assert.ts'
+import { analyzeLogBoard } from '../model/analyze.ts'
+import { listLogEntryOverwritePlans } from '../model/entry-loss.ts'
+import { buildEntryLossScenario } from '../model/text/scenarios.ts'
 import type { LogAnalysisRequest, LogAnalysisResponse } from './protocol.ts'
 
 self.onmessage = ({ data }: MessageEvent<LogAnalysisRequest>) => self.postMessage(handleRequest(data))

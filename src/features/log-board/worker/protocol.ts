@@ -1,7 +1,7 @@
-import type { LogBoardAnalysis } from '#analysis/log-board/analyze.ts'
-import type { LogBoardCell, LogBoardState } from '#analysis/log-board/board.ts'
-import type { LogEntryOverwritePlan } from '#analysis/log-board/entry-loss.ts'
+import type { LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import type { LogBoardAnalysis } from '../model/analyze.ts'
+import type { LogEntryOverwritePlan } from '../model/entry-loss.ts'
 
 /** A request to the log analysis worker: analyze a set of logs, or build a scenario that loses an entry. */
 export type LogAnalysisRequest =

@@ -5,16 +5,16 @@ import {
   type LogBoardCell,
   type LogBoardState,
   toShownIndex,
-} from '#analysis/log-board/board.ts'
-import { type LogEntryOverwritePlan, simulateEntryLoss } from '#analysis/log-board/entry-loss.ts'
-import { type LeaderHistoryReplay, listVotersByTerm } from '#analysis/log-board/replay.ts'
+} from '#analysis/logs/board.ts'
 import { formatNodeName, logIndex, MAX_SERVER_NAME_LENGTH, micros, term } from '#core/base/ids.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { DEFAULT_SCENARIO, ENGINE_VERSION, type Scenario } from '#core/scenario/scenario.ts'
 import type { TourStep } from '#core/scenario/tour-step.ts'
 import { MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID } from '#core/simulation/clients.ts'
-import { describeLeaderActionsInTerm } from './log-board.ts'
+import { type LogEntryOverwritePlan, simulateEntryLoss } from '../entry-loss.ts'
+import { type LeaderHistoryReplay, listVotersByTerm } from '../replay.ts'
+import { describeLeaderActionsInTerm } from './answers.ts'
 
 /**
  * Builds a scenario that shows how an empty cluster reaches the user-entered logs. It opens at the final

@@ -1,12 +1,12 @@
-import { type LogBoardCell, type LogBoardState, toShownIndex } from '#analysis/log-board/board.ts'
-import type { ContradictedClaim } from '#analysis/log-board/claims.ts'
-import type { UnreachableLogsReason } from '#analysis/log-board/unreachable.ts'
+import { type LogBoardCell, type LogBoardState, toShownIndex } from '#analysis/logs/board.ts'
+import { formatNodeList } from '#content/narration/sentence.ts'
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PaperSection } from '#core/raft/model/facts.ts'
-import { formatNodeList } from './sentence.ts'
+import type { ContradictedClaim } from '../claims.ts'
+import type { UnreachableLogsReason } from '../unreachable.ts'
 
 /** An explanation that cites the Raft paper: `rule` is the section, and `name` the safety property, if any. */
 interface ExplanationWithCitation {

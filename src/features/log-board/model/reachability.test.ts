@@ -1,24 +1,21 @@
 import { expect, test } from 'vitest'
+import { forecastElections } from '#analysis/ask/elections.ts'
+import type { LogBoardState } from '#analysis/logs/board.ts'
+import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+import { advanceWorldTo } from '#core/simulation/position.ts'
+import { World } from '#core/simulation/world.ts'
+import { analyzeLogBoard, type LogBoardAnalysis, type ReachableLogsAnalysis } from './analyze.ts'
+import { parseClusterLogs } from './notation/board-text.ts'
+import { enumerateLogCombinations, generateAllPossibleLogs, logBoardFromStrings } from './testing/boards.ts'
 import {
   describeElectionResultFromLogs,
   describeLeaderHistory,
   formatVerdict,
   summarizeRunThatProducesLogs,
-} from '#content/narration/log-board.ts'
-import {
-  buildScenarioProducingLogs,
-  buildScenarioStartingFromLogs,
-} from '#content/narration/log-board-scenarios.ts'
-import { explainUnreachableLogs } from '#content/narration/log-board-unreachable.ts'
-import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
-import { validateScenario } from '#core/scenario/validate.ts'
-import { advanceWorldTo } from '#core/simulation/position.ts'
-import { World } from '#core/simulation/world.ts'
-import { forecastElections } from '../ask/elections.ts'
-import { analyzeLogBoard, type LogBoardAnalysis, type ReachableLogsAnalysis } from './analyze.ts'
-import type { LogBoardState } from './board.ts'
-import { enumerateLogCombinations, generateAllPossibleLogs, logBoardFromStrings } from './testing/boards.ts'
-import { parseClusterLogs } from './text/board-text.ts'
+} from './text/answers.ts'
+import { buildScenarioProducingLogs, buildScenarioStartingFromLogs } from './text/scenarios.ts'
+import { explainUnreachableLogs } from './text/unreachable.ts'
 
 function parse(text: string): LogBoardState {
   const parsed = parseClusterLogs(text)

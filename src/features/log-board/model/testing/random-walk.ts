@@ -1,7 +1,7 @@
+import type { LogBoardState } from '#analysis/logs/board.ts'
+import { commonPrefixLength } from '#analysis/logs/board.ts'
+import { runRandomRaftModel } from '#analysis/logs/random-model.ts'
 import { analyzeLogBoard } from '../analyze.ts'
-import type { LogBoardState } from '../board.ts'
-import { commonPrefixLength } from '../board.ts'
-import { runRandomRaftModel } from '../random-model.ts'
 import { serializeLogBoardState } from './boards.ts'
 
 /** Checks `analyzeLogBoard` against one random Raft execution per seed. Returns the mismatches. */

@@ -1,5 +1,10 @@
+import {
+  findLogBoardCommit,
+  findLogBoardLeader,
+  type LogBoardCell,
+  type LogBoardState,
+} from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
-import { findLogBoardCommit, findLogBoardLeader, type LogBoardCell, type LogBoardState } from './board.ts'
 import { type ContradictedClaim, findContradictedClaim } from './claims.ts'
 import type { UnwinnableElection } from './history.ts'
 import {

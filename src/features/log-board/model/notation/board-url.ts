@@ -1,5 +1,5 @@
+import { getLogBoardNumbering, getServerLabel, type LogBoardState } from '#analysis/logs/board.ts'
 import { t } from '#core/i18n/translate.ts'
-import { getLogBoardNumbering, getServerLabel, type LogBoardState } from '../board.ts'
 import { isSameLabel } from './board-line.ts'
 import {
   type ClusterLogsParseResult,

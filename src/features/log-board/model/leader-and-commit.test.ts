@@ -1,10 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { describeWhetherLogsCanOccur } from '#content/narration/log-board.ts'
-import {
-  buildEntryLossScenario,
-  buildScenarioProducingLogs,
-  buildScenarioStartingFromLogs,
-} from '#content/narration/log-board-scenarios.ts'
+import type { LogBoardState } from '#analysis/logs/board.ts'
+import { commonPrefixLength } from '#analysis/logs/board.ts'
+import { runRandomRaftModel } from '#analysis/logs/random-model.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
@@ -15,12 +12,15 @@ import { validateScenario } from '#core/scenario/validate.ts'
 import { SimulationHistory } from '#core/simulation/history.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { analyzeLogBoard } from './analyze.ts'
-import type { LogBoardState } from './board.ts'
-import { commonPrefixLength } from './board.ts'
 import { findLogEntryOverwritePlan } from './entry-loss.ts'
-import { runRandomRaftModel } from './random-model.ts'
-import { formatClusterLogs, parseClusterLogs } from './text/board-text.ts'
-import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from './text/board-url.ts'
+import { formatClusterLogs, parseClusterLogs } from './notation/board-text.ts'
+import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from './notation/board-url.ts'
+import { describeWhetherLogsCanOccur } from './text/answers.ts'
+import {
+  buildEntryLossScenario,
+  buildScenarioProducingLogs,
+  buildScenarioStartingFromLogs,
+} from './text/scenarios.ts'
 
 function parse(text: string): LogBoardState {
   const parsed = parseClusterLogs(text)

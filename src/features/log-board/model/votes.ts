@@ -1,5 +1,5 @@
+import { isLogEndUpToDate, type LogBoardState, type LogEndPosition } from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
-import { isLogEndUpToDate, type LogBoardState, type LogEndPosition } from './board.ts'
 
 interface Vote {
   readonly server: ServerId

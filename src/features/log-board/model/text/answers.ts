@@ -1,4 +1,3 @@
-import type { CommitStatus, LogBoardAnalysis, ReachableLogsAnalysis } from '#analysis/log-board/analyze.ts'
 import {
   findLogBoardCommit,
   findLogBoardLeader,
@@ -8,15 +7,16 @@ import {
   type LogBoardCell,
   type LogBoardState,
   toShownIndex,
-} from '#analysis/log-board/board.ts'
-import type { LogEntryOverwritePlan } from '#analysis/log-board/entry-loss.ts'
-import type { LeaderTermHistory, ReconstructedLeaderTerm } from '#analysis/log-board/history.ts'
+} from '#analysis/logs/board.ts'
+import { formatNodeList } from '#content/narration/sentence.ts'
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { explainUnreachableLogs } from './log-board-unreachable.ts'
-import { formatNodeList } from './sentence.ts'
+import type { CommitStatus, LogBoardAnalysis, ReachableLogsAnalysis } from '../analyze.ts'
+import type { LogEntryOverwritePlan } from '../entry-loss.ts'
+import type { LeaderTermHistory, ReconstructedLeaderTerm } from '../history.ts'
+import { explainUnreachableLogs } from './unreachable.ts'
 
 /** A short answer and the reason for it, each in whole sentences. Either may be empty. */
 export interface VerdictWithReason {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { analyzeLogBoard } from './analyze.ts'
+import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from './notation/board-url.ts'
 import { checkLogBoardAgainstRandomRuns, randomReachableLogBoard } from './testing/random-walk.ts'
-import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from './text/board-url.ts'
 
 const reachabilityOf = (encoded: string) => {
   const read = decodeClusterLogsFromUrl(encoded)

@@ -1,11 +1,11 @@
-import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
 import {
   commonPrefixLength,
   findLogBoardLeader,
   isLogEndUpToDate,
   type LogBoardState,
   type LogEndPosition,
-} from './board.ts'
+} from '#analysis/logs/board.ts'
+import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
 import {
   couldHaveBeenCandidate,
   couldHaveVotedFor,

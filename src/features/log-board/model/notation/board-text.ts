@@ -1,13 +1,13 @@
-import { MAX_SERVERS, type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
-import { joinSentences } from '#core/i18n/join.ts'
-import { t } from '#core/i18n/translate.ts'
 import {
   getLogBoardNumbering,
   getServerLabel,
   type LogBoardServer,
   type LogBoardState,
   numberLogsFrom,
-} from '../board.ts'
+} from '#analysis/logs/board.ts'
+import { MAX_SERVERS, type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
 import { chooseCommitIndexOwner, suggestLeaderTerm } from '../claims.ts'
 import {
   type BoardTextChoice,

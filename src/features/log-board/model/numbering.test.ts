@@ -1,18 +1,11 @@
 import { expect, test } from 'vitest'
-import {
-  askWhetherEntryIsSafe,
-  describeEarlierEntries,
-  describeWhetherLogsCanOccur,
-} from '#content/narration/log-board.ts'
-import {
-  buildScenarioStartingFromLogs,
-  describeSimulatorDifferences,
-} from '#content/narration/log-board-scenarios.ts'
+import { getLogBoardNumbering, type LogBoardState } from '#analysis/logs/board.ts'
+import { runRandomRaftModel } from '#analysis/logs/random-model.ts'
 import { serverId } from '#core/base/ids.ts'
 import { analyzeLogBoard } from './analyze.ts'
-import { getLogBoardNumbering, type LogBoardState } from './board.ts'
-import { runRandomRaftModel } from './random-model.ts'
-import { formatClusterLogs, parseClusterLogs } from './text/board-text.ts'
+import { formatClusterLogs, parseClusterLogs } from './notation/board-text.ts'
+import { askWhetherEntryIsSafe, describeEarlierEntries, describeWhetherLogsCanOccur } from './text/answers.ts'
+import { buildScenarioStartingFromLogs, describeSimulatorDifferences } from './text/scenarios.ts'
 
 function parse(text: string): LogBoardState {
   const parsed = parseClusterLogs(text)

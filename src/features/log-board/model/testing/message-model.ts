@@ -1,6 +1,6 @@
+import type { LogBoardState } from '#analysis/logs/board.ts'
 import { serverId, type Term } from '#core/base/ids.ts'
 import { computeCommitStatuses } from '../analyze.ts'
-import type { LogBoardState } from '../board.ts'
 import { findLeaderHistoryProducingLogs } from '../history.ts'
 import {
   expectedCommitStatuses,

@@ -1,10 +1,10 @@
+import type { LogBoardState } from '#analysis/logs/board.ts'
 import { millis, serverId, type Term, term } from '#core/base/ids.ts'
 import { RandomPurpose, randomIntBetween } from '#core/base/random.ts'
 import type { Intervention, ScriptItem } from '#core/simulation/script.ts'
 import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/settings.ts'
 import { World } from '#core/simulation/world.ts'
 import { type CommitStatus, computeCommitStatuses } from '../analyze.ts'
-import type { LogBoardState } from '../board.ts'
 import { findLeaderHistoryProducingLogs } from '../history.ts'
 
 /** Builds a `LogBoardState` from one string per log, where each digit is an entry's term, such as `112`. */

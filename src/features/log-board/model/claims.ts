@@ -1,6 +1,5 @@
 // Checks the leader and the commit index that the user entered against the logs.
 
-import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 import {
   commonPrefixLength,
   findLogBoardCommit,
@@ -9,7 +8,8 @@ import {
   isLogEndUpToDate,
   type LogBoardCell,
   type LogBoardState,
-} from './board.ts'
+} from '#analysis/logs/board.ts'
+import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 import { findLeaderHistoryProducingLogs, type HistoryConstraints, type LeaderTermHistory } from './history.ts'
 import { couldHaveVotedFor } from './votes.ts'
 

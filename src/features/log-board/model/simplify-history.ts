@@ -1,5 +1,5 @@
+import { getLogEnd, isLogEndUpToDate, type LogBoardState } from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
-import { getLogEnd, isLogEndUpToDate, type LogBoardState } from './board.ts'
 import type { LeaderTermHistory, ReconstructedLeaderTerm } from './history.ts'
 
 /**

@@ -1,3 +1,5 @@
+import type { LogBoardState } from '#analysis/logs/board.ts'
+import { captureDiskStates, ScriptDivergedError, ScriptedCluster } from '#analysis/logs/scripted-cluster.ts'
 import { type Micros, type ServerId, serverId, type Term } from '#core/base/ids.ts'
 import type { Host } from '#core/simulation/host.ts'
 import { advanceWorldTo } from '#core/simulation/position.ts'
@@ -8,9 +10,7 @@ import type {
   SimulationConfig,
 } from '#core/simulation/script.ts'
 import { World } from '#core/simulation/world.ts'
-import type { LogBoardState } from './board.ts'
 import type { LeaderTermHistory, ReconstructedLeaderTerm } from './history.ts'
-import { captureDiskStates, ScriptDivergedError, ScriptedCluster } from './scripted-cluster.ts'
 import {
   couldHaveBeenCandidate,
   couldHaveVotedFor,

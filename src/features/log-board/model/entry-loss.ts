@@ -1,14 +1,14 @@
-import { type Micros, type ServerId, serverId, type Term } from '#core/base/ids.ts'
-import type { SimulationConfig } from '#core/simulation/script.ts'
-import type { LogBoardCell, LogBoardState } from './board.ts'
+import type { LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
 import {
   commonPrefixLength,
   getLogEnd,
   isLogEndUpToDate,
   type LogBasedElectionResult,
   predictElectionsFromLogs,
-} from './board.ts'
-import { ScriptedCluster } from './scripted-cluster.ts'
+} from '#analysis/logs/board.ts'
+import { ScriptedCluster } from '#analysis/logs/scripted-cluster.ts'
+import { type Micros, type ServerId, serverId, type Term } from '#core/base/ids.ts'
+import type { SimulationConfig } from '#core/simulation/script.ts'
 
 /** A possible election whose winner lacks a given log entry and would therefore overwrite it. */
 export interface LogEntryOverwritePlan {

@@ -5,7 +5,7 @@ import {
   type LogBasedElectionResult,
   type LogBoardState,
   predictElectionsFromLogs,
-} from './board.ts'
+} from '#analysis/logs/board.ts'
 import {
   findContradictedClaim,
   findHistoryReachingCommitIndex,

@@ -1,14 +1,9 @@
 import { expect, test } from 'vitest'
-import { describeWhetherEntryIsSafe, formatVerdict } from '#content/narration/log-board.ts'
-import {
-  buildEntryLossScenario,
-  buildScenarioStartingFromLogs,
-} from '#content/narration/log-board-scenarios.ts'
+import { type LogBoardState, predictElectionsFromLogs } from '#analysis/logs/board.ts'
 import { serverId } from '#core/base/ids.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 import { World } from '#core/simulation/world.ts'
 import { analyzeLogBoard, computeCommitStatuses } from './analyze.ts'
-import { type LogBoardState, predictElectionsFromLogs } from './board.ts'
 import { findLogEntryOverwritePlan, listLogEntryOverwritePlans } from './entry-loss.ts'
 import { findLeaderHistoryProducingLogs } from './history.ts'
 import {
@@ -17,6 +12,8 @@ import {
   logBoardFromStrings,
   logBoardFromWorld,
 } from './testing/boards.ts'
+import { describeWhetherEntryIsSafe, formatVerdict } from './text/answers.ts'
+import { buildEntryLossScenario, buildScenarioStartingFromLogs } from './text/scenarios.ts'
 
 const entry = (server: number, index: number) => ({ server: serverId(server), index })
 const down = (board: LogBoardState, ...ids: number[]): LogBoardState =>
