@@ -6,7 +6,7 @@ import {
   expireElectionTimer,
   scriptItemAtMs,
 } from '#core/scenario/script-builders.ts'
-import type { Settings } from '#core/simulation/settings.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   chooseAction,

@@ -8,7 +8,7 @@ import {
   expireElectionTimer,
   isolateServer,
 } from '#core/scenario/script-builders.ts'
-import type { Settings } from '#core/simulation/settings.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   actionBar,

@@ -4,7 +4,7 @@ import { millis } from '#core/base/ids.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import type { Settings } from '#core/simulation/settings.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 import { anyOf, sourceText } from '#tooling/testing/source-text.ts'
 import { expect } from './test.ts'
 

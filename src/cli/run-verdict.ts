@@ -8,7 +8,7 @@ import type { Micros } from '#core/base/ids.ts'
 import type { SafetyCheckedSimulationHistory } from '#core/check/checked-history.ts'
 import { type NonFatalCheckerFinding, violatesRaftGuarantee } from '#core/check/properties.ts'
 import { joinSentences } from '#core/i18n/join.ts'
-import type { FactKind } from '#core/simulation/facts.ts'
+import type { FactKind } from '#core/simulation/model/facts.ts'
 
 /** What `sim` reports about a run's safety. */
 export interface RunVerdict {

@@ -19,11 +19,11 @@ import {
   listServerNames,
   type Scenario,
 } from '#core/scenario/scenario.ts'
-import type { SimulationEventTrigger } from '#core/simulation/event-context.ts'
-import type { ExecutedEvent } from '#core/simulation/notable-events.ts'
-import { advanceWorldTo } from '#core/simulation/position.ts'
-import { isEditKind } from '#core/simulation/script.ts'
-import { hashWorldState } from '#core/simulation/state-hash.ts'
+import type { SimulationEventTrigger } from '#core/simulation/cluster/event-context.ts'
+import { hashWorldState } from '#core/simulation/cluster/state-hash.ts'
+import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
+import { advanceWorldTo } from '#core/simulation/history/position.ts'
+import { isEditKind } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
 import { TraceWriter } from '#features/trace/model/writing/trace-writer.ts'
 import { formatBugList, parseBugName } from './break-option.ts'

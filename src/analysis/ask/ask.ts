@@ -2,7 +2,10 @@ import { unreachable } from '#core/base/assert.ts'
 import { logIndex, type ServerId, type Term } from '#core/base/ids.ts'
 import { type EntryPayload, isSamePayload } from '#core/raft/model/commands.ts'
 import { entriesBetween } from '#core/raft/model/log.ts'
-import { canHaveEffect, hasBrokenRaftAssumptions } from '#core/simulation/intervention-traits.ts'
+import {
+  canHaveEffect,
+  hasBrokenRaftAssumptions,
+} from '#core/simulation/interventions/intervention-traits.ts'
 import type { World } from '#core/simulation/world.ts'
 import {
   type CommitObstacle,

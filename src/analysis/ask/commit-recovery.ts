@@ -1,5 +1,5 @@
 import type { Micros, ServerId } from '#core/base/ids.ts'
-import type { Host } from '#core/simulation/host.ts'
+import type { Host } from '#core/simulation/cluster/host.ts'
 import { type ClusterSummary, countVotersTowardQuorum, currentLeader, isQuorum } from '../queries/cluster.ts'
 import { summarizeCluster } from '../queries/world.ts'
 import type { ForkedSimulation, ForkedSimulationScript, SimulationForkPoint } from './forked-simulation.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { type Micros, millis } from '#core/base/ids.ts'
-import { advanceWorldTo } from '#core/simulation/position.ts'
+import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
 import { forecastElections } from './elections.ts'
 

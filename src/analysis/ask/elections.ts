@@ -4,12 +4,12 @@ import { type Configuration, isLearner } from '#core/raft/model/configuration.ts
 import type { VoteRefusalReason } from '#core/raft/model/election-facts.ts'
 import type { Message } from '#core/raft/model/messages.ts'
 import { currentConfiguration, findPeer } from '#core/raft/model/server.ts'
-import type { SimulationObserver } from '#core/simulation/event-context.ts'
-import type { Fact } from '#core/simulation/facts.ts'
-import { type Host, scheduleNextHostEvent } from '#core/simulation/host.ts'
-import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { SimulationObserver } from '#core/simulation/cluster/event-context.ts'
+import { type Host, scheduleNextHostEvent } from '#core/simulation/cluster/host.ts'
+import type { WorldState } from '#core/simulation/cluster/world-state.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
-import type { WorldState } from '#core/simulation/world-state.ts'
 import {
   canServerReachQuorum,
   canVoteForOutdatedLog,

@@ -1,10 +1,10 @@
 import { type Micros, millis, type ServerId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
-import { MANUAL_CLIENT_ID } from '#core/simulation/clients.ts'
-import type { Intervention, MessageId, ScriptItem, SimulationConfig } from '#core/simulation/script.ts'
-import { toLatencyRange } from '#core/simulation/topology.ts'
+import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
+import type { WorldState } from '#core/simulation/cluster/world-state.ts'
+import type { Intervention, MessageId, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
+import { toLatencyRange } from '#core/simulation/model/topology.ts'
 import { World } from '#core/simulation/world.ts'
-import type { WorldState } from '#core/simulation/world-state.ts'
 import { isLeaderHost, listNetworkLinkOverrides } from '../queries/world.ts'
 
 /**

@@ -1,10 +1,10 @@
 import { isServer, type ServerId, type Term } from '#core/base/ids.ts'
 import { hasQuorum } from '#core/raft/model/configuration.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
-import type { Host } from '#core/simulation/host.ts'
-import { hasBrokenRaftAssumptions } from '#core/simulation/intervention-traits.ts'
-import type { MessageId } from '#core/simulation/script.ts'
-import type { WorldState } from '#core/simulation/world-state.ts'
+import type { Host } from '#core/simulation/cluster/host.ts'
+import type { WorldState } from '#core/simulation/cluster/world-state.ts'
+import { hasBrokenRaftAssumptions } from '#core/simulation/interventions/intervention-traits.ts'
+import type { MessageId } from '#core/simulation/model/script.ts'
 import {
   findLeaderHost,
   findServersStoringEntry,

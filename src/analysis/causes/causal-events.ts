@@ -2,9 +2,9 @@
 // worker starts without the narration.
 
 import type { Micros, ServerId } from '#core/base/ids.ts'
-import type { Fact } from '#core/simulation/facts.ts'
-import type { SimulationHistory } from '#core/simulation/history.ts'
-import type { ExecutedEvent } from '#core/simulation/notable-events.ts'
+import type { SimulationHistory } from '#core/simulation/history/history.ts'
+import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import { findEventsExplainingViolation } from '../search/conflicting-events.ts'
 import type { FoundViolation } from '../search/counterexample.ts'
 import type { StateCause } from './state-causes.ts'

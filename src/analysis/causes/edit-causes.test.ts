@@ -4,8 +4,8 @@ import { byTestSize } from '#core/base/testing/test-size.ts'
 import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'
 import type { SafetyPropertyId } from '#core/check/properties.ts'
 import { runRandomEdits } from '#core/check/testing/fuzz-plans.ts'
-import type { FactKind } from '#core/simulation/facts.ts'
-import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { FactKind } from '#core/simulation/model/facts.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { EDIT_RUNS, setTimer, setVariable } from '#core/simulation/testing/edit-runs.ts'
 import {
   type Act,

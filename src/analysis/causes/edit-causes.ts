@@ -3,11 +3,11 @@
 import { logIndex, type NodeId, type ServerId } from '#core/base/ids.ts'
 import { entriesBetween } from '#core/raft/model/log.ts'
 import { findPeer, type Server } from '#core/raft/model/server.ts'
-import type { EditableVariable } from '#core/simulation/edits/edit.ts'
-import type { Fact, FactKind } from '#core/simulation/facts.ts'
-import type { SimulationHistory } from '#core/simulation/history.ts'
-import type { ExecutedEvent } from '#core/simulation/notable-events.ts'
-import type { Edit } from '#core/simulation/script.ts'
+import type { SimulationHistory } from '#core/simulation/history/history.ts'
+import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
+import type { EditableVariable } from '#core/simulation/model/edit.ts'
+import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
+import type { Edit } from '#core/simulation/model/script.ts'
 import { hostOf } from './replay-logs.ts'
 
 type StateEdit = Extract<Edit, { kind: 'SetVariable' | 'SetLog' }>

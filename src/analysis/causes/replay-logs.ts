@@ -2,10 +2,10 @@
 
 import { isServer, type Micros, type NodeId, type ServerId, type Term } from '#core/base/ids.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
-import type { MessageLossReason } from '#core/simulation/facts.ts'
-import type { SimulationHistory } from '#core/simulation/history.ts'
-import type { Host } from '#core/simulation/host.ts'
-import type { ExecutedEvent } from '#core/simulation/notable-events.ts'
+import type { Host } from '#core/simulation/cluster/host.ts'
+import type { SimulationHistory } from '#core/simulation/history/history.ts'
+import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
+import type { MessageLossReason } from '#core/simulation/model/facts.ts'
 import type { World } from '#core/simulation/world.ts'
 import type { MessageFate, TimeoutCause } from './timeout-causes.ts'
 

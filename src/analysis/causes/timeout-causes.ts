@@ -2,9 +2,9 @@
 
 import { dequal } from 'dequal'
 import type { Micros, NodeId, ServerId, Term } from '#core/base/ids.ts'
-import type { SimulationHistory } from '#core/simulation/history.ts'
-import { canHaveEffect, type InterventionEffect } from '#core/simulation/intervention-traits.ts'
-import type { NetworkLinkSettings } from '#core/simulation/settings.ts'
+import type { SimulationHistory } from '#core/simulation/history/history.ts'
+import { canHaveEffect, type InterventionEffect } from '#core/simulation/interventions/intervention-traits.ts'
+import type { NetworkLinkSettings } from '#core/simulation/model/settings.ts'
 import type { World } from '#core/simulation/world.ts'
 
 /** Why messages from one server to another did not arrive, or did not arrive in time. */

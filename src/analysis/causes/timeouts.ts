@@ -4,9 +4,9 @@ import type { Micros, ServerId } from '#core/base/ids.ts'
 import { isVoter } from '#core/raft/model/configuration.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import { currentConfiguration, findPeer } from '#core/raft/model/server.ts'
-import type { SimulationHistory } from '#core/simulation/history.ts'
-import { DRIFT_FREE_HOST_CLOCK } from '#core/simulation/host.ts'
-import type { ExecutedEvent } from '#core/simulation/notable-events.ts'
+import { DRIFT_FREE_HOST_CLOCK } from '#core/simulation/cluster/host.ts'
+import type { SimulationHistory } from '#core/simulation/history/history.ts'
+import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
 import type { World } from '#core/simulation/world.ts'
 import {
   hostOf,

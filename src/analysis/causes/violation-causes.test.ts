@@ -18,10 +18,10 @@ import {
   restartWithoutTail,
   scriptItemAtMs,
 } from '#core/scenario/script-builders.ts'
-import { MANUAL_CLIENT_ID } from '#core/simulation/clients.ts'
-import type { RunPosition } from '#core/simulation/position.ts'
-import type { Intervention, SimulationConfig } from '#core/simulation/script.ts'
-import { DEFAULT_SETTINGS } from '#core/simulation/settings.ts'
+import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
+import type { RunPosition } from '#core/simulation/history/position.ts'
+import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
+import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import { listViolations, summarizeSafetyChecks } from '../queries/safety.ts'
 import { READ_AFTER_POWER_CUT, RETRIED_WRITE } from './testing/cases.ts'
 import { findViolationCause } from './violation-causes.ts'

@@ -10,10 +10,10 @@ import type {
 } from '#core/check/properties.ts'
 import { BREAKABLE_RULE_TRAITS } from '#core/raft/model/breakable-rules.ts'
 import { isKeyValueCommand, isSamePayload } from '#core/raft/model/commands.ts'
-import { findBrokenAssumption } from '#core/simulation/broken-assumptions.ts'
-import type { EditableVariable, MessageField } from '#core/simulation/edits/edit.ts'
-import { type BrokenAssumption, type Fact, isLogTailLoss } from '#core/simulation/facts.ts'
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
+import { findBrokenAssumption } from '#core/simulation/interventions/broken-assumptions.ts'
+import type { EditableVariable, MessageField } from '#core/simulation/model/edit.ts'
+import { type BrokenAssumption, type Fact, isLogTailLoss } from '#core/simulation/model/facts.ts'
 
 /** What a safety violation is blamed on. */
 export type ViolationCause =

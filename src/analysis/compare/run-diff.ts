@@ -1,8 +1,8 @@
 import { type LogIndex, logIndex, type Micros, millis, type ServerId } from '#core/base/ids.ts'
 import { entryAt, type Log } from '#core/raft/model/log.ts'
-import type { Fact } from '#core/simulation/facts.ts'
-import { factImportance } from '#core/simulation/notable-events.ts'
-import type { SimulationConfig } from '#core/simulation/script.ts'
+import { factImportance } from '#core/simulation/history/notable-events.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
 import { isLeaderHost } from '../queries/world.ts'
 

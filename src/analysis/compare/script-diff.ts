@@ -1,4 +1,4 @@
-import type { ScriptItem, SimulationConfig } from '#core/simulation/script.ts'
+import type { ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 
 /**
  * Returns the interventions that are in the first run's script but not in the other's. Repeats count

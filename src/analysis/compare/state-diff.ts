@@ -1,9 +1,9 @@
 import type { LogIndex, ServerId } from '#core/base/ids.ts'
 import type { Configuration } from '#core/raft/model/configuration.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
-import type { MessageId } from '#core/simulation/script.ts'
-import type { Topology } from '#core/simulation/topology.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { MessageId } from '#core/simulation/model/script.ts'
+import type { Topology } from '#core/simulation/model/topology.ts'
 
 /** The parts of a server that are compared: its Figure 2 state, timers, clock and disk. */
 interface ComparedServer {

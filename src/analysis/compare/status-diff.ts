@@ -1,5 +1,5 @@
 import type { Micros, ServerId, Term } from '#core/base/ids.ts'
-import type { ServerStatusChange } from '#core/simulation/records.ts'
+import type { ServerStatusChange } from '#core/simulation/history/records.ts'
 import { currentLeader } from '../queries/cluster.ts'
 
 /** A time interval during which a server's role, term or process state differed between two runs. */

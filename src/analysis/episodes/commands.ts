@@ -1,8 +1,8 @@
 import { dequal } from 'dequal'
 import type { ClientId, LogIndex, ServerId } from '#core/base/ids.ts'
 import { type ClientCommand, isKeyValueCommand } from '#core/raft/model/commands.ts'
-import type { FactKind } from '#core/simulation/facts.ts'
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
+import type { FactKind } from '#core/simulation/model/facts.ts'
 import { type Episode, type EpisodeBoundary, toEpisodeBoundary } from './episode.ts'
 
 /** A command that has no outcome yet. `end` is its latest event. */

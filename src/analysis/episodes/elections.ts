@@ -1,5 +1,5 @@
 import type { ServerId, Term } from '#core/base/ids.ts'
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import { type Episode, type EpisodeBoundary, toEpisodeBoundary } from './episode.ts'
 
 /** One server's attempt to win one term. */

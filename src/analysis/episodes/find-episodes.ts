@@ -1,4 +1,4 @@
-import type { FactRecord, MessageRecord } from '#core/simulation/records.ts'
+import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import { findCommandEpisodes } from './commands.ts'
 import { findElectionEpisodes } from './elections.ts'
 import type { Episode } from './episode.ts'

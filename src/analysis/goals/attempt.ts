@@ -4,7 +4,7 @@
 import { type Micros, micros } from '#core/base/ids.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
 import { type GoalMove, type GoalQuestion, listScriptUpTo, scheduleGoalMoves } from '#core/scenario/goal.ts'
-import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { watchGoal } from './conditions.ts'
 import { WatchedRun } from './watched-run.ts'
 

@@ -1,7 +1,7 @@
 import { dequal } from 'dequal'
 import { type Micros, micros } from '#core/base/ids.ts'
 import { type GoalMove, type GoalQuestion, groupMovesByClick, listScriptUpTo } from '#core/scenario/goal.ts'
-import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/script.ts'
+import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import {
   findAttemptStart,
   findGoalOutcome,

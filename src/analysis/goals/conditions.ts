@@ -2,9 +2,9 @@ import { dequal } from 'dequal'
 import { type Micros, serverId } from '#core/base/ids.ts'
 import type { Server } from '#core/raft/model/server.ts'
 import type { ClusterConditions, RunOccurrence } from '#core/scenario/conditions.ts'
-import type { Fact } from '#core/simulation/facts.ts'
-import type { Host } from '#core/simulation/host.ts'
-import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { Host } from '#core/simulation/cluster/host.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { World } from '#core/simulation/world.ts'
 import {
   areLogsEqual,

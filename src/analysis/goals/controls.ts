@@ -1,6 +1,6 @@
 import { dequal } from 'dequal'
 import { GOAL_KEY, type GoalControl, type GoalQuestion } from '#core/scenario/goal.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 
 /** The interventions that each control offers. One that makes a fault also offers to repair it. */
 const CONTROL_KINDS: Readonly<Record<GoalControl, readonly Intervention['kind'][]>> = {

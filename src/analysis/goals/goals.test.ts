@@ -19,7 +19,7 @@ import {
   type ScenarioOptions,
   scriptItemAtMs,
 } from '#core/scenario/script-builders.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import { findGoalOutcome, findNextPause, withGoalMoves } from './attempt.ts'
 import { findGoalProblems } from './check-goal.ts'
 import { buildGoal, buildMoves } from './testing/build-goal.ts'

@@ -1,5 +1,5 @@
 import type { RunOccurrence, RunOccurrenceKind } from '#core/scenario/conditions.ts'
-import type { Fact } from '#core/simulation/facts.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 
 /** Whether a fact reports an occurrence. A client's fact happens at the server that it talked to. */
 export const isOccurrence = (fact: Fact, { kind, server }: RunOccurrence): boolean =>

@@ -1,5 +1,5 @@
 import type { Micros } from '#core/base/ids.ts'
-import type { Fact } from '#core/simulation/facts.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import type {
   MonteCarloBatch,
   MonteCarloBatchResult,

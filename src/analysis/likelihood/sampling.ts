@@ -1,10 +1,10 @@
 import type { Micros } from '#core/base/ids.ts'
 import { RandomPurpose, randomUint32 } from '#core/base/random.ts'
-import type { SimulationEventTrigger, SimulationObserver } from '#core/simulation/event-context.ts'
-import type { Fact } from '#core/simulation/facts.ts'
-import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { SimulationEventTrigger, SimulationObserver } from '#core/simulation/cluster/event-context.ts'
+import type { WorldState } from '#core/simulation/cluster/world-state.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
-import type { WorldState } from '#core/simulation/world-state.ts'
 import {
   createMonteCarloOutcomeDetector,
   type MonteCarloOutcomeDetector,

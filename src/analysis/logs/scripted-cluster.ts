@@ -8,8 +8,8 @@ import type {
   MessageId,
   ScriptItem,
   SimulationConfig,
-} from '#core/simulation/script.ts'
-import { BASIC_CLUSTER_SETTINGS, type Settings } from '#core/simulation/settings.ts'
+} from '#core/simulation/model/script.ts'
+import { BASIC_CLUSTER_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
 import type { LogEndPosition } from './board.ts'
 

@@ -1,7 +1,7 @@
 import { logIndex, type Micros, micros, millis, type ServerId, term } from '#core/base/ids.ts'
 import type { Message } from '#core/raft/model/messages.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
-import type { InitialServerState, MessageId, SimulationConfig } from '#core/simulation/script.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { InitialServerState, MessageId, SimulationConfig } from '#core/simulation/model/script.ts'
 import { ScriptedCluster } from '../logs/scripted-cluster.ts'
 import { listServerIds, withServer } from './clusters.ts'
 import {

@@ -11,8 +11,8 @@ import {
 } from '#core/raft/model/configuration.ts'
 import type { Message } from '#core/raft/model/messages.ts'
 import type { RaftPeerState, Role } from '#core/raft/model/server.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
-import type { NetworkLinkSettings, Settings } from '#core/simulation/settings.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { NetworkLinkSettings, Settings } from '#core/simulation/model/settings.ts'
 
 /** A server's process state, role and term. "Running" means `up`: neither crashed nor paused. */
 export interface ServerStatus {

@@ -9,9 +9,9 @@ import {
   type SafetyViolation,
   violatesRaftGuarantee,
 } from '#core/check/properties.ts'
-import { findAssumptionBrokenSoFar } from '#core/simulation/broken-assumptions.ts'
-import type { BrokenAssumption } from '#core/simulation/facts.ts'
-import { hasUnsafeEdit } from '#core/simulation/intervention-traits.ts'
+import { findAssumptionBrokenSoFar } from '#core/simulation/interventions/broken-assumptions.ts'
+import { hasUnsafeEdit } from '#core/simulation/interventions/intervention-traits.ts'
+import type { BrokenAssumption } from '#core/simulation/model/facts.ts'
 
 /** The results of the safety checks up to a position in a run. */
 export interface SafetyCheckSummary {

@@ -2,8 +2,8 @@
 import { type LogIndex, logIndex, type ServerId, type Term } from '#core/base/ids.ts'
 import type { ConfigurationWithLogIndex } from '#core/raft/model/configuration.ts'
 import { type Log, lastIndex, lastTerm, termAt } from '#core/raft/model/log.ts'
-import type { Host } from '#core/simulation/host.ts'
-import type { WorldState } from '#core/simulation/world-state.ts'
+import type { Host } from '#core/simulation/cluster/host.ts'
+import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import {
   type ClusterSummary,
   currentLeader,

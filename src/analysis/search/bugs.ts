@@ -6,7 +6,7 @@ import {
   UNSAFE_RAFT_VARIANTS,
   type UnsafeVariantId,
 } from '#core/scenario/settings/unsafe-variants.ts'
-import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
+import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import type { SearchableViolationKind } from './counterexample.ts'
 import { FAST_NETWORK_SETTINGS, type RaftProtocolArea } from './plan.ts'
 import type { CounterexampleSearchActionKind } from './random-actions.ts'

@@ -5,9 +5,9 @@ import type { LinearizabilityEvidence } from '#core/check/linearizability/eviden
 import type { SafetyViolation } from '#core/check/properties.ts'
 import { isKeyValueCommand, isSamePayload } from '#core/raft/model/commands.ts'
 import type { InvariantViolation } from '#core/raft/model/facts.ts'
-import { findBrokenAssumption } from '#core/simulation/broken-assumptions.ts'
-import type { Fact } from '#core/simulation/facts.ts'
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
+import { findBrokenAssumption } from '#core/simulation/interventions/broken-assumptions.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import type { FoundViolation } from './counterexample.ts'
 
 type FactPredicate = (fact: Fact) => boolean

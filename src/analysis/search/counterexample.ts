@@ -7,8 +7,8 @@ import {
 } from '#core/check/properties.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import type { InvariantViolation } from '#core/raft/model/facts.ts'
-import type { RunHalt } from '#core/simulation/event-context.ts'
-import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { RunHalt } from '#core/simulation/cluster/event-context.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
 
 /**

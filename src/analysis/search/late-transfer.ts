@@ -1,5 +1,5 @@
 import { micros } from '#core/base/ids.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import type { World } from '#core/simulation/world.ts'
 import { type CounterexampleSearchRng, createRandomInterventions } from './random-actions.ts'
 

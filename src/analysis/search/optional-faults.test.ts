@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
-import { DEFAULT_SETTINGS } from '#core/simulation/settings.ts'
+import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import { OPTIONAL_FAULT_GROUPS, OPTIONAL_FAULT_WEIGHTS, type OptionalFaultGroup } from './optional-faults.ts'
 import { CounterexampleSearch } from './search.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
+import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import {
   type CounterexampleSearchTarget,
   FAST_NETWORK_SETTINGS,

@@ -1,5 +1,5 @@
 import { millis } from '#core/base/ids.ts'
-import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
+import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import type { SearchableViolationKind } from './counterexample.ts'
 import { OPTIONAL_FAULT_WEIGHTS, type OptionalFaultGroup } from './optional-faults.ts'
 import type { CounterexampleSearchActionKind, CounterexampleSearchRng } from './random-actions.ts'

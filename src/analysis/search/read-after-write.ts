@@ -1,9 +1,9 @@
 // Some stale reads are possible only for a moment, such as the rest of a deposed leader's lease. Independent random
 // actions rarely put a whole write and then a read into that moment, so this action waits for each step.
 
-import { MANUAL_CLIENT_ID } from '#core/simulation/clients.ts'
-import type { Host } from '#core/simulation/host.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
+import type { Host } from '#core/simulation/cluster/host.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import { isLeaderHost } from '../queries/world.ts'
 import type { SteppedSimulation } from './counterexample.ts'
 import type { CounterexampleSearchRng } from './random-actions.ts'

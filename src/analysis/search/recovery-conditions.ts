@@ -2,10 +2,10 @@
 
 import { type Micros, micros, type ServerId } from '#core/base/ids.ts'
 import { hasQuorum } from '#core/raft/model/configuration.ts'
-import { DRIFT_FREE_HOST_CLOCK, type Host } from '#core/simulation/host.ts'
-import { canHaveEffect } from '#core/simulation/intervention-traits.ts'
-import type { Intervention } from '#core/simulation/script.ts'
-import type { Settings } from '#core/simulation/settings.ts'
+import { DRIFT_FREE_HOST_CLOCK, type Host } from '#core/simulation/cluster/host.ts'
+import { canHaveEffect } from '#core/simulation/interventions/intervention-traits.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 import type { World } from '#core/simulation/world.ts'
 import { listCutLinks, listNetworkLinkOverrides } from '../queries/world.ts'
 

@@ -14,8 +14,8 @@ import {
   setDiskLatency,
   stallDisk,
 } from '#core/scenario/script-builders.ts'
-import type { Intervention, SimulationConfig } from '#core/simulation/script.ts'
-import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
+import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
+import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
 import { checkRecovery, RECOVERY_COMMAND_KEY, type RecoveryFailure } from './recovery.ts'
 import { listFaultRepairs } from './recovery-conditions.ts'

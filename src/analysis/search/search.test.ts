@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { SimulationObserver } from '#core/simulation/event-context.ts'
-import { DEFAULT_SETTINGS } from '#core/simulation/settings.ts'
+import type { SimulationObserver } from '#core/simulation/cluster/event-context.ts'
+import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
 import { CounterexampleSearch } from './search.ts'
 

@@ -1,5 +1,5 @@
-import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/script.ts'
-import type { Settings } from '#core/simulation/settings.ts'
+import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 import {
   INJECTABLE_RAFT_BUGS,
   type InjectableRaftBug,

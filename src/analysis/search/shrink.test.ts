@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
-import type { Intervention, SimulationConfig } from '#core/simulation/script.ts'
-import { DEFAULT_SETTINGS } from '#core/simulation/settings.ts'
+import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
+import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import { type Counterexample, createViolationKindFilter, reproduceViolation } from './counterexample.ts'
 import {
   shrinkByRemovingInterventionPairs,

@@ -1,7 +1,7 @@
 import { isServer, type Micros, type ServerId, serverId } from '#core/base/ids.ts'
-import { renameServers } from '#core/simulation/intervention-traits.ts'
-import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/script.ts'
-import type { Settings } from '#core/simulation/settings.ts'
+import { renameServers } from '#core/simulation/interventions/intervention-traits.ts'
+import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 import { type Counterexample, reproduceViolation } from './counterexample.ts'
 import { type RecoveryCounterexample, reproduceRecoveryFailure } from './recovery.ts'
 

@@ -5,9 +5,9 @@ import { millis, type ServerId } from '#core/base/ids.ts'
 import { termAt } from '#core/raft/model/log.ts'
 import type { AppendEntriesReply } from '#core/raft/model/messages.ts'
 import type { Server } from '#core/raft/model/server.ts'
-import type { Host } from '#core/simulation/host.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import type { Host } from '#core/simulation/cluster/host.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import type { World } from '#core/simulation/world.ts'
 
 /** Longer than a run of the search, so that a held message arrives only when it is delivered. */

@@ -17,9 +17,9 @@ import {
   listVariantsBreakingRule,
   UNSAFE_RAFT_VARIANTS,
 } from '#core/scenario/settings/unsafe-variants.ts'
-import type { SimulationObserver } from '#core/simulation/event-context.ts'
-import { type Host, simulationTimeToHostClock } from '#core/simulation/host.ts'
-import { DEFAULT_SETTINGS } from '#core/simulation/settings.ts'
+import type { SimulationObserver } from '#core/simulation/cluster/event-context.ts'
+import { type Host, simulationTimeToHostClock } from '#core/simulation/cluster/host.ts'
+import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
 import { findDecidingRule } from './deciding-rule.ts'
 import { DEMONSTRATION_RUNS } from './demonstrations/testing/demonstration-runs.ts'

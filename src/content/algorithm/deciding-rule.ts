@@ -1,5 +1,5 @@
 import type { RuleEvaluation, RuleId } from '#core/raft/model/rules.ts'
-import type { ServerStep } from '#core/simulation/notable-events.ts'
+import type { ServerStep } from '#core/simulation/history/notable-events.ts'
 
 /** An evaluation of a rule, and the step in which it happened. */
 export interface DecidingRule {

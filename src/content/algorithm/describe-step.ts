@@ -3,7 +3,7 @@ import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import type { ServerMessage } from '#core/raft/model/messages.ts'
-import type { ServerStep } from '#core/simulation/notable-events.ts'
+import type { ServerStep } from '#core/simulation/history/notable-events.ts'
 import { formatEntryRange } from '../narration/sentence.ts'
 
 /** Returns a heading for the input that a server handled, such as `S7 handles AppendEntries from S1`. */

@@ -1,6 +1,6 @@
 import { findGoalOutcome } from '#analysis/goals/attempt.ts'
 import { micros } from '#core/base/ids.ts'
-import type { ScriptItem } from '#core/simulation/script.ts'
+import type { ScriptItem } from '#core/simulation/model/script.ts'
 import type { CourseChallenge } from './challenges.ts'
 
 /**

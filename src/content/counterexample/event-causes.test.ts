@@ -24,10 +24,10 @@ import {
   setDiskLatency,
 } from '#core/scenario/script-builders.ts'
 import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
-import type { Fact } from '#core/simulation/facts.ts'
-import { SimulationHistory } from '#core/simulation/history.ts'
-import type { Intervention, SimulationConfig } from '#core/simulation/script.ts'
-import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
+import { SimulationHistory } from '#core/simulation/history/history.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
+import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
+import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { formatSentenceForSnapshot } from '../narration/facts/testing/format-sentence.ts'
 import { captionCausalEvents } from './captions.ts'
 

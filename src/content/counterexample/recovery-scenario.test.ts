@@ -10,8 +10,8 @@ import {
 } from '#core/scenario/script-builders.ts'
 import { highlightServers } from '#core/scenario/tour-step.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
-import type { ScriptItem } from '#core/simulation/script.ts'
-import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
+import type { ScriptItem } from '#core/simulation/model/script.ts'
+import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { buildRecoveryScenario } from './recovery-scenario.ts'
 

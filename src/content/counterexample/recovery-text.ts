@@ -3,7 +3,7 @@ import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { canHaveEffect, INTERVENTION_TRAITS } from '#core/simulation/intervention-traits.ts'
+import { canHaveEffect, INTERVENTION_TRAITS } from '#core/simulation/interventions/intervention-traits.ts'
 import { describeDuration, formatNodeList } from '../narration/sentence.ts'
 
 /** Says that the faults have stopped, and which servers stay down. */

@@ -27,9 +27,9 @@ import {
   scriptItemAtMs,
   stallDisk,
 } from '#core/scenario/script-builders.ts'
-import type { FactKind } from '#core/simulation/facts.ts'
-import type { Intervention, SimulationConfig } from '#core/simulation/script.ts'
-import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
+import type { FactKind } from '#core/simulation/model/facts.ts'
+import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
+import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 import { formatEventSentenceAsText } from '../narration/sentence.ts'
 import { captionCausalEvents } from './captions.ts'

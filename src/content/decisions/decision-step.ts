@@ -7,7 +7,7 @@ import {
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { DecisionQuestion, TourStep } from '#core/scenario/tour-step.ts'
-import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 
 /**
  * Builds the question about the first message after `start` that calls for a decision, with the Raft core's answer.

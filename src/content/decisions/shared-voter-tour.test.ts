@@ -5,8 +5,8 @@ import {
   splitPicks,
   togglePick,
 } from '#analysis/decisions/majority-picks.ts'
-import type { Fact } from '#core/simulation/facts.ts'
-import { advanceWorldTo } from '#core/simulation/position.ts'
+import { advanceWorldTo } from '#core/simulation/history/position.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import { World } from '#core/simulation/world.ts'
 import { buildSharedVoterTour } from './shared-voter-tour.ts'
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { type Micros, millis, serverId } from '#core/base/ids.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
 import { SafetyChecker } from '#core/check/safety-checker.ts'
-import type { Fact, FactKind } from '#core/simulation/facts.ts'
+import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 import { World } from '#core/simulation/world.ts'
 import { SCENARIO_LIBRARY } from './library.ts'
 

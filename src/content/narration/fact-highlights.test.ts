@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Unbranded } from '#core/raft/testing/server-test-bench.ts'
-import type { Fact } from '#core/simulation/facts.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import { findHighlightTargetsForFact, findMostImportantFact } from './fact-highlights.ts'
 
 const base = { server: 3, rule: '§5.2', term: 4 } as const

@@ -1,7 +1,7 @@
 import { isServer, type LogIndex, logIndex, type ServerId } from '#core/base/ids.ts'
 import type { HighlightTarget } from '#core/scenario/tour-step.ts'
-import type { Fact } from '#core/simulation/facts.ts'
-import { factImportance } from '#core/simulation/notable-events.ts'
+import { factImportance } from '#core/simulation/history/notable-events.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 
 /** Kinds of event in order of importance, used to choose which one to narrate when several happen at once. */
 const PRIORITY_ORDER: readonly Fact['kind'][] = [

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { summarizeCluster } from '#analysis/queries/world.ts'
 import { serverId } from '#core/base/ids.ts'
 import { crashServer, isolateServer } from '#core/scenario/script-builders.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import {
   ELECT_S1_SCRIPT,
   RecordingTestSimulation,

@@ -9,7 +9,7 @@ import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { createConfiguration, hasQuorum, listVoters } from '#core/raft/model/configuration.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
-import type { MissingCommittedEntries } from '#core/simulation/facts.ts'
+import type { MissingCommittedEntries } from '#core/simulation/model/facts.ts'
 import { formatNodeList } from './sentence.ts'
 
 /** Names an acknowledged write, as in `x←2 (entry 3)`. One that was compacted is named by its key. */

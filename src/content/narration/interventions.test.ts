@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Unbranded } from '#core/raft/testing/server-test-bench.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import { describeIntervention, formatInterventionLabel, formatInterventionQuestion } from './interventions.ts'
 
 const message = { from: 1, to: 2, n: 7, copy: 0 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { summarizeCluster } from '#analysis/queries/world.ts'
-import { DEFAULT_SETTINGS } from '#core/simulation/settings.ts'
+import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
 import { formatNoQuorumWarning } from './quorum.ts'
 

@@ -4,7 +4,7 @@ import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { BreakableRule } from '#core/raft/model/breakable-rules.ts'
 import { UNSAFE_RAFT_VARIANTS } from '#core/scenario/settings/unsafe-variants.ts'
-import type { NetworkLinkSettings, Settings } from '#core/simulation/settings.ts'
+import type { NetworkLinkSettings, Settings } from '#core/simulation/model/settings.ts'
 import { describeDuration } from './sentence.ts'
 
 type Name = keyof Settings

@@ -1,7 +1,7 @@
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
-import type { ClientPlace } from '#core/simulation/topology.ts'
+import type { ClientPlace } from '#core/simulation/model/topology.ts'
 
 /** Describes a client's place as a prepositional phrase, such as `in West` or `next to S4`. */
 export const describeClientPlace = (place: ClientPlace): string =>

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { clientId, logIndex, type Micros, serverId, term } from '#core/base/ids.ts'
 import type { Message } from '#core/raft/model/messages.ts'
-import type { ClientOperation } from '#core/simulation/clients.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { formatEventSentenceAsText } from './sentence.ts'
 import { describeUpcomingEvent, type UpcomingEventInfo } from './upcoming.ts'
 

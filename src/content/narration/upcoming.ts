@@ -2,9 +2,9 @@ import { unreachable } from '#core/base/assert.ts'
 import { type ClientId, formatNodeName, type NodeId, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClientReply, Message } from '#core/raft/model/messages.ts'
-import type { ClientOperation } from '#core/simulation/clients.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import { describeIntervention } from './interventions.ts'
 import {
   type EventSentence,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { ClusterStateDiff } from '#analysis/compare/state-diff.ts'
 import { millis, serverId, term } from '#core/base/ids.ts'
-import type { Fact } from '#core/simulation/facts.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import {
   type ComparedRunOutcome,
   describeComparedRunOutcome,

@@ -1,7 +1,7 @@
 // Whole runs in which a rule of elections is broken, each next to the same run with the rule intact.
 
 import { describe, expect, it } from 'vitest'
-import type { Settings } from '../simulation/settings.ts'
+import type { Settings } from '../simulation/model/settings.ts'
 import { type Act, cut, ELECT_S1, type Step, shortRun, timeOut } from '../simulation/testing/short-scripts.ts'
 import { runChecked } from './testing/checked-run.ts'
 

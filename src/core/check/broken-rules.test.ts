@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Unbranded } from '../raft/testing/server-test-bench.ts'
-import type { Settings } from '../simulation/settings.ts'
+import type { Settings } from '../simulation/model/settings.ts'
 import {
   clientPutIntervention,
   createTestSimulationConfig,

@@ -1,7 +1,7 @@
 // Apart from the queries on a checked history, so that the page can use those without loading the simulator.
 
-import { SimulationHistory, type SimulationHistoryMemoryLimits } from '../simulation/history.ts'
-import type { SimulationConfig } from '../simulation/script.ts'
+import { SimulationHistory, type SimulationHistoryMemoryLimits } from '../simulation/history/history.ts'
+import type { SimulationConfig } from '../simulation/model/script.ts'
 import type { NonFatalCheckerFinding, SafetyViolation } from './properties.ts'
 import { RunChecker } from './run-checker.ts'
 

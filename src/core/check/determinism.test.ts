@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { byTestSize } from '../base/testing/test-size.ts'
-import type { SimulationConfig } from '../simulation/script.ts'
-import { hashWorldState } from '../simulation/state-hash.ts'
+import { hashWorldState } from '../simulation/cluster/state-hash.ts'
+import type { SimulationConfig } from '../simulation/model/script.ts'
 import { World } from '../simulation/world.ts'
 import { SafetyChecker } from './safety-checker.ts'
 import {

@@ -1,7 +1,7 @@
 import type { ServerId } from '../base/ids.ts'
 import type { LogEntry } from '../raft/model/log.ts'
 import type { Server } from '../raft/model/server.ts'
-import { getStoredLog, type Host } from '../simulation/host.ts'
+import { getStoredLog, type Host } from '../simulation/cluster/host.ts'
 import type { CommittedLog, VoterSets } from './committed-log.ts'
 import {
   countUnchangedLogEntries,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { millis } from '../base/ids.ts'
 import { parseScenarioFile } from '../scenario/file.ts'
-import { hasBrokenRaftAssumptions } from '../simulation/intervention-traits.ts'
-import type { SimulationConfig } from '../simulation/script.ts'
+import { hasBrokenRaftAssumptions } from '../simulation/interventions/intervention-traits.ts'
+import type { SimulationConfig } from '../simulation/model/script.ts'
 import { EDIT_RUNS, setField, setLog, setTimer, setVariable } from '../simulation/testing/edit-runs.ts'
 import { RecordingTestSimulation } from '../simulation/testing/observed-run.ts'
 import {

@@ -11,9 +11,9 @@ import {
   isolateServer,
   setDiskLatency,
 } from '../scenario/script-builders.ts'
-import type { Fact } from '../simulation/facts.ts'
-import type { ScriptItem } from '../simulation/script.ts'
-import type { Settings } from '../simulation/settings.ts'
+import type { Fact } from '../simulation/model/facts.ts'
+import type { ScriptItem } from '../simulation/model/script.ts'
+import type { Settings } from '../simulation/model/settings.ts'
 import {
   scriptItemAt as at,
   ELECT_S1_SCRIPT,

@@ -12,10 +12,10 @@ import {
   partitionNetwork,
   restartServer,
 } from '../scenario/script-builders.ts'
-import type { SimulationObserver } from '../simulation/event-context.ts'
-import type { Fact } from '../simulation/facts.ts'
-import { previewForcedConfiguration } from '../simulation/forced-configuration.ts'
-import type { ScriptItem } from '../simulation/script.ts'
+import type { SimulationObserver } from '../simulation/cluster/event-context.ts'
+import { previewForcedConfiguration } from '../simulation/interventions/forced-configuration.ts'
+import type { Fact } from '../simulation/model/facts.ts'
+import type { ScriptItem } from '../simulation/model/script.ts'
 import {
   scriptItemAt as at,
   ELECT_S1_SCRIPT,

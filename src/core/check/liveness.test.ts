@@ -6,8 +6,8 @@ import { byTestSize, FUZZ_SEED } from '../base/testing/test-size.ts'
 import { majoritySize } from '../raft/model/configuration.ts'
 import type { Server } from '../raft/model/server.ts'
 import { hasCommittedInCurrentTerm } from '../raft/replication/commit.ts'
-import type { ScriptItem, SimulationConfig } from '../simulation/script.ts'
-import { DEFAULT_SETTINGS, type Settings } from '../simulation/settings.ts'
+import type { ScriptItem, SimulationConfig } from '../simulation/model/script.ts'
+import { DEFAULT_SETTINGS, type Settings } from '../simulation/model/settings.ts'
 import { World } from '../simulation/world.ts'
 
 const RUNS = byTestSize({ quick: 50, full: 150, long: 15_000 })

@@ -3,7 +3,7 @@ import { type LogIndex, logIndex, type ServerId, type Term, term } from '../base
 import { type EntryPayload, isKeyValueCommand, type KeyValueCommand } from '../raft/model/commands.ts'
 import type { Log, LogEntry } from '../raft/model/log.ts'
 import type { PersistentState, Role } from '../raft/model/server.ts'
-import { getStoredLog, type Host } from '../simulation/host.ts'
+import { getStoredLog, type Host } from '../simulation/cluster/host.ts'
 
 /** The checker's copy of a server's state as of the previous event, used to detect what has changed. */
 export interface ObservedServerState {

@@ -14,9 +14,9 @@ import {
   setDiskLatency,
   transferLeadershipTo,
 } from '../scenario/script-builders.ts'
-import type { SimulationObserver } from '../simulation/event-context.ts'
-import type { ScriptItem } from '../simulation/script.ts'
-import type { Settings } from '../simulation/settings.ts'
+import type { SimulationObserver } from '../simulation/cluster/event-context.ts'
+import type { ScriptItem } from '../simulation/model/script.ts'
+import type { Settings } from '../simulation/model/settings.ts'
 import {
   scriptItemAt as at,
   ELECT_S1_SCRIPT,

@@ -2,9 +2,14 @@ import { describe, expect, test } from 'vitest'
 import { clientId, type Micros, millis, serverId, term } from '../base/ids.ts'
 import { byTestSize } from '../base/testing/test-size.ts'
 import type { KeyValueCommand } from '../raft/model/commands.ts'
-import type { Host } from '../simulation/host.ts'
-import type { InitialServerState, Intervention, ScriptItem, SimulationConfig } from '../simulation/script.ts'
-import { BASIC_CLUSTER_SETTINGS, type Settings } from '../simulation/settings.ts'
+import type { Host } from '../simulation/cluster/host.ts'
+import type {
+  InitialServerState,
+  Intervention,
+  ScriptItem,
+  SimulationConfig,
+} from '../simulation/model/script.ts'
+import { BASIC_CLUSTER_SETTINGS, type Settings } from '../simulation/model/settings.ts'
 import { World } from '../simulation/world.ts'
 import type { NonFatalCheckerFinding, SafetyViolation } from './properties.ts'
 import { RunChecker } from './run-checker.ts'

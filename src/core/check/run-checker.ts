@@ -1,5 +1,5 @@
 import { isKeyValueCommand, type KeyValueCommand } from '../raft/model/commands.ts'
-import type { Client, ClientOperation } from '../simulation/clients.ts'
+import type { Client, ClientOperation } from '../simulation/cluster/clients.ts'
 import type { World } from '../simulation/world.ts'
 import type { CommittedLog } from './committed-log.ts'
 import { LinearizabilityChecker, type LinearizabilityCheckpoint } from './linearizability/checker.ts'

@@ -3,8 +3,13 @@ import { logIndex, millis, serverId, term } from '../base/ids.ts'
 import type { KeyValueCommand } from '../raft/model/commands.ts'
 import type { LogEntry } from '../raft/model/log.ts'
 import type { Server } from '../raft/model/server.ts'
-import type { InitialServerState, Intervention, ScriptItem, SimulationConfig } from '../simulation/script.ts'
-import { BASIC_CLUSTER_SETTINGS } from '../simulation/settings.ts'
+import type {
+  InitialServerState,
+  Intervention,
+  ScriptItem,
+  SimulationConfig,
+} from '../simulation/model/script.ts'
+import { BASIC_CLUSTER_SETTINGS } from '../simulation/model/settings.ts'
 import { World } from '../simulation/world.ts'
 import type { SafetyViolation } from './properties.ts'
 import { SafetyChecker } from './safety-checker.ts'

@@ -1,5 +1,5 @@
 import { type Micros, micros, millis } from '../base/ids.ts'
-import type { Intervention, ScriptItem } from '../simulation/script.ts'
+import type { Intervention, ScriptItem } from '../simulation/model/script.ts'
 import type { ClusterConditions } from './conditions.ts'
 
 /** A task in which the user acts on the live cluster until `goal` holds. Any way of reaching it counts. */

@@ -23,15 +23,19 @@ import {
   MAX_EDITED_NUMBER,
   MAX_EDITED_TIMEOUT,
   MESSAGE_FIELDS,
-} from '../simulation/edits/edit.ts'
+} from '../simulation/model/edit.ts'
 import {
   INTERVENTION_SCHEMAS,
   type Intervention,
   type InterventionFieldTypes,
   type MessageId,
-} from '../simulation/script.ts'
-import { BASIC_CLUSTER_SETTINGS, type NetworkLinkSettings, type Settings } from '../simulation/settings.ts'
-import { type ClientPlace, MAX_SITE_LATENCY, MAX_SITES, type Site } from '../simulation/topology.ts'
+} from '../simulation/model/script.ts'
+import {
+  BASIC_CLUSTER_SETTINGS,
+  type NetworkLinkSettings,
+  type Settings,
+} from '../simulation/model/settings.ts'
+import { type ClientPlace, MAX_SITE_LATENCY, MAX_SITES, type Site } from '../simulation/model/topology.ts'
 import { DecodeError } from './encoding/bytes.ts'
 import {
   arrayCodec,

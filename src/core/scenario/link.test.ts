@@ -8,8 +8,8 @@ import { micros } from '../base/ids.ts'
 import { byTestSize } from '../base/testing/test-size.ts'
 import { sanitizeDisplayName } from '../base/visible.ts'
 import { BREAKABLE_RULE_TRAITS, BREAKABLE_RULES } from '../raft/model/breakable-rules.ts'
-import type { Edit, Intervention } from '../simulation/script.ts'
-import { BASIC_CLUSTER_SETTINGS } from '../simulation/settings.ts'
+import type { Edit, Intervention } from '../simulation/model/script.ts'
+import { BASIC_CLUSTER_SETTINGS } from '../simulation/model/settings.ts'
 import {
   ALL_INTERVENTION_KINDS,
   buildIntervention,

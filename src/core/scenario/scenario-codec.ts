@@ -8,7 +8,7 @@ import {
 } from '../base/ids.ts'
 import { sanitizeDisplayName } from '../base/visible.ts'
 import { t } from '../i18n/translate.ts'
-import type { InitialServerState, ScriptItem } from '../simulation/script.ts'
+import type { InitialServerState, ScriptItem } from '../simulation/model/script.ts'
 import { ByteReader, ByteWriter, DecodeError } from './encoding/bytes.ts'
 import {
   arrayCodec,

@@ -1,7 +1,7 @@
 import { type Micros, millis, type ServerId } from '../base/ids.ts'
 import { msg, t } from '../i18n/translate.ts'
-import { listServersAddedBy, type MessageId, type SimulationConfig } from '../simulation/script.ts'
-import { BASIC_CLUSTER_SETTINGS, DEFAULT_SETTINGS } from '../simulation/settings.ts'
+import { listServersAddedBy, type MessageId, type SimulationConfig } from '../simulation/model/script.ts'
+import { BASIC_CLUSTER_SETTINGS, DEFAULT_SETTINGS } from '../simulation/model/settings.ts'
 import type { TourStep } from './tour-step.ts'
 
 /**

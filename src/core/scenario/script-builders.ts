@@ -3,8 +3,8 @@
 
 import { millis, type NodeId, type ServerId, serverId, term } from '../base/ids.ts'
 import type { KeyValueCommand } from '../raft/model/commands.ts'
-import type { InitialServerState, Intervention, ScriptItem } from '../simulation/script.ts'
-import type { Settings } from '../simulation/settings.ts'
+import type { InitialServerState, Intervention, ScriptItem } from '../simulation/model/script.ts'
+import type { Settings } from '../simulation/model/settings.ts'
 import {
   ENGINE_VERSION,
   SCENARIO_FORMAT_DEFAULTS,

@@ -1,6 +1,6 @@
 import { millis } from '../base/ids.ts'
 import { msg, t } from '../i18n/translate.ts'
-import type { SiteLayout } from '../simulation/topology.ts'
+import type { SiteLayout } from '../simulation/model/topology.ts'
 
 /** A ready-made layout of sites. It lists no servers, so it divides a cluster of any size evenly. */
 export interface SitePreset {

@@ -1,5 +1,5 @@
 import { type LogIndex, logIndex, type Micros, type ServerId, serverId } from '../base/ids.ts'
-import type { Intervention, MessageId } from '../simulation/script.ts'
+import type { Intervention, MessageId } from '../simulation/model/script.ts'
 import type { GoalQuestion } from './goal.ts'
 
 /** The maximum number of steps in one scenario's tour. */

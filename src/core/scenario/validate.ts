@@ -6,8 +6,8 @@ import {
   listReferencedSites,
   listServersAddedBy,
   type ScriptItem,
-} from '../simulation/script.ts'
-import type { SiteLayout } from '../simulation/topology.ts'
+} from '../simulation/model/script.ts'
+import type { SiteLayout } from '../simulation/model/topology.ts'
 import {
   formatValidationIssue,
   type ValidationIssue,

@@ -3,12 +3,18 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { type Micros, micros, millis, type ServerId, serverId, term } from '../base/ids.ts'
 import { parseClientCommand } from '../scenario/parse-command.ts'
-import { MANUAL_CLIENT_ID } from './clients.ts'
-import type { SimulationObserver } from './event-context.ts'
-import type { Fact } from './facts.ts'
-import { factImportance } from './notable-events.ts'
-import type { InitialServerState, Intervention, MessageId, ScriptItem, SimulationConfig } from './script.ts'
-import { BASIC_CLUSTER_SETTINGS, type Settings } from './settings.ts'
+import { MANUAL_CLIENT_ID } from './cluster/clients.ts'
+import type { SimulationObserver } from './cluster/event-context.ts'
+import { factImportance } from './history/notable-events.ts'
+import type { Fact } from './model/facts.ts'
+import type {
+  InitialServerState,
+  Intervention,
+  MessageId,
+  ScriptItem,
+  SimulationConfig,
+} from './model/script.ts'
+import { BASIC_CLUSTER_SETTINGS, type Settings } from './model/settings.ts'
 import { formatFactAsData } from './testing/format-fact.ts'
 import { World } from './world.ts'
 

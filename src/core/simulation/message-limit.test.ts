@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { micros } from '../base/ids.ts'
-import { SimulationHistory } from './history.ts'
-import type { Keyframe } from './keyframes.ts'
-import { MIN_RETAINED_RUN_RECORDS } from './records.ts'
-import { hashWorldState } from './state-hash.ts'
+import { hashWorldState } from './cluster/state-hash.ts'
+import { SimulationHistory } from './history/history.ts'
+import type { Keyframe } from './history/keyframes.ts'
+import { MIN_RETAINED_RUN_RECORDS } from './history/records.ts'
 import {
   createTestSimulationConfig,
   ELECT_S1_SCRIPT,

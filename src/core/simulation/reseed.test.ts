@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { hashWorldState } from './state-hash.ts'
+import { hashWorldState } from './cluster/state-hash.ts'
 import { createTestSimulationConfig } from './testing/observed-run.ts'
 import { World } from './world.ts'
 

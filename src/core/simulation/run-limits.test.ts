@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { SimulationHistory } from './history.ts'
-import { hashWorldState } from './state-hash.ts'
+import { hashWorldState } from './cluster/state-hash.ts'
+import { DEFAULT_RUN_LIMITS, type RunLimits } from './cluster/world-state.ts'
+import { SimulationHistory } from './history/history.ts'
 import { createTestSimulationConfig, ELECT_S1_SCRIPT } from './testing/observed-run.ts'
 import { World } from './world.ts'
-import { DEFAULT_RUN_LIMITS, type RunLimits } from './world-state.ts'
 
 const busy = createTestSimulationConfig({ script: ELECT_S1_SCRIPT, settings: { clientRate: 100 } })
 /** All messages are lost, so there is one election after another. */

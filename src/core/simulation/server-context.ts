@@ -6,12 +6,12 @@ import type { RaftFact } from '../raft/model/facts.ts'
 import { entryAt, type Log, lastIndex, termAt } from '../raft/model/log.ts'
 import type { RuleReporter } from '../raft/model/rules.ts'
 import { findPeer, type Server } from '../raft/model/server.ts'
-import type { SimulationEventContext } from './event-context.ts'
-import type { Fact, FactAnnotations } from './facts.ts'
-import { type Host, persistServerState, simulationTimeToHostClock } from './host.ts'
-import { hasUnsafeEdit } from './intervention-traits.ts'
-import type { Settings } from './settings.ts'
-import { lastCommittedIndexIn } from './world-state.ts'
+import type { SimulationEventContext } from './cluster/event-context.ts'
+import { type Host, persistServerState, simulationTimeToHostClock } from './cluster/host.ts'
+import { lastCommittedIndexIn } from './cluster/world-state.ts'
+import { hasUnsafeEdit } from './interventions/intervention-traits.ts'
+import type { Fact, FactAnnotations } from './model/facts.ts'
+import type { Settings } from './model/settings.ts'
 
 /** Connects the Raft core to the simulated network, disk and clock. One instance is reused for all servers. */
 export class SimulatedRaftContext implements RaftContext {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { logIndex, micros, millis } from '../base/ids.ts'
 import { formatLogTerms } from '../raft/testing/server-test-bench.ts'
-import type { ScriptItem } from './script.ts'
-import { hashWorldState } from './state-hash.ts'
+import { hashWorldState } from './cluster/state-hash.ts'
+import type { ScriptItem } from './model/script.ts'
 import {
   clientPutIntervention,
   createTestSimulationConfig,

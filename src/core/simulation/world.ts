@@ -16,7 +16,6 @@ import { entriesBetween } from '../raft/model/log.ts'
 import type { Message } from '../raft/model/messages.ts'
 import { initialConfiguration, type Server } from '../raft/model/server.ts'
 import { type ServerInput, stepServer } from '../raft/step.ts'
-import { findAssumptionBrokenSoFar } from './broken-assumptions.ts'
 import {
   type Client,
   type ClientContext,
@@ -28,10 +27,9 @@ import {
   onClientReply,
   rescheduleClientWorkload,
   WORKLOAD_CLIENT_ID,
-} from './clients.ts'
-import { endDiskStall, flushPageCache } from './disk-events.ts'
-import type { RunHalt, SimulationObserver } from './event-context.ts'
-import type { Fact, MessageLossReason } from './facts.ts'
+} from './cluster/clients.ts'
+import { endDiskStall, flushPageCache } from './cluster/disk-events.ts'
+import type { RunHalt, SimulationObserver } from './cluster/event-context.ts'
 import {
   copyHost,
   createHost,
@@ -42,24 +40,26 @@ import {
   holdMessageForDiskWrite,
   nextDiskEventTime,
   scheduleNextHostEvent,
-} from './host.ts'
-import { hasBrokenRaftAssumptions } from './intervention-traits.ts'
-import { executeIntervention } from './interventions.ts'
-import { trackCommandsSentOnce } from './lost-commands.ts'
-import type { InFlightMessage } from './network.ts'
-import { Network } from './network.ts'
-import type { ScriptItem, SimulationConfig } from './script.ts'
-import { SimulatedRaftContext } from './server-context.ts'
-import type { Settings } from './settings.ts'
-import { placeNewServer } from './site-interventions.ts'
-import { StaleReadDetector } from './stale-reads.ts'
-import type { WorldState } from './world-state.ts'
+} from './cluster/host.ts'
+import { trackCommandsSentOnce } from './cluster/lost-commands.ts'
+import type { InFlightMessage } from './cluster/network.ts'
+import { Network } from './cluster/network.ts'
+import { StaleReadDetector } from './cluster/stale-reads.ts'
+import type { WorldState } from './cluster/world-state.ts'
 import {
   DEFAULT_RUN_LIMITS,
   findExceededRunLimit,
   lastCommittedIndexIn,
   type RunLimits,
-} from './world-state.ts'
+} from './cluster/world-state.ts'
+import { findAssumptionBrokenSoFar } from './interventions/broken-assumptions.ts'
+import { hasBrokenRaftAssumptions } from './interventions/intervention-traits.ts'
+import { executeIntervention } from './interventions/interventions.ts'
+import { placeNewServer } from './interventions/site-interventions.ts'
+import type { Fact, MessageLossReason } from './model/facts.ts'
+import type { ScriptItem, SimulationConfig } from './model/script.ts'
+import type { Settings } from './model/settings.ts'
+import { SimulatedRaftContext } from './server-context.ts'
 
 /** The number of undelivered messages above which the run halts, so that a flood cannot exhaust memory. */
 const MAX_IN_FLIGHT_MESSAGES = 20_000

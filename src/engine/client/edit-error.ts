@@ -2,8 +2,8 @@ import { dequal } from 'dequal'
 import { formatClaim } from '#content/narration/facts/claim.ts'
 import { describeNoEffect } from '#content/narration/facts/world.ts'
 import { interventionCodec } from '#core/scenario/intervention-codec.ts'
-import { findEditObstacle } from '#core/simulation/edit-obstacles.ts'
-import type { Edit } from '#core/simulation/script.ts'
+import { findEditObstacle } from '#core/simulation/interventions/edit-obstacles.ts'
+import type { Edit } from '#core/simulation/model/script.ts'
 import type { Frame } from '../protocol/protocol.ts'
 
 /**

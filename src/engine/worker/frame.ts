@@ -9,15 +9,15 @@ import { entriesBetween, type Log, lastIndex, lastTerm, termAt } from '#core/raf
 import type { PendingMembershipChange, Server } from '#core/raft/model/server.ts'
 import type { ClientSession } from '#core/raft/model/state-machine.ts'
 import { hasCommittedInCurrentTerm } from '#core/raft/replication/commit.ts'
-import { isForcedTimeout } from '#core/simulation/facts.ts'
-import type { Host } from '#core/simulation/host.ts'
+import type { Host } from '#core/simulation/cluster/host.ts'
 import {
   type HostClock,
   hostClockToSimulationTime,
   simulationTimeToHostClock,
-} from '#core/simulation/host.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
-import type { Settings } from '#core/simulation/settings.ts'
+} from '#core/simulation/cluster/host.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import { isForcedTimeout } from '#core/simulation/model/facts.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 import type { World } from '#core/simulation/world.ts'
 import type {
   ClientSessionViewModel,

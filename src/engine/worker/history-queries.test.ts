@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { logIndex, millis, type ServerId, serverId } from '#core/base/ids.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import { SimulationHistory } from '#core/simulation/history.ts'
-import type { ScriptItem } from '#core/simulation/script.ts'
+import { SimulationHistory } from '#core/simulation/history/history.ts'
+import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { findEventThatAddedLogEntry } from './history-queries.ts'
 
 const S2 = serverId(2)

@@ -1,5 +1,5 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import type { MessageRecord, RunRecords } from '#core/simulation/records.ts'
+import type { MessageRecord, RunRecords } from '#core/simulation/history/records.ts'
 import type { RunRecordsDelta } from '../protocol/protocol.ts'
 
 /** The approximate maximum number of records of each type per response, to keep the UI responsive. */

@@ -8,10 +8,10 @@ import {
   type SafetyCheckedSimulationHistory,
 } from '#core/check/checked-history.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { previewForcedConfiguration } from '#core/simulation/forced-configuration.ts'
-import type { SimulationHistoryMemoryLimits } from '#core/simulation/history.ts'
-import type { RunPosition } from '#core/simulation/position.ts'
-import { hashWorldStateIncrementally } from '#core/simulation/state-hash.ts'
+import { hashWorldStateIncrementally } from '#core/simulation/cluster/state-hash.ts'
+import type { SimulationHistoryMemoryLimits } from '#core/simulation/history/history.ts'
+import type { RunPosition } from '#core/simulation/history/position.ts'
+import { previewForcedConfiguration } from '#core/simulation/interventions/forced-configuration.ts'
 import type {
   Frame,
   SimulationWorkerApi,

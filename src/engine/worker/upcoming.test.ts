@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
-import type { SimulationEventTrigger } from '#core/simulation/event-context.ts'
+import type { SimulationEventTrigger } from '#core/simulation/cluster/event-context.ts'
 import {
   createTestSimulationConfig,
   ELECT_S1_SCRIPT,

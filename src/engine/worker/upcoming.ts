@@ -1,12 +1,12 @@
 import { type Micros, NEVER, type ServerId } from '#core/base/ids.ts'
 import type { Server } from '#core/raft/model/server.ts'
-import type { Host } from '#core/simulation/host.ts'
+import type { Host } from '#core/simulation/cluster/host.ts'
 import {
   findCauseOfNextDiskEvent,
   hostClockToSimulationTime,
   nextDiskEventTime,
-} from '#core/simulation/host.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
+} from '#core/simulation/cluster/host.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { World } from '#core/simulation/world.ts'
 import type { UpcomingSimulationEvent } from '../protocol/protocol.ts'
 

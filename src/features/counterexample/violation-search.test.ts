@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import type { CounterexampleScenario } from '#content/counterexample/counterexample-scenario.ts'
 import { micros, serverId } from '#core/base/ids.ts'
-import { DEFAULT_SETTINGS } from '#core/simulation/settings.ts'
+import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { type FakeWorker, stubWorkers } from '#engine/client/workers/testing/fake-worker.ts'
 import { openDialog, uiStore } from '#services/ui-state/ui-store.ts'

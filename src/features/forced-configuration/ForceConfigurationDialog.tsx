@@ -6,7 +6,7 @@ import {
 import { formatEntryRange } from '#content/narration/sentence.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { ForcedConfigurationPreview } from '#core/simulation/forced-configuration.ts'
+import type { ForcedConfigurationPreview } from '#core/simulation/interventions/forced-configuration.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { addIntervention } from '#services/actions/edit.ts'
 import { pausePlayback } from '#services/actions/playback.ts'

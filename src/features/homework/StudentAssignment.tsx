@@ -1,7 +1,7 @@
 import { Check } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import type { ScriptItem } from '#core/simulation/script.ts'
+import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { downloadFile } from '#services/persistence/files.ts'
 import { markHomeworkSavedToFile, saveHomeworkAnswer } from '#services/persistence/homework-answer.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'

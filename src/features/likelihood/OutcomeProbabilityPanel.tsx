@@ -10,7 +10,7 @@ import {
 import type { EventSentence } from '#content/narration/sentence.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
-import type { Fact } from '#core/simulation/facts.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import { seekToEvent } from '#services/actions/playback.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { formatInteger, formatMillisWithoutUnit } from '#ui/components/format.ts'

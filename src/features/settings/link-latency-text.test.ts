@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import { FLAT_TOPOLOGY } from '#core/simulation/topology.ts'
+import { FLAT_TOPOLOGY } from '#core/simulation/model/topology.ts'
 import type { LinkSource } from '#ui/cluster/selectors/link-latencies.ts'
 import { formatLinkLatencies, listLatencyInterventions, parseLinkLatencies } from './link-latency-text.ts'
 

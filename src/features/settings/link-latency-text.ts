@@ -3,7 +3,7 @@
 import { dequal } from 'dequal'
 import { micros, type ServerId } from '#core/base/ids.ts'
 import { parseTypedNumber } from '#core/base/parse-number.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import {
   findLinkOverride,
   findOwnLatency,

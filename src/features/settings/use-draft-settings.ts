@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useMemo, useState } from 'react'
 import type { SettingKey } from '#core/scenario/settings/definition.ts'
-import type { Settings } from '#core/simulation/settings.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 import { changeRunSettings } from '#services/actions/settings.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useDeep } from '#ui/hooks/use-deep.ts'

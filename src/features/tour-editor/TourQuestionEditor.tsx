@@ -12,7 +12,7 @@ import {
   type TourQuestion,
   type TourStep,
 } from '#core/scenario/tour-step.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { TOUR_QUESTION_TEMPLATES, updateTourStep } from '#services/tour/step-editing.ts'

@@ -1,6 +1,6 @@
 import { Split } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { pausePlayback } from '#services/actions/playback.ts'

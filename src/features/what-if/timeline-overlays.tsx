@@ -6,7 +6,7 @@ import {
 import { describeIntervention } from '#content/narration/interventions.ts'
 import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { ScriptItem } from '#core/simulation/script.ts'
+import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { requestRedraw } from '#engine/client/run/frame-loop.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { presentationMinFontSize } from '#ui/cluster/stage/layout/stage-layout.ts'

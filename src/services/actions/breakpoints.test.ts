@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import { DEFAULT_SCENARIO, type PlaybackSlowdown, type Scenario } from '#core/scenario/scenario.ts'
-import type { Fact } from '#core/simulation/facts.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import { World } from '#core/simulation/world.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type ServerId, serverId } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import type { Settings } from '#core/simulation/settings.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { buildInitialFrame } from '#engine/worker/testing/in-process-worker.ts'
 import {

@@ -3,7 +3,7 @@ import { formatNodeName, MAX_SERVERS, type ServerId, serverId } from '#core/base
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'

@@ -3,8 +3,8 @@ import { millis, serverId } from '#core/base/ids.ts'
 import { SafetyChecker } from '#core/check/safety-checker.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import { SimulationHistory } from '#core/simulation/history.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import { SimulationHistory } from '#core/simulation/history/history.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,

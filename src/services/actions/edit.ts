@@ -3,7 +3,7 @@ import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCRIPT_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
 import type { TourStep } from '#core/scenario/tour-step.ts'
-import type { Intervention, ScriptItem } from '#core/simulation/script.ts'
+import type { Intervention, ScriptItem } from '#core/simulation/model/script.ts'
 import {
   applyEditOperation,
   type EditOperation,

@@ -3,7 +3,7 @@ import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import { SEARCH_AHEAD_EVENTS } from '#core/simulation/history.ts'
+import { SEARCH_AHEAD_EVENTS } from '#core/simulation/history/history.ts'
 import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {

@@ -1,8 +1,8 @@
 import { describeClientPlace } from '#content/narration/sites.ts'
 import type { ClientId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { Intervention } from '#core/simulation/script.ts'
-import { CLIENT_IDS, type ClientPlace, type Site, type Topology } from '#core/simulation/topology.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
+import { CLIENT_IDS, type ClientPlace, type Site, type Topology } from '#core/simulation/model/topology.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 
 /** An intervention that the user can choose, with the label of its button or option. */

@@ -15,8 +15,8 @@ import { millis, type ServerId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { hasQuorum, isVoter } from '#core/raft/model/configuration.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { ClientOperation } from '#core/simulation/clients.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 
 /** A command that sets a key. */

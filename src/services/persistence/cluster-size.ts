@@ -1,7 +1,7 @@
 import { MAX_SERVERS, micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
-import { FLAT_TOPOLOGY } from '#core/simulation/topology.ts'
+import { FLAT_TOPOLOGY } from '#core/simulation/model/topology.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { autoplay } from '../actions/playback.ts'
 import { listInterventionsToCopySites } from '../actions/sites.ts'

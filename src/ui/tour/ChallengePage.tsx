@@ -1,6 +1,6 @@
 import { type ComponentProps, useMemo } from 'react'
 import type { CourseChallenge } from '#content/challenges/challenges.ts'
-import type { ScriptItem } from '#core/simulation/script.ts'
+import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { lessonToTourPart } from '#services/lessons/lesson-parts.ts'
 import { GoalReachedContext } from './goal/goal-reached.ts'
 import { TourPage } from './TourPage.tsx'

@@ -3,7 +3,7 @@ import { safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
 import { copyServer } from '#core/raft/model/server.ts'
 import { DECISION_KINDS } from '#core/scenario/tour-step.ts'
-import type { Host } from '#core/simulation/host.ts'
+import type { Host } from '#core/simulation/cluster/host.ts'
 import { type Decision, decide } from '../decision.ts'
 
 /** Lists every decision that any server makes in `numRuns` random runs of correct Raft. */

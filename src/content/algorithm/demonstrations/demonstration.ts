@@ -1,6 +1,6 @@
 import type { SafetyPropertyId } from '#core/check/properties.ts'
-import type { InitialServerState, Intervention } from '#core/simulation/script.ts'
-import type { Settings } from '#core/simulation/settings.ts'
+import type { InitialServerState, Intervention } from '#core/simulation/model/script.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 
 /**
  * A short scripted run that shows what happens without one rule. Every message takes 10 ms, so a server that times

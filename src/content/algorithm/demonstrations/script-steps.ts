@@ -2,7 +2,7 @@
 
 import { millis } from '#core/base/ids.ts'
 import { buildGetCommand, buildPutCommand, clientRequest } from '#core/scenario/script-builders.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 
 /** Builds an intervention in which the client asks a server to write `value` to `key`. */
 export const put = (server: number, key: string, value: string): Intervention =>

@@ -14,7 +14,7 @@ import type {
 } from '#core/raft/model/rules.ts'
 import type { Server } from '#core/raft/model/server.ts'
 import type { RaftSettings } from '#core/raft/model/settings.ts'
-import type { ServerStep } from '#core/simulation/notable-events.ts'
+import type { ServerStep } from '#core/simulation/history/notable-events.ts'
 
 /** A step of a server, with copies of its state on both sides. `now` is on the server's clock. */
 export interface ObservedStep extends ServerStep {

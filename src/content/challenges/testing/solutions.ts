@@ -10,7 +10,7 @@ import {
   restartServer,
   scriptItemAtMs,
 } from '#core/scenario/script-builders.ts'
-import type { ScriptItem } from '#core/simulation/script.ts'
+import type { ScriptItem } from '#core/simulation/model/script.ts'
 
 /** A solution for each challenge, by ID, as an older result file may hold it. Without interventions, S3 leads from 183 ms. */
 export const CHALLENGE_SOLUTIONS: Readonly<Record<string, readonly ScriptItem[]>> = {

@@ -14,7 +14,7 @@ import {
 } from '#core/scenario/goal.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { TourStep } from '#core/scenario/tour-step.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import { conditionsSyntax } from './claims.ts'
 import { interventionSyntax } from './interventions.ts'
 import {

@@ -7,8 +7,8 @@ import {
   INTERVENTION_SCHEMAS,
   type Intervention,
   type InterventionFieldTypes,
-} from '#core/simulation/script.ts'
-import type { ClientPlace } from '#core/simulation/topology.ts'
+} from '#core/simulation/model/script.ts'
+import type { ClientPlace } from '#core/simulation/model/topology.ts'
 import { MarkdownError } from './error.ts'
 import {
   booleanSyntax,

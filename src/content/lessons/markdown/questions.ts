@@ -10,7 +10,7 @@ import {
   type MajoritiesQuestion,
   type TourQuestion,
 } from '#core/scenario/tour-step.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import { buildDecisionQuestion } from '../../decisions/decision-step.ts'
 import { MarkdownError } from './error.ts'
 import { GOAL_FIELD_SYNTAXES, type GoalFields, readGoal, writeGoalFields } from './goal.ts'

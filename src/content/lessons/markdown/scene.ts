@@ -9,8 +9,8 @@ import { DEFAULT_SCENARIO, SCENARIO_FORMAT_DEFAULTS, type Scenario } from '#core
 import { buildInitialCommand, buildScenario } from '#core/scenario/script-builders.ts'
 import { diffSettings, type SettingKey } from '#core/scenario/settings/definition.ts'
 import { findScenarioIssue } from '#core/scenario/validate.ts'
-import type { InitialServerState, ScriptItem } from '#core/simulation/script.ts'
-import type { Settings } from '#core/simulation/settings.ts'
+import type { InitialServerState, ScriptItem } from '#core/simulation/model/script.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 import { MarkdownError } from './error.ts'
 import { interventionSyntax } from './interventions.ts'
 import {

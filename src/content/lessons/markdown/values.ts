@@ -5,8 +5,8 @@ import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { parseClientCommand } from '#core/scenario/parse-command.ts'
 import { SETTING_DEFINITIONS } from '#core/scenario/settings/all-definitions.ts'
 import type { SettingDefinition } from '#core/scenario/settings/definition.ts'
-import type { MessageId } from '#core/simulation/script.ts'
-import type { Settings } from '#core/simulation/settings.ts'
+import type { MessageId } from '#core/simulation/model/script.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 import { MarkdownError } from './error.ts'
 import {
   booleanSyntax,

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { type Micros, millis, serverId, setServerNames, term } from '#core/base/ids.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
-import type { FactRecord, MessageRecord } from '#core/simulation/records.ts'
+import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import { formatHistoryAsJson, formatHistoryAsMermaid, formatHistoryAsText } from './history-export.ts'
 
 const [one, two] = [serverId(1), serverId(2)]

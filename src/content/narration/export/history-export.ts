@@ -1,7 +1,7 @@
 import { formatDefaultNodeName, formatNodeName, MAX_SERVERS, serverId } from '#core/base/ids.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { FactRecord, MessageRecord } from '#core/simulation/records.ts'
+import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import { describeFact, findFactSubject } from '../facts/describe-fact.ts'
 import { formatMessageTitle } from '../messages.ts'
 import { describeViolationWithCause } from '../safety/causes.ts'

@@ -1,7 +1,7 @@
 import { unreachable } from '#core/base/assert.ts'
 import type { ClientId, ServerId } from '#core/base/ids.ts'
 import type { CommandHandlingFact, ReadOnlyQueryFact } from '#core/raft/model/client-facts.ts'
-import type { ClientSideFact } from '#core/simulation/facts.ts'
+import type { ClientSideFact } from '#core/simulation/model/facts.ts'
 import { type Claim, claim, remark } from './claim.ts'
 import { type FactFormatters, type FactOfKind, type Reason, simpleReason } from './fact-description.ts'
 import { CHANGE_REFUSAL_REASONS } from './membership.ts'

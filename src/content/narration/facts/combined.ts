@@ -1,6 +1,6 @@
 import type { ServerId } from '#core/base/ids.ts'
-import type { CombinedFact } from '#core/simulation/facts.ts'
-import type { NetworkLinkSettings } from '#core/simulation/settings.ts'
+import type { CombinedFact } from '#core/simulation/model/facts.ts'
+import type { NetworkLinkSettings } from '#core/simulation/model/settings.ts'
 import { claim } from './claim.ts'
 import type { FactDescription, FactFormatters, FactOfKind } from './fact-description.ts'
 

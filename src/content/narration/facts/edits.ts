@@ -1,6 +1,6 @@
 import { unreachable } from '#core/base/assert.ts'
 import { type ServerId, serverId } from '#core/base/ids.ts'
-import type { EditFact, EditNoEffectReason } from '#core/simulation/edits/facts.ts'
+import type { EditFact, EditNoEffectReason } from '#core/simulation/model/edit-facts.ts'
 import { type Claim, claim, remark } from './claim.ts'
 import type { FactDescription, FactFormatters, FactOfKind, Reason } from './fact-description.ts'
 

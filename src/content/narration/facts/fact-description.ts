@@ -1,5 +1,5 @@
 import type { ClientId, ServerId } from '#core/base/ids.ts'
-import type { ClientSideFact, Fact, FactAnnotations, FactKind } from '#core/simulation/facts.ts'
+import type { ClientSideFact, Fact, FactAnnotations, FactKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim } from './claim.ts'
 
 /** The sentences for something that happened in a run, before `describeFact` adds its citation and importance. */

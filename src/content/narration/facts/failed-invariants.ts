@@ -1,6 +1,6 @@
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
-import type { BrokenAssumption } from '#core/simulation/facts.ts'
+import type { BrokenAssumption } from '#core/simulation/model/facts.ts'
 import { type Claim, claim, remark } from './claim.ts'
 import type { FactDescription, FactOfKind } from './fact-description.ts'
 

@@ -1,6 +1,6 @@
 import type { ServerId } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
-import type { Fact } from '#core/simulation/facts.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import { type Claim, claim } from './claim.ts'
 
 /** Several servers that did the same thing, or just one. */

@@ -1,4 +1,4 @@
-import type { SiteFact } from '#core/simulation/facts.ts'
+import type { SiteFact } from '#core/simulation/model/facts.ts'
 import { claim } from './claim.ts'
 import type { FactFormatters } from './fact-description.ts'
 

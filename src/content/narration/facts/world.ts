@@ -1,6 +1,6 @@
 import { unreachable } from '#core/base/assert.ts'
 import { isServer, type ServerId } from '#core/base/ids.ts'
-import type { EditFact } from '#core/simulation/edits/facts.ts'
+import type { EditFact } from '#core/simulation/model/edit-facts.ts'
 import type {
   ClientSideFact,
   CombinedFact,
@@ -9,7 +9,7 @@ import type {
   MessageFact,
   SimulatorFact,
   SiteFact,
-} from '#core/simulation/facts.ts'
+} from '#core/simulation/model/facts.ts'
 import { type Claim, claim, remark } from './claim.ts'
 import { describeEditWithoutEffect } from './edits.ts'
 import type { FactDescription, FactFormatters, FactOfKind } from './fact-description.ts'

@@ -4,7 +4,7 @@ import type { CommitRecoveryStep } from '#analysis/ask/commit-recovery.ts'
 import { SimulationForkPoint } from '#analysis/ask/forked-simulation.ts'
 import { analyzeEntryLoss, type EntryLossAnalysis } from '#analysis/ask/loss.ts'
 import { logIndex, type Micros, serverId, term } from '#core/base/ids.ts'
-import { MANUAL_CLIENT_ID } from '#core/simulation/clients.ts'
+import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import {
   ELECT_S1_SCRIPT,
   RecordingTestSimulation,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { type ElectionForecast, forecastElections } from '#analysis/ask/elections.ts'
-import type { ScriptItem } from '#core/simulation/script.ts'
+import type { ScriptItem } from '#core/simulation/model/script.ts'
 import {
   clientPutIntervention,
   ELECT_S1_SCRIPT,

@@ -4,7 +4,7 @@ import type { NonFatalCheckerFinding, SafetyViolation } from '#core/check/proper
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import { describeFact } from '../facts/describe-fact.ts'
 import { formatEventSentenceAsText } from '../sentence.ts'
 import { describeSafetyViolation, SAFETY_PROPERTY_TEXT } from './safety.ts'

@@ -8,7 +8,7 @@ import {
 } from '#core/check/properties.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { BrokenAssumption, Fact } from '#core/simulation/facts.ts'
+import type { BrokenAssumption, Fact } from '#core/simulation/model/facts.ts'
 import { formatNodeList } from '../sentence.ts'
 
 /** Whether a safety property holds at some point in a run. `note` is a caveat to show with the status. */

@@ -14,10 +14,10 @@ import {
   restartServer,
   scriptItemAtMs,
 } from '../../scenario/script-builders.ts'
-import type { Fact } from '../../simulation/facts.ts'
-import type { Intervention, SimulationConfig } from '../../simulation/script.ts'
-import { DEFAULT_SETTINGS, type Settings } from '../../simulation/settings.ts'
-import { StaleReadDetector } from '../../simulation/stale-reads.ts'
+import { StaleReadDetector } from '../../simulation/cluster/stale-reads.ts'
+import type { Fact } from '../../simulation/model/facts.ts'
+import type { Intervention, SimulationConfig } from '../../simulation/model/script.ts'
+import { DEFAULT_SETTINGS, type Settings } from '../../simulation/model/settings.ts'
 import { World } from '../../simulation/world.ts'
 import type { ObservedClientOperation } from './client-operation.ts'
 import { checkLinearizabilityOffline } from './testing/offline-checker.ts'

@@ -1,13 +1,13 @@
 import { type Micros, millis, type ServerId, serverId, term } from '../../base/ids.ts'
-import { MANUAL_CLIENT_ID } from '../../simulation/clients.ts'
+import { MANUAL_CLIENT_ID } from '../../simulation/cluster/clients.ts'
+import { hashWorldState } from '../../simulation/cluster/state-hash.ts'
 import type {
   InitialServerState,
   Intervention,
   ScriptItem,
   SimulationConfig,
-} from '../../simulation/script.ts'
-import { BASIC_CLUSTER_SETTINGS, type Settings } from '../../simulation/settings.ts'
-import { hashWorldState } from '../../simulation/state-hash.ts'
+} from '../../simulation/model/script.ts'
+import { BASIC_CLUSTER_SETTINGS, type Settings } from '../../simulation/model/settings.ts'
 import { World } from '../../simulation/world.ts'
 
 /** The event counts at which the determinism tests hash the simulation state. */

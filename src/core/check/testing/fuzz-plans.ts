@@ -7,8 +7,8 @@ import {
   NO_BROKEN_RULES,
 } from '../../raft/model/breakable-rules.ts'
 import type { KeyValueCommand } from '../../raft/model/commands.ts'
-import type { Intervention } from '../../simulation/script.ts'
-import { DEFAULT_SETTINGS, type Settings } from '../../simulation/settings.ts'
+import type { Intervention } from '../../simulation/model/script.ts'
+import { DEFAULT_SETTINGS, type Settings } from '../../simulation/model/settings.ts'
 import { ALL_INTERVENTION_KINDS } from '../../simulation/testing/observed-run.ts'
 import { type FuzzPlan, type FuzzPlanStep, type FuzzRun, runFuzzPlan } from './fuzz-run.ts'
 

@@ -2,19 +2,19 @@ import { type Micros, type ServerId, serverId } from '../../base/ids.ts'
 import { isKeyValueCommand, type KeyValueCommand } from '../../raft/model/commands.ts'
 import { isLearner } from '../../raft/model/configuration.ts'
 import { currentConfiguration } from '../../raft/model/server.ts'
-import { MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID } from '../../simulation/clients.ts'
-import type { SimulationObserver } from '../../simulation/event-context.ts'
-import type { Host } from '../../simulation/host.ts'
-import { hasUnsafeEdit } from '../../simulation/intervention-traits.ts'
-import type { InFlightMessage } from '../../simulation/network.ts'
+import { MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID } from '../../simulation/cluster/clients.ts'
+import type { SimulationObserver } from '../../simulation/cluster/event-context.ts'
+import type { Host } from '../../simulation/cluster/host.ts'
+import type { InFlightMessage } from '../../simulation/cluster/network.ts'
+import { hasUnsafeEdit } from '../../simulation/interventions/intervention-traits.ts'
 import type {
   InitialServerState,
   Intervention,
   ScriptItem,
   SimulationConfig,
-} from '../../simulation/script.ts'
-import { isEditKind } from '../../simulation/script.ts'
-import type { NetworkLinkSettings, Settings } from '../../simulation/settings.ts'
+} from '../../simulation/model/script.ts'
+import { isEditKind } from '../../simulation/model/script.ts'
+import type { NetworkLinkSettings, Settings } from '../../simulation/model/settings.ts'
 import { buildIntervention, createSiteFieldFactories } from '../../simulation/testing/observed-run.ts'
 import { buildRandomEdit } from '../../simulation/testing/random-edit.ts'
 import { World } from '../../simulation/world.ts'

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { logIndex, millis } from '../../base/ids.ts'
 import { runChecked } from '../../check/testing/checked-run.ts'
 import { initialDiskState } from '../../scenario/script-builders.ts'
-import type { Settings } from '../../simulation/settings.ts'
+import type { Settings } from '../../simulation/model/settings.ts'
 import {
   type Act,
   change,

@@ -1,5 +1,5 @@
 import type { PaperSection } from '../../raft/model/facts.ts'
-import type { Settings } from '../../simulation/settings.ts'
+import type { Settings } from '../../simulation/model/settings.ts'
 
 /** The name of a simulation setting, such as `heartbeatInterval`. */
 export type SettingKey = keyof Settings

@@ -1,5 +1,5 @@
 import { msg, tInContext } from '../../i18n/translate.ts'
-import type { NetworkLinkSettings } from '../../simulation/settings.ts'
+import type { NetworkLinkSettings } from '../../simulation/model/settings.ts'
 import type { SettingRow } from './definition.ts'
 
 const MS = 1000

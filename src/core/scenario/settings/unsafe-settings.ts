@@ -1,7 +1,7 @@
 // The page asks these questions at startup, so this file has no text. That is in unsafe-variants.ts.
 
 import { BREAKABLE_RULES, SAFETY_CRITICAL_RULES } from '../../raft/model/breakable-rules.ts'
-import type { Settings } from '../../simulation/settings.ts'
+import type { Settings } from '../../simulation/model/settings.ts'
 
 /**
  * Returns the settings whose values break Raft's safety guarantees. `clocks` are the servers' clock rates (1000 is

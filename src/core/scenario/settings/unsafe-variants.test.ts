@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { BASIC_CLUSTER_SETTINGS, DEFAULT_SETTINGS } from '../../simulation/settings.ts'
+import { BASIC_CLUSTER_SETTINGS, DEFAULT_SETTINGS } from '../../simulation/model/settings.ts'
 import { getSettingDefinition } from './all-definitions.ts'
 import { isUnsafeVariantActive, listActiveUnsafeVariants, UNSAFE_RAFT_VARIANTS } from './unsafe-variants.ts'
 

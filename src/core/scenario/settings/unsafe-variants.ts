@@ -7,7 +7,7 @@ import {
 } from '../../raft/model/breakable-rules.ts'
 import type { PaperSection } from '../../raft/model/facts.ts'
 import type { RuleId } from '../../raft/model/rules.ts'
-import type { Settings } from '../../simulation/settings.ts'
+import type { Settings } from '../../simulation/model/settings.ts'
 import { BREAKABLE_RULE_TEXT, type MistakeText } from './breakable-rules.ts'
 import type { SettingKey } from './definition.ts'
 import { findUnsafeSettingKeys } from './unsafe-settings.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest'
 import { BREAKABLE_RULES, SAFETY_CRITICAL_RULES } from '../../raft/model/breakable-rules.ts'
-import { DEFAULT_SETTINGS, type Settings } from '../../simulation/settings.ts'
+import { DEFAULT_SETTINGS, type Settings } from '../../simulation/model/settings.ts'
 import { getSettingDefinition, SETTING_DEFINITIONS } from './all-definitions.ts'
 import { NETWORK_LINK_SETTING_KEYS } from './table.ts'
 import { findSettingsWarnings } from './warnings.ts'

@@ -3,14 +3,14 @@ import { joinSentences } from '../../i18n/join.ts'
 import { t } from '../../i18n/translate.ts'
 import type { BreakableRule } from '../../raft/model/breakable-rules.ts'
 import { BREAKABLE_RULE_TRAITS, BREAKABLE_RULES, type RuleHarm } from '../../raft/model/breakable-rules.ts'
-import type { Settings } from '../../simulation/settings.ts'
+import type { Settings } from '../../simulation/model/settings.ts'
 import {
   CLIENT_IDS,
   FLAT_TOPOLOGY,
   getSiteLatency,
   type Topology,
   toLatencyRange,
-} from '../../simulation/topology.ts'
+} from '../../simulation/model/topology.ts'
 import { BREAKABLE_RULE_TEXT } from './breakable-rules.ts'
 import type { SettingKey } from './definition.ts'
 import { findUnsafeSettingKeys } from './unsafe-settings.ts'

@@ -1,7 +1,7 @@
 // Short runs with edits. Together they have every kind of edit, and every reason why one can have no effect.
 
-import type { EditableVariable, MessageField } from '../edits/edit.ts'
-import type { SimulationConfig } from '../script.ts'
+import type { EditableVariable, MessageField } from '../model/edit.ts'
+import type { SimulationConfig } from '../model/script.ts'
 import { type Act, crash, cut, duplicate, ELECT_S1, put, retry, shortRun, transfer } from './short-scripts.ts'
 
 export const setVariable = (

@@ -1,5 +1,5 @@
 import { formatNodeName, type NodeId } from '../../base/ids.ts'
-import type { Fact } from '../facts.ts'
+import type { Fact } from '../model/facts.ts'
 
 /**
  * Prints a fact as data on one line, so that snapshots do not depend on the wording of captions:

@@ -1,8 +1,8 @@
 import { type Micros, micros, millis, type ServerId, serverId, type Term } from '../../base/ids.ts'
 import type { Unbranded } from '../../raft/testing/server-test-bench.ts'
-import type { SimulationEventTrigger, SimulationObserver } from '../event-context.ts'
-import type { Fact } from '../facts.ts'
-import type { InFlightMessage } from '../network.ts'
+import type { SimulationEventTrigger, SimulationObserver } from '../cluster/event-context.ts'
+import type { InFlightMessage } from '../cluster/network.ts'
+import type { Fact } from '../model/facts.ts'
 import {
   type Edit,
   INTERVENTION_SCHEMAS,
@@ -12,8 +12,8 @@ import {
   isEditKind,
   type ScriptItem,
   type SimulationConfig,
-} from '../script.ts'
-import { BASIC_CLUSTER_SETTINGS, type Settings } from '../settings.ts'
+} from '../model/script.ts'
+import { BASIC_CLUSTER_SETTINGS, type Settings } from '../model/settings.ts'
 import { World } from '../world.ts'
 
 interface TestRunOptions {

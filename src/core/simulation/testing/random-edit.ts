@@ -12,8 +12,8 @@ import {
   MAX_EDITED_TIMEOUT,
   MESSAGE_FIELDS,
   readMessageField,
-} from '../edits/edit.ts'
-import type { Edit, MessageId } from '../script.ts'
+} from '../model/edit.ts'
+import type { Edit, MessageId } from '../model/script.ts'
 
 /** What a random edit is made from. */
 export interface EditIngredients {

@@ -3,7 +3,7 @@
 
 import { millis } from '../../base/ids.ts'
 import type { Unbranded } from '../../raft/testing/server-test-bench.ts'
-import type { Intervention, SimulationConfig } from '../script.ts'
+import type { Intervention, SimulationConfig } from '../model/script.ts'
 import { createTestSimulationConfig, scriptItemAt } from './observed-run.ts'
 
 export type Act = Unbranded<Intervention>

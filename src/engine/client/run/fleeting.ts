@@ -1,6 +1,6 @@
 // At a high fixed speed, a message is gone before its label can be read, and drawing that label is only flicker.
 
-import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { RunState } from './state.ts'
 
 /** The real time that a message must be on the screen for to be worth a label. */

@@ -1,5 +1,5 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import type { FactRecord, MessageRecord } from '#core/simulation/records.ts'
+import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import type { PlaybackSchedule } from '../schedule/schedule.ts'
 import type { RunRecordsCache } from './record-cache.ts'

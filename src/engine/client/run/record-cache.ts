@@ -1,5 +1,5 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import { RunRecords } from '#core/simulation/records.ts'
+import { RunRecords } from '#core/simulation/history/records.ts'
 import type { RunRecordsDelta } from '../../protocol/protocol.ts'
 
 /**

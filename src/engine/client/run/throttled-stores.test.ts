@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { Run } from './run.ts'
 import { getThrottledRunStores } from './throttled-stores.ts'

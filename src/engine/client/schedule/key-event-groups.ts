@@ -1,4 +1,4 @@
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import { getKeyEventTraits, type KeyEventSubject, type KeyEventTopic } from './key-event-topics.ts'
 
 /** Similar key events of one round, such as four voters granting their votes. They share a caption and a hold. */

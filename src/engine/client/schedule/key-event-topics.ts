@@ -1,4 +1,4 @@
-import type { Fact } from '#core/simulation/facts.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 
 /** How playback treats the key events of one topic. */
 interface KeyEventTraits {

@@ -1,6 +1,6 @@
 // How fast simulated time passes between holds. A "rate" is in simulated µs per millisecond of viewing time.
 
-import type { Settings } from '#core/simulation/settings.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 
 export type PaceSettings = Pick<Settings, 'latencyMin' | 'latencyMax' | 'electionTimeoutMin'>
 

@@ -1,5 +1,5 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import type { FactRecord, MessageRecord, RunRecords } from '#core/simulation/records.ts'
+import type { FactRecord, MessageRecord, RunRecords } from '#core/simulation/history/records.ts'
 import { type KeyEventGroup, KeyEventGrouper } from './key-event-groups.ts'
 import { findKeyEventSubject, getKeyEventTraits, type KeyEventSubject } from './key-event-topics.ts'
 import { Pace, type PaceSettings, type Stretch } from './pace.ts'

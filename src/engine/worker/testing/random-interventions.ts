@@ -1,6 +1,6 @@
 import { type Micros, type ServerId, serverId } from '#core/base/ids.ts'
 import { RandomPurpose, randomUint32 } from '#core/base/random.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import {
   ALL_INTERVENTION_KINDS,
   buildIntervention,

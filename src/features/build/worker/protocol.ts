@@ -1,6 +1,6 @@
 // The messages of the worker that runs a learner's program. Each worker gets one job, and is then terminated.
 
-import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { ProgramView } from '../model/playback/program-playback.ts'
 import type { LabTestId, LabVerdict } from '../model/stages/check-program.ts'

@@ -3,7 +3,7 @@ import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
 import { millis } from '#core/base/ids.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
-import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/settings.ts'
+import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { CounterexampleSearcher } from './counterexample-searcher.ts'
 import type { ViolationSearchRequest, ViolationSearchWorkerMessage } from './search-messages.ts'
 

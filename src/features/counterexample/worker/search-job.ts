@@ -10,7 +10,7 @@ import {
   encodeCounterexampleLink,
 } from '#content/counterexample/counterexample-scenario.ts'
 import { buildRecoveryScenario, encodeRecoveryLink } from '#content/counterexample/recovery-scenario.ts'
-import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { ViolationSearchRequest } from './search-messages.ts'
 
 /** One worker's search, and the way to shrink what it finds. */

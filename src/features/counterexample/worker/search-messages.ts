@@ -1,7 +1,7 @@
 import type { SearchableViolationKind } from '#analysis/search/counterexample.ts'
 import type { OptionalFaultGroup } from '#analysis/search/optional-faults.ts'
 import type { CounterexampleScenario } from '#content/counterexample/counterexample-scenario.ts'
-import type { Settings } from '#core/simulation/settings.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 
 /**
  * What a counterexample search looks for: one kind of violation, the kinds that the enabled Raft bugs are known to

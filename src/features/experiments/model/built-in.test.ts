@@ -9,7 +9,7 @@ import {
   scriptItemAtMs,
 } from '#core/scenario/script-builders.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
-import { advanceWorldTo } from '#core/simulation/position.ts'
+import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
 import {
   BUILT_IN_EXPERIMENTS,

@@ -1,7 +1,7 @@
 import { areConnected, type ClusterSummary, canServerReachQuorum } from '#analysis/queries/cluster.ts'
 import { summarizeCluster } from '#analysis/queries/world.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
-import type { Host } from '#core/simulation/host.ts'
+import type { Host } from '#core/simulation/cluster/host.ts'
 import type { World } from '#core/simulation/world.ts'
 
 /**

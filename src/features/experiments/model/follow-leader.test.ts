@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
-import type { ScriptItem } from '#core/simulation/script.ts'
+import type { ScriptItem } from '#core/simulation/model/script.ts'
 import {
   scriptItemAt as at,
   createTestSimulationConfig,

@@ -3,11 +3,15 @@
 
 import { findLeaderHost } from '#analysis/queries/world.ts'
 import type { Micros, ServerId } from '#core/base/ids.ts'
-import { INTERVENTION_TRAITS, isFault, renameServers } from '#core/simulation/intervention-traits.ts'
-import { advanceWorldTo } from '#core/simulation/position.ts'
-import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/script.ts'
+import { DEFAULT_RUN_LIMITS, type RunLimits } from '#core/simulation/cluster/world-state.ts'
+import { advanceWorldTo } from '#core/simulation/history/position.ts'
+import {
+  INTERVENTION_TRAITS,
+  isFault,
+  renameServers,
+} from '#core/simulation/interventions/intervention-traits.ts'
+import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
-import { DEFAULT_RUN_LIMITS, type RunLimits } from '#core/simulation/world-state.ts'
 
 /** The limits on one run of an experiment, which keep it to a few seconds. */
 export const EXPERIMENT_RUN_LIMITS: RunLimits = { ...DEFAULT_RUN_LIMITS, events: 5_000_000 }

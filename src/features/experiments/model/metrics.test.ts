@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { canServerReachQuorum } from '#analysis/queries/cluster.ts'
 import { summarizeCluster } from '#analysis/queries/world.ts'
 import { millis } from '#core/base/ids.ts'
-import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import {
   scriptItemAt as at,
   clientPutIntervention,

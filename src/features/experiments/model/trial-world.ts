@@ -1,9 +1,9 @@
 import { serverId } from '#core/base/ids.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
-import { hasBrokenRaftAssumptions } from '#core/simulation/intervention-traits.ts'
-import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { RunLimits } from '#core/simulation/cluster/world-state.ts'
+import { hasBrokenRaftAssumptions } from '#core/simulation/interventions/intervention-traits.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
-import type { RunLimits } from '#core/simulation/world-state.ts'
 
 /**
  * Creates the world of one trial. It halts at a fatal safety violation, as the same run does on the page. A run

@@ -3,7 +3,7 @@
 import { millis } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { diffSettings } from '#core/scenario/settings/definition.ts'
-import type { Settings } from '#core/simulation/settings.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 import { type ExperimentDefinition, MAX_LIMIT_MS, sendsCommands } from '../model/definition.ts'
 import { METRICS, type MetricId } from '../model/metrics.ts'
 import { listVariedKeys, type Parameter, suggestElectionTimeouts } from './parameters.ts'

@@ -11,7 +11,7 @@ import {
 } from '#analysis/likelihood/sampling.ts'
 import { assert, unreachable } from '#core/base/assert.ts'
 import type { Micros } from '#core/base/ids.ts'
-import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { InvalidExperimentError } from '../model/definition.ts'
 import type { Experiment } from '../model/experiment.ts'
 import type { Measurement } from '../model/metrics.ts'

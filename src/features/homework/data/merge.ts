@@ -1,7 +1,7 @@
 // Combines the work that one student did on several computers. The grader and the student's page share this rule,
 // so they show the same score.
 
-import type { ScriptItem } from '#core/simulation/script.ts'
+import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { type GradedSubmission, type ItemGrade, type Mark, tallyMarks } from './grading.ts'
 import type { Submission } from './result-file.ts'
 

@@ -8,7 +8,7 @@ import {
 } from '#analysis/logs/board.ts'
 import { ScriptedCluster } from '#analysis/logs/scripted-cluster.ts'
 import { type Micros, type ServerId, serverId, type Term } from '#core/base/ids.ts'
-import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 
 /** A possible election whose winner lacks a given log entry and would therefore overwrite it. */
 export interface LogEntryOverwritePlan {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { LogBoardState } from '#analysis/logs/board.ts'
 import { type Micros, millis } from '#core/base/ids.ts'
-import { advanceWorldTo } from '#core/simulation/position.ts'
+import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
 import { findLeaderHistoryProducingLogs } from './history.ts'
 import { minimizeReplayScript, replayLeaderHistory } from './replay.ts'

@@ -1,14 +1,14 @@
 import type { LogBoardState } from '#analysis/logs/board.ts'
 import { captureDiskStates, ScriptDivergedError, ScriptedCluster } from '#analysis/logs/scripted-cluster.ts'
 import { type Micros, type ServerId, serverId, type Term } from '#core/base/ids.ts'
-import type { Host } from '#core/simulation/host.ts'
-import { advanceWorldTo } from '#core/simulation/position.ts'
+import type { Host } from '#core/simulation/cluster/host.ts'
+import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import type {
   InitialServerState,
   Intervention,
   ScriptItem,
   SimulationConfig,
-} from '#core/simulation/script.ts'
+} from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
 import type { LeaderTermHistory, ReconstructedLeaderTerm } from './history.ts'
 import {

@@ -1,7 +1,7 @@
 import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import type { Settings } from '#core/simulation/settings.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { connectFrameSource, type FrameSourcePort } from '#engine/client/workers/simulation-client.ts'

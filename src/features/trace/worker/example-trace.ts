@@ -10,7 +10,7 @@ import {
   LONG_CLIENT_TIMEOUTS,
   scriptItemAtMs,
 } from '#core/scenario/script-builders.ts'
-import { advanceWorldTo } from '#core/simulation/position.ts'
+import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
 import { TraceWriter } from '../model/writing/trace-writer.ts'
 

@@ -1,15 +1,15 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Micros } from '#core/base/ids.ts'
-import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/message-progress.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
-import { factImportance } from '#core/simulation/notable-events.ts'
+import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-progress.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import { factImportance } from '#core/simulation/history/notable-events.ts'
 import {
   type FactRecord,
   type MessageRecord,
   MIN_RETAINED_RUN_RECORDS,
   RunRecords,
   toMessageRecord,
-} from '#core/simulation/records.ts'
+} from '#core/simulation/history/records.ts'
 import type { RunRecordsSource } from '#engine/worker/record-sync.ts'
 import { deriveReplayFacts } from '../model/replay/facts.ts'
 import { toPeerMessage } from '../model/replay/peer-message.ts'

@@ -9,12 +9,12 @@ import {
   term,
 } from '#core/base/ids.ts'
 import { emptyLog, entriesBetween, lastIndex, lastTerm } from '#core/raft/model/log.ts'
-import { isNewCommit } from '#core/simulation/facts.ts'
-import { factImportance } from '#core/simulation/notable-events.ts'
-import type { RunPosition } from '#core/simulation/position.ts'
-import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/settings.ts'
-import { FLAT_TOPOLOGY } from '#core/simulation/topology.ts'
-import type { VariableChange } from '#core/simulation/variables.ts'
+import { factImportance } from '#core/simulation/history/notable-events.ts'
+import type { RunPosition } from '#core/simulation/history/position.ts'
+import type { VariableChange } from '#core/simulation/history/variables.ts'
+import { isNewCommit } from '#core/simulation/model/facts.ts'
+import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/model/settings.ts'
+import { FLAT_TOPOLOGY } from '#core/simulation/model/topology.ts'
 import {
   type Frame,
   type LogWindow,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
-import { advanceWorldTo } from '#core/simulation/position.ts'
-import type { SimulationConfig } from '#core/simulation/script.ts'
+import { advanceWorldTo } from '#core/simulation/history/position.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import {
   clientPutIntervention,
   createTestSimulationConfig,

@@ -3,7 +3,7 @@ import { findScriptItemsOnlyInFirstRun, rescheduleScriptItem } from '#analysis/c
 import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { ScriptItem } from '#core/simulation/script.ts'
+import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { type Run, viewStateToSeekPosition } from '#engine/client/run/run.ts'
 import { editScenario, undoEdit } from '#services/actions/edit.ts'
 import { pausePlayback, seekToTime, stepPlaybackByEvent } from '#services/actions/playback.ts'

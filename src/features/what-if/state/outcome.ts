@@ -8,7 +8,7 @@ import {
   type ServerValueInComparedRuns,
 } from '#content/narration/what-if.ts'
 import type { Micros } from '#core/base/ids.ts'
-import type { Fact } from '#core/simulation/facts.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 

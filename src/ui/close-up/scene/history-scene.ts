@@ -3,7 +3,7 @@
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog, formatCommandResult } from '#core/raft/model/format-command.ts'
-import type { ClientOperation } from '#core/simulation/clients.ts'
+import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { clamp, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'
 import { estimateLabelWidth, lerp, truncateLabel } from '../../cluster/scene/geometry.ts'

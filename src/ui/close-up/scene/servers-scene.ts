@@ -1,7 +1,7 @@
 // The close-ups that show one row for each server: its variables, and what it keeps on disk and in memory.
 
 import { t } from '#core/i18n/translate.ts'
-import type { Settings } from '#core/simulation/settings.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Band } from '../../cluster/logs/scene/layout.ts'
 import { clamp, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'

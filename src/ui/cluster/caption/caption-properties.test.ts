@@ -16,7 +16,7 @@ import {
   safeFuzzPlans,
 } from '#core/check/testing/fuzz-plans.ts'
 import { type FuzzPlan, runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
-import { DEFAULT_SETTINGS } from '#core/simulation/settings.ts'
+import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import { ClaimChecker } from './testing/claim-checker.ts'
 import { ORACLES } from './testing/oracles/oracles.ts'
 import { REPORT_ORACLES } from './testing/oracles/reports.ts'

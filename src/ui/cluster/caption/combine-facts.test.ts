@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
-import { SimulationHistory } from '#core/simulation/history.ts'
+import { SimulationHistory } from '#core/simulation/history/history.ts'
 import { RARE_RUNS } from '#core/simulation/testing/rare-runs.ts'
 import { findCaptionFact } from './caption-subject.ts'
 

@@ -2,8 +2,8 @@
 // list shows them one by one, but a caption has room for only one fact.
 
 import { dequal } from 'dequal'
-import type { CombinedFact, Fact } from '#core/simulation/facts.ts'
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
+import type { CombinedFact, Fact } from '#core/simulation/model/facts.ts'
 
 /** The combined records, by their last part. Callers compare records by identity. */
 const combinedRecords = new WeakMap<FactRecord, FactRecord>()

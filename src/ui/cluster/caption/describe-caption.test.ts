@@ -4,9 +4,9 @@ import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
 import { millis } from '#core/base/ids.ts'
 import type { SafetyCheckedSimulationHistory } from '#core/check/checked-history.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
-import { SimulationHistory } from '#core/simulation/history.ts'
-import type { FactRecord } from '#core/simulation/records.ts'
-import type { ScriptItem } from '#core/simulation/script.ts'
+import { SimulationHistory } from '#core/simulation/history/history.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
+import type { ScriptItem } from '#core/simulation/model/script.ts'
 import {
   clientPutIntervention,
   createTestSimulationConfig,

@@ -3,8 +3,8 @@ import type { FactGroup } from '#content/narration/facts/groups.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
 import { isKeyValueCommand, isSamePayload } from '#core/raft/model/commands.ts'
-import type { Fact } from '#core/simulation/facts.ts'
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 
 /** How many facts back to look for the command in an entry. */
 const MAX_LOOKBACK = 2000

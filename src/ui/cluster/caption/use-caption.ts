@@ -1,6 +1,6 @@
 import { useStore } from 'zustand'
 import { shallow } from 'zustand/shallow'
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import { memoizePerRun } from '#engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { getThrottledRunStores, onThrottledTick } from '#engine/client/run/throttled-stores.ts'

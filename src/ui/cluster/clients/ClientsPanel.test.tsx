@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
 import { clientId, micros, serverId } from '#core/base/ids.ts'
-import type { ClientOperation } from '#core/simulation/clients.ts'
+import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { RunContext } from '../../hooks/run-context.ts'
 import { ClientOperationRow } from './ClientsPanel.tsx'

@@ -4,7 +4,7 @@ import { type ClientId, formatNodeName, type ServerId, serverId } from '#core/ba
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog, formatCommandResult } from '#core/raft/model/format-command.ts'
-import type { ClientOperation } from '#core/simulation/clients.ts'
+import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { ClientViewModel, Frame } from '#engine/protocol/protocol.ts'
 import { addIntervention } from '#services/actions/edit.ts'

@@ -1,4 +1,4 @@
-import type { Edit } from '#core/simulation/script.ts'
+import type { Edit } from '#core/simulation/model/script.ts'
 import { findEditError } from '#engine/client/edit-error.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { addIntervention, canEditRun } from '#services/actions/edit.ts'

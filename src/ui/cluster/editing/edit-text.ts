@@ -5,7 +5,7 @@ import { parseTypedNumber } from '#core/base/parse-number.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { parseClientCommand } from '#core/scenario/parse-command.ts'
-import type { EditedEntry } from '#core/simulation/edits/edit.ts'
+import type { EditedEntry } from '#core/simulation/model/edit.ts'
 
 /** A parsed value, or the sentence that says what to type instead. */
 export type Parsed<T> = { readonly value: T } | { readonly error: string }

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
 import { type Micros, serverId, setServerNames, term } from '#core/base/ids.ts'
-import { WORKLOAD_CLIENT_ID } from '#core/simulation/clients.ts'
-import type { Fact } from '#core/simulation/facts.ts'
-import type { FactRecord, ServerStatusChange } from '#core/simulation/records.ts'
+import { WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
+import type { FactRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { buildEventListSlice, findServerLeadershipTermAtEvent } from './rows.ts'
 

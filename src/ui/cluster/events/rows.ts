@@ -6,8 +6,8 @@ import {
 import type { EventSentence } from '#content/narration/sentence.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { isServer, type Micros, type ServerId } from '#core/base/ids.ts'
-import type { Fact } from '#core/simulation/facts.ts'
-import type { FactRecord, ServerStatusChange } from '#core/simulation/records.ts'
+import type { FactRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 
 /** Whether the event list shows only notable events or minor ones too. */

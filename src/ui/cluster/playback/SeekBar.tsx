@@ -1,6 +1,6 @@
 import { memo, type PointerEvent, useEffect, useMemo, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import type { ServerStatusChange } from '#core/simulation/records.ts'
+import type { ServerStatusChange } from '#core/simulation/history/records.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { onThrottledTick } from '#engine/client/run/throttled-stores.ts'
 import { seekToViewingTime } from '#services/actions/playback.ts'

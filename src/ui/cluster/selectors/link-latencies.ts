@@ -1,8 +1,8 @@
 // The latencies that single links have been given, as the ring and the settings show them.
 
 import type { ServerId } from '#core/base/ids.ts'
-import type { NetworkLinkSettings } from '#core/simulation/settings.ts'
-import { getSiteLatency, toLatencyRange } from '#core/simulation/topology.ts'
+import type { NetworkLinkSettings } from '#core/simulation/model/settings.ts'
+import { getSiteLatency, toLatencyRange } from '#core/simulation/model/topology.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 
 /** The range from which a message's one-way latency is drawn, in µs. */

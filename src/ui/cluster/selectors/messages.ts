@@ -1,10 +1,10 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { ClientId } from '#core/base/ids.ts'
 import type { SelectedServerOrMessage } from '#core/scenario/scenario.ts'
-import type { ClientOperation } from '#core/simulation/clients.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
-import type { FactRecord } from '#core/simulation/records.ts'
-import type { MessageId } from '#core/simulation/script.ts'
+import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
+import type { MessageId } from '#core/simulation/model/script.ts'
 
 /** Whether `selection` refers to the given message. */
 export function isMessageSelected(selection: SelectedServerOrMessage | null, name: MessageId): boolean {

@@ -1,7 +1,7 @@
 import { type ReactNode, type RefObject, useLayoutEffect, useMemo } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import type { HighlightTarget } from '#core/scenario/tour-step.ts'
-import type { MessageId } from '#core/simulation/script.ts'
+import type { MessageId } from '#core/simulation/model/script.ts'
 import { getMinReadableTime } from '#engine/client/run/fleeting.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'

@@ -11,7 +11,7 @@ import {
 import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
 import { getLinkCut } from '#services/actions/cluster.ts'

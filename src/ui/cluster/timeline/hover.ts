@@ -2,7 +2,7 @@ import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { msg, t } from '#core/i18n/translate.ts'
-import type { MessageRecord } from '#core/simulation/records.ts'
+import type { MessageRecord } from '#core/simulation/history/records.ts'
 import { formatMillisWithoutUnit, formatServerName } from '../../components/format.ts'
 import type { TimelineInterventionMark } from './canvas/draw-annotations.ts'
 import type {

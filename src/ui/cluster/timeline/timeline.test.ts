@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { clientId, logIndex, micros, type ServerId, serverId, term } from '#core/base/ids.ts'
-import type { FactRecord, MessageRecord, ServerStatusChange } from '#core/simulation/records.ts'
+import type { FactRecord, MessageRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
 import { TimelineCamera } from './camera.ts'
 import { computeAxisTicks } from './canvas/draw-annotations.ts'
 import { findMessageLineAt, findTimelineEventIconAt, formatTimelineTooltip } from './hover.ts'

@@ -1,4 +1,4 @@
-import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { RingLabelGlyph } from '../stage/drawing/RingLabelGlyph.tsx'
 import { type Label, layOutLabel } from '../stage/scene/label.ts'
 import { listMessageLabels } from '../stage/scene/message-labels.ts'

@@ -1,8 +1,8 @@
 import { dequal } from 'dequal'
 import type { UpcomingEventInfo } from '#content/narration/upcoming.ts'
 import { unreachable } from '#core/base/assert.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
-import type { ScriptItem } from '#core/simulation/script.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { ScriptItem } from '#core/simulation/model/script.ts'
 import type { UpcomingSimulationEvent } from '#engine/protocol/protocol.ts'
 
 /**

@@ -4,7 +4,7 @@ import { listLeaders } from '#analysis/queries/cluster.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { displayCommitIndex, displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { LeaderVariableName, ServerVariableName } from '#core/simulation/variables.ts'
+import type { LeaderVariableName, ServerVariableName } from '#core/simulation/history/variables.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../components/format.ts'
 

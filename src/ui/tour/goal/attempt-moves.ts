@@ -1,5 +1,5 @@
 import { groupMovesByClick, listScriptUpTo } from '#core/scenario/goal.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Tour } from '#services/tour/tour.ts'
 
 /** Lists what the user has done toward the current goal, in order. */

@@ -1,5 +1,5 @@
 import { dequal } from 'dequal'
-import type { Fact } from '#core/simulation/facts.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import { formatFactAsData } from '#core/simulation/testing/format-fact.ts'
 import { type EventSentence, formatSentenceParts } from '../../sentence.ts'
 import { describeFact } from '../describe-fact.ts'

@@ -1,5 +1,5 @@
 import { term } from '#core/base/ids.ts'
-import type { InitialServerState } from '#core/simulation/script.ts'
+import type { InitialServerState } from '#core/simulation/model/script.ts'
 
 /** Returns servers whose entries have the given terms. All are in the highest of those terms. */
 export const createServersWithLogs = (logs: readonly (readonly number[])[]): InitialServerState[] =>

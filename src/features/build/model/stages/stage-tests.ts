@@ -5,7 +5,7 @@ import { range } from 'd3'
 import { millis, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import type { LabTest } from '../failed-run.ts'
 import {
   elect,

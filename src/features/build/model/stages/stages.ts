@@ -4,7 +4,7 @@ import { millis, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PaperSection } from '#core/raft/model/paper-section.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
-import type { Intervention, ScriptItem } from '#core/simulation/script.ts'
+import type { Intervention, ScriptItem } from '#core/simulation/model/script.ts'
 import type { HandlerName } from '../sandbox/handler-call.ts'
 import { createServersWithLogs } from './initial-logs.ts'
 

@@ -3,7 +3,7 @@ import { type LogIndex, logIndex, type ServerId, term as toTerm } from '#core/ba
 import type { RaftFact } from '#core/raft/model/facts.ts'
 import { type Log, termAt } from '#core/raft/model/log.ts'
 import { emptyPersistentState, initialConfiguration, startServer } from '#core/raft/model/server.ts'
-import type { Fact } from '#core/simulation/facts.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import type { TraceEvent } from '../event.ts'
 import { toPeerMessage } from './peer-message.ts'
 import { nodeIndexToServerId, type TraceReplay } from './replay.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
-import { advanceWorldTo } from '#core/simulation/position.ts'
+import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { formatFactAsData } from '#core/simulation/testing/format-fact.ts'
 import {
   clientPutIntervention,

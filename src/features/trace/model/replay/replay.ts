@@ -1,7 +1,7 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { type LogIndex, logIndex, type Micros, type ServerId, serverId } from '#core/base/ids.ts'
 import type { Log } from '#core/raft/model/log.ts'
-import type { ServerStatusChange } from '#core/simulation/records.ts'
+import type { ServerStatusChange } from '#core/simulation/history/records.ts'
 import { NO_VOTE, type TraceEvent, type TraceServerState, UNKNOWN_SERVER_STATE } from '../event.ts'
 import type { ParsedTrace } from '../parsing/parser.ts'
 import { collectReplayMessages, type ReplayMessage } from './replay-messages.ts'

@@ -1,7 +1,7 @@
 import { assert, expect, test } from 'vitest'
 import { term } from '#core/base/ids.ts'
 import { emptyLogAfterSnapshot } from '#core/raft/model/log.ts'
-import { DEFAULT_SETTINGS } from '#core/simulation/settings.ts'
+import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
 import { InMemoryTraceWriter } from '../testing/helpers.ts'
 

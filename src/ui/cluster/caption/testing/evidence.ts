@@ -9,12 +9,12 @@ import { entryAt, type Log, type LogEntry, lastTerm, termAt } from '#core/raft/m
 import type { Message, MessageKind } from '#core/raft/model/messages.ts'
 import { currentConfiguration, type Server } from '#core/raft/model/server.ts'
 import type { ServerInput } from '#core/raft/step.ts'
-import type { ClientOperation } from '#core/simulation/clients.ts'
-import { type Host, simulationTimeToHostClock } from '#core/simulation/host.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
-import type { ExecutedEvent } from '#core/simulation/notable-events.ts'
-import type { Intervention } from '#core/simulation/script.ts'
-import type { WorldState } from '#core/simulation/world-state.ts'
+import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
+import { type Host, simulationTimeToHostClock } from '#core/simulation/cluster/host.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { WorldState } from '#core/simulation/cluster/world-state.ts'
+import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 
 /**
  * Decides whether a sentence is true, and with which values. Returns `false` or nothing if it is not, and otherwise

@@ -1,7 +1,7 @@
 // Short runs that lead to the sentences that the scenario library does not.
 
 import { MAX_MESSAGE_COPIES, millis } from '#core/base/ids.ts'
-import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { EDIT_RUNS } from '#core/simulation/testing/edit-runs.ts'
 import { RARE_RUNS } from '#core/simulation/testing/rare-runs.ts'
 import {

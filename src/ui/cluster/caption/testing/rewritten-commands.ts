@@ -5,8 +5,13 @@ import fc from 'fast-check'
 import { editFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { type FuzzPlan, runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
 import { entriesBetween, firstIndex, type LogEntry, lastIndex } from '#core/raft/model/log.ts'
-import type { EditedEntry } from '#core/simulation/edits/edit.ts'
-import { type Edit, isEditKind, type ScriptItem, type SimulationConfig } from '#core/simulation/script.ts'
+import type { EditedEntry } from '#core/simulation/model/edit.ts'
+import {
+  type Edit,
+  isEditKind,
+  type ScriptItem,
+  type SimulationConfig,
+} from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
 
 /** Returns a random run whose only edits give an entry in a log or in a message another command, and its length. */

@@ -1,4 +1,4 @@
-import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { lerp } from '../../scene/geometry.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import { centerOf, clamp, type Point, type Shape } from './shapes.ts'

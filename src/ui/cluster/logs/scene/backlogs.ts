@@ -1,7 +1,7 @@
 // Under load, every follower lags and most requests carry several entries. That is ordinary replication. A
 // follower is catching up only if it receives entries that it missed while it was out of touch.
 
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 
 /** Whether a fact reports that messages can reach some server again. */

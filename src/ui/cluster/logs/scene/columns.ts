@@ -1,6 +1,6 @@
 // Divides the width among the server names, the log columns and the state machines, and scrolls the columns.
 
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { estimateLabelWidth, smoothstep } from '../../scene/geometry.ts'

@@ -2,7 +2,7 @@
 
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import { type Box, smoothstep } from '../../scene/geometry.ts'
 import { columnOpacity } from './columns.ts'
 import { PUSH_PHASE } from './erasures.ts'

@@ -1,5 +1,5 @@
 import type { LogEntry } from '#core/raft/model/log.ts'
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { SceneTiming } from './timing.ts'
 

@@ -4,7 +4,7 @@ import { DEMONSTRATION_RUNS } from '#content/algorithm/demonstrations/testing/de
 import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import type { Host } from '#core/simulation/host.ts'
+import type { Host } from '#core/simulation/cluster/host.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { entriesOf } from '../../stage/testing/oracle-run.ts'
 import { LogOracle } from '../testing/log-oracle.ts'

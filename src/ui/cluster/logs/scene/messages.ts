@@ -3,7 +3,7 @@
 import { displayCommitIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { AppendEntries, AppendEntriesReply } from '#core/raft/model/messages.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatEntryTerm } from '../../../components/format.ts'
 import { smoothstep, truncateLabel } from '../../scene/geometry.ts'

@@ -3,7 +3,7 @@
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { AppendEntries } from '#core/raft/model/messages.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { smoothstep } from '../../scene/geometry.ts'
 import type { Obstacles } from './clearance.ts'

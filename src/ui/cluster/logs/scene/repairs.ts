@@ -1,8 +1,8 @@
 // Finds the followers whose logs a leader is repairing (§5.3) or catching up, and decides which one to follow.
 
 import type { AppendEntries } from '#core/raft/model/messages.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
-import type { FactRecord, MessageRecord } from '#core/simulation/records.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { lerp } from '../../scene/geometry.ts'
 import { Backlogs, isReconnection } from './backlogs.ts'

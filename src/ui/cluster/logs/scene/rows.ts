@@ -1,6 +1,6 @@
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame, PeerViewModel, ServerViewModel, SnapshotViewModel } from '#engine/protocol/protocol.ts'
 import type { EntryLook } from '../../scene/EntryGlyph.tsx'
 import type { Box } from '../../scene/geometry.ts'

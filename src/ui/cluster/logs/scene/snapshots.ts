@@ -4,7 +4,7 @@
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { InstallSnapshot } from '#core/raft/model/messages.ts'
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { ServerViewModel, SnapshotViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { type Box, estimateLabelWidth, smoothstep } from '../../scene/geometry.ts'

@@ -1,6 +1,6 @@
 import { t } from '#core/i18n/translate.ts'
 import { isKeyValueWrite } from '#core/raft/model/commands.ts'
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { type Box, estimateLabelWidth, lerp, truncateLabel } from '../../scene/geometry.ts'
 import { isLeaderAppend } from './backlogs.ts'

@@ -1,6 +1,6 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
-import type { FactRecord, MessageRecord } from '#core/simulation/records.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { smoothstep } from '../../scene/geometry.ts'
 import { clamp } from './shapes.ts'

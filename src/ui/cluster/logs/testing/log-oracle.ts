@@ -1,7 +1,7 @@
 import { dequal } from 'dequal'
 import type { Log, LogEntry } from '#core/raft/model/log.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { World } from '#core/simulation/world.ts'
 import { entriesOf } from '../../stage/testing/oracle-run.ts'
 

@@ -1,5 +1,5 @@
 import { Link2, Scissors } from 'lucide-react'
-import type { MessageId } from '#core/simulation/script.ts'
+import type { MessageId } from '#core/simulation/model/script.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
 import { getLinkCut } from '#services/actions/cluster.ts'
 import { useRunState } from '../../../hooks/run-context.ts'

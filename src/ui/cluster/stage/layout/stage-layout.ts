@@ -1,5 +1,5 @@
 import { type ServerId, serverId } from '#core/base/ids.ts'
-import type { ClientPlace, Site } from '#core/simulation/topology.ts'
+import type { ClientPlace, Site } from '#core/simulation/model/topology.ts'
 import { lerp } from '../../scene/geometry.ts'
 import {
   boxAround,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { micros, serverId } from '#core/base/ids.ts'
-import { distributeServers, type Topology } from '#core/simulation/topology.ts'
+import { distributeServers, type Topology } from '#core/simulation/model/topology.ts'
 import { overlapArea } from './free-space.ts'
 import { isInsidePolygon } from './polygon.ts'
 import { layOutStage } from './topology-layout.ts'

@@ -5,7 +5,7 @@ import { formatSiteLatency } from '#content/narration/sites.ts'
 import type { ClientId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
-import { CLIENT_IDS, findSiteIndex, type Topology } from '#core/simulation/topology.ts'
+import { CLIENT_IDS, findSiteIndex, type Topology } from '#core/simulation/model/topology.ts'
 import { estimateTextWidthEm } from '../../../components/text-width.ts'
 import { type Bounds, FreeSpace } from './free-space.ts'
 import {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
 import { buildRingScene } from './ring-scene.ts'
 

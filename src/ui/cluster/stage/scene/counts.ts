@@ -2,8 +2,8 @@
 
 import type { ServerId } from '#core/base/ids.ts'
 import { majoritySize } from '#core/raft/model/configuration.ts'
-import { type Fact, isForcedTimeout } from '#core/simulation/facts.ts'
-import type { Settings } from '#core/simulation/settings.ts'
+import { type Fact, isForcedTimeout } from '#core/simulation/model/facts.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { smoothstep } from '../../scene/geometry.ts'
 import type { Tally } from '../../scene/TallyGlyph.tsx'

@@ -3,7 +3,7 @@
 import { dequal } from 'dequal'
 import type { ServerId } from '#core/base/ids.ts'
 import type { RaftFact } from '#core/raft/model/facts.ts'
-import type { Fact } from '#core/simulation/facts.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { boxAround } from '../layout/glyph-metrics.ts'
 import { getTrack, pointOnPath } from '../layout/message-paths.ts'

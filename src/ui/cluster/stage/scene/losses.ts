@@ -1,5 +1,5 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import type { MessageRecord } from '#core/simulation/records.ts'
+import type { MessageRecord } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { StagePoint } from '../layout/glyph-metrics.ts'
 import {

@@ -16,8 +16,8 @@ import type {
   RequestVote,
 } from '#core/raft/model/messages.ts'
 import { isInFirstReadRound } from '#core/raft/model/server.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { formatConfigurationLabel } from '../../selectors/members.ts'

@@ -1,8 +1,8 @@
 // Where the messages in flight are drawn, and how much of its label each has room for.
 
 import type { MessageKind } from '#core/raft/model/messages.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
-import type { MessageId } from '#core/simulation/script.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { MessageId } from '#core/simulation/model/script.ts'
 import { isFleeting } from '#engine/client/run/fleeting.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { listRepairs } from '../../logs/scene/repairs.ts'

@@ -1,7 +1,7 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import type { Fact } from '#core/simulation/facts.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
-import type { FactRecord } from '#core/simulation/records.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import { listRecentFacts, type PlaybackMoment } from '#engine/client/run/moment.ts'
 import { smoothstep } from '../../scene/geometry.ts'
 

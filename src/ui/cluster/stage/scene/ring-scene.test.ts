@@ -10,7 +10,7 @@ import { lastIndex, lastTerm } from '#core/raft/model/log.ts'
 import type { Message, PreVote, RequestVote } from '#core/raft/model/messages.ts'
 import { copyServer, currentConfiguration, type Server } from '#core/raft/model/server.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { Settings } from '#core/simulation/settings.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
 import {
   createEditedScenario,

@@ -1,8 +1,8 @@
 // The ring as data: a pure function from a moment of playback to shapes and labels. `RingDrawing` draws the result.
 
 import { dequal } from 'dequal'
-import { type Fact, isForcedTimeout } from '#core/simulation/facts.ts'
-import type { MessageId } from '#core/simulation/script.ts'
+import { type Fact, isForcedTimeout } from '#core/simulation/model/facts.ts'
+import type { MessageId } from '#core/simulation/model/script.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { smoothstep } from '../../scene/geometry.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { logIndex, micros, NEVER, term } from '#core/base/ids.ts'
-import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/settings.ts'
+import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/model/settings.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { IDLE_LEADER_STATE } from '../../testing/fixtures.ts'
 import { listTimers } from './servers.ts'

@@ -3,8 +3,8 @@ import { type ForkedSimulationScript, SimulationForkPoint } from '#analysis/ask/
 import { millis, NEVER, type ServerId } from '#core/base/ids.ts'
 import type { Configuration } from '#core/raft/model/configuration.ts'
 import type { Log, LogEntry } from '#core/raft/model/log.ts'
-import { type Host, scheduleNextHostEvent } from '#core/simulation/host.ts'
-import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/script.ts'
+import { type Host, scheduleNextHostEvent } from '#core/simulation/cluster/host.ts'
+import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
 
 /** A world, and every entry that any of its servers has committed. */

@@ -1,7 +1,7 @@
 import { isLogBehind } from '#analysis/queries/world.ts'
 import { type ServerId, serverId } from '#core/base/ids.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
-import type { Intervention } from '#core/simulation/script.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import {
   attack,
   electsAnybody,

@@ -1,5 +1,5 @@
 import { millis } from '#core/base/ids.ts'
-import type { SimulationConfig } from '#core/simulation/script.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import {
   type Act,
   change,

@@ -1,4 +1,4 @@
-import type { ServerStatusChange } from '#core/simulation/records.ts'
+import type { ServerStatusChange } from '#core/simulation/history/records.ts'
 import { type Context2D, createSvgExportablePath2D } from '../../../canvas/renderer.ts'
 import {
   findLastIndexAtOrBeforeTime,

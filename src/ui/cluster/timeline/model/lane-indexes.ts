@@ -1,6 +1,6 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { displayTerm } from '#core/base/numbering.ts'
-import type { FactRecord, ServerStatusChange } from '#core/simulation/records.ts'
+import type { FactRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
 
 /** The kinds of events that get an icon on a server's timeline lane. */
 export type TimelineEventIconKind =

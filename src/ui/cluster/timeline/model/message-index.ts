@@ -1,5 +1,5 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import type { MessageRecord } from '#core/simulation/records.ts'
+import type { MessageRecord } from '#core/simulation/history/records.ts'
 
 const BLOCK_SIZE = 64
 

@@ -1,6 +1,6 @@
 import { isServer } from '#core/base/ids.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
-import type { MessageRecord } from '#core/simulation/records.ts'
+import type { MessageRecord } from '#core/simulation/history/records.ts'
 import { serverLaneY, type TimelineLayout, type TimelineViewport } from './layout.ts'
 import type { MessageIntervalIndex } from './message-index.ts'
 

@@ -3,8 +3,8 @@ import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
 import { applyEntry } from '#core/raft/model/state-machine.ts'
-import type { Client, ClientOperation } from '#core/simulation/clients.ts'
-import type { WorldState } from '#core/simulation/world-state.ts'
+import type { Client, ClientOperation } from '#core/simulation/cluster/clients.ts'
+import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import { type Evidence, isMajority, type Oracles, peerOf, votersOf } from '../evidence.ts'
 
 /** Oracles for a server that handles commands and sessions. */

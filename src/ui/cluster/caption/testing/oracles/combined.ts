@@ -1,8 +1,8 @@
 import { dequal } from 'dequal'
 import type { ServerId } from '#core/base/ids.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
-import type { Host } from '#core/simulation/host.ts'
-import type { WorldState } from '#core/simulation/world-state.ts'
+import type { Host } from '#core/simulation/cluster/host.ts'
+import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import { type Evidence, hostIn, isRunning, type Oracle, type Oracles, votersOf } from '../evidence.ts'
 
 /** Oracles for the captions that sum up several events of one instant. */

@@ -1,8 +1,8 @@
 import type { ServerId } from '#core/base/ids.ts'
 import { lastTerm } from '#core/raft/model/log.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
-import { getStoredLog, type Host } from '#core/simulation/host.ts'
-import type { WorldState } from '#core/simulation/world-state.ts'
+import { getStoredLog, type Host } from '#core/simulation/cluster/host.ts'
+import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import {
   type Evidence,
   hostIn,

@@ -2,7 +2,7 @@ import { dequal } from 'dequal'
 import { logIndex } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
-import type { Host } from '#core/simulation/host.ts'
+import type { Host } from '#core/simulation/cluster/host.ts'
 import {
   type Evidence,
   hostIn,

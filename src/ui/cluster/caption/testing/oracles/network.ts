@@ -1,6 +1,6 @@
 import { type ClientId, MAX_MESSAGE_COPIES, type NodeId } from '#core/base/ids.ts'
-import type { InFlightMessage } from '#core/simulation/network.ts'
-import type { WorldState } from '#core/simulation/world-state.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import { type Evidence, hostIn, isRunning, type Oracle, type Oracles } from '../evidence.ts'
 
 /** Oracles for links and for what becomes of a message. */

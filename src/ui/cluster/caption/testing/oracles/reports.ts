@@ -1,6 +1,6 @@
 import { BREAKABLE_RULES } from '#core/raft/model/breakable-rules.ts'
 import type { InvariantViolation } from '#core/raft/model/facts.ts'
-import type { BrokenAssumption, Fact } from '#core/simulation/facts.ts'
+import type { BrokenAssumption, Fact } from '#core/simulation/model/facts.ts'
 import type { Oracle, OracleResult, Oracles } from '../evidence.ts'
 
 /**

@@ -1,0 +1,171 @@
+import { Hasher } from '../../base/hash.ts'
+import type { Log } from '../../raft/model/log.ts'
+import { BASIC_CLUSTER_SETTINGS, RAFT_EXTENSION_SETTING_KEYS } from '../model/settings.ts'
+import { FLAT_TOPOLOGY } from '../model/topology.ts'
+import type { Client } from './clients.ts'
+import type { Host } from './host.ts'
+import type { InFlightMessage } from './network.ts'
+import type { WorldState } from './world-state.ts'
+
+/** Number of log entries or messages hashed between two yields. */
+const ITEMS_PER_YIELD = 500
+
+/** Returns a 32-bit hash of the simulation state, used to verify that a replay matches the original run. */
+export function hashWorldState(world: WorldState): number {
+  const steps = hashWorldStateIncrementally(world)
+  for (;;) {
+    const step = steps.next()
+    if (step.done) return step.value
+  }
+}
+
+/**
+ * A generator version of `hashWorldState` that yields periodically. The state must not change until it
+ * returns.
+ */
+export function* hashWorldStateIncrementally(world: WorldState): Generator<void, number> {
+  const hash = new Hasher()
+    .number(world.now)
+    .number(world.events)
+    .number(world.eventsNow)
+    .number(world.scriptDone)
+  hashValue(hash, world.settings)
+  for (const host of world.hosts) yield* hashHost(hash, host)
+  for (const client of world.clients) hashClient(hash, client)
+  const flights = [...world.network.inFlight.all()].sort((a, b) => a.at - b.at || a.seq - b.seq)
+  yield* hashMessages(hash, flights)
+  world.network.hashInto(hash)
+  if (world.network.topology !== FLAT_TOPOLOGY) hashValue(hash, world.network.topology)
+  return hash.boolean(world.halted === null).value()
+}
+
+function* hashHost(hash: Hasher, host: Host): Generator<void> {
+  const { server, clock } = host
+  hash.boolean(host.up).boolean(host.paused).number(host.timeoutDrawCount).number(host.wakeAt)
+  hash.number(clock.local).number(clock.global).number(clock.rate)
+  hash.string(server.role).number(server.currentTerm).number(server.votedFor).number(server.leaderId)
+  hash.number(server.commitIndex).number(server.lastApplied).number(server.lastRpcId)
+  hash.number(server.electionDue).number(server.electionSetAt)
+  for (const peer of server.peers) hashValue(hash, peer)
+  hashExtensionState(hash, host)
+  yield* hashLog(hash, server.log)
+  for (const key of [...server.store.keys()].sort()) hash.string(key).string(server.store.get(key) ?? '')
+  yield* hashMessages(hash, host.inbox)
+}
+
+/**
+ * Hashes a host's state for features beyond basic Raft, such as snapshots and sessions.
+ * Unused features are skipped, so that the hashes in older share URLs stay valid.
+ */
+function hashExtensionState(hash: Hasher, { server, writing, disk }: Host): void {
+  const { snapshot, sessions, transfer, change, reads, incoming, durableIndex, log, compactDue } = server
+  const {
+    configurations,
+    currentTerm,
+    durableTerm,
+    quorumDue,
+    batchDue,
+    byTransfer,
+    isLeaseDisabled,
+    oldVotes,
+  } = server
+  const extensions: readonly (readonly [unknown, boolean])[] = [
+    [snapshot?.lastIncludedIndex, snapshot !== null],
+    [[...sessions], sessions.size > 0],
+    [[transfer, isLeaseDisabled, byTransfer], transfer !== null || isLeaseDisabled || byTransfer],
+    [change, change !== null],
+    [reads, reads.length > 0],
+    [[incoming?.snapshot.lastIncludedIndex, incoming?.received], incoming !== null],
+    [[durableIndex, durableTerm], durableIndex !== log.length || durableTerm !== currentTerm],
+    [configurations, configurations.length > 1],
+    [[quorumDue, batchDue], quorumDue !== Infinity || batchDue !== Infinity],
+    [compactDue, compactDue !== Infinity],
+    [
+      [writing.doneAt, writing.requestedWrites, writing.latency, disk.log.length],
+      writing.requestedWrites > 0 || writing.latency !== null,
+    ],
+    [oldVotes, oldVotes.length > 0],
+    [[writing.cache?.flushAt, disk.log.length], writing.cache !== null],
+    [writing.stall?.until, writing.stall !== null],
+    [server.followerReads, server.followerReads.length > 0],
+  ]
+  for (const [i, [value, isUsed]] of extensions.entries()) {
+    if (!isUsed) continue
+    hash.number(i)
+    hashValue(hash, value)
+  }
+}
+
+function* hashLog(hash: Hasher, log: Log): Generator<void> {
+  hash.number(log.length)
+  for (let i = 0; i < log.length - log.base; i++) {
+    hashValue(hash, log.buffer[i])
+    if (i % ITEMS_PER_YIELD === 0) yield
+  }
+}
+
+function* hashMessages(hash: Hasher, flights: readonly InFlightMessage[]): Generator<void> {
+  // `copies` affects only the ID of the next duplicate, and hashes in existing URLs do not include it.
+  for (const [i, { copies, ...flight }] of flights.entries()) {
+    hashValue(hash, flight)
+    if (i % ITEMS_PER_YIELD === 0) yield
+  }
+}
+
+function hashClient(hash: Hasher, client: Client): void {
+  if (client.session !== null) hash.string('session').number(client.session)
+  hash.number(client.leader).number(client.lastSerial).number(client.nextAt).number(client.ticks)
+  for (const operation of client.open) hashValue(hash, operation)
+  for (const operation of client.done) hashValue(hash, operation)
+}
+
+/** Hashes plain data recursively. Object keys are hashed too, so renaming a field changes the hash. */
+function hashValue(hash: Hasher, value: unknown): void {
+  if (value === null || value === undefined) hash.number(null)
+  else if (typeof value === 'number') hash.number(value)
+  else if (typeof value === 'string') hash.string(value)
+  else if (typeof value === 'boolean') hash.boolean(value)
+  else if (Array.isArray(value)) {
+    hash.number(value.length)
+    for (const item of value) hashValue(hash, item)
+  } else {
+    const record = value as Readonly<Record<string, unknown>>
+    for (const key of Object.keys(record).sort()) {
+      if (isExcludedFromHash(key, record[key])) continue
+      hash.string(key)
+      hashValue(hash, record[key])
+    }
+  }
+}
+
+/**
+ * The fields that the state hash omits, because they follow from other state. Hashing them would break older
+ * share URLs.
+ */
+const DERIVED_FIELDS = new Set([
+  'heardAt',
+  'sendReason',
+  'ackedRpc',
+  'ackedSentAt',
+  'firstOpen',
+  'upTo',
+  'issuedIn',
+  'tried',
+  'duplicateEntries',
+])
+/**
+ * Fields left out of the state hash while they have these default values, to keep hashes in older URLs valid.
+ */
+const UNHASHED_DEFAULTS: ReadonlyMap<string, unknown> = new Map<string, unknown>([
+  ['mode', 'probe'],
+  ['sending', null],
+  ['session', null],
+  ['transfer', false],
+  ...RAFT_EXTENSION_SETTING_KEYS.map((key) => [key, BASIC_CLUSTER_SETTINGS[key]] as const),
+])
+
+function isExcludedFromHash(key: string, value: unknown): boolean {
+  if (DERIVED_FIELDS.has(key) || (key === 'inFlight' && Array.isArray(value) && value.length === 0))
+    return true
+  return UNHASHED_DEFAULTS.has(key) && UNHASHED_DEFAULTS.get(key) === value
+}

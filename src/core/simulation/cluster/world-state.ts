@@ -1,0 +1,85 @@
+import { type LogIndex, logIndex, type Micros, type Term } from '../../base/ids.ts'
+import { type Log, termAt } from '../../raft/model/log.ts'
+import type { Fact } from '../model/facts.ts'
+import type { Settings } from '../model/settings.ts'
+import type { Client } from './clients.ts'
+import type { RunHalt } from './event-context.ts'
+import type { Host } from './host.ts'
+import type { Network } from './network.ts'
+import type { StaleReadDetector } from './stale-reads.ts'
+
+/** A snapshot of a `World` from which the run can resume deterministically. `World` documents the fields. */
+export interface WorldState {
+  readonly now: Micros
+  readonly events: number
+  readonly eventsNow: number
+  readonly committed: LogIndex
+  /**
+   * The first committed entry of each term, in log order. Kept here because compaction removes entries from
+   * the logs.
+   */
+  readonly committedTerms: readonly { readonly index: LogIndex; readonly term: Term }[]
+  readonly scriptDone: number
+  readonly entries: number
+  readonly terms: number
+  readonly skippedTerms: number
+  readonly seed: number
+  readonly settings: Settings
+  readonly hosts: readonly Host[]
+  readonly clients: readonly Client[]
+  readonly network: Network
+  readonly halted: RunHalt | null
+  readonly acked: ReadonlyMap<string, LogIndex>
+  readonly staleReads: StaleReadDetector
+}
+
+/** Upper bounds that halt a run before it uses too much time or memory. */
+export interface RunLimits {
+  readonly events: number
+  /** The maximum total number of log entries that leaders may append in one run. */
+  readonly entries: number
+  /** The maximum total number of commands that clients may issue in one run. */
+  readonly commands: number
+  readonly terms: number
+}
+
+/**
+ * The default limits on a run's size. They let an idle cluster run the longest scenario (about 180 million
+ * events).
+ */
+export const DEFAULT_RUN_LIMITS: RunLimits = {
+  events: 250_000_000,
+  entries: 300_000,
+  commands: 300_000,
+  terms: 300_000,
+}
+
+/** Returns a report that the run is too long if it has reached any of its size limits, otherwise `null`. */
+export function findExceededRunLimit(
+  { events, entries, terms, clients }: Pick<WorldState, 'events' | 'entries' | 'terms' | 'clients'>,
+  limits: RunLimits,
+): Fact | null {
+  let commands = 0
+  for (const { lastSerial } of clients) commands += lastSerial
+  if (events >= limits.events) return tooLong('events', limits)
+  if (entries >= limits.entries) return tooLong('entries', limits)
+  if (commands >= limits.commands) return tooLong('commands', limits)
+  return terms >= limits.terms ? tooLong('terms', limits) : null
+}
+
+const tooLong = (what: keyof RunLimits, limits: RunLimits): Fact => ({
+  kind: 'TooLong',
+  what,
+  most: limits[what],
+})
+
+/** Returns the index of the last entry in `log` that has been committed, whether or not the log's server knows it. */
+export function lastCommittedIndexIn(
+  log: Log,
+  { committed, committedTerms }: Pick<WorldState, 'committed' | 'committedTerms'>,
+): LogIndex {
+  const committedTermAt = (at: number) => committedTerms.findLast(({ index }) => index <= at)?.term ?? 0
+  let index = logIndex(Math.min(committed, log.length))
+  while (index > log.base && termAt(log, index) !== committedTermAt(index)) index = logIndex(index - 1)
+  return index
+}

@@ -1,0 +1,439 @@
+import type { Micros, ServerId } from '../../base/ids.ts'
+import type { RuleEvaluation, RuleId, RuleReporter, RuleValues } from '../../raft/model/rules.ts'
+import type { ServerInput } from '../../raft/step.ts'
+import type { SimulationEventTrigger, SimulationObserver } from '../cluster/event-context.ts'
+import type { Host } from '../cluster/host.ts'
+import type { InFlightMessage } from '../cluster/network.ts'
+import { DEFAULT_RUN_LIMITS } from '../cluster/world-state.ts'
+import { type Fact, isNewCommit } from '../model/facts.ts'
+import type { ScriptItem, SimulationConfig } from '../model/script.ts'
+import { type RaftImplementation, World } from '../world.ts'
+import { KEYFRAME_BUDGET_BYTES, type Keyframe, KeyframeStore } from './keyframes.ts'
+import {
+  copyLastEventsByKind,
+  EMPTY_LAST_EVENTS_BY_KIND,
+  type ExecutedEvent,
+  factImportance,
+  type LastEventsByKind,
+  listNotableFacts,
+  type SeekableEventKind,
+  type ServerStep,
+} from './notable-events.ts'
+import { hasRunAllEventsBefore, hasRunAnyEventAfter, type RunPosition } from './position.ts'
+import { RunRecorder } from './recorder.ts'
+import { MIN_RETAINED_RUN_RECORDS } from './records.ts'
+import {
+  copyVariablesBeforeEvent,
+  listVariableChanges,
+  type ServerVariables,
+  type VariableChange,
+} from './variables.ts'
+
+/** Memory limits for a `SimulationHistory`. */
+export interface SimulationHistoryMemoryLimits {
+  /** The approximate memory limit, in bytes, for the saved states (keyframes) that make seeking fast. */
+  readonly keyframes: number
+  /** Minimum number of message records, and of fact records, to retain. */
+  readonly records: number
+}
+
+/** The longest forward seek, in simulated time, that still records the messages and facts along the way. */
+const MAX_RECORDED_SEEK_MICROS = 60_000_000
+/** How many events a forward search simulates past its start, or past the last intervention if that is later. */
+export const SEARCH_AHEAD_EVENTS = 20_000
+const never = () => false
+
+/** The minimum shape of a safety checker's non-fatal finding, such as a double vote. */
+export interface NonFatalFindingBase {
+  readonly event: number
+}
+
+/**
+ * A safety checker that inspects the world after each new event and ends the run by returning a violation.
+ * Its state is saved in keyframes, so that checking can resume from there after the script is edited.
+ */
+export interface SimulationChecker<Verdict, Note extends NonFatalFindingBase = NonFatalFindingBase> {
+  /** A violation in the initial state, or `null` if there is none. */
+  readonly initialViolation: Verdict | null
+  /** The safety checker's non-fatal findings about the last event. */
+  readonly notes?: readonly Note[]
+  /** Set to end the run after the last event, for a reason other than a violation. */
+  readonly endsRun?: boolean
+  afterEvent(world: World): Verdict | null
+  checkpoint(): unknown
+  restore(checkpoint: unknown, world: World): void
+}
+
+/**
+ * When and why a run ended. `fact` is set if the simulation halted, and `verdict` if a safety check failed.
+ */
+export interface SimulationEndInfo<Verdict> {
+  readonly event: number
+  readonly at: Micros
+  readonly fact: Fact | null
+  readonly verdict: Verdict | null
+}
+
+/**
+ * A simulation that can seek to any point in its run, by replaying from the nearest earlier keyframe.
+ * To limit memory use, it keeps the messages and facts of only part of the run.
+ */
+export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFatalFindingBase>
+  implements SimulationObserver, RuleReporter
+{
+  /** The simulated cluster, as of the position last sought. */
+  world: World
+  /** The number of events simulated so far. */
+  count = 0
+  /** The time of the latest event simulated so far. */
+  knownTo: Micros
+  end: SimulationEndInfo<Verdict> | null = null
+  /** The safety checker's non-fatal findings so far, such as double votes, in event order. */
+  notes: readonly Note[] = []
+  /** The event index of each executed script item. */
+  readonly interventionEvents: number[] = []
+  recording: RunRecorder
+  private latestEvents = copyLastEventsByKind(EMPTY_LAST_EVENTS_BY_KIND)
+  private readonly keyframes: KeyframeStore
+  private readonly budget: SimulationHistoryMemoryLimits
+  private readonly checker: SimulationChecker<Verdict, Note>
+  private readonly raft: RaftImplementation | undefined
+  private facts: Fact[] = []
+  private steps: ServerStep[] = []
+  private evaluations: RuleEvaluation[] = []
+  private isRecording = true
+  /** Whether a long seek is in progress, during which messages and facts are not recorded. */
+  private isFastForwarding = false
+
+  constructor(
+    setup: SimulationConfig,
+    checker: (world: World) => SimulationChecker<Verdict, Note>,
+    budget: SimulationHistoryMemoryLimits = {
+      keyframes: KEYFRAME_BUDGET_BYTES,
+      records: MIN_RETAINED_RUN_RECORDS,
+    },
+    raft?: RaftImplementation,
+  ) {
+    this.raft = raft
+    this.budget = budget
+    this.keyframes = new KeyframeStore(budget.keyframes)
+    this.world = new World(setup, DEFAULT_RUN_LIMITS, raft)
+    this.world.observer = this
+    this.knownTo = this.world.now
+    this.checker = checker(this.world)
+    this.recording = new RunRecorder(this.world, [], budget.records)
+    const { initialViolation } = this.checker
+    if (initialViolation !== null)
+      this.end = { event: -1, at: this.world.now, fact: null, verdict: initialViolation }
+    this.keyframes.add(this.keyframe(true))
+  }
+
+  /** The last event before the seek position, or `null` at the start of the run. */
+  get lastEvent(): ExecutedEvent | null {
+    return this.latestEvents.lastEvent
+  }
+
+  /** Lists the variables and store values that the last event before the seek position changed. */
+  listLastChanges(): VariableChange[] {
+    return listVariableChanges(this.latestEvents.variablesBefore, this.world.hosts)
+  }
+
+  /** Returns a server's variables as they were before the last event, if that event could change them. */
+  findVariablesBefore(server: ServerId): ServerVariables | undefined {
+    return this.latestEvents.variablesBefore.find(({ id }) => id === server)
+  }
+
+  /** Returns the time of the next event after the seek position, or Infinity if there is none. */
+  nextEventTime(): Micros {
+    return this.hasEnded() ? (Infinity as Micros) : this.world.nextAt()
+  }
+
+  /**
+   * Seeks to a position, or to the end of the run if that comes first, simulating new events as needed.
+   * Returns false if `shouldYield` interrupted the seek; call again to continue.
+   */
+  goTo(position: RunPosition, shouldYield = never): boolean {
+    const keyframe = this.keyframes.lastUpTo(position)
+    if (hasRunAnyEventAfter(this.world, position) || keyframe.state.events > this.world.events)
+      this.restore(keyframe)
+    this.isFastForwarding = this.isLongSeek(position)
+    return this.run(() => hasRunAllEventsBefore(this.world, position), shouldYield)
+  }
+
+  /** Seeks to the point where the given number of events have run. Returns the number actually reached. */
+  seek(events: number): number {
+    this.goTo({ kind: 'events', events })
+    return this.world.events
+  }
+
+  /**
+   * Returns the index of the last event of the given kind before a position, or -1 if there is none. The
+   * event that has just run at that position is skipped. Changes the seek position.
+   */
+  findPreviousEvent(kind: SeekableEventKind | RuleId, events: number): number {
+    this.seek(Math.max(0, events - 1))
+    return this.latestEvents.last[kind] ?? -1
+  }
+
+  /**
+   * Searches forward from an event count for an event of the given kind. The search covers the history simulated
+   * so far, the whole script and `SEARCH_AHEAD_EVENTS`, however slow the computer is. Changes the seek position.
+   * Returns the event's index, -1 if it found none, or `'later'` if `shouldYield` interrupted it; call again to
+   * continue.
+   */
+  findNextEvent(kind: SeekableEventKind | RuleId, events: number, shouldYield = never): number | 'later' {
+    const lastIn = ({ last }: LastEventsByKind) => last[kind] ?? -1
+    const isFound = () => lastIn(this.latestEvents) >= events
+    // Skip to the last keyframe that precedes any such landmark, or resume an interrupted search.
+    const { state } = this.keyframes.lastFirstPass(({ latestEvents }) => lastIn(latestEvents) < events)
+    this.seek(Math.max(events, state.events, isFound() ? 0 : this.world.events))
+    const isExhausted = () => {
+      const { world, count, interventionEvents } = this
+      if (world.scriptDone < world.setup.script.length) return false
+      const start = Math.max(events, interventionEvents.at(-1) ?? 0)
+      return kind === 'act' || world.events >= Math.max(count, start + SEARCH_AHEAD_EVENTS)
+    }
+    if (!this.run(() => isFound() || isExhausted(), shouldYield)) return 'later'
+    return isFound() ? lastIn(this.latestEvents) : -1
+  }
+
+  /**
+   * Seeks back to the first event since the event count `from` in which one of `rules` took effect or was
+   * broken, and returns that rule. Returns `null`, and stays in place, if there is no such event.
+   */
+  rewindToFirstRuleEffect(rules: readonly RuleId[], from: number): RuleId | null {
+    const findHit = () => rules.find((rule) => (this.latestEvents.last[rule] ?? -1) >= from) ?? null
+    if (findHit() === null) return null
+    if (this.world.events > from + 1) this.seek(from)
+    this.run(() => findHit() !== null, never)
+    return findHit()
+  }
+
+  /**
+   * Finds the event that made a condition true, searching backward from a position at which it holds. Returns
+   * the event's index, or -1 if the condition held from the start. Changes the seek position.
+   */
+  findEventThatMadeTrue(events: number, predicate: (hosts: readonly Host[]) => boolean): number {
+    const before = this.keyframes.last(({ state }) => state.events <= events && !predicate(state.hosts))
+    if (before === null) return -1
+    // The condition can change several times before the next keyframe, and the last change counts.
+    const end = Math.min(events, this.keyframes.firstAfter(before)?.state.events ?? events)
+    let lastFalse = this.seek(before.state.events)
+    while (this.world.events < end && this.advance())
+      if (!predicate(this.world.hosts)) lastFalse = this.world.events
+    this.seek(Math.min(lastFalse + 1, events))
+    return this.world.event
+  }
+
+  /** Whether the messages and facts shortly before and after the given event count are already recorded. */
+  isRecordedAround(eventCount: number): boolean {
+    return this.isNearRecord(eventCount) && this.isRecordedThrough(eventCount, this.budget.records / 10)
+  }
+
+  /**
+   * Replays the events around position `eventCount` to record their messages and facts. Returns false if
+   * `shouldYield` interrupted the replay. Changes the seek position.
+   */
+  record(eventCount: number, shouldYield = never): boolean {
+    if (this.isRecordedAround(eventCount)) return true
+    if (this.world.events === eventCount) this.keyframes.pin('displayed', this.keyframe(false))
+    const isDone = this.recordAround(eventCount, shouldYield)
+    if (!isDone) this.keyframes.pin('recorder', this.keyframe(false))
+    return isDone
+  }
+
+  private recordAround(eventCount: number, shouldYield: () => boolean): boolean {
+    const { records } = this.budget
+    if (!this.isNearRecord(eventCount)) {
+      const start = Math.max(0, Math.floor(eventCount - records / 2))
+      if (!this.goTo({ kind: 'events', events: start }, shouldYield)) return false
+      this.startRecording()
+    }
+    this.seek(this.recording.end)
+    this.isFastForwarding = false
+    // Record further ahead than required, so that playback does not need more right away.
+    return this.run(() => this.isRecordedThrough(eventCount, records / 5), shouldYield)
+  }
+
+  /**
+   * Replaces the script with an edited one. Keeps the simulated history that the edit cannot affect, and
+   * discards the rest.
+   */
+  replaceScript(setup: SimulationConfig): void {
+    const keyframe = this.lastCommonKeyframe(setup.script)
+    const { state, checker } = keyframe
+    this.world = new World(setup, DEFAULT_RUN_LIMITS, this.raft)
+    this.world.observer = this
+    this.restore(keyframe)
+    this.checker.restore(checker?.checkpoint, this.world)
+    this.keyframes.discardAfter(keyframe)
+    this.count = state.events
+    this.knownTo = state.now
+    this.interventionEvents.length = state.scriptDone
+    this.notes = this.notes.filter(({ event }) => event < state.events)
+    if (this.end !== null && this.end.event >= state.events) this.end = null
+    if (this.recording.end <= state.events) return
+    if (this.recording.completeFromEvent <= state.events) this.recording.rewindTo(this.world)
+    else this.startRecording()
+  }
+
+  // SimulationObserver callbacks
+
+  event(event: number, at: Micros, cause: number, what: SimulationEventTrigger): void {
+    this.facts = []
+    this.steps = []
+    this.latestEvents.lastEvent = { event, at, cause, what, facts: this.facts, steps: this.steps }
+    this.latestEvents.variablesBefore = copyVariablesBeforeEvent(this.world.hosts, what)
+    this.isRecording = event === this.recording.end && !this.isFastForwarding
+    if (what.kind !== 'Act') return
+    this.markLandmarks('notable', 'act')
+    if (event === this.count) this.interventionEvents.push(event)
+  }
+
+  fact(fact: Fact): void {
+    this.facts.push(fact)
+    const importance = factImportance(fact)
+    const { lastEvent } = this.latestEvents
+    if (importance === 'quiet' || lastEvent === null) return
+    if (importance === 'notable') this.markLandmarks('notable')
+    if (fact.kind === 'BecameLeader') this.markLandmarks('election')
+    if (isNewCommit(fact)) this.markLandmarks('commit')
+    const { event, at, cause } = lastEvent
+    if (this.isRecording) this.recording.facts.push({ event, at, cause, fact })
+  }
+
+  step(server: ServerId, input: ServerInput): RuleReporter {
+    this.evaluations = []
+    this.steps.push({ server, input, evaluations: this.evaluations })
+    return this
+  }
+
+  report<Id extends RuleId>(rule: Id, tookEffect: boolean, values: RuleValues[Id], isBroken = false): void {
+    const outcome = isBroken ? 'broken' : tookEffect ? 'effect' : 'none'
+    this.evaluations.push({ rule, outcome, values } as RuleEvaluation)
+    if (outcome !== 'none') this.latestEvents.last[rule] = this.world.event
+  }
+
+  markBroken(): void {
+    const { rule, values } = this.evaluations.pop() as RuleEvaluation
+    this.report(rule, true, values, true)
+  }
+
+  sent(flight: InFlightMessage): void {
+    if (this.isRecording) this.recording.sent(flight, this.world)
+  }
+
+  ended(flight: InFlightMessage, outcome: 'arrived' | 'lost'): void {
+    if (this.isRecording) this.recording.ended(flight, outcome, this.world)
+  }
+
+  redirected(): void {
+    if (this.isRecording) this.recording.redirected(this.world)
+  }
+
+  /** Executes events until `isDone` holds or the run ends. Returns false if `shouldYield` interrupted it. */
+  private run(isDone: () => boolean, shouldYield: () => boolean): boolean {
+    while (!isDone() && this.advance()) if (shouldYield()) return isDone()
+    return true
+  }
+
+  /** Whether a seek target is far enough ahead to skip recording the messages and facts on the way there. */
+  private isLongSeek(position: RunPosition): boolean {
+    const { now, events } = this.world
+    return position.kind === 'time'
+      ? position.at - now > MAX_RECORDED_SEEK_MICROS
+      : position.events - events > this.budget.records
+  }
+
+  /**
+   * Whether the given event count is close enough to the recorded range of events to extend it instead of
+   * starting over.
+   */
+  private isNearRecord(eventCount: number): boolean {
+    const { records } = this.budget
+    const { completeFromEvent, end } = this.recording
+    return (
+      eventCount <= end + records / 2 &&
+      (completeFromEvent === 0 || eventCount >= completeFromEvent + records / 80)
+    )
+  }
+
+  private isRecordedThrough(eventCount: number, after: number): boolean {
+    const { end, isFull } = this.recording
+    return end >= Math.min(this.count, eventCount + after) || (isFull && end > eventCount)
+  }
+
+  private markLandmarks(...kinds: readonly SeekableEventKind[]): void {
+    const { latestEvents } = this
+    for (const kind of kinds) latestEvents.last[kind] = this.world.event
+    latestEvents.notable = latestEvents.lastEvent
+  }
+
+  /** Whether the run has ended at the current seek position. */
+  hasEnded(): boolean {
+    return this.end !== null && this.world.events > this.end.event
+  }
+
+  private advance(): boolean {
+    const { world, recording } = this
+    if (this.hasEnded() || !world.advance()) return false
+    if (this.isRecording) recording.finishEvent(world)
+    const isNew = world.events > this.count
+    if (isNew) {
+      this.count = world.events
+      this.knownTo = world.now
+      this.checkLastEvent()
+    }
+    if (this.keyframes.isDue(world, isNew)) this.keyframes.add(this.keyframe(isNew))
+    return true
+  }
+
+  private checkLastEvent(): void {
+    const verdict = this.checker.afterEvent(this.world)
+    const { notes = [], endsRun } = this.checker
+    const { halted, now: at, event } = this.world
+    if (notes.length > 0) this.notes = [...this.notes, ...notes]
+    if (halted !== null || verdict !== null || endsRun)
+      this.end = { event, at, fact: halted?.fact ?? null, verdict }
+  }
+
+  private keyframe(isNew: boolean): Keyframe {
+    const checker = isNew ? { checkpoint: this.checker.checkpoint() } : null
+    return { state: this.world.snapshot(), latestEvents: copyLastEventsByKind(this.latestEvents), checker }
+  }
+
+  private restore({ state, latestEvents }: Keyframe): void {
+    this.world.restore(state)
+    this.latestEvents = copyLastEventsByKind(latestEvents)
+  }
+
+  /**
+   * Discards the recorded messages and facts, except those of the last notable event, and records from the
+   * seek position on.
+   */
+  private startRecording(): void {
+    const { notable } = this.latestEvents
+    this.recording = new RunRecorder(
+      this.world,
+      notable === null ? [] : listNotableFacts(notable),
+      this.budget.records,
+    )
+  }
+
+  /** Returns the last saved state (keyframe) that stays valid if the script is replaced with `script`. */
+  private lastCommonKeyframe(script: readonly ScriptItem[]): Keyframe {
+    const old = this.world.setup.script
+    let same = 0
+    while (same < old.length && same < script.length && isSameScriptItem(old[same], script[same])) same++
+    const next = script[same]
+    const divergence = next === undefined ? null : ({ kind: 'time', at: next.at, skip: next.skip } as const)
+    return this.keyframes.lastFirstPass(
+      ({ state }) =>
+        state.scriptDone <= same && (divergence === null || !hasRunAnyEventAfter(state, divergence)),
+    )
+  }
+}
+
+function isSameScriptItem(a: ScriptItem | undefined, b: ScriptItem | undefined): boolean {
+  return a === b || JSON.stringify(a) === JSON.stringify(b)
+}

@@ -1,0 +1,162 @@
+import { isServer, type Micros, type ServerId } from '../../base/ids.ts'
+import type { RuleEvaluation, RuleId } from '../../raft/model/rules.ts'
+import type { ServerInput } from '../../raft/step.ts'
+import type { SimulationEventTrigger } from '../cluster/event-context.ts'
+import type { Fact } from '../model/facts.ts'
+import type { FactRecord } from './records.ts'
+import type { ServerVariables } from './variables.ts'
+
+/**
+ * How prominently the UI shows something that happened. Stepping through a run stops at `notable` events,
+ * `minor` ones appear only in the event log, and `quiet` ones, such as heartbeats, are not recorded.
+ */
+export type FactImportance = 'notable' | 'minor' | 'quiet'
+
+/**
+ * The kinds of `Fact` that appear in the event log but are skipped when stepping to the next notable event.
+ */
+const MINOR: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
+  'VoteCounted',
+  'OwnVoteWritten',
+  'VoteDenied',
+  'PreVoteGranted',
+  'PreVoteCounted',
+  'PreVoteDenied',
+  'NotStanding',
+  'EntriesAppended',
+  'EntriesKnown',
+  'MatchAdvanced',
+  'BatchStarted',
+  'BatchSent',
+  'ModeChanged',
+  'WriteDone',
+  'CacheFlushed',
+  'MessagesReleased',
+  'ChunkReceived',
+  'SnapshotRefused',
+  'SnapshotAcknowledged',
+  'ChangeNeedless',
+  'CatchUpRoundDone',
+  'TimeoutNowIgnored',
+  'CommitLearned',
+  'CommandAnswered',
+  'CommandHeldOff',
+  'SessionOpened',
+  'ReadStarted',
+  'LeaseOver',
+  'ReadAnswered',
+  'ReadsDropped',
+  'ReadIndexRequested',
+  'ReadIndexGranted',
+  'ReadIndexRefused',
+  'FollowerReadWaiting',
+  'FollowerReadFailed',
+  'ClientSent',
+  'ClientSentOn',
+  'ClientIgnoredRedirect',
+  'ClientToldNoLeader',
+  'ClientToldToWait',
+  'ClientNeedsSession',
+])
+
+const QUIET: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
+  'VoteRetried',
+  'VoteReplyIgnored',
+  'HeartbeatsSent',
+  'HeartbeatAccepted',
+  'PipelineFull',
+  'SnapshotReplyIgnored',
+  'Applied',
+  'ReadIndexReplyIgnored',
+  'ClientReplyIgnored',
+  'MessageHeld',
+])
+
+/** Classifies a fact as `notable`, `minor` or `quiet` (routine), which determines where it is shown. */
+export function factImportance(fact: Fact): FactImportance {
+  if (MINOR.has(fact.kind)) return 'minor'
+  if (QUIET.has(fact.kind)) return 'quiet'
+  switch (fact.kind) {
+    case 'VoteGranted':
+      return fact.again ? 'quiet' : 'notable'
+    case 'TermAdopted':
+      return fact.role === 'leader' || fact.role === 'candidate' ? 'notable' : 'minor'
+    case 'AppendReplyIgnored':
+      // Without this line in the event log, a rejection would seem to have had no answer.
+      return fact.why === 'AlreadyBackedUp' || fact.why === 'KnownToMatch' ? 'minor' : 'quiet'
+    case 'EntriesSent':
+      return fact.why === 'Unanswered' ? 'quiet' : 'minor'
+    case 'SnapshotSent':
+      if (fact.why === 'Unanswered') return 'quiet'
+      return fact.why === 'NextChunk' || fact.why === 'ChunkMissing' ? 'minor' : 'notable'
+    case 'MessageDuplicated':
+      return fact.byHand ? 'notable' : 'minor'
+    case 'MessageLost':
+      if (fact.why === 'Dropped') return 'notable'
+      // Unlike heartbeats, a client's messages are not routine.
+      if (fact.why === 'Cut' && !(isServer(fact.from) && isServer(fact.to))) return 'notable'
+      return fact.why === 'Cut' || fact.why === 'ServerDown' ? 'quiet' : 'minor'
+    default:
+      return 'notable'
+  }
+}
+
+/**
+ * A kind of event that playback can jump to: any notable event, an election win, a commit or an intervention.
+ */
+export type SeekableEventKind = 'notable' | 'election' | 'commit' | 'act'
+
+/**
+ * One simulation event, with its index, time, trigger and facts. `cause` is the index of the event that led
+ * to it, or -1.
+ */
+export interface ExecutedEvent {
+  readonly event: number
+  readonly at: Micros
+  readonly cause: number
+  readonly what: SimulationEventTrigger
+  readonly facts: readonly Fact[]
+  /** The inputs that servers handled. Most events have one or none, but a resumed server handles its whole queue. */
+  readonly steps: readonly ServerStep[]
+}
+
+/** One input that a server handled, with the rules that it evaluated, in order. */
+export interface ServerStep {
+  readonly server: ServerId
+  readonly input: ServerInput
+  readonly evaluations: readonly RuleEvaluation[]
+}
+
+/**
+ * Tracks a run's most recent event, as well as its most recent election, commit, intervention and notable
+ * event.
+ */
+export interface LastEventsByKind {
+  /** The last event; `null` at the start. */
+  lastEvent: ExecutedEvent | null
+  /** The variables of the servers that the last event could change, as they were before it. */
+  variablesBefore: readonly ServerVariables[]
+  /** The last notable event, or `null` if there has been none. */
+  notable: ExecutedEvent | null
+  /** The index of the last event of each kind, and of the last in which each rule took effect or was broken. */
+  readonly last: Partial<Record<SeekableEventKind | RuleId, number>>
+}
+
+/** The initial record of a run's most recent events, before any event has run. Copy it before mutating it. */
+export const EMPTY_LAST_EVENTS_BY_KIND: LastEventsByKind = {
+  lastEvent: null,
+  variablesBefore: [],
+  notable: null,
+  last: {},
+}
+
+/** Returns an independent copy of the record of a run's most recent events. */
+export const copyLastEventsByKind = (events: LastEventsByKind): LastEventsByKind => ({
+  ...events,
+  last: { ...events.last },
+})
+
+/** Returns a record for each thing that happened in an event, except routine traffic such as heartbeats. */
+export function listNotableFacts({ event, at, cause, facts }: ExecutedEvent): FactRecord[] {
+  return facts.flatMap((fact) => (factImportance(fact) === 'quiet' ? [] : [{ event, at, cause, fact }]))
+}

@@ -1,0 +1,107 @@
+import type { InFlightMessage } from '../cluster/network.ts'
+import type { World } from '../world.ts'
+import { recordMessage } from './message-news.ts'
+import {
+  buildMessageOutcome,
+  type FactRecord,
+  type MessageOutcome,
+  plannedMessageOutcome,
+  RunRecords,
+  type ServerStatusChange,
+  toMessageRecord,
+} from './records.ts'
+
+/** Records the messages, facts and server status changes of a running simulation. */
+export class RunRecorder extends RunRecords {
+  /** The index of the next event to record. */
+  end: number
+  /** The latest status of each server, indexed by ID. */
+  private latest: (ServerStatusChange | undefined)[] = []
+  /**
+   * Serial numbers of messages whose outcome changed after they were recorded. The consumer clears this set.
+   */
+  readonly changed = new Set<number>()
+
+  /**
+   * Starts recording at the world's current event. `initialFacts` carries over facts from before that event.
+   */
+  constructor(world: World, initialFacts: readonly FactRecord[], minRetained: number) {
+    super(minRetained)
+    this.completeFromEvent = world.events
+    this.end = world.events
+    this.facts.push(...initialFacts)
+    this.messages.push(...listUndeliveredMessages(world).map((flight) => recordMessage(flight, world)))
+    this.recordStatusChanges(world)
+  }
+
+  sent(flight: InFlightMessage, world: World): void {
+    this.messages.push(recordMessage(flight, world))
+  }
+
+  ended(flight: InFlightMessage, outcome: 'arrived' | 'lost', { now }: World): void {
+    this.change(flight, buildMessageOutcome(flight, now, outcome === 'lost'))
+  }
+
+  /** Refreshes the outcomes of all undelivered messages after an intervention. */
+  redirected(world: World): void {
+    for (const flight of listUndeliveredMessages(world)) {
+      this.change(flight, plannedMessageOutcome(flight))
+      this.changeTone(flight)
+    }
+  }
+
+  /** Finishes recording the current event. */
+  finishEvent(world: World): void {
+    this.recordStatusChanges(world)
+    this.end = world.events
+    this.evictOldest()
+  }
+
+  /** Discards the records after the world's current event, once the world has been rewound. */
+  rewindTo(world: World): void {
+    this.end = world.events
+    this.truncateFrom(this.end)
+    this.latest = []
+    for (const status of this.statusChanges) this.latest[status.server] = status
+    this.redirected(world)
+  }
+
+  private change({ serial }: InFlightMessage, end: MessageOutcome): void {
+    const index = this.indexOfMessage(serial)
+    const old = this.messages[index]
+    if (old === undefined || hasSameEnd(old, end)) return
+    this.messages[index] = { ...old, ...end }
+    this.changed.add(serial)
+  }
+
+  /** An edit can turn a refusal into an acceptance, or a heartbeat into a request with entries. */
+  private changeTone(flight: InFlightMessage): void {
+    const index = this.indexOfMessage(flight.serial)
+    const old = this.messages[index]
+    const { tone, routine } = toMessageRecord(flight)
+    if (old === undefined || (old.tone === tone && old.routine === routine)) return
+    this.messages[index] = { ...old, tone, routine }
+    this.changed.add(flight.serial)
+  }
+
+  private recordStatusChanges({ hosts, now: at, event }: World): void {
+    for (const host of hosts) {
+      const state = host.up ? (host.paused ? 'paused' : 'up') : 'down'
+      const { role, currentTerm: term, id: server } = host.server
+      const old = this.latest[server]
+      if (old !== undefined && old.role === role && old.term === term && old.state === state) continue
+      const status: ServerStatusChange = { event, at, server, role, term, state }
+      this.statusChanges.push(status)
+      this.latest[server] = status
+    }
+  }
+}
+
+/** Returns the messages that are in flight or queued at paused servers, in sending order. */
+function listUndeliveredMessages({ network, hosts }: World): InFlightMessage[] {
+  const flights = [...network.inFlight.all(), ...hosts.flatMap(({ inbox }) => inbox)]
+  return flights.sort((a, b) => a.serial - b.serial)
+}
+
+const hasSameEnd = (a: MessageOutcome, b: MessageOutcome): boolean =>
+  a.endsAt === b.endsAt && a.lost === b.lost && a.place === b.place

@@ -1,0 +1,214 @@
+import { countLeadingMatches } from '../../base/count-while.ts'
+import type { Micros, NodeId, ServerId } from '../../base/ids.ts'
+import type { Message, MessageKind } from '../../raft/model/messages.ts'
+import type { Role } from '../../raft/model/server.ts'
+import { MESSAGE_PROGRESS_AT_ARRIVAL, messageProgressAt } from '../cluster/message-progress.ts'
+import type { InFlightMessage } from '../cluster/network.ts'
+import type { Fact } from '../model/facts.ts'
+
+/**
+ * The minimum number of message records, and of fact records, that a recording keeps. A list is trimmed to
+ * this size when it grows to twice as long.
+ */
+export const MIN_RETAINED_RUN_RECORDS = 20_000
+/** The ratio of retained message records to retained server status changes, which are much rarer. */
+const MESSAGES_PER_STATUS_CHANGE = 8
+
+/** A sliding window of a run's messages, facts and server status changes, each in event order. */
+export class RunRecords {
+  messages: MessageRecord[] = []
+  facts: FactRecord[] = []
+  /** The initial status of every server, followed by each change. */
+  readonly statusChanges: ServerStatusChange[] = []
+  /**
+   * The index of the first event for which all records are present. Earlier ones were evicted or never
+   * recorded.
+   */
+  completeFromEvent = 0
+  /** The number of records that have been evicted. */
+  readonly evicted = { messages: 0, facts: 0 }
+  private readonly minRetained: number
+
+  constructor(minRetained = MIN_RETAINED_RUN_RECORDS) {
+    this.minRetained = minRetained
+  }
+
+  /** Whether the records are close to the size that triggers eviction. */
+  get isFull(): boolean {
+    return Math.max(this.messages.length, this.facts.length) >= 1.8 * this.minRetained
+  }
+
+  message(serial: number): MessageRecord | undefined {
+    return this.messages[this.indexOfMessage(serial)]
+  }
+
+  /** Returns the index of a message in `messages`, or -1 if it is not there. */
+  protected indexOfMessage(serial: number): number {
+    const { messages } = this
+    // Fast path: serial numbers are usually consecutive.
+    const last = messages.length - 1
+    const index = last - ((messages[last]?.serial ?? 0) - serial)
+    if (messages[index]?.serial === serial) return index
+    const found = countLeadingMatches(messages, (record) => record.serial < serial)
+    return messages[found]?.serial === serial ? found : -1
+  }
+
+  /** Whether `evictOldest` would remove messages or facts. */
+  protected get isOverfull(): boolean {
+    return Math.max(this.messages.length, this.facts.length) >= 2 * this.minRetained
+  }
+
+  /** Removes the records of `event` and all later events. */
+  protected truncateFrom(event: number): void {
+    const isLeft = (record: { readonly event: number }) => record.event < event
+    for (const list of [this.messages, this.facts, this.statusChanges])
+      list.length = countLeadingMatches<{ readonly event: number }>(list, isLeft)
+  }
+
+  /** Trims each list that has outgrown its limit. */
+  protected evictOldest(): void {
+    const { evicted, minRetained } = this
+    evicted.messages += this.evictFrom(this.messages, minRetained).length
+    evicted.facts += this.evictFrom(this.facts, minRetained).length
+    // Keep each server's last evicted status, since it still applies at the start of the window.
+    const lastEvicted = new Map<ServerId, ServerStatusChange>()
+    for (const status of this.evictFrom(this.statusChanges, minRetained / MESSAGES_PER_STATUS_CHANGE))
+      lastEvicted.set(status.server, status)
+    if (lastEvicted.size > 0)
+      this.statusChanges.unshift(...[...lastEvicted.values()].sort((a, b) => a.event - b.event))
+  }
+
+  /** Trims a list to `minRetained` items once it reaches twice that size. Returns the removed items. */
+  private evictFrom<T extends { readonly event: number }>(list: T[], minRetained: number): readonly T[] {
+    if (list.length < 2 * minRetained) return NONE
+    const first = list.splice(0, list.length - minRetained)
+    this.completeFromEvent = Math.max(this.completeFromEvent, (first.at(-1)?.event ?? -1) + 1)
+    return first
+  }
+}
+
+const NONE: readonly never[] = []
+
+/** A compact summary of one message, used to draw the timeline. */
+export interface MessageRecord extends MessageOutcome {
+  /** The message's sequence number within the run, in sending order. */
+  readonly serial: number
+  readonly from: NodeId
+  readonly to: NodeId
+  /** The message's sequence number among those from the same sender to the same recipient. */
+  readonly n: number
+  readonly copy: number
+  readonly kind: MessageKind
+  /** The display category of the message. */
+  readonly tone: 'plain' | 'heartbeat' | 'accepted' | 'refused'
+  /** Whether this is a heartbeat or a successful reply to one. */
+  readonly routine: boolean
+  /** How long the message was due to take when it was sent, in µs. Set only if it tells its recipient something new. */
+  readonly newsTransitTime?: number
+  /**
+   * Set for an AppendEntries that did not match its recipient's log when it was sent: the number of entries that the
+   * recipient lacked, plus twice the number that it had to erase.
+   */
+  readonly repairSize?: number
+  readonly sentAt: Micros
+  /** The index of the event that sent the message. */
+  readonly event: number
+  /**
+   * Whether an imported trace lacks this message's sending or its arrival. The timeline draws only the known
+   * half.
+   */
+  readonly unseen?: 'sending' | 'arrival'
+}
+
+/**
+ * When and where a message arrives or is lost. An intervention can change this while the message is in
+ * flight.
+ */
+export interface MessageOutcome {
+  /** When the message arrives or is lost. */
+  readonly endsAt: Micros
+  readonly lost: boolean
+  /** How far the message travels, from 0 (sender) to `MESSAGE_PROGRESS_AT_ARRIVAL` (recipient). */
+  readonly place: number
+}
+
+/** A change in a server's role or term, or in whether it is up, down or paused. */
+export interface ServerStatusChange {
+  readonly event: number
+  readonly at: Micros
+  readonly server: ServerId
+  readonly role: Role
+  readonly term: number
+  readonly state: 'up' | 'down' | 'paused'
+}
+
+/**
+ * Something that happened in a run, with the index and time of its event. `cause` is the index of the event
+ * that led to it, or -1.
+ */
+export interface FactRecord {
+  readonly event: number
+  readonly at: Micros
+  readonly cause: number
+  readonly fact: Fact
+}
+
+/**
+ * Summarizes an in-flight message for the timeline, with its currently scheduled outcome.
+ * @param isNews Whether it tells its recipient something new. By default, all but routine messages do.
+ */
+export function toMessageRecord(flight: InFlightMessage, isNews?: boolean): MessageRecord {
+  const { message, name, serial, sentAt, cause: event } = flight
+  const { from, to, kind } = message
+  const { n, copy } = name
+  const tone = toneOf(message)
+  const routine = tone === 'heartbeat' || acceptsHeartbeat(message)
+  const record = {
+    serial,
+    from,
+    to,
+    n,
+    copy,
+    kind,
+    tone,
+    routine,
+    sentAt,
+    event,
+    ...plannedMessageOutcome(flight),
+  }
+  return (isNews ?? !routine) ? { ...record, newsTransitTime: flight.arrivesAt - sentAt } : record
+}
+
+/** Returns the outcome that an in-flight message will have unless an intervention changes it. */
+export const plannedMessageOutcome = (flight: InFlightMessage): MessageOutcome =>
+  buildMessageOutcome(flight, flight.at, flight.lost !== null)
+
+/** Builds the outcome of a message that arrives or is lost at `endsAt`, including how far it traveled. */
+export function buildMessageOutcome(flight: InFlightMessage, endsAt: Micros, lost: boolean): MessageOutcome {
+  return { endsAt, lost, place: lost ? messageProgressAt(flight, endsAt) : MESSAGE_PROGRESS_AT_ARRIVAL }
+}
+
+function toneOf(message: Message): MessageRecord['tone'] {
+  switch (message.kind) {
+    case 'AppendEntries':
+      return message.entries.length === 0 ? 'heartbeat' : 'plain'
+    case 'AppendEntriesReply':
+      return message.success ? 'accepted' : 'refused'
+    case 'InstallSnapshotReply':
+      return 'accepted'
+    case 'RequestVoteReply':
+    case 'PreVoteReply':
+      return message.voteGranted ? 'accepted' : 'refused'
+    case 'ReadIndexReply':
+      return message.readIndex !== null ? 'accepted' : 'refused'
+    case 'ClientReply':
+      return message.result !== null ? 'accepted' : 'refused'
+    default:
+      return 'plain'
+  }
+}
+
+const acceptsHeartbeat = (message: Message): boolean =>
+  message.kind === 'AppendEntriesReply' &&
+  message.success &&
+  message.lastVouchedIndex === message.prevLogIndex

@@ -1,0 +1,286 @@
+// Applies edits, and reports for each whether Raft tolerates it.
+
+import { unreachable } from '../../base/assert.ts'
+import { type LogIndex, logIndex, type Micros, NEVER, serverId, term } from '../../base/ids.ts'
+import { setElectionTimer } from '../../raft/election/election-timer.ts'
+import { becomeFollower } from '../../raft/election/terms.ts'
+import { isSamePayload } from '../../raft/model/commands.ts'
+import {
+  appendToLog,
+  entriesBetween,
+  type LogEntry,
+  lastIndex,
+  reportRemovedEntries,
+  sampleEntriesFrom,
+  truncateLogFrom,
+} from '../../raft/model/log.ts'
+import type { AppendEntries, Message, PeerMessage } from '../../raft/model/messages.ts'
+import {
+  findPeer,
+  type RaftPeerState,
+  type Server,
+  syncPeersWithConfiguration,
+} from '../../raft/model/server.ts'
+import { applyEntry, lastSnapshotIndex, listStoredConfigurations } from '../../raft/model/state-machine.ts'
+import type { SimulationEventContext } from '../cluster/event-context.ts'
+import { type Host, overwriteStoredState, simulationTimeToHostClock } from '../cluster/host.ts'
+import type { InFlightMessage } from '../cluster/network.ts'
+import { type EditedEntry, readMessageField } from '../model/edit.ts'
+import type { EditFact } from '../model/edit-facts.ts'
+import type { Edit } from '../model/script.ts'
+import { findEditObstacle } from './edit-obstacles.ts'
+import { couldAcknowledge, couldReplicate, isMessageEditTolerated, mayLearnCommit } from './edit-tolerance.ts'
+
+type EditOfKind<Kind extends Edit['kind']> = Extract<Edit, { kind: Kind }>
+
+/** Applies an edit and reports it. If it cannot be made or changes nothing, emits a NothingToDo fact instead. */
+export function executeEdit(world: SimulationEventContext, edit: Edit): void {
+  const why = findEditObstacle(edit, {
+    servers: world.hosts.map(({ server, up }) => ({
+      ...server,
+      state: up ? 'up' : 'down',
+      lastIndex: lastIndex(server.log),
+    })),
+    findMessage: (name) => world.network.find(name)?.message,
+  })
+  if (why !== null) return world.fact({ kind: 'NothingToDo', why })
+  const host = world.hosts[('server' in edit ? edit.server : edit.message.to) - 1] as Host
+  const fact = applyEdit(world, host, edit)
+  if (fact === null) return world.fact({ kind: 'NothingToDo', why: { kind: 'SameValue' } })
+  if (!fact.isTolerated) host.unsafeEditCount++
+  world.fact(fact)
+  world.afterEdit(host)
+  // The rules for committing and applying hold at any time (Figure 2), so the server acts on them in the next event.
+  const { role, commitIndex, lastApplied, log } = host.server
+  const mayCommit =
+    role === 'leader' && commitIndex < log.length && (!fact.isTolerated || isMatchRaised(fact))
+  const isRunning = host.up && !host.paused
+  if (isRunning && 'server' in edit && (mayCommit || lastApplied < commitIndex)) host.wakeAt = world.now
+}
+
+const isMatchRaised = (fact: EditFact): boolean =>
+  fact.kind === 'VariableEdited' && fact.name === 'matchIndex' && Number(fact.value) > Number(fact.before)
+
+/** Returns `null` if the edit changes nothing. */
+function applyEdit(world: SimulationEventContext, host: Host, edit: Edit): EditFact | null {
+  switch (edit.kind) {
+    case 'SetVariable':
+      return editVariable(world, host, edit)
+    case 'SetLog':
+      return editLog(world, host, edit)
+    case 'SetTimer':
+      return editTimer(world, host, edit.remaining)
+    case 'SetMessageField':
+      return editMessageField(world, edit)
+    case 'SetMessageEntries':
+      return editMessageEntries(world, edit)
+    default:
+      return unreachable(edit)
+  }
+}
+
+function editVariable(
+  world: SimulationEventContext,
+  host: Host,
+  { kind, ...edit }: EditOfKind<'SetVariable'>,
+): EditFact | null {
+  const { server } = host
+  const { name, value } = edit
+  const peer = (edit.peer && findPeer(server, edit.peer)) as RaftPeerState
+  const before = name === 'nextIndex' || name === 'matchIndex' ? peer[name] : server[name]
+  if (value === before) return null
+  const deposed = name === 'currentTerm' && server.role === 'leader' && { wasLeader: true as const }
+  const report = (isTolerated: boolean): EditFact => ({
+    kind: 'VariableEdited',
+    ...edit,
+    before,
+    ...deposed,
+    isTolerated,
+  })
+  const index = logIndex(value ?? 0)
+  switch (name) {
+    case 'currentTerm': {
+      const isHigher = index > server.currentTerm
+      enterTerm(world, host, index)
+      return report(isHigher)
+    }
+    case 'votedFor':
+      server.votedFor = value === null ? null : serverId(value)
+      overwriteStoredState(host, 'termAndVote')
+      // An earlier edit may have erased a vote in this term.
+      return report(before === null && host.unsafeEditCount === 0)
+    case 'commitIndex': {
+      const isTolerated = index > server.commitIndex && mayLearnCommit(world, server, index)
+      server.commitIndex = index
+      if ((server.incoming?.snapshot.lastIncludedIndex ?? Infinity) <= index) server.incoming = null
+      return report(isTolerated)
+    }
+    case 'lastApplied':
+      server.lastApplied = index
+      // Copies of a store are cached by its identity and lastApplied.
+      server.store = new Map(server.store)
+      return report(false)
+    case 'nextIndex':
+      peer.nextIndex = index
+      return report(true)
+    case 'matchIndex': {
+      const isTolerated = index < peer.matchIndex || couldAcknowledge(world, server, peer.id, index)
+      peer.matchIndex = index
+      return report(isTolerated)
+    }
+    default:
+      return unreachable(name)
+  }
+}
+
+/** A role and a vote belong to a term, so the server enters the new one as a follower that has not voted (§5.1). */
+function enterTerm(world: SimulationEventContext, host: Host, value: number): void {
+  const { server } = host
+  world.skipToTerm(term(value))
+  server.currentTerm = term(value)
+  server.durableTerm = term(value)
+  server.votedFor = null
+  overwriteStoredState(host, 'termAndVote')
+  becomeFollower(server, world.forServer(host))
+  server.leaderId = null
+}
+
+function editLog(world: SimulationEventContext, host: Host, edit: EditOfKind<'SetLog'>): EditFact | null {
+  const { server } = host
+  const { log } = server
+  const old = entriesBetween(log, edit.from, lastIndex(log))
+  const entries = resolveEntries(world, edit.entries, edit.from, old)
+  const kept = countSharedEntries(old, entries)
+  if (kept === old.length && kept === entries.length) return null
+  const first = logIndex(edit.from + kept)
+  const isTolerated = couldReplicate(world, server, first, entries.slice(kept))
+  const removed = reportRemovedEntries(
+    sampleEntriesFrom(log, first).filter((entry) => !entries.includes(entry)),
+  )
+  if (first <= log.length) truncateLogFrom(log, first)
+  // A new array tells the checker that entries may have changed although the length has not.
+  log.buffer = log.buffer.slice(0, log.length - log.base)
+  for (const entry of entries.slice(kept)) appendToLog(log, entry)
+  const last = lastIndex(log)
+  server.logVersion++
+  server.durableIndex = last
+  const isRolledBack = Math.max(server.commitIndex, server.lastApplied) >= first
+  if (isRolledBack) rollBackTo(server, logIndex(first - 1))
+  overwriteStoredState(host, 'all')
+  adoptStoredConfiguration(world, host)
+  return {
+    kind: 'LogEdited',
+    server: server.id,
+    first,
+    lastIndex: last,
+    ...removed,
+    isRolledBack,
+    isTolerated,
+  }
+}
+
+/** Makes a server forget that the entries after `index` were committed, and undoes their effect on its store. */
+function rollBackTo(server: Server, index: LogIndex): void {
+  const { snapshot, log } = server
+  server.commitIndex = logIndex(Math.min(server.commitIndex, index))
+  if (server.lastApplied <= index) return
+  server.lastApplied = index
+  server.store = new Map(snapshot?.store)
+  server.sessions = new Map(snapshot?.sessions)
+  for (const entry of entriesBetween(log, logIndex(lastSnapshotIndex(server) + 1), index))
+    applyEntry(server, entry)
+}
+
+/** A server uses the latest configuration in its log (§6), which an edit may have added or removed. */
+function adoptStoredConfiguration(world: SimulationEventContext, host: Host): void {
+  const { server } = host
+  const context = world.forServer(host)
+  server.configurations = listStoredConfigurations(host.bootstrapConfiguration, server)
+  syncPeersWithConfiguration(server, context.now)
+  if (server.role === 'leader') {
+    for (const peer of server.peers) if (peer.heartbeatDue === NEVER) peer.heartbeatDue = context.now
+  } else if (host.up && server.electionDue === NEVER) setElectionTimer(server, context)
+}
+
+/** Turns edited entries into log entries from index `first` on. `replaced` are those that were there. */
+function resolveEntries(
+  { hosts }: SimulationEventContext,
+  edited: readonly EditedEntry[],
+  first: LogIndex,
+  replaced: readonly LogEntry[],
+): LogEntry[] {
+  return edited.map(({ term, command }, i) => {
+    const index = logIndex(first + i)
+    const old = replaced[i]
+    const others = hosts.flatMap(({ server }) => entriesBetween(server.log, index, index))
+    const existing = [...(old ? [old] : []), ...others].find(
+      (entry) => entry.term === term && (command === undefined || isSamePayload(entry.command, command)),
+    )
+    return existing ?? { index, term, command: command ?? old?.command ?? { kind: 'NoOp' }, request: null }
+  })
+}
+
+function countSharedEntries(old: readonly LogEntry[], entries: readonly LogEntry[]): number {
+  const different = entries.findIndex((entry, i) => entry !== old[i])
+  return different < 0 ? entries.length : different
+}
+
+function editTimer(world: SimulationEventContext, host: Host, remaining: Micros): EditFact {
+  const { server, clock } = host
+  const { reads, electionTimeoutMin } = world.settings
+  server.electionDue = simulationTimeToHostClock(clock, (world.now + remaining) as Micros)
+  host.electionCause = world.event
+  // Only a lease depends on timing: it assumes that followers wait for the shortest timeout (Thesis §6.4.1).
+  const isTolerated = reads !== 'lease' || server.electionDue >= server.heardAt + electionTimeoutMin
+  return { kind: 'TimerEdited', server: server.id, remaining, isTolerated }
+}
+
+function editMessageField(
+  world: SimulationEventContext,
+  { message: name, field, value }: EditOfKind<'SetMessageField'>,
+): EditFact | null {
+  const flight = world.network.find(name) as InFlightMessage
+  const before = readMessageField(flight.message, field) as number | boolean
+  if (value === before) return null
+  if (field === 'term') world.skipToTerm(term(Number(value)))
+  const edited = withConsistentFields({ ...flight.message, [field]: value }) as PeerMessage
+  replaceMessage(world, flight, edited)
+  const isTolerated = isMessageEditTolerated(world, edited, field, value < before)
+  const { from, to, kind: message } = flight.message
+  return { kind: 'MessageEdited', from, to, message, field, before, value, isTolerated }
+}
+
+/** Updates the parts of a message that follow from its editable fields. */
+function withConsistentFields(message: Message): Message {
+  if (message.kind === 'AppendEntries') {
+    const entries = message.entries.map((entry, i) => {
+      const index = logIndex(message.prevLogIndex + 1 + i)
+      return index === entry.index ? entry : { ...entry, index }
+    })
+    return { ...message, entries }
+  }
+  if (message.kind !== 'AppendEntriesReply') return message
+  const oneBack = { conflictTerm: null, conflictIndex: logIndex(Math.max(1, message.prevLogIndex)) }
+  return { ...message, conflict: message.success ? null : (message.conflict ?? oneBack) }
+}
+
+function editMessageEntries(
+  world: SimulationEventContext,
+  edit: EditOfKind<'SetMessageEntries'>,
+): EditFact | null {
+  const flight = world.network.find(edit.message) as InFlightMessage
+  const request = flight.message as AppendEntries
+  const { from, to, kind: message, entries: old } = request
+  const entries = resolveEntries(world, edit.entries, logIndex(request.prevLogIndex + 1), old)
+  // A leader may send fewer entries at a time.
+  const isTolerated = countSharedEntries(old, entries) === entries.length
+  if (isTolerated && entries.length === old.length) return null
+  replaceMessage(world, flight, { ...request, entries })
+  const counts = { before: old.length, value: entries.length }
+  return { kind: 'MessageEdited', from, to, message, field: 'entries', ...counts, isTolerated }
+}
+
+function replaceMessage(world: SimulationEventContext, flight: InFlightMessage, message: Message): void {
+  world.network.replace(flight, { ...flight, message })
+  world.observer?.redirected()
+}

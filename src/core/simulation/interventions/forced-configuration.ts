@@ -1,0 +1,90 @@
+import { type LogIndex, logIndex, type ServerId, type Term, term } from '../../base/ids.ts'
+import { isKeyValueCommand, type KeyValueCommand } from '../../raft/model/commands.ts'
+import { entryAt, type Log, lastTerm, termAt } from '../../raft/model/log.ts'
+import type { SimulationEventContext } from '../cluster/event-context.ts'
+import type { Host } from '../cluster/host.ts'
+import type { InterventionNoEffectReason, MissingCommittedEntries } from '../model/facts.ts'
+
+/**
+ * Makes the survivors the whole configuration, as an operator would after losing a quorum for good. They
+ * continue from the most up-to-date log among them, whose server starts an election at once. Has no effect
+ * unless all of them are running.
+ */
+export function executeForcedConfiguration(
+  world: SimulationEventContext,
+  survivors: readonly ServerId[],
+): void {
+  const why = findUnavailableSurvivor(world, survivors)
+  if (why !== null) return world.fact({ kind: 'NothingToDo', why })
+  const hosts = world.hosts.filter(({ id }) => survivors.includes(id))
+  const voters = hosts.map(({ id }) => id)
+  const { source, lost } = previewForcedConfiguration(world, voters)
+  const newTerm = term(1 + Math.max(...hosts.map(({ server }) => server.currentTerm)))
+  world.fact({ kind: 'ConfigurationForced', server: source, voters, lost })
+  const host = world.hostOf(source) as Host
+  host.wasConfigurationForced = true
+  world.run(host, { kind: 'ForceConfiguration', voters, term: newTerm })
+  world.run(host, { kind: 'ElectionTimeout' })
+}
+
+function findUnavailableSurvivor(
+  world: SimulationEventContext,
+  survivors: readonly ServerId[],
+): InterventionNoEffectReason | null {
+  for (const server of survivors) {
+    const host = world.hostOf(server)
+    if (host === undefined) return { kind: 'NoSuchServer', server }
+    if (!host.up) return { kind: 'ServerDown', server }
+    if (host.paused) return { kind: 'ServerPaused', server }
+  }
+  return null
+}
+
+type CommitHistory = Pick<SimulationEventContext, 'hosts' | 'committed' | 'committedTerms' | 'acked'>
+
+/** What a forced reconfiguration would do. */
+export interface ForcedConfigurationPreview {
+  /** The survivor whose log the cluster continues from: the most up-to-date (§5.4.1), then the lowest ID. */
+  readonly source: ServerId
+  /** The committed entries that this log lacks, or `null` if it has them all. */
+  readonly lost: MissingCommittedEntries | null
+}
+
+/** Works out what forcing a configuration would lose. `survivors` must name at least one existing server. */
+export function previewForcedConfiguration(
+  world: CommitHistory,
+  survivors: readonly ServerId[],
+): ForcedConfigurationPreview {
+  const { id: source, log } = world.hosts
+    .filter(({ id }) => survivors.includes(id))
+    .map(({ server }) => server)
+    .reduce((best, other) =>
+      (lastTerm(other.log) - lastTerm(best.log) || other.log.length - best.log.length) > 0 ? other : best,
+    )
+  return { source, lost: findMissingCommittedEntries(world, log) }
+}
+
+function findMissingCommittedEntries(world: CommitHistory, log: Log): MissingCommittedEntries | null {
+  const { committed: last, acked } = world
+  // By Log Matching (§5.3), a log that has a committed entry also has all the earlier ones.
+  let kept = logIndex(Math.min(log.length, last))
+  while (kept > log.base && termAt(log, kept) !== committedTermAt(world, kept)) kept = logIndex(kept - 1)
+  if (kept === last) return null
+  const writes = [...acked]
+    .filter(([, index]) => index > kept)
+    .sort(([, a], [, b]) => a - b)
+    .map(([key, index]) => ({ index, key, command: findCommittedCommand(world, index) }))
+  return { first: logIndex(kept + 1), last, writes }
+}
+
+const committedTermAt = ({ committedTerms }: CommitHistory, index: LogIndex): Term | undefined =>
+  committedTerms.findLast((first) => first.index <= index)?.term
+
+function findCommittedCommand(world: CommitHistory, index: LogIndex): KeyValueCommand | null {
+  for (const { server } of world.hosts) {
+    if (index <= server.log.base || index > server.log.length) continue
+    const { term: entryTerm, command } = entryAt(server.log, index)
+    if (entryTerm === committedTermAt(world, index) && isKeyValueCommand(command)) return command
+  }
+  return null
+}

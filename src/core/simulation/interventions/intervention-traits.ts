@@ -1,0 +1,243 @@
+// What the rest of the app needs to know about each kind of intervention. The tables here are exhaustive, so a new
+// kind or field type does not compile until it has been classified.
+
+import { isServer, type ServerId, serverId } from '../../base/ids.ts'
+import { SAFETY_CRITICAL_RULES } from '../../raft/model/breakable-rules.ts'
+import type { Host } from '../cluster/host.ts'
+import {
+  INTERVENTION_SCHEMAS,
+  type Intervention,
+  type InterventionFieldTypes,
+  type SimulationConfig,
+} from '../model/script.ts'
+import type { Settings } from '../model/settings.ts'
+
+/** A harmful or notable change that an intervention can make. *Why?* searches the script by these. */
+export type InterventionEffect =
+  | 'crash'
+  | 'restart'
+  | 'pause'
+  /** A server loses log entries, its vote or its term. */
+  | 'dataLoss'
+  | 'linkCut'
+  /** The latency or loss rate of a link changes. */
+  | 'linkSettings'
+  | 'diskLatency'
+  | 'clockRate'
+  /** The heartbeat interval or the range of election timeouts changes. */
+  | 'timerSettings'
+  | 'voters'
+  /** A variable, a log, a timer or a message is overwritten. */
+  | 'edit'
+
+/** The traits of one kind of intervention. */
+export interface InterventionTraits {
+  readonly effects: readonly InterventionEffect[]
+  /**
+   * `fault` disturbs the cluster, as a crash, a partition or a membership change does. `harmless` repairs a fault,
+   * acts as a client, or only changes the timing of one message or timer.
+   */
+  readonly impact: 'fault' | 'harmless'
+  /** Whether Raft's guarantees survive it. With `depends`, the values and the state at that moment decide. */
+  readonly assumptions: 'kept' | 'broken' | 'depends'
+  /** Whether it gives a server a lasting property, which a later intervention may build on or undo. */
+  readonly isLasting: boolean
+  /** Its label on the timeline. When space is short, `major` ones come first and `command` ones last. */
+  readonly mark: 'major' | 'normal' | 'command'
+}
+
+const HARMLESS = { impact: 'harmless', assumptions: 'kept', isLasting: false, mark: 'normal' } as const
+const FAULT = { ...HARMLESS, impact: 'fault' } as const
+const LASTING_FAULT = { ...FAULT, isLasting: true } as const
+const STORAGE_FAULT = { ...FAULT, assumptions: 'broken', mark: 'major' } as const
+const EDIT = { ...FAULT, assumptions: 'depends', mark: 'major', effects: ['edit'] } as const
+
+/** The traits of every kind of intervention. */
+export const INTERVENTION_TRAITS: Readonly<Record<Intervention['kind'], InterventionTraits>> = {
+  Crash: { ...FAULT, effects: ['crash', 'dataLoss'] },
+  Restart: { ...HARMLESS, effects: ['restart'] },
+  RestartWithout: { ...STORAGE_FAULT, effects: ['restart', 'dataLoss'] },
+  RestartWithoutTail: { ...STORAGE_FAULT, effects: ['restart', 'dataLoss'] },
+  Pause: { ...FAULT, effects: ['pause'] },
+  Resume: { ...HARMLESS, effects: [] },
+  TimeOut: { ...HARMLESS, effects: [] },
+  Heartbeat: { ...HARMLESS, effects: [] },
+  Retry: { ...HARMLESS, effects: [] },
+  Transfer: { ...FAULT, effects: [] },
+  SetClock: { ...LASTING_FAULT, effects: ['clockRate'] },
+  SetDisk: { ...LASTING_FAULT, effects: ['diskLatency'] },
+  StallDisk: { ...FAULT, effects: [] },
+  // A new server's links are cut if it starts in a disconnected site.
+  ChangeMembers: { ...FAULT, effects: ['voters', 'linkCut'] },
+  AddLearner: { ...FAULT, effects: ['linkCut'] },
+  PromoteLearner: { ...FAULT, effects: ['voters'] },
+  ForceConfiguration: { ...HARMLESS, assumptions: 'broken', effects: ['voters'] },
+  Partition: { ...LASTING_FAULT, effects: ['linkCut'] },
+  Isolate: { ...LASTING_FAULT, effects: ['linkCut'] },
+  Cut: { ...LASTING_FAULT, effects: ['linkCut'] },
+  Mend: { ...HARMLESS, isLasting: true, effects: [] },
+  Heal: { ...HARMLESS, effects: [] },
+  Command: { ...HARMLESS, mark: 'command', effects: [] },
+  ClientTimeOut: { ...HARMLESS, effects: [] },
+  Drop: { ...HARMLESS, effects: [] },
+  Delay: { ...HARMLESS, effects: [] },
+  Expedite: { ...HARMLESS, effects: [] },
+  Duplicate: { ...HARMLESS, effects: [] },
+  Deliver: { ...HARMLESS, effects: [] },
+  Change: { ...FAULT, assumptions: 'depends', effects: ['linkSettings', 'diskLatency', 'timerSettings'] },
+  SetLink: { ...LASTING_FAULT, effects: ['linkSettings'] },
+  SetSites: { ...LASTING_FAULT, effects: ['linkSettings'] },
+  MoveServer: { ...LASTING_FAULT, effects: ['linkSettings', 'linkCut'] },
+  SetSiteLatency: { ...FAULT, effects: ['linkSettings'] },
+  CrashSite: { ...FAULT, effects: ['crash', 'dataLoss'] },
+  RestartSite: { ...HARMLESS, effects: ['restart'] },
+  DisconnectSite: { ...FAULT, effects: ['linkCut'] },
+  ReconnectSite: { ...HARMLESS, effects: [] },
+  PlaceClient: { ...HARMLESS, effects: ['linkCut'] },
+  SetVariable: EDIT,
+  SetLog: { ...EDIT, effects: ['edit', 'dataLoss', 'voters'] },
+  SetTimer: EDIT,
+  SetMessageField: EDIT,
+  SetMessageEntries: EDIT,
+}
+
+/** Whether an intervention of this kind can have the given effect. */
+export const canHaveEffect = ({ kind }: Intervention, effect: InterventionEffect): boolean =>
+  INTERVENTION_TRAITS[kind].effects.includes(effect)
+
+/** Whether an intervention disturbs the cluster, as a crash, a partition or a membership change does. */
+export const isFault = ({ kind }: Intervention): boolean => INTERVENTION_TRAITS[kind].impact === 'fault'
+
+/**
+ * Whether Raft's invariants may have failed because of an injected bug, unsafe membership setting, forced
+ * reconfiguration, storage fault or edit. Unsafe local reads do not count, because they change no state.
+ * Whether Raft tolerates an edit depends on the state in which it was made, so without `hosts` every edit counts.
+ */
+export function hasBrokenRaftAssumptions({
+  setup,
+  scriptDone,
+  hosts,
+}: {
+  readonly setup: SimulationConfig
+  readonly scriptDone: number
+  /** The hosts after `scriptDone` interventions. */
+  readonly hosts?: readonly Host[]
+}): boolean {
+  let { settings } = setup
+  if (hasUnsafeSetting(settings)) return true
+  for (const { act } of setup.script.slice(0, scriptDone)) {
+    const { assumptions } = INTERVENTION_TRAITS[act.kind]
+    if (assumptions === 'kept') continue
+    if (assumptions === 'broken') return true
+    if (!('settings' in act)) {
+      if (hosts === undefined || hasUnsafeEdit({ hosts })) return true
+      continue
+    }
+    settings = { ...settings, ...act.settings }
+    if (hasUnsafeSetting(settings)) return true
+  }
+  return false
+}
+
+/** Whether the run so far has had an edit that Raft does not tolerate. */
+export const hasUnsafeEdit = ({ hosts }: { readonly hosts: readonly Host[] }): boolean =>
+  hosts.some(({ unsafeEditCount }) => unsafeEditCount > 0)
+
+const hasUnsafeSetting = (settings: Settings): boolean =>
+  SAFETY_CRITICAL_RULES.some((rule) => settings[rule]) ||
+  settings.replyBeforeFsync ||
+  settings.membership === 'jump' ||
+  // Joint consensus is safe without this rule, because every election needs a majority of the old members.
+  (settings.membership === 'single' && !settings.changeAfterOwnEntry)
+
+/** Gives a server's new ID, or `null` if the server is removed. */
+type Rename = (id: ServerId) => ServerId | null
+
+/**
+ * Renames the servers that an intervention refers to. A removed server is left out of lists. Returns `null` if the
+ * intervention makes no sense without it.
+ */
+export function renameServers(act: Intervention, rename: Rename): Intervention | null {
+  const renamed: Record<string, unknown> = { ...act }
+  for (const [field, type] of Object.entries(INTERVENTION_SCHEMAS[act.kind][1])) {
+    const renameField = FIELD_RENAMERS[type]
+    if (renameField === null || renamed[field] === undefined) continue
+    renamed[field] = renameField(renamed[field] as never, rename)
+    if (renamed[field] === undefined) return null
+  }
+  const result = renamed as Intervention
+  if (result.kind === 'SetVariable') return renameInVariable(result, rename)
+  return result.kind === 'ChangeMembers' && result.add.length + result.remove.length === 0 ? null : result
+}
+
+/** Renames the follower that a variable belongs to, or the server that it holds. */
+function renameInVariable(
+  act: Extract<Intervention, { kind: 'SetVariable' }>,
+  rename: Rename,
+): Intervention | null {
+  const field = act.name === 'votedFor' ? 'value' : 'peer'
+  const id = act[field] ?? null
+  if (id === null) return act
+  const renamed = rename(serverId(id))
+  return renamed && { ...act, [field]: renamed }
+}
+
+const renameOne = (id: ServerId, rename: Rename) => rename(id) ?? undefined
+
+/** A list that was in ascending order stays so. */
+function renameAll(ids: readonly ServerId[], rename: Rename): ServerId[] {
+  const renamed = ids.flatMap((id) => rename(id) ?? [])
+  return ids.every((id, i) => id > (ids[i - 1] ?? 0)) ? renamed.sort((a, b) => a - b) : renamed
+}
+
+/**
+ * How to rename the servers in each type of field, or `null` if it has none. A result of `undefined` means that the
+ * field depends on a removed server.
+ */
+const FIELD_RENAMERS: {
+  readonly [Type in keyof InterventionFieldTypes]:
+    | ((value: InterventionFieldTypes[Type], rename: Rename) => InterventionFieldTypes[Type] | undefined)
+    | null
+} = {
+  server: renameOne,
+  anyServer: (id, rename) => id && renameOne(id, rename),
+  servers: renameAll,
+  survivors(ids, rename) {
+    const survivors = renameAll(ids, rename)
+    return survivors.length === 0 ? undefined : survivors
+  },
+  groups: (groups, rename) => groups.map((ids) => renameAll(ids, rename)).filter((ids) => ids.length > 0),
+  sites: (sites, rename) => sites.map((site) => ({ ...site, servers: renameAll(site.servers, rename) })),
+  clientPlace(place, rename) {
+    if (place?.kind !== 'server') return place
+    const server = renameOne(place.server, rename)
+    return server && { ...place, server }
+  },
+  message(name, rename) {
+    const [from, to] = [name.from, name.to]
+      .map(serverId)
+      .map((id) => (isServer(id) ? renameOne(id, rename) : id))
+    return from && to && { ...name, from, to }
+  },
+  client: null,
+  serial: null,
+  command: null,
+  time: null,
+  clockRate: null,
+  diskLatency: null,
+  storage: null,
+  entryCount: null,
+  stallDuration: null,
+  settings: null,
+  linkSettings: null,
+  site: null,
+  siteLatency: null,
+  siteLatencies: null,
+  variable: null,
+  variableValue: null,
+  index: null,
+  entries: null,
+  timeout: null,
+  messageField: null,
+  messageValue: null,
+}

@@ -1,0 +1,403 @@
+import { unreachable } from '../../base/assert.ts'
+import {
+  isServer,
+  logIndex,
+  MAX_MESSAGE_COPIES,
+  type Micros,
+  type NodeId,
+  type ServerId,
+} from '../../base/ids.ts'
+import {
+  copyLog,
+  lastIndex,
+  reportRemovedEntries,
+  sampleEntriesFrom,
+  sampleEntriesUpTo,
+} from '../../raft/model/log.ts'
+import { lastSnapshotIndex } from '../../raft/model/state-machine.ts'
+import {
+  issueClientCommand,
+  MANUAL_CLIENT_ID,
+  rescheduleClientWorkload,
+  retryOrAbandonClientOperation,
+  WORKLOAD_CLIENT_ID,
+} from '../cluster/clients.ts'
+import { stallHostDisk } from '../cluster/disk-events.ts'
+import type { SimulationEventContext } from '../cluster/event-context.ts'
+import {
+  crashHost,
+  eraseHostLogTail,
+  eraseHostStorage,
+  type Host,
+  scheduleNextHostEvent,
+  withClockRate,
+} from '../cluster/host.ts'
+import { type InFlightMessage, type Network, withMessageDuplicateCount } from '../cluster/network.ts'
+import type { InterventionNoEffectReason } from '../model/facts.ts'
+import { type Edit, type Intervention, listServersAddedBy, type MessageId } from '../model/script.ts'
+import type { Settings } from '../model/settings.ts'
+import { listSeparatingSites } from '../model/topology.ts'
+import { executeEdit } from './execute-edit.ts'
+import { executeForcedConfiguration } from './forced-configuration.ts'
+import { executeSiteIntervention } from './site-interventions.ts'
+
+/** Applies an intervention to the world. If it cannot have any effect, emits a NothingToDo fact instead. */
+export function executeIntervention(world: SimulationEventContext, intervention: Intervention): void {
+  switch (intervention.kind) {
+    case 'Crash':
+    case 'Restart':
+    case 'RestartWithout':
+    case 'RestartWithoutTail':
+    case 'StallDisk':
+    case 'Transfer':
+    case 'SetDisk':
+    case 'Pause':
+    case 'Resume':
+    case 'TimeOut':
+    case 'Heartbeat':
+    case 'Retry':
+    case 'SetClock': {
+      const host = world.hostOf(intervention.server)
+      if (host === undefined) reportNoEffect(world, { kind: 'NoSuchServer', server: intervention.server })
+      else executeOnServer(world, host, intervention)
+      return
+    }
+    case 'Partition':
+    case 'Isolate':
+    case 'Cut':
+    case 'Mend':
+    case 'Heal':
+      executeOnLinks(world, intervention)
+      return
+    case 'Drop':
+    case 'Delay':
+    case 'Expedite':
+    case 'Duplicate':
+    case 'Deliver':
+      executeOnMessage(world, intervention)
+      return
+    case 'Command':
+      if (intervention.server !== null && world.hostOf(intervention.server) === undefined)
+        reportNoEffect(world, { kind: 'NoSuchServer', server: intervention.server })
+      else issueClientCommand(world.client(MANUAL_CLIENT_ID), intervention, world.forClient())
+      return
+    case 'ChangeMembers':
+    case 'AddLearner':
+    case 'PromoteLearner':
+      for (const id of listServersAddedBy(intervention)) world.ensureServer(id)
+      if (intervention.kind === 'AddLearner')
+        (world.hostOf(intervention.server) as Host).server.wasAddedAsLearner = true
+      issueClientCommand(
+        world.client(MANUAL_CLIENT_ID),
+        { command: intervention, server: null },
+        world.forClient(),
+      )
+      return
+    case 'ForceConfiguration':
+      executeForcedConfiguration(world, intervention.survivors)
+      return
+    case 'ClientTimeOut': {
+      const client = world.client(intervention.client)
+      const operation = client.open.find((open) => open.serial === intervention.serial)
+      if (operation === undefined)
+        reportNoEffect(world, { kind: 'NoSuchCommand', client: intervention.client })
+      else retryOrAbandonClientOperation(client, operation, world.forClient())
+      return
+    }
+    case 'SetSites':
+    case 'MoveServer':
+    case 'SetSiteLatency':
+    case 'CrashSite':
+    case 'RestartSite':
+    case 'DisconnectSite':
+    case 'ReconnectSite':
+    case 'PlaceClient': {
+      const obstacle = executeSiteIntervention(world, intervention, (act) => executeIntervention(world, act))
+      if (obstacle !== null) reportNoEffect(world, obstacle)
+      return
+    }
+    case 'SetVariable':
+    case 'SetLog':
+    case 'SetTimer':
+    case 'SetMessageField':
+    case 'SetMessageEntries':
+      executeEdit(world, intervention)
+      return
+    case 'Change':
+      changeSettings(world, intervention.settings)
+      return
+    case 'SetLink':
+      world.network.setLink(intervention.from, intervention.to, intervention.settings)
+      world.fact({
+        kind: 'LinkChanged',
+        from: intervention.from,
+        to: intervention.to,
+        settings: intervention.settings,
+      })
+      return
+    default:
+      unreachable(intervention)
+  }
+}
+
+/** Updates the settings and notifies every server that is up, including paused ones. */
+function changeSettings(world: SimulationEventContext, settings: Partial<Settings>): void {
+  const was = world.settings
+  world.settings = { ...was, ...settings }
+  if (settings.clientRate !== undefined)
+    rescheduleClientWorkload(world.client(WORKLOAD_CLIENT_ID), world.forClient())
+  world.fact({ kind: 'SettingsChanged', settings })
+  for (const host of world.hosts) if (host.up) world.run(host, { kind: 'SettingsChanged', was })
+}
+
+type ServerIntervention = Exclude<
+  Extract<Intervention, { readonly server: ServerId }>,
+  { kind: 'Isolate' | 'Command' | 'MoveServer' | 'AddLearner' | 'PromoteLearner' } | Edit
+>
+
+function executeOnServer(world: SimulationEventContext, host: Host, intervention: ServerIntervention): void {
+  const { id: server } = host
+  const obstacle = findNoEffectReason(intervention, host)
+  if (obstacle !== null) return reportNoEffect(world, obstacle)
+  switch (intervention.kind) {
+    case 'Crash':
+      return crashServer(world, host)
+    case 'Restart':
+      return restartServer(world, host)
+    case 'RestartWithoutTail':
+      return restartWithoutTail(world, host, intervention.count)
+    case 'StallDisk':
+      return stallHostDisk(world, host, intervention.duration)
+    case 'RestartWithout':
+      return restartWithout(world, host, intervention.loses)
+    case 'Transfer':
+      return world.run(host, { kind: 'Transfer', to: intervention.to })
+    case 'SetDisk':
+      host.writing.latency = intervention.latency
+      return world.fact({ kind: 'DiskChanged', server, latency: intervention.latency })
+    case 'Pause':
+      host.paused = true
+      scheduleNextHostEvent(host, world.now)
+      return world.fact({ kind: 'ServerPaused', server })
+    case 'Resume':
+      return resume(world, host)
+    case 'TimeOut':
+      return world.run(host, { kind: 'ElectionTimeout' })
+    case 'Heartbeat':
+      return world.run(host, { kind: 'Heartbeat' })
+    case 'Retry':
+      return world.run(host, { kind: 'Retry', peer: intervention.peer })
+    case 'SetClock':
+      host.clock = withClockRate(host.clock, world.now, intervention.rate)
+      scheduleNextHostEvent(host, world.now)
+      return world.fact({ kind: 'ClockChanged', server, rate: intervention.rate })
+    default:
+      return unreachable(intervention)
+  }
+}
+
+/** Returns why the intervention cannot apply to the host, or `null` if it can. */
+function findNoEffectReason(intervention: ServerIntervention, host: Host): InterventionNoEffectReason | null {
+  const { id: server, up, paused } = host
+  if (
+    intervention.kind === 'SetClock' ||
+    intervention.kind === 'SetDisk' ||
+    intervention.kind === 'StallDisk' ||
+    intervention.kind === 'RestartWithout' ||
+    intervention.kind === 'RestartWithoutTail'
+  )
+    return null
+  if (intervention.kind === 'Restart') return up ? { kind: 'ServerUp', server } : null
+  if (!up) return { kind: 'ServerDown', server }
+  if (intervention.kind === 'Crash') return null
+  if (intervention.kind === 'Resume') return paused ? null : { kind: 'ServerNotPaused', server }
+  if (paused) return { kind: 'ServerPaused', server }
+  if (
+    (intervention.kind === 'Heartbeat' || intervention.kind === 'Transfer') &&
+    host.server.role !== 'leader'
+  )
+    return { kind: 'NotLeader', server }
+  if (intervention.kind === 'Retry') {
+    const waits = host.server.peers.some((peer) => peer.id === intervention.peer && peer.retryDue < Infinity)
+    if (!waits || host.server.role === 'follower')
+      return { kind: 'NothingUnanswered', server, peer: intervention.peer }
+  }
+  return null
+}
+
+/** Restarts a server after erasing some persistent state, which breaks Raft's assumption of stable storage. */
+function restartWithout(world: SimulationEventContext, host: Host, loses: 'vote' | 'disk'): void {
+  const { id: server } = host
+  if (host.up) crashServer(world, host, true)
+  const removed = loses === 'disk' ? sampleEntriesUpTo(host.disk.log, lastIndex(host.disk.log)) : []
+  eraseHostStorage(host, loses)
+  world.fact({ kind: 'StorageLost', server, what: loses, ...reportRemovedEntries(removed) })
+  restartServer(world, host)
+}
+
+/** Restarts a server without the last `count` entries on its disk, except those that its snapshot covers. */
+function restartWithoutTail(world: SimulationEventContext, host: Host, count: number): void {
+  const { id: server, disk } = host
+  const last = lastIndex(disk.log)
+  const first = logIndex(Math.max(last - count, lastSnapshotIndex(disk)) + 1)
+  if (first > last) return reportNoEffect(world, { kind: 'NoEntriesOnDisk', server })
+  if (host.up) crashServer(world, host, true)
+  const removed = sampleEntriesFrom(disk.log, first)
+  eraseHostLogTail(host, first)
+  world.fact({ kind: 'LogTailLost', server, first, last, removed })
+  restartServer(world, host)
+}
+
+function restartServer(world: SimulationEventContext, host: Host): void {
+  host.up = true
+  world.fact({ kind: 'ServerRestarted', server: host.id, lastIndex: lastIndex(host.disk.log) })
+  world.run(host, { kind: 'Restarted' })
+}
+
+function crashServer(world: SimulationEventContext, host: Host, diskFails = false): void {
+  const unsynced = host.writing.cache !== null
+  const willForget = world.settings.forgetVote || world.settings.forgetTerm
+  const diskIncomplete = diskFails || willForget || unsynced || host.writing.content !== null
+  const waiting = host.inbox
+  const logInMemory = copyLog(host.server.log)
+  const wasLeader = host.server.role === 'leader'
+  crashHost(host)
+  scheduleNextHostEvent(host, world.now)
+  const lastOnDisk = lastIndex(host.disk.log)
+  const unwritten = Math.max(0, lastIndex(logInMemory) - lastOnDisk)
+  world.fact({
+    kind: 'ServerCrashed',
+    server: host.id,
+    lastIndex: lastOnDisk,
+    unwritten,
+    ...(diskIncomplete && { diskIncomplete }),
+    ...(unsynced && { unsynced }),
+    ...reportRemovedEntries(sampleEntriesFrom(logInMemory, logIndex(lastOnDisk + 1))),
+    ...(wasLeader && { wasLeader }),
+  })
+  for (const flight of waiting) world.lose(flight, 'ServerCrashed')
+}
+
+/** Unpauses a server. It first handles its queued messages, in order, and then its expired timers. */
+function resume(world: SimulationEventContext, host: Host): void {
+  const waiting = host.inbox
+  host.inbox = []
+  host.paused = false
+  world.fact({ kind: 'ServerResumed', server: host.id, waiting: waiting.length })
+  for (const flight of waiting) world.network.redeliver(flight, world.now)
+  scheduleNextHostEvent(host, world.now)
+}
+
+type LinkIntervention = Extract<Intervention, { kind: 'Partition' | 'Isolate' | 'Cut' | 'Mend' | 'Heal' }>
+
+function executeOnLinks(world: SimulationEventContext, intervention: LinkIntervention): void {
+  const { network } = world
+  const isCutNow = (from: NodeId, to: NodeId) => network.isCut(from, to)
+  const setCuts = (isCut: (from: NodeId, to: NodeId) => boolean) => {
+    endSiteDisconnections(network, intervention)
+    network.setCuts(isCut, world.ids(), world.now)
+    world.observer?.redirected()
+  }
+  switch (intervention.kind) {
+    case 'Partition': {
+      setCuts((from, to) => groupOf(intervention.groups, from) !== groupOf(intervention.groups, to))
+      const rest = world.ids().filter((id) => groupOf(intervention.groups, id) === -1)
+      return world.fact({
+        kind: 'Partitioned',
+        groups: rest.length > 0 ? [...intervention.groups, rest] : intervention.groups,
+      })
+    }
+    case 'Isolate':
+      setCuts((from, to) => from === intervention.server || to === intervention.server || isCutNow(from, to))
+      return world.fact({ kind: 'Isolated', server: intervention.server })
+    case 'Cut':
+      setCuts((from, to) => (from === intervention.from && to === intervention.to) || isCutNow(from, to))
+      return world.fact({ kind: 'LinkCut', from: intervention.from, to: intervention.to })
+    case 'Mend':
+      setCuts((from, to) => (from !== intervention.from || to !== intervention.to) && isCutNow(from, to))
+      return world.fact({ kind: 'LinkMended', from: intervention.from, to: intervention.to })
+    case 'Heal':
+      setCuts(() => false)
+      return world.fact({ kind: 'Healed' })
+    default:
+      return unreachable(intervention)
+  }
+}
+
+/** A site counts as disconnected only while all of its links are cut, so restoring any of them ends that. */
+function endSiteDisconnections(network: Network, intervention: LinkIntervention): void {
+  const { topology } = network
+  if (topology.disconnected.length === 0 || intervention.kind === 'Cut' || intervention.kind === 'Isolate')
+    return
+  const ended =
+    intervention.kind === 'Mend'
+      ? listSeparatingSites(topology, intervention.from, intervention.to)
+      : topology.disconnected
+  network.topology = {
+    ...topology,
+    disconnected: topology.disconnected.filter((site) => !ended.includes(site)),
+  }
+}
+
+/** Returns the index of the server's group. Unlisted servers get -1 and so form one additional group. */
+const groupOf = (groups: readonly (readonly ServerId[])[], server: NodeId): number =>
+  groups.findIndex((group) => isServer(server) && group.includes(server))
+
+type MessageIntervention = Extract<
+  Intervention,
+  { kind: 'Drop' | 'Delay' | 'Expedite' | 'Duplicate' | 'Deliver' }
+>
+
+function executeOnMessage(world: SimulationEventContext, intervention: MessageIntervention): void {
+  const { network } = world
+  const flight = network.find(intervention.message)
+  if (flight === undefined) return reportNoEffect(world, noSuchMessage(intervention.message))
+  const { from, to, kind: message } = flight.message
+  switch (intervention.kind) {
+    case 'Drop':
+      network.remove(flight)
+      return world.lose(flight, 'Dropped')
+    case 'Delay':
+      network.delay(flight, intervention.by, world.now)
+      world.observer?.redirected()
+      return world.fact({ kind: 'MessageDelayed', from, to, message, by: intervention.by })
+    case 'Expedite': {
+      const by = Math.min(intervention.by, flight.arrivesAt - world.now) as Micros
+      network.delay(flight, -by as Micros, world.now)
+      world.observer?.redirected()
+      return world.fact({ kind: 'MessageHurried', from, to, message, by })
+    }
+    case 'Duplicate': {
+      if (flight.copies >= MAX_MESSAGE_COPIES)
+        return reportNoEffect(world, { kind: 'EnoughCopies', from, to, most: MAX_MESSAGE_COPIES })
+      const duplicate = network.duplicate(flight, world.settings, world.now, world.event)
+      for (const host of world.hosts)
+        host.inbox = host.inbox.map((other) => withMessageDuplicateCount(other, duplicate))
+      world.observer?.sent(duplicate)
+      return world.fact({ kind: 'MessageDuplicated', from, to, message, byHand: true })
+    }
+    case 'Deliver':
+      return deliverNow(world, flight)
+    default:
+      return unreachable(intervention)
+  }
+}
+
+function deliverNow(world: SimulationEventContext, flight: InFlightMessage): void {
+  const { from, to, kind: message } = flight.message
+  world.network.remove(flight)
+  world.fact({ kind: 'MessageHurried', from, to, message })
+  world.arrive({ ...flight, at: world.now, arrivesAt: world.now, lossPlace: 0, lost: null })
+  // If the recipient is paused, the message is now in its inbox and its record needs the new arrival time.
+  world.observer?.redirected()
+}
+
+const noSuchMessage = ({ from, to }: MessageId): InterventionNoEffectReason => ({
+  kind: 'NoSuchMessage',
+  from: from as NodeId,
+  to: to as NodeId,
+})
+
+function reportNoEffect(world: SimulationEventContext, why: InterventionNoEffectReason): void {
+  world.fact({ kind: 'NothingToDo', why })
+}

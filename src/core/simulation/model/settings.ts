@@ -1,0 +1,93 @@
+import { type Micros, micros, millis } from '../../base/ids.ts'
+import { BREAKABLE_RULES } from '../../raft/model/breakable-rules.ts'
+import { BASIC_RAFT_SETTINGS, type RaftSettings } from '../../raft/model/settings.ts'
+
+/** Network behavior for one direction of a link. Probabilities are in parts per million. */
+export interface NetworkLinkSettings {
+  readonly latencyMin: Micros
+  readonly latencyMax: Micros
+  readonly loss: number
+  readonly duplicate: number
+  /**
+   * The probability that a message is delayed so that later ones overtake it. At 0, only duplicates arrive
+   * out of order.
+   */
+  readonly reorder: number
+}
+
+interface ClientSettings {
+  /** Commands per second sent by the workload client. 0 disables it. */
+  readonly clientRate: number
+  /** How long a client waits for an answer before it tries another server. */
+  readonly clientTimeout: Micros
+  /** How long a client waits before retrying when no leader is known or the leader is busy. */
+  readonly clientBackoff: Micros
+  /** How long a client keeps retrying a command before giving up. */
+  readonly clientPatience: Micros
+}
+
+interface DiskSettings {
+  /** How long a disk write takes to become durable. 0 is instantaneous. `SetDisk` overrides it per server. */
+  readonly diskLatency: Micros
+  /**
+   * Unsafe: servers treat log entries as durable once they are in the page cache, which a crash erases
+   * (violates Figure 2). Terms, votes and snapshots are still synced, together with the log.
+   */
+  readonly replyBeforeFsync: boolean
+  /** With `replyBeforeFsync`, how long after its oldest unsynced change the page cache is flushed. */
+  readonly flushDelay: Micros
+}
+
+/** All protocol, network, client and disk settings of a cluster. Any of them can change during a run. */
+export interface Settings extends RaftSettings, NetworkLinkSettings, ClientSettings, DiskSettings {}
+
+/**
+ * Settings for basic Raft (§5) on a reliable network. Shared URLs and files omit values equal to these, so
+ * they must never change.
+ */
+export const BASIC_CLUSTER_SETTINGS: Settings = {
+  ...BASIC_RAFT_SETTINGS,
+  latencyMin: millis(10),
+  latencyMax: millis(20),
+  loss: 0,
+  duplicate: 0,
+  reorder: 0,
+  clientRate: 0,
+  clientTimeout: millis(250),
+  clientBackoff: millis(60),
+  clientPatience: millis(10_000),
+  diskLatency: micros(0),
+  replyBeforeFsync: false,
+  flushDelay: millis(1000),
+}
+
+/** The settings that built-in scenarios and searches start from: basic Raft plus the leader's no-op entry (§8). */
+export const DEFAULT_SETTINGS: Settings = { ...BASIC_CLUSTER_SETTINGS, noOp: true }
+
+/**
+ * The settings that go beyond basic Raft (§5), including the bug flags. To keep old links valid, the state
+ * hash omits them while they have their default values.
+ */
+export const RAFT_EXTENSION_SETTING_KEYS: readonly (keyof Settings)[] = [
+  'noOp',
+  'preVote',
+  'checkQuorum',
+  'snapshotAt',
+  'snapshotChunk',
+  'membership',
+  'changeAfterOwnEntry',
+  'catchUp',
+  'sessions',
+  'mostSessions',
+  'reads',
+  'followerReads',
+  'batchDelay',
+  'pipeline',
+  'parallelWrite',
+  'diskLatency',
+  'heartbeatsBypassDisk',
+  'replyBeforeFsync',
+  'flushDelay',
+  'retainedEntries',
+  ...BREAKABLE_RULES,
+]
