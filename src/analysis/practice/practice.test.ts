@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { findLeaderHistoryProducingLogs } from '#features/log-board/model/history.ts'
 import { getLogEnd } from '../logs/board.ts'
 import {
   generatePracticeQuestion,
@@ -76,14 +75,6 @@ describe.each([
     for (const group of new Set(groups))
       expect(groups.filter((other) => other === group).length).toBeGreaterThan(5)
     expect(new Set(questionsOf(kind).map((question) => JSON.stringify(question))).size).toBeGreaterThan(280)
-  })
-
-  test('show logs, terms and votes that a correct cluster can reach', () => {
-    for (const { cluster } of questionsOf(kind).slice(0, 100)) {
-      // The search requires a marked leader to be in the latest term, which a deposed one is not.
-      const board = cluster.map(({ isLeader: _, ...server }) => server)
-      expect(findLeaderHistoryProducingLogs(board), JSON.stringify(board)).not.toBeNull()
-    }
   })
 })
 

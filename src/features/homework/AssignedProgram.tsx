@@ -4,10 +4,7 @@ import { navigate } from '#services/routing/navigation.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
-import { STARTER_PROGRAM } from '../build/model/stages/programs.ts'
-import type { LabOptions } from '../build/state/lab-session.ts'
-import { LabPage } from '../build/views/LabPage.tsx'
-import { useLab, useLabState } from '../build/views/lab-context.ts'
+import { type LabOptions, LabPage, STARTER_PROGRAM, useLab, useLabState } from '../build/views/index.ts'
 import type { SubmittedProgram } from './data/program.ts'
 
 interface Props extends Omit<LabOptions, 'initialSource'> {

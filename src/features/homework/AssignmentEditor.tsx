@@ -13,7 +13,7 @@ import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
-import { LAB_STAGES } from '../build/model/stages/stages.ts'
+import { LAB_STAGES } from '../build/index.ts'
 import {
   type AssignmentDefinition,
   encodeAssignmentLink,

@@ -2,9 +2,13 @@ import { activeCatalog } from '#core/i18n/translate.ts'
 import { saveHomeworkAnswer } from '#services/persistence/homework-answer.ts'
 import { safeSessionStorage } from '#services/persistence/tab-state.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
-import { MAX_PROGRAM_LENGTH } from '../build/model/sandbox/program-error.ts'
-import type { LabVerdict } from '../build/model/stages/check-program.ts'
-import { loadProgram, replaceProgram, saveProgramStage } from '../build/state/saved-programs.ts'
+import {
+  type LabVerdict,
+  loadProgram,
+  MAX_PROGRAM_LENGTH,
+  replaceProgram,
+  saveProgramStage,
+} from '../build/index.ts'
 import {
   type Assignment,
   type AssignmentDefinition,

@@ -19,7 +19,7 @@ import { countTourSteps } from '#services/tour/tour.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
-import { createExperimentPart } from '../experiments/model/experiment-source.ts'
+import { createExperimentPart } from '../experiments/index.ts'
 
 interface Props {
   readonly lectureId: string

@@ -13,9 +13,20 @@ import { parseSync, Visitor } from 'rolldown/utils'
  */
 
 const LAYERS = 'core analysis content engine services ui features app cli tooling'.split(' ')
+const DETERMINISTIC_LAYERS = ['core', 'analysis', 'content']
 const TEST_CODE = /\.test\.|\/testing\//
 const WORKER_CODE = /worker(\/|\.ts$)/
 const FEATURE = /^features\/[^/]+/
+const FEATURE_MODEL = /^features\/[^/]+\/model\//
+/**
+ * The only imports between features: the entry files that each may use.
+ * @type {Readonly<Record<string, string[]>>}
+ */
+const FEATURE_DEPENDENCIES = {
+  'features/build': ['features/trace/model/index.ts'],
+  'features/homework': ['features/build/index.ts', 'features/build/views/index.ts'],
+  'features/lecture': ['features/experiments/index.ts'],
+}
 
 const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
   .map((path) => path.replaceAll('\\', '/'))
@@ -27,7 +38,8 @@ const imports = importsWithTests.filter(({ from }) => !TEST_CODE.test(from))
 for (const edge of importsWithTests) checkLayers(edge)
 for (const edge of imports) {
   const [source, target] = [edge.from, edge.to].map((path) => FEATURE.exec(path)?.[0])
-  if (source && target && source !== target) report('Import between features', [edge])
+  if (source && target && source !== target && !FEATURE_DEPENDENCIES[source]?.includes(edge.to))
+    report('Import between features', [edge])
   if (TEST_CODE.test(edge.to) && !edge.from.startsWith('tooling/')) report('Import of test code', [edge])
 }
 checkWorkers()
@@ -40,15 +52,25 @@ checkCycles()
 function checkLayers(edge) {
   const [source = '', target = ''] = [edge.from, edge.to].map((path) => path.split('/')[0])
   if (!LAYERS.includes(target)) return
-  const contentRank = LAYERS.indexOf('content')
-  const ownRank = source === 'cli' ? contentRank : LAYERS.indexOf(source)
-  // Any test may use the built-in scenarios and the narration.
-  const highestRank = TEST_CODE.test(edge.from) ? Math.max(ownRank, contentRank) : ownRank
-  const isTestTool = /\.test\./.test(edge.from) && edge.to.startsWith('tooling/testing/')
-  if (source !== target && LAYERS.indexOf(target) > highestRank && !isTestTool)
-    report('Import from a later layer', [edge])
+  if (!isAllowedLayer(edge)) report('Import from a later layer', [edge])
   if (source !== target && !edge.isSubpath) report(`Relative import instead of #${target}/…`, [edge])
   if (source === target && edge.isSubpath) report('Subpath import within a layer', [edge])
+}
+
+/**
+ * Whether an import respects the order of the layers.
+ * @param {Import} edge
+ */
+function isAllowedLayer({ from, to }) {
+  const [source = '', target = ''] = [from, to].map((path) => path.split('/')[0])
+  const isDeterministic = DETERMINISTIC_LAYERS.includes(target)
+  // Any test may use the built-in scenarios and the narration.
+  if (TEST_CODE.test(from) && isDeterministic) return true
+  if (/\.test\./.test(from) && to.startsWith('tooling/testing/')) return true
+  const isHeadless = isDeterministic || FEATURE_MODEL.test(to)
+  if (FEATURE_MODEL.test(from)) return isHeadless
+  if (source === 'cli') return isHeadless || target === 'cli'
+  return LAYERS.indexOf(target) <= LAYERS.indexOf(source)
 }
 
 /**

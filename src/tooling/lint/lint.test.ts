@@ -41,6 +41,7 @@ describe('Biome', () => {
       'core/destructured.ts': 'export const { random } = Math',
       'core/global.ts': 'globalThis.Math.random()',
       'analysis/clock.ts': 'Date.now()',
+      'features/a/model/clock.ts': 'Date.now()',
       'content/inexact.ts': 'Math.log(2)',
     }
     const allowed = { 'core/exact.ts': 'Math.floor(1.5)', 'ui/clock.ts': 'Math.sin(Date.now())' }
@@ -74,6 +75,11 @@ describe('the import graph check', () => {
     ['Relative import instead of #core/…', { 'ui/x.ts': "import '../core/y.ts'" }],
     ['Subpath import within a layer', { 'ui/x.ts': "import '#ui/y.ts'" }],
     ['Import between features', { 'features/a/deep/x.tsx': typeImport('../../b/y.ts') }],
+    ['Import between features', { 'features/homework/x.ts': "import '../build/state/y.ts'" }],
+    ['Import between features', { 'features/a/x.ts': "import '../build/index.ts'" }],
+    ['Import from a later layer', { 'features/a/model/x.ts': "import '#engine/y.ts'" }],
+    ['Import from a later layer', { 'features/a/model/x.ts': "import '../y.ts'" }],
+    ['Import from a later layer', { 'ui/x.ts': "import '#features/a/model/y.ts'" }],
     ['Import of test code', { 'core/x.ts': "import './testing/y.ts'" }],
     ['Cycle (ui/x.ts, ui/y.ts)', { 'ui/x.ts': "import './y.ts'", 'ui/y.ts': typeImport('./x.ts') }],
     ['Cycle (ui/a, ui/*)', { 'ui/a/x.ts': "import '../y.css'", 'ui/z.ts': "import('./a/w.ts')" }],
@@ -93,10 +99,12 @@ describe('the import graph check', () => {
     expect(check(files)).toMatchObject({ status: 1, stderr: expect.stringContaining(problem) })
   })
 
-  test('accepts imports within a feature, test support in tests, and lazy loading outside workers', () => {
+  test('accepts imports within a feature, listed entry files, models in the CLI, test support in tests, and lazy loading outside workers', () => {
     const files = {
       'features/a/x.ts': "import './deep/y.ts'; import('#ui/z.ts')",
       'features/a/x.test.ts': "import './testing/y.ts'",
+      'features/homework/x.ts': "import '../build/index.ts'",
+      'cli/x.ts': "import '#features/a/model/y.ts'",
       'core/x.test.ts': "import '#content/y.ts'",
     }
     expect(check(files)).toMatchObject({ status: 0, stderr: '' })

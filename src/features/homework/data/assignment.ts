@@ -18,7 +18,7 @@ import { crc32, decodeUrlFragment, encodeUrlFragment } from '#core/scenario/enco
 import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { findLesson } from '#services/lessons/lesson-parts.ts'
-import { LAB_STAGES } from '../../build/model/stages/stages.ts'
+import { LAB_STAGES } from '../../build/index.ts'
 
 /** The maximum length of an assignment's title or a student's name, in UTF-16 code units. */
 export const MAX_NAME_LENGTH = 80

@@ -1,8 +1,7 @@
 // Build Raft as an item of an assignment. Its stages are cumulative, and each is worth one point.
 
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
-import type { LabVerdict } from '../../build/model/stages/check-program.ts'
-import { checkProgramInWorker } from '../../build/state/lab-workers.ts'
+import { checkProgramInWorker, type LabVerdict } from '../../build/index.ts'
 import { type Assignment, stageCodec } from './assignment.ts'
 
 /** A student's code. */

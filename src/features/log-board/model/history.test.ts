@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { generatePracticeQuestion, PRACTICE_KINDS } from '#analysis/practice/practice.ts'
 import { findLeaderHistoryProducingLogs } from './history.ts'
 import { logBoardFromStrings } from './testing/boards.ts'
 
@@ -29,4 +30,12 @@ test('current terms can make a board unreachable', () => {
   // S1 or S2 voted for S3 with an empty log, so it must have received its entry in a later term.
   expect(isReachable(['1', '1', '2'], [2, 2, 2])).toBe(false)
   expect(isReachable(['1', '1', '2'], [3, 3, 2])).toBe(true)
+})
+
+test.each(PRACTICE_KINDS)('%s practice questions show a state that a correct cluster can reach', (kind) => {
+  for (let seed = 0; seed < 100; seed++) {
+    // The search requires a marked leader to be in the latest term, which a deposed one is not.
+    const board = generatePracticeQuestion(kind, seed).cluster.map(({ isLeader: _, ...server }) => server)
+    expect(findLeaderHistoryProducingLogs(board), JSON.stringify(board)).not.toBeNull()
+  }
 })

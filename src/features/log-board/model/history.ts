@@ -1,5 +1,4 @@
 import {
-  commonPrefixLength,
   findLogBoardLeader,
   isLogEndUpToDate,
   type LogBoardState,

@@ -1,6 +1,6 @@
 import type { CausalEvent } from '#analysis/causes/causal-events.ts'
-import type { TraceEvent } from '../model/event.ts'
-import { isReplyMessage } from '../model/parsed-line.ts'
+import type { TraceEvent } from '../model/events/event.ts'
+import { isReplyMessage } from '../model/events/parsed-line.ts'
 import { deriveReplayFacts } from '../model/replay/facts.ts'
 import type { TraceReplay } from '../model/replay/replay.ts'
 

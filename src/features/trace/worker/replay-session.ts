@@ -27,7 +27,7 @@ import {
 } from '#engine/protocol/protocol.ts'
 import { getTermsOfLastLogEntries } from '#engine/worker/frame.ts'
 import { RunRecordsBatcher } from '#engine/worker/record-sync.ts'
-import type { TraceServerState } from '../model/event.ts'
+import type { TraceServerState } from '../model/events/event.ts'
 import { locateTraceLine } from '../model/parsing/parser.ts'
 import { deriveReplayFacts } from '../model/replay/facts.ts'
 import { nodeIndexToServerId, type TraceReplay } from '../model/replay/replay.ts'

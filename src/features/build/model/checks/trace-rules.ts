@@ -1,11 +1,15 @@
 // Applies the trace checker to a run of a learner's program, and follows a finding back to a line of that program.
 
-import { checkTrace } from '../../../trace/model/checks/checker.ts'
-import type { TraceFinding, TraceRuleId } from '../../../trace/model/checks/finding.ts'
-import { TRACE_RULES } from '../../../trace/model/checks/rules/rules.ts'
-import { DEFAULT_TRACE_CONVENTIONS } from '../../../trace/model/normalize/conventions.ts'
-import { type ParsedTrace, TraceParser } from '../../../trace/model/parsing/parser.ts'
-import type { TraceOutputLine } from '../../../trace/model/writing/trace-writer.ts'
+import {
+  checkTrace,
+  DEFAULT_TRACE_CONVENTIONS,
+  type ParsedTrace,
+  TRACE_RULES,
+  type TraceFinding,
+  type TraceOutputLine,
+  TraceParser,
+  type TraceRuleId,
+} from '../../../trace/model/index.ts'
 import type { HandlerStep } from '../cluster/program-cluster.ts'
 import type { LineEffect } from '../sandbox/handler-call.ts'
 import { LAB_STAGE } from './stage.ts'

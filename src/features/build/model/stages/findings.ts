@@ -1,7 +1,7 @@
 import { formatNodeName, serverId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { describeTraceFinding } from '../../../trace/model/text/report.ts'
+import { describeTraceFinding } from '../../../trace/model/index.ts'
 import { HANDLER_RULES, type HandlerFinding } from '../checks/handler-rules.ts'
 import type { LabFailure, LabStall } from '../lab-run.ts'
 import { describeProgramFault } from './faults.ts'

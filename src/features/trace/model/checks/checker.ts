@@ -1,4 +1,4 @@
-import type { TraceRun } from '../event.ts'
+import type { TraceRun } from '../events/event.ts'
 import { TraceHistory } from '../history/history.ts'
 import type { TraceStep } from '../history/step.ts'
 import type { RunProgress, StallSymptom } from '../progress/progress.ts'

@@ -1,5 +1,10 @@
 import { t } from '#core/i18n/translate.ts'
-import type { LineParseResult, RecordedEntryId, TraceLineReader, TraceMessage } from '../parsed-line.ts'
+import type {
+  LineParseResult,
+  RecordedEntryId,
+  TraceLineReader,
+  TraceMessage,
+} from '../events/parsed-line.ts'
 import { isNonArrayObject, JsonFieldReader } from './fields.ts'
 import { LogReconstructor } from './log-reconstructor.ts'
 

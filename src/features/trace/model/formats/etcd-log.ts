@@ -5,7 +5,7 @@ import type {
   RecordedServerState,
   TraceEventKind,
   TraceLineReader,
-} from '../parsed-line.ts'
+} from '../events/parsed-line.ts'
 import { convertEtcdMessage } from './etcd-messages.ts'
 import { coerceToString } from './fields.ts'
 

@@ -1,4 +1,4 @@
-import type { RecordedLogEntry, TraceMessage } from '../parsed-line.ts'
+import type { RecordedLogEntry, TraceMessage } from '../events/parsed-line.ts'
 
 /** The fields of an etcd/raft message that appear in its logs and traces. */
 interface EtcdMessage {

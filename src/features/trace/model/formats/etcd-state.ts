@@ -1,5 +1,5 @@
 import { t } from '#core/i18n/translate.ts'
-import type { LineParseResult, TraceEventKind, TraceLineReader } from '../parsed-line.ts'
+import type { LineParseResult, TraceEventKind, TraceLineReader } from '../events/parsed-line.ts'
 import { convertEtcdMessage } from './etcd-messages.ts'
 import { JsonFieldReader } from './fields.ts'
 import { LogReconstructor } from './log-reconstructor.ts'

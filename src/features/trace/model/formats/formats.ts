@@ -1,4 +1,4 @@
-import type { TraceLineReader } from '../parsed-line.ts'
+import type { TraceLineReader } from '../events/parsed-line.ts'
 import { CcfTraceReader } from './ccf.ts'
 import { EtcdLogReader } from './etcd-log.ts'
 import { EtcdStateTraceReader } from './etcd-state.ts'

@@ -1,4 +1,4 @@
-import type { RecordedLog, RecordedLogEntry } from '../parsed-line.ts'
+import type { RecordedLog, RecordedLogEntry } from '../events/parsed-line.ts'
 
 /** What a trace line without log entries reports about a server. */
 interface LogSummary {

@@ -1,5 +1,5 @@
 import { t } from '#core/i18n/translate.ts'
-import { MAX_TRACE_SERVERS } from '../event.ts'
+import { MAX_TRACE_SERVERS } from '../events/event.ts'
 import type {
   LineParseResult,
   ParsedTraceLine,
@@ -11,7 +11,7 @@ import type {
   RecordedServerState,
   TraceEventKind,
   TraceLineReader,
-} from '../parsed-line.ts'
+} from '../events/parsed-line.ts'
 import { coerceToNumber, coerceToString, isNonArrayObject, JsonFieldReader } from './fields.ts'
 
 const EVENT_KINDS = new Map<string, TraceEventKind>([

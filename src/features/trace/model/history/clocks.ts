@@ -1,9 +1,9 @@
 // Servers stamp their lines with their own clocks, and may write them to separate files. This file works out how
 // far the order of lines and their timestamps can be trusted between servers.
 
-import type { TraceEvent, TraceRun } from '../event.ts'
+import type { TraceEvent, TraceRun } from '../events/event.ts'
+import { isLeaderRequest } from '../events/parsed-line.ts'
 import type { SendReceivePairing } from '../order/message-pairing.ts'
-import { isLeaderRequest } from '../parsed-line.ts'
 import type { TraceStep } from './step.ts'
 import type { TermRecords } from './terms.ts'
 

@@ -1,7 +1,7 @@
 // A server is bound by what it has told others, even if its lines do not show its state or it restarts.
 // This file carries those commitments from each of a server's steps to the next.
 
-import { isLeaderRequest, type RecordedEntryId } from '../parsed-line.ts'
+import { isLeaderRequest, type RecordedEntryId } from '../events/parsed-line.ts'
 import { listNamedEntries, outcomeOf } from './logs.ts'
 import type { TraceStep } from './step.ts'
 

@@ -1,8 +1,8 @@
 // Finds where a trace may have lost lines, so that rules do not blame a program for what the trace leaves out.
 
-import type { TraceEvent } from '../event.ts'
+import type { TraceEvent } from '../events/event.ts'
+import type { TraceMessage } from '../events/parsed-line.ts'
 import type { SendReceivePairing } from '../order/message-pairing.ts'
-import type { TraceMessage } from '../parsed-line.ts'
 
 /** This many messages that were received but never sent show that lines are lost throughout the run. */
 const MIN_PROOFS_OF_LOSS = 3

@@ -1,5 +1,5 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import type { TraceEvent, TraceRun } from '../event.ts'
+import type { TraceEvent, TraceRun } from '../events/event.ts'
 import { computeCausalOrder } from '../order/causal-order.ts'
 import { pairSendsWithReceives, type SendReceivePairing } from '../order/message-pairing.ts'
 import { ServerClocks } from './clocks.ts'

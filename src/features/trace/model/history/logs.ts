@@ -1,7 +1,7 @@
 // Queries on logs and messages in which some entries are compacted or have an unknown term, written as 0.
 
 import type { Log, LogEntry } from '#core/raft/model/log.ts'
-import type { RecordedEntryId, TraceMessage } from '../parsed-line.ts'
+import type { RecordedEntryId, TraceMessage } from '../events/parsed-line.ts'
 
 /** Returns the entry at `index`, or `undefined` if it is compacted or absent. */
 const findEntry = (log: Log, index: number): LogEntry | undefined =>

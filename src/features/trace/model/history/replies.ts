@@ -1,7 +1,7 @@
 // Links each request that a server receives with the reply that it sends, which may be on a later line.
 
 import { group } from 'd3'
-import { isReplyMessage, type TraceMessage } from '../parsed-line.ts'
+import { isReplyMessage, type TraceMessage } from '../events/parsed-line.ts'
 import type { TraceStep } from './step.ts'
 
 /** Older unanswered requests are forgotten. This keeps checking linear. */

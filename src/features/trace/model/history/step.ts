@@ -1,5 +1,5 @@
-import { type TraceEvent, type TraceServerState, UNKNOWN_SERVER_STATE } from '../event.ts'
-import { isLeaderRequest, type RecordedEntryId, type TraceMessage } from '../parsed-line.ts'
+import { type TraceEvent, type TraceServerState, UNKNOWN_SERVER_STATE } from '../events/event.ts'
+import { isLeaderRequest, type RecordedEntryId, type TraceMessage } from '../events/parsed-line.ts'
 import { countCommonEntries, lastCoveredIndex, outcomeOf } from './logs.ts'
 
 /** How many earlier requests can explain a change in a format that logs state only after a batch of messages. */

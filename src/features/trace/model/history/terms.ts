@@ -2,7 +2,7 @@
 // had matched it. Rules that compare servers look their evidence up here.
 
 import type { Log } from '#core/raft/model/log.ts'
-import { isLeaderRequest, isReplyMessage, type TraceMessage } from '../parsed-line.ts'
+import { isLeaderRequest, isReplyMessage, type TraceMessage } from '../events/parsed-line.ts'
 import type { ProgramHabits } from './habits.ts'
 import { lastEntryOf } from './logs.ts'
 import type { TraceStep } from './step.ts'

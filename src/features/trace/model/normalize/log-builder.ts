@@ -7,7 +7,7 @@ import {
   type Log,
   type LogEntry,
 } from '#core/raft/model/log.ts'
-import type { RecordedEntryId, RecordedLogEntry } from '../parsed-line.ts'
+import type { RecordedEntryId, RecordedLogEntry } from '../events/parsed-line.ts'
 
 /** Builds simulator logs from trace lines. Logs share their entries, so a long trace uses little memory. */
 export class TraceLogBuilder {

@@ -3,8 +3,13 @@
 
 import { logIndex } from '#core/base/ids.ts'
 import type { Log } from '#core/raft/model/log.ts'
-import type { TraceServerState } from '../event.ts'
-import type { NumberedTraceLine, RecordedEntryId, RecordedLog, RecordedLogEntry } from '../parsed-line.ts'
+import type { TraceServerState } from '../events/event.ts'
+import type {
+  NumberedTraceLine,
+  RecordedEntryId,
+  RecordedLog,
+  RecordedLogEntry,
+} from '../events/parsed-line.ts'
 import type { TraceConventions } from './conventions.ts'
 import { TraceLogBuilder } from './log-builder.ts'
 import { findFirstItemIndex, normalizeSnapshot } from './numbering.ts'

@@ -1,7 +1,7 @@
 // When no name in a message is recognized as a field that Raft needs, the values can still point to the right one.
 // That is too weak a guess to check rules by, so it is only offered to the user.
 
-import type { RawFieldValue, RawTraceMessage } from '../parsed-line.ts'
+import type { RawFieldValue, RawTraceMessage } from '../events/parsed-line.ts'
 import type { TraceConventions } from './conventions.ts'
 
 /** A field that some type of message lacks, and the unrecognized fields that could stand for it. */

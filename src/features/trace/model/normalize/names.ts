@@ -2,8 +2,13 @@
 
 import { group } from 'd3'
 import type { Role } from '#core/raft/model/server.ts'
+import type {
+  NumberedTraceLine,
+  RawFieldValue,
+  RawTraceMessage,
+  TraceMessage,
+} from '../events/parsed-line.ts'
 import { normalizeName } from '../formats/fields.ts'
-import type { NumberedTraceLine, RawFieldValue, RawTraceMessage, TraceMessage } from '../parsed-line.ts'
 import type { TraceConventions, TraceMapping } from './conventions.ts'
 import { hasTypeOf, type MessageExample, type MissingField, suggestFields } from './missing-fields.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { checkTrace } from '../checks/checker.ts'
-import { NO_VOTE, UNKNOWN_SERVER_STATE } from '../event.ts'
+import { NO_VOTE, UNKNOWN_SERVER_STATE } from '../events/event.ts'
 import { parseTraceLines } from '../testing/helpers.ts'
 import { parseTraceMapping, type TRACE_CONVENTION_CHOICES, type TraceMapping } from './conventions.ts'
 

@@ -7,13 +7,13 @@ import {
   type TraceRun,
   type TraceServerState,
   UNKNOWN_SERVER_STATE,
-} from '../event.ts'
+} from '../events/event.ts'
 import {
   isLeaderRequest,
   type NumberedTraceLine,
   type RawTraceMessage,
   type TraceMessage,
-} from '../parsed-line.ts'
+} from '../events/parsed-line.ts'
 import { DEFAULT_TRACE_CONVENTIONS, type TraceConventions, type TraceMapping } from './conventions.ts'
 import type { TraceLogBuilder } from './log-builder.ts'
 import { LogConverter } from './log-converter.ts'

@@ -2,7 +2,7 @@
 // vote over the whole trace, so that a few odd or buggy lines do not shift all the others.
 
 import { greatest } from 'd3'
-import type { NumberedTraceLine, RecordedEntryId, RecordedLog } from '../parsed-line.ts'
+import type { NumberedTraceLine, RecordedEntryId, RecordedLog } from '../events/parsed-line.ts'
 import {
   DEFAULT_TRACE_CONVENTIONS,
   TRACE_CONVENTION_CHOICES,

@@ -1,6 +1,6 @@
 // Converts the terms and indexes in a program's messages and entries to the paper's numbering.
 
-import type { RecordedEntryId, RecordedLogEntry, TraceMessage } from '../parsed-line.ts'
+import type { RecordedEntryId, RecordedLogEntry, TraceMessage } from '../events/parsed-line.ts'
 import type { TraceConventions } from './conventions.ts'
 
 /** Returns 0 for a term that is unknown or older than any leader. */

@@ -1,5 +1,5 @@
 import { group, min } from 'd3'
-import type { NumberedTraceLine } from '../parsed-line.ts'
+import type { NumberedTraceLine } from '../events/parsed-line.ts'
 import type { TraceConventions } from './conventions.ts'
 
 /** A server's lines from one start with empty state up to the next. Positions count lines in merged order. */

@@ -1,4 +1,4 @@
-import type { TraceEvent } from '../event.ts'
+import type { TraceEvent } from '../events/event.ts'
 import type { SendReceivePairing } from './message-pairing.ts'
 
 /**

@@ -1,5 +1,5 @@
-import type { TraceEvent } from '../event.ts'
-import type { TraceMessage } from '../parsed-line.ts'
+import type { TraceEvent } from '../events/event.ts'
+import type { TraceMessage } from '../events/parsed-line.ts'
 
 /** Maps each receive event of a run to its send event. All numbers are indexes into the run's events. */
 export interface SendReceivePairing {

@@ -1,9 +1,5 @@
 import { t } from '#core/i18n/translate.ts'
-import { MAX_TRACE_SERVERS } from '../event.ts'
-import { isNonArrayObject } from '../formats/fields.ts'
-import { TRACE_FORMATS } from '../formats/formats.ts'
-import type { TraceMapping } from '../normalize/conventions.ts'
-import { type NormalizedTrace, normalizeTrace } from '../normalize/normalize.ts'
+import { MAX_TRACE_SERVERS } from '../events/event.ts'
 import type {
   LineParseResult,
   NumberedTraceLine,
@@ -11,7 +7,11 @@ import type {
   RawTraceMessage,
   TraceLineReader,
   TraceMessage,
-} from '../parsed-line.ts'
+} from '../events/parsed-line.ts'
+import { isNonArrayObject } from '../formats/fields.ts'
+import { TRACE_FORMATS } from '../formats/formats.ts'
+import type { TraceMapping } from '../normalize/conventions.ts'
+import { type NormalizedTrace, normalizeTrace } from '../normalize/normalize.ts'
 
 /** A normalized trace, read from one file or from several merged ones. */
 export interface ParsedTrace extends NormalizedTrace {

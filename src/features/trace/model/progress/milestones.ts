@@ -1,9 +1,9 @@
 // Finds the last moments at which a run showed signs of life: a leader reached a majority, or committed an entry.
 
+import { isLeaderRequest } from '../events/parsed-line.ts'
 import type { TraceHistory } from '../history/history.ts'
 import { lastEntryOf } from '../history/logs.ts'
 import type { TraceStep } from '../history/step.ts'
-import { isLeaderRequest } from '../parsed-line.ts'
 import { estimateElectionTimeout } from './waiting.ts'
 
 /** With fewer contacts, most of a wait for a commit may have passed without a leader. */

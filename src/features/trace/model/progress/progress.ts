@@ -2,10 +2,10 @@
 // with a majority, whether its entries get committed and applied, and which servers are left out.
 
 import { greatest } from 'd3'
-import type { TraceEvent } from '../event.ts'
+import type { TraceEvent } from '../events/event.ts'
+import { isLeaderRequest } from '../events/parsed-line.ts'
 import type { TraceHistory } from '../history/history.ts'
 import type { TraceStep } from '../history/step.ts'
-import { isLeaderRequest } from '../parsed-line.ts'
 import { listDepositionStreaks, MIN_DEPOSED_LEADERS } from './depositions.ts'
 import { MIN_CONTACTS_TO_COMMIT, Milestones, type QuorumContact } from './milestones.ts'
 import { findUnappliedEntry } from './unapplied.ts'

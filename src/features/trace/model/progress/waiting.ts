@@ -1,9 +1,9 @@
 // Programs differ in speed by orders of magnitude, so a wait is measured in the run's own election timeouts.
 
 import { max, quantile, sum } from 'd3'
+import { isLeaderRequest } from '../events/parsed-line.ts'
 import type { TraceHistory } from '../history/history.ts'
 import type { TraceStep } from '../history/step.ts'
-import { isLeaderRequest } from '../parsed-line.ts'
 
 /** A wait of this many election timeouts is too long for chance. */
 export const LONG_WAIT_TIMEOUTS = 5

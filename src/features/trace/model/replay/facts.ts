@@ -4,7 +4,7 @@ import type { RaftFact } from '#core/raft/model/facts.ts'
 import { type Log, termAt } from '#core/raft/model/log.ts'
 import { emptyPersistentState, initialConfiguration, startServer } from '#core/raft/model/server.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
-import type { TraceEvent } from '../event.ts'
+import type { TraceEvent } from '../events/event.ts'
 import { toPeerMessage } from './peer-message.ts'
 import { nodeIndexToServerId, type TraceReplay } from './replay.ts'
 

@@ -1,8 +1,8 @@
 import { logIndex, type ServerId, type Term, term } from '#core/base/ids.ts'
 import { NO_CONFIGURATION } from '#core/raft/model/configuration.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
+import { isReplyMessage, type TraceMessage } from '../events/parsed-line.ts'
 import type { TraceLogBuilder } from '../normalize/log-builder.ts'
-import { isReplyMessage, type TraceMessage } from '../parsed-line.ts'
 
 /** Defaults for fields that traces never record. */
 const UNKNOWN = { leader: null, rpcId: 0 } as const

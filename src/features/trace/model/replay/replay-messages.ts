@@ -1,6 +1,6 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import type { TraceEvent } from '../event.ts'
-import type { TraceMessage } from '../parsed-line.ts'
+import type { TraceEvent } from '../events/event.ts'
+import type { TraceMessage } from '../events/parsed-line.ts'
 import type { TraceTimeline } from './timeline.ts'
 
 /** A message in a replayed trace, with the steps and times (µs) at which it was sent and received. */

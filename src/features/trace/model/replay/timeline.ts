@@ -1,4 +1,4 @@
-import type { TraceEvent, TraceRun } from '../event.ts'
+import type { TraceEvent, TraceRun } from '../events/event.ts'
 import { computeCausalOrder } from '../order/causal-order.ts'
 import { pairSendsWithReceives, type SendReceivePairing } from '../order/message-pairing.ts'
 

@@ -1,6 +1,6 @@
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { TraceEvent } from '../event.ts'
+import type { TraceEvent } from '../events/event.ts'
 import type { ParsedTrace } from '../parsing/parser.ts'
 import type { RunProgress, Straggler } from '../progress/progress.ts'
 import { createTraceFormatter, type TraceFormatter } from './findings/formatter.ts'

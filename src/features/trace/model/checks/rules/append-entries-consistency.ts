@@ -2,10 +2,10 @@
 // `prev` is the entry that a request names with prevLogIndex and prevLogTerm.
 
 import type { Log } from '#core/raft/model/log.ts'
+import type { RecordedEntryId } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import { findTerm, lacksEntry } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
-import type { RecordedEntryId } from '../../parsed-line.ts'
 import type { StepWith } from './evidence.ts'
 import { defineRule, receives } from './rule.ts'
 import { holds, type RuleResult, unchecked, violates } from './rule-result.ts'

@@ -2,6 +2,7 @@
 // A request "names" the entry at prevLogIndex and those that it carries, or the last entry of its snapshot.
 
 import { max } from 'd3'
+import type { RecordedEntryId } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import {
   findTerm,
@@ -12,7 +13,6 @@ import {
   termsDiffer,
 } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
-import type { RecordedEntryId } from '../../parsed-line.ts'
 import { namesPreviousEntry } from './append-entries-consistency.ts'
 import type { StepWith } from './evidence.ts'
 import { findSnapshotRequest } from './install-snapshot.ts'

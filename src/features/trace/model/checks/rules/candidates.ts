@@ -1,7 +1,7 @@
 // Figure 2 of the Raft paper: "Rules for Servers: Candidates".
 
 import { group } from 'd3'
-import { NO_VOTE } from '../../event.ts'
+import { NO_VOTE } from '../../events/event.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import { isLessUpToDate, lastEntryOf } from '../../history/logs.ts'
 import { hasRepliesFromUnknownPeer, tallyVotes } from '../../history/quorum.ts'

@@ -1,9 +1,9 @@
 // Why a whole cluster is unavailable (§5.6). A partition or a lossy network can look the same, so these are warnings.
 
 import { median } from 'd3'
+import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'
-import { isLeaderRequest } from '../../parsed-line.ts'
 import { listDepositionStreaks, MIN_DEPOSED_LEADERS } from '../../progress/depositions.ts'
 import { assessProgress } from '../../progress/progress.ts'
 import { createWaitMeter, LONG_WAIT_TIMEOUTS } from '../../progress/waiting.ts'

@@ -1,10 +1,10 @@
 // Why elections produce no leader (§5.2). A single failure can be chance, so the rule waits for a streak.
 
 import { greatest, group } from 'd3'
+import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import { isLessUpToDate, lastEntryOf } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
-import { isLeaderRequest } from '../../parsed-line.ts'
 import type { StepWith } from './evidence.ts'
 import { defineRule, oncePerRun, receives } from './rule.ts'
 import { holds, violates } from './rule-result.ts'

@@ -2,9 +2,9 @@
 // Durations are measured against the trace's own heartbeats and timeouts.
 
 import { extent } from 'd3'
+import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'
-import { isLeaderRequest } from '../../parsed-line.ts'
 import { defineRule, oncePerRun, receives } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
 

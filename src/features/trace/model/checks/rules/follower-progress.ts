@@ -1,10 +1,10 @@
 // Why committed entries do not reach a server's state machine (§5.3). Each rule waits for a pattern that lasts.
 
 import { extent, minIndex } from 'd3'
+import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import { findTerm, lacksEntry } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
-import { isLeaderRequest } from '../../parsed-line.ts'
 import { findUnappliedEntry } from '../../progress/unapplied.ts'
 import { estimateElectionTimeout } from '../../progress/waiting.ts'
 import type { StepWith } from './evidence.ts'

@@ -1,10 +1,10 @@
 // Figure 2 of the Raft paper: "Rules for Servers: Leaders".
 
+import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import { findTerm, listNamedEntries, termsDiffer } from '../../history/logs.ts'
 import { hasRepliesFromUnknownPeer, tallyCopies } from '../../history/quorum.ts'
 import type { TraceStep } from '../../history/step.ts'
-import { isLeaderRequest } from '../../parsed-line.ts'
 import type { StepWith } from './evidence.ts'
 import { changes, defineRule, MAX_HANDLER_MICROS, oncePerRun, receives } from './rule.ts'
 import { holds, type RuleResult, unchecked, violates } from './rule-result.ts'

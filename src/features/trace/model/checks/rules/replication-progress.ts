@@ -2,10 +2,10 @@
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Log } from '#core/raft/model/log.ts'
+import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import { findTerm, lacksEntry, lastCoveredIndex, outcomeOf } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
-import { isLeaderRequest } from '../../parsed-line.ts'
 import type { StepWith } from './evidence.ts'
 import { isStuck, MIN_BACKGROUND_REPEATS, MIN_REPEATS } from './is-stuck.ts'
 import { becomesLeader, defineRule, oncePerRun, receives } from './rule.ts'

@@ -1,10 +1,10 @@
 // Figure 2 of the Raft paper: "RequestVote RPC".
 
-import { NO_VOTE } from '../../event.ts'
+import { NO_VOTE } from '../../events/event.ts'
+import type { RecordedEntryId } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import { isLessUpToDate, lastEntryOf, outcomeOf, termsDiffer } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
-import type { RecordedEntryId } from '../../parsed-line.ts'
 import type { StepWith } from './evidence.ts'
 import { defineRule, oncePerRun, receives } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'

@@ -1,6 +1,6 @@
 // Figure 2 of the Raft paper: "State", and the rule about terms in "Rules for Servers: All Servers".
 
-import { NO_VOTE } from '../../event.ts'
+import { NO_VOTE } from '../../events/event.ts'
 import { mayKnowLeader } from '../../history/habits.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'

@@ -1,8 +1,8 @@
 import { formatList } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { TraceFindingDetails, TraceRuleId } from '../../checks/finding.ts'
+import type { RecordedEntryId } from '../../events/parsed-line.ts'
 import type { TraceConventions } from '../../normalize/conventions.ts'
-import type { RecordedEntryId } from '../../parsed-line.ts'
 
 const MAX_COMMAND_LENGTH = 40
 

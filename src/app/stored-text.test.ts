@@ -10,10 +10,10 @@ async function loadPage() {
     ...(await import('#core/scenario/link.ts')),
     ...(await import('#core/scenario/site-presets.ts')),
     ...(await import('#core/scenario/stored-text.ts')),
-    ...(await import('../persistence/names.ts')),
-    ...(await import('../routing/navigation.ts')),
-    ...(await import('./library-links.ts')),
-    ...(await import('./built-in-links.ts')),
+    ...(await import('#services/persistence/names.ts')),
+    ...(await import('#services/routing/navigation.ts')),
+    ...(await import('#services/sharing/library-links.ts')),
+    ...(await import('#services/sharing/built-in-links.ts')),
   }
 }
 

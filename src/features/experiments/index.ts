@@ -1,0 +1,3 @@
+// What lectures use of experiments.
+
+export { createExperimentPart } from './model/experiment-source.ts'
