@@ -1,6 +1,6 @@
 import { Plus } from 'lucide-react'
 import { type SyntheticEvent, useEffect, useId, useState } from 'react'
-import { EXPERIMENT_TITLES } from '#content/lectures/experiment-titles.ts'
+import { EXPERIMENT_SUMMARIES } from '#content/lectures/experiment-summaries.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -80,7 +80,7 @@ const SCENARIOS = SCENARIO_LIBRARY_GROUPS.flatMap(({ entries }) =>
     .map(({ id }) => ({ kind: 'library', id, notes: '' }) as const),
 )
 
-const EXPERIMENTS = Object.keys(EXPERIMENT_TITLES).map(
+const EXPERIMENTS = Object.keys(EXPERIMENT_SUMMARIES).map(
   (id) => ({ kind: 'experiment', source: id, title: '', notes: '' }) as const,
 )
 const BUILT_IN_PARTS = { lessons: LESSONS, scenarios: SCENARIOS, experiments: EXPERIMENTS }

@@ -1,4 +1,4 @@
-import { isBuiltInExperimentId } from '#content/lectures/experiment-titles.ts'
+import { isBuiltInExperimentId } from '#content/lectures/experiment-summaries.ts'
 import { findReadyLecture } from '#content/lectures/ready-lectures.ts'
 import type { LessonMistake } from '#content/lessons/markdown/lesson-file.ts'
 import { t } from '#core/i18n/translate.ts'

@@ -1,4 +1,4 @@
-import { EXPERIMENT_TITLES, isBuiltInExperimentId } from '#content/lectures/experiment-titles.ts'
+import { EXPERIMENT_SUMMARIES, isBuiltInExperimentId } from '#content/lectures/experiment-summaries.ts'
 import { micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Lecture, LecturePart } from '#core/scenario/lecture.ts'
@@ -53,13 +53,13 @@ function resolveExperimentPart({
   title,
   notes,
 }: LecturePart & { kind: 'experiment' }): ResolvedLecturePart | null {
-  const isBuiltIn = isBuiltInExperimentId(source)
+  const builtIn = isBuiltInExperimentId(source) ? EXPERIMENT_SUMMARIES[source] : undefined
   // An encoded experiment, unlike an ID, contains a period.
-  if (!isBuiltIn && !source.includes('.')) return null
+  if (builtIn === undefined && !source.includes('.')) return null
   const text = builtIn?.finding ?? t('Each point on the plot is one simulated run.')
   const step = { at: micros(0), skip: null, text, targets: [], shows: [], question: null, notes: '' }
   return {
-    title: translateStoredName(isBuiltIn ? EXPERIMENT_TITLES[source] : title) || t('Experiment'),
+    title: translateStoredName(builtIn?.title ?? title) || t('Experiment'),
     scenes: [{ ...DEFAULT_SCENARIO, stops: [step] }],
     experiment: source,
     notes,

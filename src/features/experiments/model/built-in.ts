@@ -1,6 +1,6 @@
-import { type BuiltInExperimentId, EXPERIMENT_TITLES } from '#content/lectures/experiment-titles.ts'
+import { type BuiltInExperimentId, EXPERIMENT_SUMMARIES } from '#content/lectures/experiment-summaries.ts'
 import { clientId, millis, serverId } from '#core/base/ids.ts'
-import { msg, t } from '#core/i18n/translate.ts'
+import { msg } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import {
   buildScenario,
@@ -22,7 +22,7 @@ export interface BuiltInExperiment extends ExperimentDefinition {
   readonly finding: string
 }
 
-const named = (id: BuiltInExperimentId) => ({ id, title: EXPERIMENT_TITLES[id] })
+const withSummary = (id: BuiltInExperimentId) => ({ id, ...EXPERIMENT_SUMMARIES[id] })
 
 const FIVE_EMPTY_LOGS = ['', '', '', '', '']
 
@@ -147,10 +147,7 @@ const DIVERGED_LOGS = [`1${'3'.repeat(10)}`, `1${'3'.repeat(10)}`, `1${'2'.repea
 /** The experiment that the Experiments page opens with. */
 export const DEFAULT_EXPERIMENT: BuiltInExperiment = {
   ...FAILOVER,
-  ...named('random-timeouts'),
-  finding: t(
-    'With a narrow timeout range, servers time out at nearly the same time and split the vote, often many times in a row.',
-  ),
+  ...withSummary('random-timeouts'),
   vary: [155, 175, 200, 300].map((max) => figure16Variation(150, max)),
 }
 
@@ -159,10 +156,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
   DEFAULT_EXPERIMENT,
   {
     ...FAILOVER,
-    ...named('figure-16'),
-    finding: t(
-      'More randomness resolves split votes sooner, and shorter timeouts let followers detect the crash sooner.',
-    ),
+    ...withSummary('figure-16'),
     vary: [
       ...[150, 151, 155, 175, 200, 300].map((max) => figure16Variation(150, max)),
       ...[12, 25, 50, 100].map((min) => figure16Variation(min, 2 * min)),
@@ -170,18 +164,14 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
   },
   {
     ...SHORT_RUNS,
-    ...named('cluster-size'),
-    finding: t(
-      'The leader waits only for a majority, so on this uniform network, adding servers barely increases command latency.',
-    ),
+    ...withSummary('cluster-size'),
     scenario: STEADY_COMMANDS,
     metric: 'commit-latency',
     vary: [3, 5, 7, 9].map((servers) => ({ label: `${servers}`, servers })),
   },
   {
     ...SHORT_RUNS,
-    ...named('message-loss'),
-    finding: t('As more messages are lost, more commands fail to complete within the client’s timeout.'),
+    ...withSummary('message-loss'),
     scenario: STEADY_COMMANDS,
     metric: 'commands-answered',
     vary: [0, 1, 5, 10, 20, 30].map((percent) => ({
@@ -191,10 +181,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
   },
   {
     ...SHORT_RUNS,
-    ...named('pre-vote'),
-    finding: t(
-      'Without PreVote, a follower that misses heartbeats but can still send messages deposes healthy leaders again and again.',
-    ),
+    ...withSummary('pre-vote'),
     scenario: ledByS1(msg('S5 misses most messages'), { settings: { clientRate: 10 }, script: FLAKY_LINKS }),
     metric: 'elections',
     limit: millis(5000),
@@ -205,10 +192,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
   },
   {
     ...SHORT_RUNS,
-    ...named('back-off'),
-    finding: t(
-      'Repairing a log with ten conflicting entries takes one round trip per entry, unless the leader skips all of a term’s entries at once.',
-    ),
+    ...withSummary('back-off'),
     scenario: ledByS1(msg('Ten conflicting entries'), {}, DIVERGED_LOGS, 3),
     metric: 'repair-time',
     vary: [
@@ -218,26 +202,17 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
   },
   {
     ...HEAVY_LOAD,
-    ...named('batching'),
-    finding: t(
-      'Batching and pipelining each save messages under this load, and together they halve the message count.',
-    ),
+    ...withSummary('batching'),
     metric: 'messages-per-command',
   },
   {
     ...HEAVY_LOAD,
-    ...named('pipelining'),
-    finding: t(
-      'Under this load, one AppendEntries per round trip is not enough. Pipelining keeps commands from queuing, while batching adds a delay of its own.',
-    ),
+    ...withSummary('pipelining'),
     metric: 'commit-latency',
   },
   {
     ...SHORT_RUNS,
-    ...named('leader-placement'),
-    finding: t(
-      'With three servers, a command needs one round trip between the client and the leader, and another between the leader and its nearest follower.',
-    ),
+    ...withSummary('leader-placement'),
     scenario: THREE_REGIONS,
     metric: 'commit-latency',
     limit: millis(5000),
