@@ -1,5 +1,5 @@
 import { Copy, Download } from 'lucide-react'
-import { useCallback, useEffect, useId, useRef, useState } from 'react'
+import { useCallback, useEffect, useId, useLayoutEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -56,13 +56,14 @@ export function ExportPanel() {
     lastOptions = { ...options, ...change }
     setOptions(lastOptions)
   }
-  const image = useRenderedImage(run, source?.moment ?? null, sections, theme)
+  const { image, isOutdated } = useRenderedImage(run, source?.moment ?? null, sections, theme)
   const { progress, exportVideo } = useVideoExport(run)
   const name = toScenarioFileName(run.state.getState().scenario.name).replace('.whitewater.json', '')
   const isVideo = format === 'video' || format === 'gif'
   const { schedule } = run.player
   const range = chosenRange ?? source?.defaultRange ?? null
   useSimulateRange(isVideo ? range : null)
+  const rangeError = isVideo && progress === null ? range && validateVideoRange(range, schedule) : null
   const save = () => {
     if (image === null || range === null) return
     if (isVideo) void exportVideo({ ...range, sections, theme, format }, name)
@@ -75,14 +76,18 @@ export function ExportPanel() {
       <Button
         key="main"
         variant={progress === null ? 'primary' : 'plain'}
-        disabledReason={isVideo && progress === null ? range && validateVideoRange(range, schedule) : null}
+        disabledReason={rangeError}
+        disabled={isOutdated || rangeError !== null}
         onClick={progress?.cancel ?? save}
       >
         {progress === null && <Download aria-hidden="true" />}
         {progress === null ? t('Save') : t('Cancel')}
       </Button>
       {!isVideo && (
-        <Button onClick={() => image !== null && void copyImageToClipboard(image, scale)}>
+        <Button
+          disabled={isOutdated}
+          onClick={() => image !== null && void copyImageToClipboard(image, scale)}
+        >
           <Copy aria-hidden="true" /> {t('Copy')}
         </Button>
       )}
@@ -91,7 +96,7 @@ export function ExportPanel() {
   return (
     <>
       <div className="export-layout">
-        <div className="export-preview">
+        <div className="export-preview" aria-busy={isOutdated}>
           {progress !== null ? (
             <VideoPreview canvas={progress.canvas} />
           ) : (
@@ -190,15 +195,18 @@ function usePausedState(run: Run): PausedState | null {
   return state
 }
 
+/** Returns the most recently rendered image, and whether the one for these arguments is still to come. */
 function useRenderedImage(
   run: Run,
   moment: PlaybackMoment | null,
   sections: readonly ExportImageSection[],
   theme: ExportImageTheme,
-): SvgImage | null {
+): { image: SvgImage | null; isOutdated: boolean } {
   const [image, setImage] = useState<SvgImage | null>(null)
-  useEffect(() => {
+  const [isOutdated, setOutdated] = useState(true)
+  useLayoutEffect(() => {
     if (moment === null) return
+    setOutdated(true)
     // Deferred, because the renderer calls `flushSync`, which is not allowed inside an effect.
     const timer = setTimeout(() => {
       const renderer = new ImageRenderer(run, theme)
@@ -207,11 +215,12 @@ function useRenderedImage(
         time: formatMillisWithoutUnit(moment.now),
       })
       setImage(renderer.render(layOutExportImage(sections, moment.frame), moment, { title }))
+      setOutdated(false)
       renderer.dispose()
     })
     return () => clearTimeout(timer)
   }, [run, moment, sections, theme])
-  return image
+  return { image, isOutdated }
 }
 
 interface VideoExportProgress {
