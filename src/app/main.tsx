@@ -2,6 +2,7 @@ import { StrictMode } from 'react'
 import type { Root } from 'react-dom/client'
 import { activeCatalog, t } from '#core/i18n/translate.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import { trackWork } from '#engine/client/pending-work.ts'
 import { reportErrorOnce } from '#engine/client/run/report-error.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { autoplay } from '#services/actions/playback.ts'
@@ -36,7 +37,7 @@ export async function mountApp(root: Root): Promise<void> {
   autoplay(run)
   installGlobalErrorHandlers(run)
   addEventListener('vite:preloadError', notifyChunkLoadError)
-  const sessionStarted = openInitialScenarioWithAutosave(run).catch(reportErrorOnce)
+  const sessionStarted = trackWork(openInitialScenarioWithAutosave(run)).catch(reportErrorOnce)
   void Promise.all([sessionStarted, whenOutsideLessons()]).then(() => run.start())
   const { kind } = currentRoute()
   // The sentences arrive during the first render.

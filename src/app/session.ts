@@ -1,5 +1,6 @@
 import { t } from '#core/i18n/translate.ts'
 import type { ScenarioViewState } from '#core/scenario/scenario.ts'
+import { trackWork } from '#engine/client/pending-work.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { STORAGE_TIMEOUT_MS, withTimeout } from '#services/persistence/database.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
@@ -57,7 +58,7 @@ export async function openInitialScenarioWithAutosave(run: Run): Promise<void> {
   keepAutoRateInTab(run)
   enableAutosave(run)
   watchProgress()
-  onNavigation((next) => void handleNavigation(run, next))
+  onNavigation((next) => void trackWork(handleNavigation(run, next)))
   if (!isFresh) return openInitialScenario(run, navigation)
   // A saved scenario may still exist after a browser crash. Not awaited, because creating the database would
   // delay every first visit.

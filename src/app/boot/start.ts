@@ -1,4 +1,5 @@
 import { loadLocaleData, t } from '#core/i18n/translate.ts'
+import { setSettledListener, trackWork } from '#engine/client/pending-work.ts'
 import { startSpareSimulationWorker } from '#engine/client/workers/simulation-client.ts'
 import { loadLanguage } from '#services/ui-state/language.ts'
 import { initPreferences } from '#services/ui-state/preferences.ts'
@@ -8,7 +9,8 @@ import { showAppLoadError } from './load-error.ts'
 /** True in embed.html, where no worker starts until the iframe is visible. */
 const isEmbedded = 'embedded' in document.documentElement.dataset
 initPreferences()
-if (!rejectOldBrowser()) start().catch(() => showAppLoadError(t))
+setSettledListener((isSettled) => document.documentElement.toggleAttribute('data-settled', isSettled))
+if (!rejectOldBrowser()) trackWork(start()).catch(() => showAppLoadError(t))
 
 /** The page preloads all of these scripts at once. Each step runs while those of the later steps still download. */
 async function start(): Promise<void> {

@@ -4,6 +4,7 @@ import { Search, X } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
 import type { CourseSearchResult } from '#content/search/search.ts'
 import { t } from '#core/i18n/translate.ts'
+import { trackWork } from '#engine/client/pending-work.ts'
 import { presentedTourStore } from '#services/tour/outline.ts'
 import { fieldRequestStore } from '#services/ui-state/field-request.ts'
 import { closeDialog, notifyChunkLoadError, uiStore } from '#services/ui-state/ui-store.ts'
@@ -122,7 +123,7 @@ const FIND_NOTHING: CourseSearch = () => []
 function useCourseSearch(): CourseSearch {
   const [search, setSearch] = useState(() => FIND_NOTHING)
   useEffect(() => {
-    import('#content/search/search.ts')
+    trackWork(import('#content/search/search.ts'))
       .then(({ searchCourse }) => setSearch(() => searchCourse))
       .catch(notifyChunkLoadError)
   }, [])

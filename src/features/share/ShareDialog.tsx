@@ -3,6 +3,7 @@ import { useEffect, useId, useState } from 'react'
 import { formatNodeName, serverId } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { SelectedServerOrMessage } from '#core/scenario/scenario.ts'
+import { trackWork } from '#engine/client/pending-work.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { downloadCurrentScenario } from '#services/persistence/files.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
@@ -74,7 +75,7 @@ function LinkPanel() {
     // Pause, so that the position stays the one in the link.
     pausePlayback(run)
     let isCanceled = false
-    void createShareLink(run, draft).then((created) => {
+    void trackWork(createShareLink(run, draft)).then((created) => {
       if (!isCanceled) setLink(created)
     })
     return () => {

@@ -1,4 +1,5 @@
 import { type IDBPDatabase, type IDBPObjectStore, openDB } from 'idb'
+import { trackWork } from '#engine/client/pending-work.ts'
 
 const STORE = 'works'
 /** The name of the IndexedDB index that orders records by save time. */
@@ -33,7 +34,14 @@ export class IndexedDbStore {
    * is unavailable or full. There is no timeout (see `withTimeout`).
    * @param body May be retried. It must not await anything but requests to the object store.
    */
-  async transact<M extends Mode, T>(mode: M, body: (store: ObjectStore<M>) => Promise<T>): Promise<T> {
+  transact<M extends Mode, T>(mode: M, body: (store: ObjectStore<M>) => Promise<T>): Promise<T> {
+    return trackWork(this.runTransaction(mode, body))
+  }
+
+  private async runTransaction<M extends Mode, T>(
+    mode: M,
+    body: (store: ObjectStore<M>) => Promise<T>,
+  ): Promise<T> {
     await this.suspension
     const database = await this.open()
     if (this.suspension !== null) return this.transact(mode, body)

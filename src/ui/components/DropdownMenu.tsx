@@ -18,6 +18,7 @@ import { preferencesStore } from '#services/ui-state/preferences.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { executeUiCommand, findUiCommand, getShortcutHint } from '../extensions/command-table.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
+import { usePendingWork } from '../hooks/use-pending-work.ts'
 import { queueKeyPresses } from '../lazy/key-queue.ts'
 import { KeyHint } from './Button.tsx'
 import './menu.css'
@@ -65,6 +66,7 @@ export function DropdownMenu({ trigger, side = 'bottom', children }: Props) {
 function useMenuLibrary() {
   const [Loaded, setLoaded] = useState(library)
   const [opening, open] = useState<Event | null>(null)
+  usePendingWork(opening !== null && Loaded === null)
   const triggerRef = useRef<HTMLButtonElement>(null)
   useLayoutEffect(() => {
     if (opening === null || Loaded !== null) return

@@ -1,5 +1,6 @@
 import { type ComponentType, createElement, useLayoutEffect, useState } from 'react'
 import { closeDialog } from '#services/ui-state/ui-store.ts'
+import { usePendingWork } from '../hooks/use-pending-work.ts'
 import { queueKeyPresses } from './key-queue.ts'
 
 interface LazyComponentOptions {
@@ -39,6 +40,7 @@ interface Source<Props> {
 
 function LazyComponent<Props extends object>({ source, props }: { source: Source<Props>; props: Props }) {
   const [Component, setComponent] = useState(() => source.loaded)
+  usePendingWork(Component === null)
   useLayoutEffect(() => {
     if (Component !== null) return
     source.load().then(

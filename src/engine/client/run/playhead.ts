@@ -2,6 +2,7 @@ import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
 import type { Micros } from '#core/base/ids.ts'
 import type { Frame, LogWindow, Position } from '../../protocol/protocol.ts'
+import { trackWork } from '../pending-work.ts'
 import type { SchedulePoint } from '../schedule/schedule.ts'
 import { countEventsShownAt, isFrameAt, isFramePast, toSeekPosition } from '../schedule/schedule-point.ts'
 import type { SimulationWorkerClient } from '../workers/simulation-client.ts'
@@ -181,9 +182,10 @@ export class Playhead {
     const { client } = this
     if (client === null || this.busy || this.findPositionToFetch() === null) return
     this.busy = true
-    void client.withFrameLock(async () => {
+    const fetched = client.withFrameLock(async () => {
       if (this.client === client) await this.fetchFrame(client)
     })
+    if (this.isSeeking() || !this.state.getState().playing) void trackWork(fetched)
   }
 
   private findPositionToFetch(): Position | null {

@@ -9,6 +9,7 @@ import {
   type WorkerRequest,
   type WorkerResponseMap,
 } from '../../protocol/protocol.ts'
+import { trackWork } from '../pending-work.ts'
 import { isFrameAt, toSeekPosition } from '../schedule/schedule-point.ts'
 import {
   type FrameSourcePort,
@@ -169,7 +170,8 @@ export class Run {
   async request<Kind extends WorkerRequest['kind']>(
     request: WorkerRequest & { kind: Kind },
   ): Promise<WorkerResponseMap[Kind] | null> {
-    return (await this.client?.request<Kind>(request).catch(() => null)) ?? null
+    const response = this.client?.request<Kind>(request).catch(() => null) ?? Promise.resolve(null)
+    return (await (this.state.getState().playing ? response : trackWork(response))) ?? null
   }
 
   /**

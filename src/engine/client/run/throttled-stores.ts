@@ -1,4 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
+import { beginWork } from '../pending-work.ts'
 import { MAX_FOLLOWED_MESSAGES } from './fleeting.ts'
 import { memoizePerRun, type Run } from './run.ts'
 import type { RunState } from './state.ts'
@@ -65,10 +66,13 @@ function throttleFrames(
   const mirror = createStore(source.getState)
   let lastAt = -Infinity
   let timer: ReturnType<typeof setTimeout> | undefined
+  let endWork: (() => void) | undefined
   const flush = () => {
     clearTimeout(timer)
     timer = undefined
     mirror.setState(source.getState(), true)
+    endWork?.()
+    endWork = undefined
   }
   const endInterval = () => {
     timer = undefined
@@ -80,8 +84,10 @@ function throttleFrames(
     if ((isSeeking(before) && !isSeeking(current)) || !differsOnlyInFrame(current, before)) return flush()
     const interval = intervalMs(current)
     const waitMs = interval === 0 ? 0 : roundToSlot(lastAt + interval) - performance.now()
-    if (waitMs > 0) timer ??= setTimeout(endInterval, waitMs)
-    else {
+    if (waitMs > 0) {
+      timer ??= setTimeout(endInterval, waitMs)
+      if (!current.playing) endWork ??= beginWork()
+    } else {
       clearTimeout(timer)
       endInterval()
     }
