@@ -9,12 +9,13 @@ const URL_BASE = `http://127.0.0.1:${PORT}/`
 const DIST = process.env['WHITEWATER_DIST'] || 'dist'
 /** Screenshots for manual review are opt-in: `WHITEWATER_SHOTS=some/folder npm run test:e2e -- screenshots`. */
 const hasShots = Boolean(process.env['WHITEWATER_SHOTS'])
+const isCi = Boolean(process.env['CI'])
 
 export default defineConfig({
   testDir: '.',
   testIgnore: hasShots ? [] : ['screenshots.spec.ts'],
   outputDir: '../node_modules/.cache/whitewater/e2e',
-  reporter: 'list',
+  reporter: [['list'], ['./support/retry-reporter.ts']],
   // On two cores, more workers are barely faster and cause timeouts.
   workers: 2,
   // Otherwise the last file runs alone.
@@ -22,9 +23,9 @@ export default defineConfig({
   // Generous, because speed is measured by the benchmarks.
   timeout: 120_000,
   expect: { timeout: 15_000 },
-  // There are no retries, and a flaky test fails the run even with `--retries`.
-  failOnFlakyTests: true,
-  forbidOnly: Boolean(process.env['CI']),
+  // A test that needs its retry has a race, which must be fixed. The reporter names it.
+  retries: isCi ? 1 : 0,
+  forbidOnly: isCi,
   use: {
     baseURL: URL_BASE,
     // Every test uses a fresh profile, so precaching would only waste time.

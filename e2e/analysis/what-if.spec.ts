@@ -267,8 +267,6 @@ test('a lesson step shows a comparison and then explains the outcome', async ({ 
 })
 
 test.describe('at Auto speed', () => {
-  test.use({ autoRate: 1 })
-
   test('a split of the what-if run is announced, and its links are not buried under signs', async ({
     page,
   }) => {

@@ -168,8 +168,6 @@ test.describe('a reload', () => {
 })
 
 test.describe('a reload at Auto speed', () => {
-  test.use({ autoRate: 1 })
-
   test('restores the time of a fresh cluster, but a new visit starts over', async ({ page }) => {
     await openApp(page)
     await setSlowdown(page, 1)

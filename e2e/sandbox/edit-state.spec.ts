@@ -18,8 +18,6 @@ import {
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 
-test.use({ debuggerOpen: false })
-
 /** S3 has just won term 1, and its first heartbeats are in flight. */
 const openElectedCluster = async (page: Page) => openApp(page, await scenarioLinkAt(FRESH_SCENARIO, 185))
 

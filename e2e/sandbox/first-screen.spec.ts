@@ -23,7 +23,7 @@ import {
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 
-test.use({ debuggerOpen: false, viewport: { width: 1366, height: 650 } })
+test.use({ viewport: { width: 1366, height: 650 } })
 
 const MAX_CONTROLS = 24
 const SIZES = [

@@ -14,7 +14,7 @@ import {
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
-test.use({ viewport: { width: 1366, height: 650 }, debuggerOpen: false })
+test.use({ viewport: { width: 1366, height: 650 } })
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
 const menuItem = (page: Page, name: string) => page.getByRole('menuitem', { name })

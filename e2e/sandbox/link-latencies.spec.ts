@@ -84,8 +84,6 @@ test('six latencies and two timeouts at an exact time take nine clicks', async (
 })
 
 test.describe('with the debugger closed', () => {
-  test.use({ debuggerOpen: false })
-
   test('from the home page, a crash, six latencies and two timers take nine clicks', async ({ page }) => {
     await openApp(page)
     await page.keyboard.press('Home')

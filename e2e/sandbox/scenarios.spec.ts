@@ -87,8 +87,6 @@ test('a tour fits on a phone and has no axe violations', async ({ newIsolatedPag
 })
 
 test.describe('with the debugger closed', () => {
-  test.use({ debuggerOpen: false })
-
   test('a tour plays like a lesson, and closing it leaves the simulator at that moment', async ({ page }) => {
     await openApp(page, '#/scenario/split-vote/2')
     await expect(tourBar(page)).toContainText(getTourText('split-vote', 2))

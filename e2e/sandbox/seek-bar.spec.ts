@@ -12,8 +12,6 @@ import {
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 
-test.use({ debuggerOpen: false })
-
 const END_MS = 800
 const SCENARIO = libraryScenarioWithoutTour('minority-leader')
 const HEAL_MS = (SCENARIO.script.find(({ act }) => act.kind === 'Heal')?.at ?? Infinity) / 1000

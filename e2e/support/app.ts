@@ -1,11 +1,12 @@
-import { type Locator, type Page, test } from '@playwright/test'
+import { type Frame, type Locator, type Page, test } from '@playwright/test'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis } from '#core/base/ids.ts'
-import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
+import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { anyOf, sourceText } from '#tooling/testing/source-text.ts'
+import { hasSettled } from './settled.ts'
 import { expect } from './test.ts'
 
 /** Locates the stage, which shows the servers and in-flight messages. */
@@ -48,16 +49,50 @@ export const leaderButton = (page: Page): Locator =>
   clusterStage(page).getByRole('button', { name: /^S\d, leader, term/ })
 
 /**
- * Opens the app, optionally at a URL fragment (including the `#`), and waits for the cluster to render. For a
- * link to a later moment, it also waits for the seek.
+ * Waits until the page shows the result of everything done to it so far: code has loaded, links have opened, seeks
+ * have arrived and edits are saved. Playback may still be running. The page cannot settle while a test holds back its
+ * worker, its storage or a download, or after a seek while `page.clock` is paused.
+ */
+export async function settled(page: Page | Frame): Promise<void> {
+  await page.waitForFunction(hasSettled, { frames: 0 })
+}
+
+/**
+ * Opens any page of the app by its URL fragment (including the `#`), and waits until it has settled. Without a
+ * fragment the cluster plays, which is slow and racy: prefer `openPaused`.
  */
 export async function openApp(page: Page, fragment = ''): Promise<void> {
   await page.goto(`/${fragment}`)
-  await waitForCluster(page)
-  const link = await decodeScenarioLink(fragment)
-  if (link.ok && link.scenario.view.at > 0)
-    await expect.poll(() => readTimeMs(page)).toBe(Math.floor(link.scenario.view.at / 100) / 10)
+  await settled(page)
 }
+
+/** Opens the simulator paused at simulated time `ms`, which must be positive. By default, there is a leader. */
+export async function openPaused(page: Page, scenario = DEFAULT_SCENARIO, ms = 400): Promise<void> {
+  await openApp(page, await scenarioLinkAt(scenario, ms))
+}
+
+/** Reloads the page and waits until it has settled. */
+export async function reloadApp(page: Page): Promise<void> {
+  await page.reload()
+  await settled(page)
+}
+
+/** Clicks an element and waits until the page has settled. */
+export async function click(target: Locator): Promise<void> {
+  await target.click()
+  await settled(target.page())
+}
+
+/** Presses keys in turn, and waits after each until the page has settled. */
+export async function press(page: Page, ...keys: string[]): Promise<void> {
+  for (const key of keys) {
+    await page.keyboard.press(key)
+    await settled(page)
+  }
+}
+
+/** Goes from Auto to four times that speed with the Faster shortcut. The focus must not be in a field or a dialog. */
+export const speedUp = (page: Page): Promise<void> => press(page, ']', ']')
 
 /** Waits for the page's next animation frame, in which the clock and the playhead are updated. */
 export const waitForAnimationFrame = (page: Page): Promise<number> =>
@@ -69,12 +104,10 @@ export const finishAnimations = (page: Page): Promise<void> =>
     for (const animation of document.getAnimations()) animation.finish()
   })
 
-/** Waits until the stage and timeline have rendered and the fonts have loaded. */
+/** Waits until the stage shows a cluster and the page has settled. */
 export async function waitForCluster(page: Page): Promise<void> {
   await expect(serverButton(page, 1)).toBeVisible()
-  await expect(page.locator('[aria-busy=true]')).toHaveCount(0)
-  await expect(page.locator('.timeline:not(:has(canvas))')).toHaveCount(0)
-  await page.evaluate(() => document.fonts.ready)
+  await settled(page)
 }
 
 /**
@@ -113,7 +146,7 @@ export const scenarioWithServers = (servers: number, settings: Partial<Settings>
 /** Chooses an item, such as "Draw a partition", from the action bar's More menu. */
 export async function chooseAction(page: Page, item: string): Promise<void> {
   await quickActions(page).getByRole('button', { name: 'More actions' }).click()
-  await page.getByRole('menuitem', { name: item }).click()
+  await click(page.getByRole('menuitem', { name: item }))
   await expect(page.getByRole('menu')).toHaveCount(0)
 }
 
@@ -121,10 +154,10 @@ export async function chooseAction(page: Page, item: string): Promise<void> {
 export const clickPlay = (page: Page): Promise<void> =>
   playbackControls(page).getByRole('button', { name: 'Play', exact: true }).click()
 
-/** Pauses playback and waits one frame, so that the throttled clock shows the final time. */
+/** Pauses playback and waits until the page shows the final time. */
 export async function clickPause(page: Page): Promise<void> {
   await playbackControls(page).getByRole('button', { name: 'Pause', exact: true }).click()
-  await waitForAnimationFrame(page)
+  await settled(page)
 }
 
 /**
@@ -146,13 +179,14 @@ export async function jumpTo(page: Page, item: string): Promise<void> {
   await playbackControls(page)
     .getByRole('button', { name: /^(Jump to|More playback controls)$/ })
     .click()
-  await page.getByRole('menuitem', { name: item }).click()
+  await click(page.getByRole('menuitem', { name: item }))
   await expect(page.getByRole('menu')).toHaveCount(0)
 }
 
 /** Waits until playback is paused, and fails the test on timeout. */
 export async function expectPaused(page: Page): Promise<void> {
   await expect(playbackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+  await settled(page)
 }
 
 /** Returns the playhead's simulated time in milliseconds. It is exact only while paused. */
@@ -169,18 +203,7 @@ export async function readLeaderId(page: Page): Promise<number> {
  * comparison.
  */
 export async function readDisplayedState(page: Page): Promise<readonly string[]> {
-  let shown: readonly string[] = []
-  const isSame = async () => {
-    const before = shown.join()
-    shown = await readLabels(page)
-    return shown.join() === before
-  }
-  // Panels update every 100 ms, so two equal samples 200 ms apart mean that they have settled.
-  await expect.poll(isSame, { intervals: [200] }).toBe(true)
-  return shown
-}
-
-async function readLabels(page: Page): Promise<readonly string[]> {
+  await settled(page)
   const labels = (locator: Locator) =>
     locator.evaluateAll((found) =>
       found.map((element) => element.getAttribute('aria-label') ?? element.textContent ?? ''),
@@ -212,10 +235,11 @@ export const debuggerToggle = (page: Page): Locator =>
   page.getByRole('button', { name: 'Debugger', exact: true })
 
 /** Opens the debugger unless it is open, and waits for it. */
-async function openDebugger(page: Page): Promise<void> {
+export async function openDebugger(page: Page): Promise<void> {
   if ((await debuggerToggle(page).getAttribute('aria-pressed')) === 'false')
     await debuggerToggle(page).click()
   await expect(page.getByRole('tablist', { name: 'Panels' })).toBeVisible()
+  await settled(page)
 }
 
 /** The tabs that hold the panels without a tab of their own. A trace has its Safety panel in the Trace tab. */
@@ -233,30 +257,29 @@ export const debuggerPanel = (page: Page, name: string): Locator =>
 /** Opens the debugger at a panel, such as Events, Queue, Details, Ask, Safety or Clients, and waits for it. */
 export async function openPanelTab(page: Page, name: string): Promise<void> {
   await openDebugger(page)
-  await page.getByRole('tab', { name: TAB_BY_PANEL[name] ?? name }).click()
+  await click(page.getByRole('tab', { name: TAB_BY_PANEL[name] ?? name }))
   const panel = debuggerPanel(page, name)
-  await expect(panel).not.toBeEmpty()
   const opener = panel.getByRole('button', { name: name === 'Queue' ? 'Queue' : 'Cluster', exact: true })
   const isClosed = name === 'Queue' && (await opener.getAttribute('aria-expanded')) === 'false'
-  if (isClosed || (['Ask', 'Safety'].includes(name) && (await opener.count()) > 0)) await opener.click()
+  if (isClosed || (['Ask', 'Safety'].includes(name) && (await opener.count()) > 0)) await click(opener)
 }
 
 /** Chooses an item, such as "Settings" or "What if…", from the menu beside the scenario's name. */
 export async function chooseClusterOption(page: Page, item: string): Promise<void> {
   await page.getByRole('button', { name: 'Cluster options' }).click()
-  await page.getByRole('menuitem', { name: item }).click()
+  await click(page.getByRole('menuitem', { name: item }))
 }
 
 /** Follows a link in the header's Tools menu, such as "Log board". */
 export async function openTool(page: Page, name: string): Promise<void> {
   await page.getByRole('navigation', { name: 'Site' }).getByRole('button', { name: 'Tools' }).click()
-  await page.getByRole('menuitem', { name }).click()
+  await click(page.getByRole('menuitem', { name }))
 }
 
 /** Opens the Share dialog at the tab that exports an image or a video, and returns the dialog. */
 export async function openExport(page: Page): Promise<Locator> {
   await page.getByRole('button', { name: 'Share', exact: true }).click()
-  await page.getByRole('tab', { name: 'Image or video' }).click()
+  await click(page.getByRole('tab', { name: 'Image or video' }))
   return dialogByTitle(page, 'Share')
 }
 
@@ -317,10 +340,10 @@ export async function openHeaderDialog(
   page: Page,
   { title, button, item, tab }: HeaderDialog,
 ): Promise<Locator> {
-  await page.getByRole('button', { name: button, exact: true }).click()
-  if (item !== undefined) await page.getByRole('menuitem', { name: item }).click()
+  await click(page.getByRole('button', { name: button, exact: true }))
+  if (item !== undefined) await click(page.getByRole('menuitem', { name: item }))
   if (tab !== undefined) {
-    await page.getByRole('tab', { name: tab }).click()
+    await click(page.getByRole('tab', { name: tab }))
     await expect(page.getByRole('tabpanel', { name: tab })).not.toBeEmpty()
   }
   await expect(dialogByTitle(page, title)).toBeVisible()
@@ -329,17 +352,17 @@ export async function openHeaderDialog(
 
 /** Chooses the first result for `query` in the command palette. */
 export async function runCommand(page: Page, query: string): Promise<void> {
-  await page.keyboard.press('Control+k')
+  await press(page, 'Control+k')
   const palette = dialogByTitle(page, 'Command palette')
   await palette.getByRole('combobox').fill(query)
   await expect(palette.getByRole('option').first()).toContainText(query, { ignoreCase: true })
-  await page.keyboard.press('Enter')
+  await press(page, 'Enter')
   await expect(palette).toBeHidden()
 }
 
 /** Expands the timeline, which starts collapsed. */
 export async function openTimeline(page: Page): Promise<void> {
-  await playbackControls(page).getByRole('button', { name: 'Timeline', expanded: false }).click()
+  await click(playbackControls(page).getByRole('button', { name: 'Timeline', expanded: false }))
   await expect(page.locator('.timeline canvas').first()).toBeVisible()
 }
 

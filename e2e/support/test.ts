@@ -21,10 +21,6 @@ const TEST_HOST = '127.0.0.1'
 interface Options {
   /** Matches the errors and warnings that a test causes on purpose. */
   readonly expectedErrors: RegExp | null
-  /** Whether a new profile starts with the debugger open, as most tests need. A real first visit has it closed. */
-  readonly debuggerOpen: boolean
-  /** The multiple of Auto speed that pages start with. It is the fastest unless a test is about the pace itself. */
-  readonly autoRate: number
 }
 
 interface Fixtures {
@@ -38,23 +34,17 @@ interface Fixtures {
  */
 export const test = base.extend<Fixtures & Options>({
   expectedErrors: [null, { option: true }],
-  debuggerOpen: [true, { option: true }],
-  autoRate: [4, { option: true }],
-  context: async ({ context, expectedErrors, debuggerOpen, autoRate }, use) => {
-    await context.addInitScript(presetAutoRate, autoRate)
-    if (debuggerOpen) await rememberOpenDebugger(context)
+  context: async ({ context, expectedErrors }, use) => {
     const errors = collectErrors(context)
     await use(context)
     expect(unexpected(errors, expectedErrors)).toEqual([])
   },
-  newIsolatedPage: async ({ browser, baseURL, expectedErrors, debuggerOpen, autoRate }, use) => {
+  newIsolatedPage: async ({ browser, baseURL, expectedErrors }, use) => {
     const contexts: BrowserContext[] = []
     const errors: string[][] = []
     await use(async (options = {}) => {
       const context = await browser.newContext(baseURL === undefined ? options : { ...options, baseURL })
       contexts.push(context)
-      await context.addInitScript(presetAutoRate, autoRate)
-      if (debuggerOpen) await rememberOpenDebugger(context)
       errors.push(collectErrors(context))
       return context.newPage()
     })
@@ -64,26 +54,6 @@ export const test = base.extend<Fixtures & Options>({
 })
 
 export { expect }
-
-/** Makes the profile one whose user has opened the debugger before, unless it already has a preference. */
-async function rememberOpenDebugger(context: BrowserContext): Promise<void> {
-  await context.addInitScript(() => {
-    try {
-      localStorage['whitewater.debugger'] ??= 'open'
-    } catch {
-      // Blank pages and sandboxed frames have no storage.
-    }
-  })
-}
-
-/** Runs in the page: chooses a playback speed as if it had been chosen before a reload. */
-function presetAutoRate(rate: number): void {
-  try {
-    sessionStorage['whitewater.autoRate'] ??= rate
-  } catch {
-    // Blank pages and sandboxed frames have no storage.
-  }
-}
 
 const unexpected = (errors: readonly string[], expectedErrors: RegExp | null): string[] =>
   errors.filter((error) => expectedErrors?.test(error) !== true)

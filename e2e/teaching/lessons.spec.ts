@@ -29,8 +29,6 @@ async function openLesson(page: Page, id: string, at = 1): Promise<void> {
 }
 
 test.describe('on the first screen', () => {
-  test.use({ debuggerOpen: false })
-
   test('a first-time user is offered a lesson, completes it by acting, and is not asked again @journey', async ({
     page,
   }) => {
@@ -64,8 +62,6 @@ test.describe('on the first screen', () => {
 })
 
 test.describe('at Auto speed', () => {
-  test.use({ autoRate: 1 })
-
   test('a screen reader hears the key events while a lesson plays to its next step', async ({ page }) => {
     await openLesson(page, 'who-decides-who-leads', 5)
     await page.keyboard.press('ArrowRight')
