@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from '@playwright/test'
-import { chromiumLaunchOptions } from './support/chromium.mjs'
+import { chromiumLaunchOptions, findHeadlessShell } from './support/chromium.mjs'
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url))
 const PORT = process.env['WHITEWATER_PORT'] || '4179'
@@ -30,7 +30,7 @@ export default defineConfig({
     baseURL: URL_BASE,
     // Every test uses a fresh profile, so precaching would only waste time.
     serviceWorkers: 'block',
-    launchOptions: chromiumLaunchOptions(),
+    launchOptions: chromiumLaunchOptions(findHeadlessShell()),
   },
   webServer: {
     command: `node e2e/support/serve.mjs "${DIST}" ${PORT}`,

@@ -1,14 +1,10 @@
 // Runs the browser tests against the built page; further arguments go to Playwright.
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { findOrInstallChromium, PLAYWRIGHT_CLI } from './support/chromium.mjs'
+import { PLAYWRIGHT_CLI } from './support/chromium.mjs'
 import { findFreePort } from './support/free-port.mjs'
 
 const config = fileURLToPath(new URL('playwright.config.ts', import.meta.url))
-const env = {
-  ...process.env,
-  WHITEWATER_CHROMIUM: findOrInstallChromium(),
-  WHITEWATER_PORT: await findFreePort(),
-}
+const env = { ...process.env, WHITEWATER_PORT: await findFreePort() }
 const args = [PLAYWRIGHT_CLI, 'test', '--config', config, ...process.argv.slice(2)]
 process.exit(spawnSync(process.execPath, args, { stdio: 'inherit', env }).status ?? 1)

@@ -33,18 +33,30 @@ const DISABLED_FEATURES = [
   'ThirdPartyStoragePartitioning',
 ]
 
-/** Returns Playwright launch options: its defaults, without the GPU and background network traffic. */
-export function chromiumLaunchOptions() {
+/**
+ * Returns Playwright launch options: its defaults, without the GPU and background network traffic.
+ * @param {string} [executablePath] defaults to the full browser
+ */
+export function chromiumLaunchOptions(executablePath = findOrInstallChromium()) {
   const args = [
     '--disable-gpu',
     '--disable-background-networking',
     '--disable-component-update',
     '--disable-sync',
     '--disable-quic',
+    // Otherwise the headless shell rounds the width of each glyph.
+    '--font-render-hinting=none',
     `--disable-features=${DISABLED_FEATURES}`,
   ]
-  return { executablePath: findOrInstallChromium(), args }
+  return { executablePath, args }
 }
+
+/**
+ * Returns the path of Chromium's headless shell, which opens a page with a third less CPU time than the full browser.
+ * Returns `undefined` if it is not installed, or if `WHITEWATER_CHROMIUM` chooses the browser.
+ */
+export const findHeadlessShell = () =>
+  process.env['WHITEWATER_CHROMIUM'] ? undefined : within('PATH', 'chromium-headless-shell').find(canStart)
 
 /**
  * Returns the path of a working browser: `WHITEWATER_CHROMIUM`, an installed one, or Playwright's download.
@@ -62,10 +74,11 @@ export function findOrInstallChromium() {
   )
 }
 
+/** @type {(variable: string, file: string) => string[]} */
+const within = (variable, file) =>
+  process.env[variable]?.split(delimiter).map((folder) => join(folder, file)) ?? []
+
 function findInstalled() {
-  /** @type {(variable: string, file: string) => string[]} */
-  const within = (variable, file) =>
-    process.env[variable]?.split(delimiter).map((folder) => join(folder, file)) ?? []
   return [
     ...['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'].flatMap((name) =>
       within('PATH', name),
