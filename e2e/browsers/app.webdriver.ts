@@ -350,8 +350,8 @@ test('exports a video with every frame', async () => {
   await click('Image or video')
   await expectShown('.export-preview img')
   await driver.findElement(By.xpath('//label[normalize-space()="Video"]')).click()
-  // At full speed, the video is little more than the second for which it holds the last frame.
-  await driver.findElement(By.xpath('//option[normalize-space()="1×"]')).click()
+  // The highest speed keeps the video short.
+  await driver.findElement(By.xpath('//option[normalize-space()="4×"]')).click()
   await click('Save')
   const savedFile = () => driver.executeScript<string | null>('return window.savedFile')
   await expect.poll(savedFile, { timeout: 120_000 }).toMatch(/^data:video\//)

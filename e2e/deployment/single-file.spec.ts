@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { runNpm } from '#tooling/testing/npm.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
-import { leaderButton, serverButton, setSlowdown } from '../support/app.ts'
+import { leaderButton, serverButton } from '../support/app.ts'
 import { expectLabToRun } from '../support/lab-smoke.ts'
 import { getStepText } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
@@ -19,7 +19,6 @@ test('the single-file build runs the sandbox, lessons, log board, experiments an
   const url = pathToFileURL(join(folder, 'index.html')).href
 
   await page.goto(url)
-  await setSlowdown(page, 1)
   await expect(leaderButton(page)).toBeVisible()
   await page.goto(`${url}#/learn/two-leaders/2`)
   await expect(page.getByText(getStepText('two-leaders', 2))).toBeVisible()

@@ -11,7 +11,6 @@ import {
   readTimeMs,
   scenarioLinkAt,
   serverButton,
-  setSlowdown,
   waitForCluster,
 } from '../support/app.ts'
 import { expectLabToRun } from '../support/lab-smoke.ts'
@@ -34,7 +33,6 @@ test('the build works from a subdirectory and requests nothing outside it', asyn
       await openHeaderDialog(page, dialog)
       await page.keyboard.press('Escape')
     }
-    await setSlowdown(page, 1)
     await clickPlay(page)
     await expect(leaderButton(page)).toHaveCount(1)
     await expectLabToRun(page, site.url + PATH)

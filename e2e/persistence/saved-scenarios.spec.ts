@@ -19,13 +19,11 @@ import {
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
-  setSlowdown,
   waitForCluster,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
 async function crashFirstServer(page: Page): Promise<readonly string[]> {
-  await setSlowdown(page, 1)
   await expect(leaderButton(page)).toBeVisible()
   await clickPause(page)
   await page.keyboard.press('1')
@@ -67,7 +65,6 @@ test.describe('edits', () => {
     page,
   }) => {
     await openApp(page)
-    await setSlowdown(page, 1)
     await expect(leaderButton(page)).toBeVisible()
     await clickPause(page)
     await crash(page, 1, 2, 3)
@@ -170,7 +167,6 @@ test.describe('a reload', () => {
 test.describe('a reload at Auto speed', () => {
   test('restores the time of a fresh cluster, but a new visit starts over', async ({ page }) => {
     await openApp(page)
-    await setSlowdown(page, 1)
     // The new visit plays at Auto speed, at which it takes over ten seconds to get this far.
     await expect.poll(() => readTimeMs(page)).toBeGreaterThan(2000)
     await clickPause(page)
@@ -293,7 +289,6 @@ test.describe('an edited scenario', () => {
     await expectPaused(page)
     await expect.poll(() => readStateWithEvents(page)).toEqual(state)
     await expect(page.getByRole('button', { name: 'Fresh cluster · edited' })).toBeVisible()
-    await expect(page.getByRole('button', { name: 'Speed 1×' })).toBeVisible()
     await playheadSlider(page).press('ArrowLeft')
     await expect(serverButton(page, 1, 'follower')).toBeVisible()
   })
@@ -358,7 +353,6 @@ test.describe('an edited scenario', () => {
       await seedLocalStorage(page, { 'whitewater.current': value })
       await openApp(page)
       await expect(page.getByRole('alert').getByText(sourceText('earlierWorkUnreadable'))).toBeVisible()
-      await setSlowdown(page, 1)
       await expect(leaderButton(page)).toBeVisible()
       await page.reload()
       await waitForCluster(page)

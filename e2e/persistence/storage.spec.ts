@@ -1,13 +1,6 @@
 import type { Page } from '@playwright/test'
 import { anyOf, sourceText } from '#tooling/testing/source-text.ts'
-import {
-  dialogByTitle,
-  leaderButton,
-  openApp,
-  runCommand,
-  serverButton,
-  setSlowdown,
-} from '../support/app.ts'
+import { dialogByTitle, leaderButton, openApp, runCommand, serverButton } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
@@ -50,7 +43,6 @@ test('a blocked database does not block startup, and saved work opens when it ar
   await saveAndLock(page)
   const other = await context.newPage()
   await openApp(other)
-  await setSlowdown(other, 1)
   await expect(leaderButton(other)).toBeVisible()
   await page.close()
   await expect(serverButton(other, 1, 'crashed')).toBeVisible()

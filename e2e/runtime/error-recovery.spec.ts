@@ -18,7 +18,6 @@ import {
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
-  setSlowdown,
   waitForAnimationFrame,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
@@ -59,7 +58,6 @@ test.describe('a simulation worker failure', () => {
     await panel.getByRole('button', { name: 'Restart from here' }).click()
     await expect(panel).toBeHidden()
     await expect.poll(() => readTimeMs(page)).toBe(at)
-    await setSlowdown(page, 1)
     await clickPlay(page)
     await expect(leaderButton(page)).toBeVisible()
   })
@@ -74,7 +72,6 @@ test.describe('a simulation worker failure', () => {
     await panel.getByRole('button', { name: 'Restart from here' }).click()
     await expect(panel).toBeHidden()
     await expect.poll(() => readTimeMs(page)).toBe(at)
-    await setSlowdown(page, 1)
     await clickPlay(page)
     await expect(leaderButton(page)).toBeVisible()
   })
@@ -126,8 +123,7 @@ test.describe('a malformed frame', () => {
     test(`that ${what} shows the recovery options`, async ({ page }) => {
       await injectMalformedFrames(page, 100, mutation)
       // Start paused, because the failure can remove the stage and the playback controls.
-      // At a high fixed speed, the stage draws messages as dots and never reads the logs.
-      await openApp(page, await scenarioLinkAt(scenarioWithServers(5), 50, { slowdown: 'auto' }))
+      await openApp(page, await scenarioLinkAt(scenarioWithServers(5), 50))
       await clickPlay(page)
       const panel = failurePanel(page)
       await expect(panel).toBeVisible()
@@ -137,7 +133,6 @@ test.describe('a malformed frame', () => {
       await clearWorkerFaults(page)
       await panel.getByRole('button', { name: 'Restart from here' }).click()
       await expect(panel).toBeHidden()
-      await setSlowdown(page, 1)
       await clickPlay(page)
       await expect(leaderButton(page)).toBeVisible()
     })
@@ -147,7 +142,6 @@ test.describe('a malformed frame', () => {
     await page.addInitScript(() => localStorage.setItem('whitewater.panes', '{"timeline":{"isOpen":true}}'))
     await injectMalformedFrames(page, 100, 'frame.safety.notes = undefined')
     await openApp(page)
-    await setSlowdown(page, 1)
     await expect(page.getByText(sourceText('partStoppedWorking', { name: 'The timeline' }))).toBeVisible()
     await expect(leaderButton(page)).toBeVisible()
     await clearWorkerFaults(page)
@@ -161,7 +155,6 @@ test.describe('a top-level error', () => {
 
   test('shows the recovery options and preserves edits', async ({ page }) => {
     await openApp(page)
-    await setSlowdown(page, 1)
     await expect(leaderButton(page)).toBeVisible()
     await page.keyboard.press('1')
     await page.keyboard.press('x')
@@ -199,7 +192,6 @@ test.describe('an error on every animation frame', () => {
       .getByRole('alert')
       .filter({ hasText: sourceText('partFailed', { error: 'injected fault' }) })
     await expect(toast).toBeVisible()
-    await setSlowdown(page, 1)
     await expect(leaderButton(page)).toBeVisible()
     expect(errors.length).toBeLessThan(4)
   })
@@ -211,7 +203,6 @@ test.describe('a rendering worker failure', () => {
   test('falls back to the main thread', async ({ page }) => {
     await injectRenderWorkerError(page)
     await openApp(page)
-    await setSlowdown(page, 1)
     await expect(leaderButton(page)).toBeVisible()
     await clickPause(page)
     await openTimeline(page)
@@ -236,7 +227,6 @@ test.describe('a chunk that fails to load', () => {
     await openApp(page)
     await openExport(page)
     await expect(page.getByText(sourceText('partNotLoaded'))).toBeVisible()
-    await setSlowdown(page, 1)
     // The Share dialog paused playback.
     await clickPlay(page)
     await expect(leaderButton(page)).toBeVisible()
@@ -259,7 +249,6 @@ test.describe('a chunk that fails to load', () => {
 
 test('playback continues after servers are added in quick succession', async ({ page }) => {
   await openApp(page)
-  await setSlowdown(page, 20)
   await page.keyboard.press('m')
   const add = actionBar(page).getByRole('button', { name: /^Add S\d/ })
   for (let i = 0; i < 3; i++) await add.click()
@@ -287,7 +276,6 @@ test('a long seek shows its progress and pauses where it is canceled', async ({ 
 test('a violation stops the run, names the property, and clears on rewind', async ({ page }) => {
   await injectSafetyViolation(page)
   await openApp(page)
-  await setSlowdown(page, 1)
   const banner = page.getByRole('alert').filter({ hasText: sourceText('runStops') })
   await expect(banner).toContainText(sourceText('twoLeadersInTerm', { server: 'S3', other: 'S4', term: 1 }))
   await expectPaused(page)

@@ -1,4 +1,4 @@
-import { actionBar, leaderButton, openApp, serverButton, setSlowdown } from '../support/app.ts'
+import { actionBar, leaderButton, openApp, serverButton } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
 test.use({ viewport: { width: 1366, height: 650 } })
@@ -8,7 +8,6 @@ test('five clicks split the network, write on both sides, heal it and replay the
 }) => {
   const button = (name: string | RegExp) => actionBar(page).getByRole('button', { name })
   await openApp(page)
-  await setSlowdown(page, 5)
   const place = await button('Split the network').boundingBox()
   await button('Split the network').click()
   await button('Send to S3').click()
@@ -28,7 +27,6 @@ test('five clicks split the network, write on both sides, heal it and replay the
 
 test('a crashed leader is restarted from the same button, which keeps the focus', async ({ page }) => {
   await openApp(page)
-  await setSlowdown(page, 5)
   await actionBar(page).getByRole('button', { name: 'Crash the leader' }).press('Enter')
   await expect(serverButton(page, 3, 'crashed')).toBeVisible()
   await expect(actionBar(page).getByRole('button', { name: 'Restart S3' })).toBeFocused()

@@ -60,7 +60,7 @@ test('the panel shows the deciding rule with its values, and highlights what it 
 })
 
 test('a breakpoint pauses at each truncation, and Previous time goes back @journey', async ({ page }) => {
-  await openApp(page, await scenarioLinkAt(FIGURE_7, 54.4, { slowdown: 1 }))
+  await openApp(page, await scenarioLinkAt(FIGURE_7, 54.4))
   await breakpoint(page, TRUNCATE).click()
   await expect(panel(page)).toContainText('1 breakpoint')
   await clickPlay(page)
@@ -82,7 +82,7 @@ test('a breakpoint pauses at each truncation, and Previous time goes back @journ
 })
 
 test('during playback the rules stay in place under a moving pointer', async ({ page }) => {
-  await openApp(page, await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 1000, { slowdown: 2 }))
+  await openApp(page, await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 1000))
   await clickPlay(page)
   const header = panel(page).getByRole('button', { name: 'Leaders', exact: true })
   await expect(decidingRule(page)).toBeVisible()

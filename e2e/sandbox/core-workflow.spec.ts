@@ -24,7 +24,6 @@ import {
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
-  setSlowdown,
   waitForCluster,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
@@ -35,7 +34,6 @@ const clickControl = (page: Page, name: string) =>
 /** Opens the app, pauses after the first election, and returns the leader's ID. */
 async function openWithLeader(page: Page): Promise<number> {
   await openApp(page)
-  await setSlowdown(page, 1)
   await expect(leaderButton(page)).toHaveCount(1)
   await clickPause(page)
   return readLeaderId(page)
@@ -46,7 +44,7 @@ async function openWithLeader(page: Page): Promise<number> {
  * the next election has split votes depends on when the leader is lost.
  */
 async function openAfterFirstCommit(page: Page): Promise<number> {
-  await openApp(page, await scenarioLinkAt(scenarioWithServers(5), 300, { slowdown: 1 }))
+  await openApp(page, await scenarioLinkAt(scenarioWithServers(5), 300))
   return readLeaderId(page)
 }
 

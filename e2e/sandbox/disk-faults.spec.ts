@@ -17,7 +17,6 @@ import {
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
-  setSlowdown,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
@@ -42,7 +41,6 @@ test('a power cut loses unsynced entries, and the page blames the setting', asyn
   await page.getByRole('button', { name: 'Power cut' }).click()
   await expect(logGrid(page).getByLabel(/entry 2:/)).toHaveCount(0)
   await page.getByRole('button', { name: 'Restart all' }).click()
-  await setSlowdown(page, 1)
   await clickPlay(page)
   await expect(page.getByRole('alert').filter({ hasText: sourceText('playbackStops') })).toContainText(
     sourceText('causedByReplyBeforeFsync'),

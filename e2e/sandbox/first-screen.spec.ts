@@ -199,7 +199,7 @@ test('a side dialog or a list of causes makes room for itself, and a panel opens
 test('a broken rule and its violation stay visible after playing on, on a phone and when presenting', async ({
   page,
 }) => {
-  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('stale-read'), 600, { slowdown: 5 }))
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('stale-read'), 600))
   const [rule, violation] = [
     clusterStage(page).getByText('1 rule broken'),
     clusterStage(page).getByText('1 violated'),

@@ -10,7 +10,6 @@ import {
   openApp,
   readLeaderId,
   serverButton,
-  setSlowdown,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -71,7 +70,6 @@ test('make a log diverge and pause at its truncation within twelve clicks', asyn
   await algorithm
     .getByRole('button', { name: inOrder(/^Breakpoint/, RULE_TEXT['appendEntries.truncate'].text) })
     .click()
-  await setSlowdown(page, 10)
   await actions.getByRole('button', { name: 'Split the network' }).click()
   await actions.getByRole('button', { name: `Send to S${old}` }).click()
   await actions

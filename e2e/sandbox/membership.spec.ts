@@ -17,7 +17,6 @@ import {
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
-  setSlowdown,
   waitForCluster,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
@@ -28,7 +27,6 @@ const members = (page: Page) => actionBar(page).getByRole('group', { name: 'Memb
 async function openWithLeader(page: Page, fragment = ''): Promise<number> {
   await openApp(page, fragment)
   await openPanelTab(page, 'Events')
-  await setSlowdown(page, 1)
   await expect(leaderButton(page)).toHaveCount(1)
   await expect(
     clusterStage(page).getByRole('button', { name: /^S\d, follower, term [1-9]/ }),
@@ -102,7 +100,6 @@ test('changing several members at once requires joint consensus', async ({ page 
   await expect(box.getByRole('button', { name: 'Change' })).toBeEnabled()
   await rules.getByRole('button', { name: 'Close' }).click()
   await box.getByRole('button', { name: 'Change' }).click()
-  await setSlowdown(page, 10)
   await clickPlay(page)
   await expect(
     eventList(page)

@@ -22,7 +22,6 @@ import {
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
-  setSlowdown,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
@@ -33,7 +32,6 @@ const S3_MISSES_A_WRITE = [...START, at(300, isolateServer(3)), at(300, put('2')
 
 async function openAt(page: Page, ms: number, script: Scenario['script'], settings: Partial<Settings> = {}) {
   await openApp(page, await scenarioLinkAt({ ...scenarioWithServers(3, settings), script }, ms))
-  await setSlowdown(page, 2)
 }
 
 test('a stale read at an isolated follower is flagged and blamed on the option', async ({ page }) => {

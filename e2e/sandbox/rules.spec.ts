@@ -12,7 +12,6 @@ import {
   readShareLink,
   runCommand,
   serverButton,
-  setSlowdown,
   waitForCluster,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
@@ -20,7 +19,6 @@ import { expect, test } from '../support/test.ts'
 test('enabling PreVote takes effect and survives a reload and a link', async ({ page, newIsolatedPage }) => {
   await openApp(page)
   await openPanelTab(page, 'Events')
-  await setSlowdown(page, 1)
   await expect(leaderButton(page)).toBeVisible()
   await clickPause(page)
   await chooseClusterOption(page, 'Settings')
@@ -46,7 +44,6 @@ test('enabling PreVote takes effect and survives a reload and a link', async ({ 
   await page.keyboard.press('t')
   await openPanelTab(page, 'Events')
   await expect(currentEventRows(page)).toContainText(sourcePattern('startedPreVote', { term: 2 }))
-  await setSlowdown(page, 1)
   await clickPlay(page)
   await expect(
     eventList(page)

@@ -12,7 +12,6 @@ import {
   readTimeMs,
   runEndAlert,
   scenarioLinkAt,
-  setSlowdown,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -28,7 +27,6 @@ test('a stale read pauses playback and shows evidence, causes and an option to c
   await expect(chip(page)).toHaveAccessibleName('Safe: 5 of 5 safety properties hold')
   await openPanelTab(page, 'Safety')
   await expect(row(page, 'Linearizability')).toContainText('holds')
-  await setSlowdown(page, 5)
   await clickPlay(page)
   await expect(runEndAlert(page)).toContainText(sourceText('playbackStops'))
   await expectPaused(page)
@@ -81,7 +79,6 @@ test('losing a committed entry ends the run and highlights the entry', async ({ 
   const broken = { ...figure8, settings: { ...settings, commitOldTerms: true } }
   await openApp(page, await scenarioLinkAt(broken, 420))
   await openPanelTab(page, 'Safety')
-  await setSlowdown(page, 5)
   await clickPlay(page)
   await expect(runEndAlert(page)).toContainText(sourceText('runStops'))
   await expect(chip(page)).toHaveAccessibleName('1 violated: 4 of 5 safety properties hold')
@@ -109,7 +106,6 @@ test('without sessions, a command applied twice is reported but does not pause p
 }) => {
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('lost-reply'), 500))
   await openPanelTab(page, 'Safety')
-  await setSlowdown(page, 5)
   await clickPlay(page)
   await expect(row(page, 'Exactly-Once Semantics')).toContainText(sourceText('sessionsOff'))
   await expect(runEndAlert(page)).toContainText(STALE_VALUE)

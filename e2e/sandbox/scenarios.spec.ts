@@ -167,7 +167,7 @@ test('scrolling up in a busy event list shows the most recent events', async ({ 
   // In a taller window, every row of a busy list is visible.
   await page.setViewportSize({ width: 1366, height: 560 })
   await page.clock.install({ time: 0 })
-  await openApp(page, await scenarioLinkAt(crowd, 5000, { slowdown: 10 }))
+  await openApp(page, await scenarioLinkAt(crowd, 5000))
   await openPanelTab(page, 'Events')
   const rows = eventList(page).getByRole('listitem')
   await expect.poll(() => rows.count()).toBeGreaterThanOrEqual(24)

@@ -8,7 +8,6 @@ import {
   leaderButton,
   openApp,
   openPanelTab,
-  setSlowdown,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -17,7 +16,6 @@ test('a heartbeat slower than the election timeout shows a warning, takes effect
 }) => {
   await openApp(page)
   await openPanelTab(page, 'Events')
-  await setSlowdown(page, 1)
   await expect(leaderButton(page)).toBeVisible()
   await clickPause(page)
   await chooseClusterOption(page, 'Settings')

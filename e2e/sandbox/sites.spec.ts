@@ -15,7 +15,6 @@ import {
   runCommand,
   scenarioLinkAt,
   serverButton,
-  setSlowdown,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
@@ -94,7 +93,6 @@ test('a client next to an isolated server loses its requests to the others', asy
   await page.getByRole('combobox', { name: 'Send to' }).selectOption('S4')
   await page.getByLabel('Command for the cluster').fill('put x 1')
   await page.keyboard.press('Enter')
-  await setSlowdown(page, 10)
   await clickPlay(page)
   await expect(eventList(page)).toContainText(
     sourcePattern('lostToCut', { message: /C1’s .*/, recipient: 'S4' }),

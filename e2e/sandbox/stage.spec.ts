@@ -128,7 +128,7 @@ test.describe('messages', () => {
   const pointOnMessage = (page: Page) => pointOnLink(page, 1, 2)
 
   test('a click pauses and offers the four actions once', async ({ page }) => {
-    await openApp(page, await scenarioLinkAt(election, 20, { slowdown: 10_000 }))
+    await openApp(page, await scenarioLinkAt(election, 20))
     await clickPlay(page)
     await page.mouse.click(...(await pointOnMessage(page)))
     await expectPaused(page)
@@ -143,7 +143,7 @@ test.describe('messages', () => {
 
   test('pointing slows time until the pointer leaves', async ({ page }) => {
     await page.clock.install({ time: 0 })
-    await openApp(page, await scenarioLinkAt(election, 20, { slowdown: 1 }))
+    await openApp(page, await scenarioLinkAt(election, 20))
     const point = await pointOnMessage(page)
     // The test drives the page's clock, so the result does not depend on the frame rate.
     await page.clock.pauseAt(3_600_000)
@@ -191,9 +191,8 @@ test('the seek bar and the Speed menu control playback', async ({ page }) => {
   await expect(page.getByRole('menu')).toHaveCount(0)
   await page.reload()
   await playbackControls(page).getByRole('button', { name: 'Speed Auto' }).click()
-  await page.getByRole('menuitem', { name: 'Fixed speed' }).click()
-  await page.getByRole('menuitemradio', { name: '1/50×' }).click()
-  await expect(playbackControls(page).getByRole('button', { name: 'Speed 1/50×' })).toBeVisible()
+  await page.getByRole('menuitemradio', { name: '0.5×' }).click()
+  await expect(playbackControls(page).getByRole('button', { name: 'Speed 0.5×' })).toBeVisible()
 })
 
 test.describe('on a phone', () => {

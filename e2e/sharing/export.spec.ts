@@ -76,7 +76,7 @@ test('the current view exports as self-contained images @journey', async ({ page
     await exportDialog.getByRole('radio', { name: 'Video' }).check()
     await exportDialog.getByLabel('Episode').selectOption({ index: 1 })
     await expect(exportDialog.getByRole('spinbutton', { name: 'To (ms)' })).not.toHaveValue('372')
-    await exportDialog.getByLabel('Speed').selectOption('1/50×')
+    await exportDialog.getByLabel('Speed').selectOption('4×')
     // Start a long video, which leaves time to cancel.
     await exportDialog.getByRole('spinbutton', { name: 'To (ms)' }).fill('940')
     await exportDialog.getByRole('button', { name: 'Save' }).click()

@@ -19,7 +19,6 @@ import {
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
-  setSlowdown,
   waitForCluster,
 } from '../support/app.ts'
 import { listLessonSteps } from '../support/lessons.ts'
@@ -47,7 +46,6 @@ for (const [what, fragment, sentence] of [
     await openApp(page, fragment)
     await expect(page.getByRole('alert').getByText(sentence, { exact: true })).toBeVisible()
     await expect(page.getByRole('button', { name: 'Fresh cluster' })).toBeVisible()
-    await setSlowdown(page, 1)
     await expect(leaderButton(page)).toBeVisible()
     await page.getByRole('status').getByRole('button', { name: 'Close' }).click()
     await expect(page.getByText(sentence)).toBeHidden()
@@ -68,7 +66,6 @@ test('a link restores the time, name and selection', async ({ page }) => {
 
 test('a link created during playback has the displayed time', async ({ page }) => {
   await openApp(page)
-  await setSlowdown(page, 1)
   for (let i = 0; i < 4; i++) {
     if (i > 0) await clickPlay(page)
     await expect.poll(() => readTimeMs(page)).toBeGreaterThan(100 * (i + 1))
@@ -94,7 +91,6 @@ test('a long seek does not override a later one', async ({ page }) => {
 
 test('opening a link preserves the user’s edits', async ({ page }) => {
   await openApp(page)
-  await setSlowdown(page, 1)
   await expect(leaderButton(page)).toBeVisible()
   await clickPause(page)
   await page.keyboard.press('1')

@@ -160,20 +160,6 @@ export async function clickPause(page: Page): Promise<void> {
   await settled(page)
 }
 
-/**
- * Chooses a playback speed of 1/`slowdown` of real time from the Speed menu. Its button keeps the keyboard focus, so
- * Space would reopen the menu instead of playing.
- */
-export async function setSlowdown(page: Page, slowdown: number): Promise<void> {
-  await playbackControls(page)
-    .getByRole('button', { name: /^Speed/ })
-    .click()
-  await page.getByRole('menuitem', { name: 'Fixed speed' }).press('ArrowRight')
-  await page.getByRole('menuitemradio', { name: slowdown === 1 ? 'real time' : `1/${slowdown}×` }).click()
-  await expect(page.getByRole('menu')).toHaveCount(0)
-  await expect(playbackControls(page).getByRole('button', { name: /^Speed/ })).toBeFocused()
-}
-
 /** Chooses an item, such as "Next election", from the playback bar's Jump menu. */
 export async function jumpTo(page: Page, item: string): Promise<void> {
   await playbackControls(page)

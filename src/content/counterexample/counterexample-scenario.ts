@@ -35,7 +35,6 @@ export function buildCounterexampleScenario(
     at,
     skip: replayToViolation(counterexample).eventsNow,
     selection: server === undefined ? null : ({ kind: 'server', server } as const),
-    slowdown: 'auto' as const,
   }
   const { seed, servers: size, settings, initial, script } = setup
   const name = formatCounterexampleName(title, summarizeFoundViolation(finding))

@@ -66,7 +66,7 @@ export function buildRecoveryScenario(
     settings,
     initial,
     script,
-    view: { ...stopped, selection: null, slowdown: 'auto' as const },
+    view: { ...stopped, selection: null },
     // The page adds an introduction.
     stops: [...captionsToTourSteps(captions), ...ending].slice(-MAX_TOUR_STEPS + 1),
   }

@@ -85,6 +85,6 @@ function toScenario(
     { ...step, at: before, text: introduction, targets: [...targets, ...inFlight] },
     { ...step, at: after, text: conclusion, targets },
   ]
-  const view = { at: before, skip: null, selection: null, slowdown: 'auto' as const }
+  const view = { at: before, skip: null, selection: null }
   return { ...setup, engine: ENGINE_VERSION, name: t('Practice question'), view, stops }
 }

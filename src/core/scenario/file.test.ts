@@ -35,7 +35,7 @@ describe('a scenario file', () => {
       '    { "at": 700000, "skip": 0, "act": { "kind": "Restart", "server": 3 } },',
       '    { "at": 800000, "skip": 0, "act": { "kind": "Command", "server": null, "command": { "kind": "Put", "key": "x", "value": "2" } } }',
       '  ],',
-      '  "view": { "at": 245000, "skip": null, "selection": null, "slowdown": "auto" }',
+      '  "view": { "at": 245000, "skip": null, "selection": null }',
       '}',
       '',
     ])

@@ -177,7 +177,6 @@ const scenarios: fc.Arbitrary<Scenario> = fc.integer({ min: 1, max: 9 }).chain((
       view: fc.record({
         at: times,
         skip: fc.option(fc.nat(100)),
-        slowdown: fc.option(fc.oneof(fc.integer({ min: 1, max: 10_000 }), fc.constant('auto' as const))),
         selection: fc.option(
           fc.oneof(
             fc.record({ kind: fc.constant('server'), server: fc.integer({ min: 1, max: servers }) }),

@@ -355,25 +355,25 @@ const selection = taggedUnionCodec<SelectedServerOrMessage>(
   { message: [2, { message: legacyMessageIdCodec }] },
 )
 
-const fixedSlowdown = nullableIntegerCodec(integerCodec(1, 10_000))
-
-/** Links store `'auto'` as 0, which is not a valid factor. */
-const slowdown: Codec<ScenarioViewState['slowdown']> = {
-  validate: (value) => (value === 'auto' ? null : fixedSlowdown.validate(value)),
-  write: (writer, value) => fixedSlowdown.write(writer, value === 'auto' ? 0 : value),
-  read(reader) {
-    const value = fixedSlowdown.read(reader)
-    return value === 0 ? 'auto' : value
-  },
-  referencedServers: () => [],
-}
-
-const view = objectCodec<ScenarioViewState>({
+const viewFields = objectCodec<ScenarioViewState>({
   at: timestampCodec,
   skip: nullableIntegerCodec(nonNegativeIntegerCodec),
   selection: nullableCodec(selection),
-  slowdown,
 })
+
+/** In a link, a view ends with a reserved number. Older links have a fixed playback speed there, which is ignored. */
+const view: Codec<ScenarioViewState> = {
+  ...viewFields,
+  write(writer, value) {
+    viewFields.write(writer, value)
+    writer.varint(0)
+  },
+  read(reader) {
+    const value = viewFields.read(reader)
+    reader.varint()
+    return value
+  },
+}
 
 /** The validation rules and binary encoding of each field of a `Scenario`. */
 export const SCENARIO_FIELD_CODECS: FieldCodecs<Scenario> = {

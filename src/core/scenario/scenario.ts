@@ -25,25 +25,17 @@ export const MAX_SCRIPT_LENGTH = 2000
 /** The maximum length of a scenario or lecture name, in UTF-16 code units. */
 export const MAX_SCENARIO_NAME_LENGTH = 80
 
-/** The fixed playback speeds that the user can choose, as slowdown factors: 1 is real time, 1000 is the slowest. */
-export const PLAYBACK_SLOWDOWNS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000] as const
-
-/** A playback speed: a divisor of real time, or `'auto'` for a speed that adapts to what is happening. */
-export type PlaybackSlowdown = number | 'auto'
-
 /** The server or message that the user has selected. */
 export type SelectedServerOrMessage =
   | { readonly kind: 'server'; readonly server: ServerId }
   | { readonly kind: 'message'; readonly message: MessageId }
 
-/** The playback position, selection and speed with which a scenario opens. */
+/** The playback position and selection with which a scenario opens. */
 export interface ScenarioViewState {
   readonly at: Micros
   /** How many of the events at exactly this time have already run, or `null` for all of them. */
   readonly skip: number | null
   readonly selection: SelectedServerOrMessage | null
-  /** The playback speed as a divisor: 10 is a tenth of real time. `null` keeps the current speed. */
-  readonly slowdown: PlaybackSlowdown | null
 }
 
 /** The document that users save and share: everything that determines a run, plus its initial view and tour. */
@@ -65,7 +57,7 @@ export const SCENARIO_FORMAT_DEFAULTS: Omit<Scenario, 'engine' | 'seed'> = {
   settings: BASIC_CLUSTER_SETTINGS,
   initial: null,
   script: [],
-  view: { at: 0 as Micros, skip: null, selection: null, slowdown: null },
+  view: { at: 0 as Micros, skip: null, selection: null },
   stops: [],
 }
 
@@ -89,7 +81,7 @@ export const DEFAULT_SCENARIO: Scenario = {
   settings: DEFAULT_SETTINGS,
   initial: null,
   script: [],
-  view: { at: millis(0), skip: null, selection: null, slowdown: 'auto' },
+  view: { at: millis(0), skip: null, selection: null },
   stops: [],
 }
 

@@ -160,12 +160,11 @@ export const buildInitialCommand = (index: number, entryTerm: number): KeyValueC
 
 const ids = (servers: readonly number[]): ServerId[] => servers.map(serverId)
 
-/** Builds a scenario's initial view, at Auto speed, from a time in milliseconds and an optional selected server. */
+/** Builds a scenario's initial view from a time in milliseconds and an optional selected server. */
 export const buildScenarioViewState = (time: number, server?: number): ScenarioViewState => ({
   at: millis(time),
   skip: null,
   selection: server === undefined ? null : { kind: 'server', server: serverId(server) },
-  slowdown: 'auto',
 })
 
 /**

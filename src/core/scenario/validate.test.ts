@@ -105,7 +105,6 @@ test.each([
     initial({ log: log(1, 3) }, { log: log(2, 3) }),
     'The initial logs of S1 and S2 both have an entry from term 3 at index 2, so they must match up to that index (Log Matching, §5.3).',
   ],
-  [view({ slowdown: 0 }), 'view.slowdown must be a whole number from 1 to 10000.'],
   [view({ selection: { kind: 'server', server: 6 } }), 'view.selection: There is no S6 in a cluster of 5.'],
   [view({ selection: { kind: 'star' } }), 'view.selection.kind has an unknown value, "star".'],
 ])('rejects %j: %s', (changed, sentence) => {

@@ -10,6 +10,7 @@ import {
 import type { SiteLayout } from '../simulation/model/topology.ts'
 import {
   formatValidationIssue,
+  isJsonObject,
   type ValidationIssue,
   validateFields,
   withErrorLocation,
@@ -23,7 +24,8 @@ export type ScenarioValidationResult =
   { readonly ok: true; readonly scenario: Scenario } | { readonly ok: false; readonly sentence: string }
 
 /** Validates untrusted data as a scenario. All external input must pass this check before it is simulated. */
-export function validateScenario(value: unknown): ScenarioValidationResult {
+export function validateScenario(input: unknown): ScenarioValidationResult {
+  const value = dropFixedSpeed(input)
   const found = validateFields(value, SCENARIO_FIELD_CODECS, Object.keys(SCENARIO_FIELD_CODECS))
   if (found !== null) return { ok: false, sentence: formatValidationIssue(found) }
   const scenario = value as Scenario
@@ -31,6 +33,13 @@ export function validateScenario(value: unknown): ScenarioValidationResult {
   if (problem !== null) return { ok: false, sentence: problem }
   // Sanitize the name rather than rejecting the whole scenario over it.
   return { ok: true, scenario: { ...scenario, name: sanitizeDisplayName(scenario.name) } }
+}
+
+/** Removes `view.slowdown`, the fixed playback speed that older files and saved scenarios have. */
+function dropFixedSpeed(scenario: unknown): unknown {
+  if (!isJsonObject(scenario) || !isJsonObject(scenario['view'])) return scenario
+  const { slowdown, ...view } = scenario['view']
+  return slowdown === undefined ? scenario : { ...scenario, view }
 }
 
 /**

@@ -47,7 +47,6 @@ const found: CounterexampleScenario = {
       at: micros(400_000),
       skip: 1,
       selection: { kind: 'server', server: serverId(2) },
-      slowdown: 50,
     },
     stops: [
       {
@@ -178,14 +177,14 @@ describe('counterexample search', () => {
     expect(worker(0).requests.at(-1)).toEqual({ kind: 'shrink' })
     worker(0).respond({ kind: 'shrinking', size: 5 })
     worker(0).respond({ kind: 'shrunk', found, size: 5, link: '#w1.abc' })
-    const { scenario, playing, selection, slowdown } = run.state.getState()
+    const { scenario, playing, selection } = run.state.getState()
     expect(uiStore.getState().dialog).toBeNull()
     expect(scenario).toEqual({
       ...found.scenario,
       stops: [expect.objectContaining({ at: 0, skip: 0 }), ...found.scenario.stops],
       view: { ...found.scenario.view, at: 0, skip: 0, selection: null },
     })
-    expect([selection, slowdown, playing]).toEqual([null, 50, false])
+    expect([selection, playing]).toEqual([null, false])
     expect(location.hash).toBe('#w1.abc')
     expect(firstStepText()).toMatch(
       /^Found after trying 500 scenarios in .* s\. Minimized from 23 to 5 interventions\. The next steps show how the violation happens\.$/,

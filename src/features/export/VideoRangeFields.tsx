@@ -3,11 +3,9 @@ import type { Episode } from '#analysis/episodes/episode.ts'
 import { formatEpisodeLabel } from '#content/narration/episodes.ts'
 import { micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { PLAYBACK_SLOWDOWNS } from '#core/scenario/scenario.ts'
 import { AUTO_RATES } from '#engine/client/run/state.ts'
 import { listEpisodes } from '#services/actions/replay.ts'
-import { formatRunSpeed } from '#ui/cluster/playback/SpeedMenuItems.tsx'
-import { formatMillisWithoutUnit } from '#ui/components/format.ts'
+import { formatMillisWithoutUnit, formatPlaybackSpeed } from '#ui/components/format.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { EXPORT_LOG_WINDOW } from './image/image-renderer.tsx'
 import {
@@ -103,27 +101,18 @@ const formatEpisodeOption = (episode: Episode): string =>
 /** Offers the speeds of the playback bar. */
 function SpeedField({ range, onChange }: Props) {
   const id = useId()
-  const [fixed] = useState(
-    () => new Set([...PLAYBACK_SLOWDOWNS, ...(range.slowdown === 'auto' ? [] : [range.slowdown])]),
-  )
-  const speeds = [
-    ...AUTO_RATES.map((autoRate) => ({ slowdown: 'auto' as const, autoRate })),
-    ...[...fixed].sort((a, b) => a - b).map((slowdown) => ({ slowdown, autoRate: range.autoRate })),
-  ]
   return (
     <label htmlFor={id}>
       {t('Speed')}
       <select
         id={id}
         className="field"
-        value={speeds.findIndex(
-          ({ slowdown, autoRate }) => slowdown === range.slowdown && autoRate === range.autoRate,
-        )}
-        onChange={({ currentTarget }) => onChange({ ...range, ...speeds[Number(currentTarget.value)] })}
+        value={range.autoRate}
+        onChange={({ currentTarget }) => onChange({ ...range, autoRate: Number(currentTarget.value) })}
       >
-        {speeds.map((speed, i) => (
-          <option key={i} value={i}>
-            {formatRunSpeed(speed)}
+        {AUTO_RATES.map((rate) => (
+          <option key={rate} value={rate}>
+            {formatPlaybackSpeed(rate)}
           </option>
         ))}
       </select>

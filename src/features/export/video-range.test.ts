@@ -18,7 +18,7 @@ const scenario = findLibraryEntry('figure-7')?.scenario as Scenario
 const playback = new HeadlessPlayback(scenario)
 playback.frameAt({ kind: 'time', at: millis(1500), skip: null })
 const { schedule, records } = playback
-const AUTO = { slowdown: 'auto', autoRate: 1 } as const
+const AUTO = { autoRate: 1 } as const
 
 /** Lists the moments of a video with 20 frames per second. */
 const film = (range: VideoRange) =>
@@ -48,15 +48,6 @@ test('a multiple of Auto scales the duration, apart from the final second', () =
   expect(getVideoDurationSeconds({ ...range, autoRate: 2 }, schedule) - 1).toBeCloseTo(
     (getVideoDurationSeconds(range, schedule) - 1) / 2,
   )
-})
-
-test('a fixed speed advances evenly, without holds', () => {
-  const moments = film({ from: 0, to: millis(400), slowdown: 5, autoRate: 1 })
-  expect(moments).toHaveLength(60)
-  for (const [i, { now, transition }] of moments.entries()) {
-    expect(now / 1000).toBeCloseTo(Math.min(400, 10 * i), 2)
-    expect(transition).toBe(1)
-  }
 })
 
 test.each([0, 300, 1000])('the default range at %i ms is valid, and begins or ends there', (ms) => {

@@ -4,7 +4,7 @@ import type { RunState } from '#engine/client/run/state.ts'
 import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
 
 /** What a video shows: the events from `from` through `to`, in simulated µs, at one of the page's speeds. */
-export interface VideoRange extends Pick<RunState, 'slowdown' | 'autoRate'> {
+export interface VideoRange extends Pick<RunState, 'autoRate'> {
   readonly from: number
   readonly to: number
 }
@@ -18,10 +18,8 @@ const LEAD_IN_MS = 900
 
 /** Returns a video's duration in seconds, including the pause at the end. `schedule` must cover the range. */
 export function getVideoDurationSeconds(range: VideoRange, schedule: PlaybackSchedule): number {
-  const { from, to, slowdown, autoRate } = range
   const [startMs, endMs] = getViewingSpan(range, schedule)
-  const ms = slowdown === 'auto' ? (endMs - startMs) / autoRate : ((to - from) * slowdown) / 1000
-  return ms / 1000 + FINAL_HOLD_SECONDS
+  return (endMs - startMs) / range.autoRate / 1000 + FINAL_HOLD_SECONDS
 }
 
 /** Returns the viewing time, in milliseconds of `schedule`, that a video shows after playing for `seconds`. */
@@ -30,13 +28,8 @@ export function getViewingTimeInVideo(
   schedule: PlaybackSchedule,
   seconds: number,
 ): number {
-  const { from, slowdown, autoRate } = range
   const [startMs, endMs] = getViewingSpan(range, schedule)
-  const ms =
-    slowdown === 'auto'
-      ? startMs + 1000 * seconds * autoRate
-      : schedule.viewingTimeOf({ at: from + (1e6 * seconds) / slowdown })
-  return Math.min(ms, endMs)
+  return Math.min(startMs + 1000 * seconds * range.autoRate, endMs)
 }
 
 const getViewingSpan = ({ from, to }: VideoRange, schedule: PlaybackSchedule) =>
@@ -55,19 +48,17 @@ export function validateVideoRange(range: VideoRange, schedule: PlaybackSchedule
  * or the tour step has only just begun.
  */
 export function getDefaultVideoRange(
-  { scenario, slowdown, autoRate }: RunState,
+  { scenario, autoRate }: RunState,
   schedule: PlaybackSchedule,
   now: number,
 ): VideoRange {
   const timeAfter = (videoMs: number) =>
-    slowdown === 'auto'
-      ? schedule.pointAt(schedule.viewingTimeOf({ at: now }) + videoMs * autoRate).now
-      : Math.max(0, now + (1000 * videoMs) / slowdown)
+    schedule.pointAt(schedule.viewingTimeOf({ at: now }) + videoMs * autoRate).now
   const steps = scenario.stops.map(({ at }) => at)
   const from = Math.max(timeAfter(-DEFAULT_VIDEO_MS), ...steps.filter((at) => at < now))
-  if (from < timeAfter(-DEFAULT_VIDEO_MS / 8)) return { from, to: now, slowdown, autoRate }
+  if (from < timeAfter(-DEFAULT_VIDEO_MS / 8)) return { from, to: now, autoRate }
   const to = Math.min(timeAfter(DEFAULT_VIDEO_MS), ...steps.filter((at) => at > now))
-  return { from: now, to, slowdown, autoRate }
+  return { from: now, to, autoRate }
 }
 
 /** Returns the simulated times (µs) from just before an episode to its end. */

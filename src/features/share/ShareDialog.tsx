@@ -182,7 +182,7 @@ function LongLinkWarning({ link }: { link: ShareLink }) {
 function LinkSummary() {
   const run = useRun()
   // No subscription is needed, because the dialog pauses playback.
-  const { scenario, selection, slowdown } = run.state.getState()
+  const { scenario, selection, autoRate } = run.state.getState()
   const { servers, script } = scenario
   return (
     <dl className="share-contents">
@@ -197,7 +197,7 @@ function LinkSummary() {
       <dd className="tabular">
         {t('{time} ms, at {speed} speed', {
           time: formatMillisWithoutUnit(run.player.now),
-          speed: formatPlaybackSpeed(slowdown),
+          speed: formatPlaybackSpeed(autoRate),
         })}
       </dd>
       <dt>{t('Selected')}</dt>

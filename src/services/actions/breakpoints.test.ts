@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
-import { DEFAULT_SCENARIO, type PlaybackSlowdown, type Scenario } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import { World } from '#core/simulation/world.ts'
 import { Run } from '#engine/client/run/run.ts'
@@ -29,10 +29,10 @@ function listEventsWith(kinds: readonly Fact['kind'][], count: number): number[]
   return [...found]
 }
 
-async function openRun(slowdown: PlaybackSlowdown = 1) {
+async function openRun(autoRate = 64) {
   const run = new Run(BUSY)
   const worker = new InProcessSimulationWorker()
-  run.state.setState({ playing: false, slowdown })
+  run.state.setState({ playing: false, autoRate })
   run.player.start()
   run.start(() => worker)
   const settle = async () => {
@@ -57,10 +57,10 @@ async function openRun(slowdown: PlaybackSlowdown = 1) {
   return { run, settle, play, jump }
 }
 
-test.each([1, 20, 'auto'] as const)(
-  'at speed %s, playback pauses exactly where each rule takes effect',
-  async (slowdown) => {
-    const { run, play } = await openRun(slowdown)
+test.each([1, 4, 64])(
+  'at %i× speed, playback pauses exactly where each rule takes effect',
+  async (autoRate) => {
+    const { run, play } = await openRun(autoRate)
     toggleBreakpoint(run, 'requestVote.grant')
     toggleBreakpoint(run, 'leader.commit')
     for (const events of listEventsWith(['VoteGranted', 'Committed'], 7)) {

@@ -76,7 +76,7 @@ beforeEach(async () => {
     return port
   })
   void run.open(DEFAULT_SCENARIO)
-  run.state.setState({ slowdown: 1 })
+  run.state.setState({ autoRate: 64 })
   await port.respondToAll()
 })
 

@@ -69,7 +69,7 @@ const twice = fromLibrary('lost-reply', 500)
 function fromLibrary(name: string, ms: number): Scenario {
   const found = SCENARIO_LIBRARY.find(({ id }) => id === name)
   if (found === undefined) throw new Error('the library has lost it')
-  return { ...found.scenario, view: { ...found.scenario.view, at: millis(ms), slowdown: 1 } }
+  return { ...found.scenario, view: { ...found.scenario.view, at: millis(ms) } }
 }
 
 beforeEach(async () => {
@@ -81,16 +81,14 @@ beforeEach(async () => {
     return port
   })
   void run.open(DEFAULT_SCENARIO)
-  run.state.setState({ slowdown: 1 })
+  run.state.setState({ autoRate: 64 })
   await respondToAll()
 })
 
 test.for([
-  [{ slowdown: 'auto', autoRate: 1 }, 1, { slowdown: 'auto', autoRate: 0.5 }],
-  [{ slowdown: 'auto', autoRate: 1 }, -1, { slowdown: 'auto', autoRate: 2 }],
-  [{ slowdown: 'auto', autoRate: 4 }, -1, { slowdown: 'auto', autoRate: 4 }],
-  [{ slowdown: 30 }, 1, { slowdown: 50 }],
-  [{ slowdown: 30 }, -1, { slowdown: 20 }],
+  [{ autoRate: 1 }, 1, { autoRate: 0.5 }],
+  [{ autoRate: 1 }, -1, { autoRate: 2 }],
+  [{ autoRate: 4 }, -1, { autoRate: 4 }],
 ] as const)('from %j, a speed step of %i gives %j', ([before, by, after]) => {
   run.state.setState(before)
   stepPlaybackSpeed(run, by)
@@ -241,24 +239,6 @@ describe('a long seek', () => {
     run.player.setLogWindow({ first: 'head', columns: 10 })
     await respondToAll()
     expect(run.player.now).toBe(120_000_000)
-  })
-
-  test('allows playback while records are still arriving', async () => {
-    void run.open(far)
-    while (run.player.seekTarget !== null) await port.respond()
-    expect(frame().recordDelta.unfinished).toBe(true)
-    run.state.setState({ slowdown: 1 })
-    resumePlayback(run)
-    const before = run.player.now
-    for (let i = 0; i < 10; i++) {
-      runStubbedAnimationFrames()
-      await port.respond()
-    }
-    expect(run.player.now - before).toBeGreaterThan(70_000)
-    pausePlayback(run)
-    await respondToAll()
-    expect(frame().recordDelta.unfinished).toBe(false)
-    expect(run.records.facts.at(-1)?.at).toBeGreaterThan(119_000_000)
   })
 
   test('keeps its target when the log window changes', async () => {

@@ -1,7 +1,6 @@
 import { formatNodeName, type LogIndex, type Micros, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
-import { PLAYBACK_SLOWDOWNS } from '#core/scenario/scenario.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { AUTO_RATES } from '#engine/client/run/state.ts'
 import type { Landmark, WorkerRequestParams } from '#engine/protocol/protocol.ts'
@@ -37,26 +36,18 @@ export function togglePlayback(run: Run): void {
   else resumePlayback(run)
 }
 
-/** Plays at 1/`slowdown` of real time, without holding at key events. */
-export function setFixedSpeed(run: Run, slowdown: number): void {
-  run.state.setState({ slowdown })
+/** Sets the playback speed, as a multiple of Auto speed. */
+export function setPlaybackSpeed(run: Run, autoRate: number): void {
+  run.state.setState({ autoRate })
 }
 
-/** Plays by the schedule, at `autoRate` times Auto speed. */
-export function setAutoSpeed(run: Run, autoRate = 1): void {
-  run.state.setState({ slowdown: 'auto', autoRate })
-}
-
-/** Switches to the next slower (+1) or faster (−1) multiple of Auto, or fixed speed if one is in use. */
+/** Switches to the next slower (+1) or faster (−1) speed, if there is one. */
 export function stepPlaybackSpeed(run: Run, by: 1 | -1): void {
-  const { slowdown, autoRate } = run.state.getState()
-  if (slowdown === 'auto') setAutoSpeed(run, findAdjacentStep(AUTO_RATES, autoRate, -by))
-  else setFixedSpeed(run, findAdjacentStep(PLAYBACK_SLOWDOWNS, slowdown, by))
+  const { autoRate } = run.state.getState()
+  const next =
+    by === 1 ? AUTO_RATES.findLast((rate) => rate < autoRate) : AUTO_RATES.find((rate) => rate > autoRate)
+  setPlaybackSpeed(run, next ?? autoRate)
 }
-
-/** Returns the next larger (1) or smaller (−1) of the ascending `steps`, or `current` if there is none. */
-const findAdjacentStep = (steps: readonly number[], current: number, direction: number): number =>
-  (direction > 0 ? steps.find((step) => step > current) : steps.findLast((step) => step < current)) ?? current
 
 /** Cancels a long seek and any edits that wait for it, and pauses at the time simulated so far. */
 export function cancelSeekAndPause(run: Run): void {

@@ -89,9 +89,10 @@ test('a paused run requests one frame per change, and resumes without a jump', a
   expect(ticks).toHaveLength(1)
   paint(32)
   expect(ticks).toHaveLength(0)
-  run.state.setState({ playing: true, slowdown: 1000 })
+  const pausedAtMs = run.player.getViewingTime()
+  run.state.setState({ playing: true })
   paint(60_000)
-  expect(run.player.now).toBe(1016)
+  expect(run.player.getViewingTime()).toBeCloseTo(pausedAtMs + 16)
   expect(ticks).toHaveLength(1)
 })
 

@@ -13,7 +13,6 @@ const state = (frame: Pick<Frame, 'at' | 'eventsNow'> | null) => ({
   frame: frame as Frame | null,
   scenario: DEFAULT_SCENARIO,
   selection,
-  slowdown: 50,
 })
 const frame = (at: number, eventsNow: number) => ({ at, eventsNow }) as Pick<Frame, 'at' | 'eventsNow'>
 
@@ -22,7 +21,6 @@ test('a position between events has no event offset', () => {
     at: 1500,
     skip: null,
     selection,
-    slowdown: 50,
   })
 })
 
@@ -31,7 +29,6 @@ test('a position at the time of an event includes the event offset', () => {
     at: 1200,
     skip: 2,
     selection,
-    slowdown: 50,
   })
 })
 
@@ -39,7 +36,6 @@ test('uses the opening position before the first frame', () => {
   expect(getScenarioViewStateAtTime(0, state(null))).toEqual({
     ...DEFAULT_SCENARIO.view,
     selection,
-    slowdown: 50,
   })
 })
 

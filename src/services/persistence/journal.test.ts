@@ -58,7 +58,7 @@ test('one undo restores the interventions that an edit in the past removed', () 
 })
 
 test('restores the saved view', () => {
-  const view = { ...DEFAULT_SCENARIO.view, at: millis(123), slowdown: 50 }
+  const view = { ...DEFAULT_SCENARIO.view, at: millis(123) }
   const read = parseEditJournal(serializeEditJournal(opened, STEPS), view)
   expect(read.ok && read.edits.scenario.view).toEqual(view)
 })

@@ -17,7 +17,7 @@ export interface SavedScenario {
   readonly link: string | null
   /** Whether the user switched to another scenario. If so, the next visit does not reopen this one. */
   readonly left: boolean
-  /** The position, selection and speed to restore. */
+  /** The position and selection to restore. */
   readonly view: ScenarioViewState
   /** The original scenario and its edit history, as JSON lines (see `serializeEditJournal`). */
   readonly journal: string

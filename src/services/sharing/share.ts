@@ -55,12 +55,12 @@ export async function createShareLink(
   { title, note, hasLeadIn } = NO_INTRODUCTION,
 ): Promise<ShareLink> {
   const scenario = await waitForScenarioToExport(run)
-  const { slowdown, autoRate } = run.state.getState()
+  const { autoRate } = run.state.getState()
   const options = {
     opensDebugger: isDebuggerOpen(run),
     title: sanitizeDisplayName(title),
     note: sanitizeDisplayName(note),
-    ...(slowdown === 'auto' && autoRate !== 1 && { autoRate }),
+    ...(autoRate !== 1 && { autoRate }),
     ...(hasLeadIn && { leadIn: chooseLeadIn(run) }),
   }
   const stateHash = await fetchStateHash(run, scenario.view)

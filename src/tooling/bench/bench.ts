@@ -28,8 +28,6 @@ import {
 import { measureHeapBytes, runExperimentHeadless, runExperimentOnPage } from './experiment-metrics.ts'
 import { gradeClassOnPage } from './grading-metrics.ts'
 
-/** Auto speed may differ between builds, so the benchmark's scenarios play at this fraction of real time. */
-const FIXED_SLOWDOWN = 10
 const SECTIONS = { startup, frames, cpu, idle, memory, headless, experiments, grading }
 const USAGE = `Usage: npm run bench -- [SECTION…] [--baseline FOLDER]
   SECTION     ${Object.keys(SECTIONS).join(', ')}; all by default
@@ -134,16 +132,11 @@ async function frames(): Promise<void> {
 }
 
 async function cpu(): Promise<void> {
-  const atEqualSpeed = await alternatePages(3, async (page, checkout) => {
-    await playFrom(page, checkout, DEFAULT_SCENARIO, millis(0))
-    return measureCpuPercent(browser)
-  })
-  report('CPU during playback, % of a core', atEqualSpeed, { max: 1, relative: true })
-  const atDefaultSpeed = await alternatePages(3, async (page, { url }) => {
+  const percentages = await alternatePages(3, async (page, { url }) => {
     await openUrlAndStartPlayback(page, url)
     return measureCpuPercent(browser)
   })
-  report('the same at each build’s default speed', atDefaultSpeed, { max: 1, relative: true })
+  report('CPU during playback, % of a core', percentages, { max: 1, relative: true })
 }
 
 async function idle(): Promise<void> {
@@ -235,7 +228,7 @@ async function encodeLinkFor({ folder }: Checkout, scenario: Scenario, at: Micro
     folder,
     'scenario/scenario.ts',
   )
-  const view = { ...scenario.view, at, skip: null, slowdown: FIXED_SLOWDOWN }
+  const view = { ...scenario.view, at, skip: null }
   return encodeScenarioLink({ ...scenario, engine, view }, null)
 }
 

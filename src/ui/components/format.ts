@@ -1,7 +1,6 @@
 import { formatNodeName, serverId } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
 import { activeCatalog, t } from '#core/i18n/translate.ts'
-import type { PlaybackSlowdown } from '#core/scenario/scenario.ts'
 import { termColorToken } from './term-colors.ts'
 
 const ONE_DECIMAL = new Intl.NumberFormat('en', { minimumFractionDigits: 1 })
@@ -21,9 +20,8 @@ export function formatDurationMs(micros: number): string {
   return `${Number.isInteger(ms) ? ms : ms.toFixed(1)} ms`
 }
 
-/** Formats a slowdown factor as a playback speed: 50 becomes "1/50×", 1 becomes "1×" and `auto` becomes "Auto". */
-export const formatPlaybackSpeed = (slowdown: PlaybackSlowdown): string =>
-  slowdown === 'auto' ? t('Auto') : slowdown === 1 ? '1×' : `1/${slowdown}×`
+/** Formats a multiple of Auto speed: 0.5 becomes "0.5×", and 1 becomes "Auto". */
+export const formatPlaybackSpeed = (autoRate: number): string => (autoRate === 1 ? t('Auto') : `${autoRate}×`)
 
 /** Formats a number with thousands separators, for example "412,000". */
 export const formatInteger = (n: number): string => n.toLocaleString(activeCatalog().locale)

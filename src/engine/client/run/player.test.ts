@@ -143,7 +143,6 @@ test.for([
   [1000, 900, 1300],
 ] as const)('playing to a position within %f ms pauses exactly there', async ([maxMs, least, most]) => {
   const run = await open(FRESH_SCENARIO, false)
-  run.state.setState({ slowdown: 1000 })
   void run.player.playTo({ kind: 'time', at: millis(190), skip: null }, { maxMs })
   let elapsedMs = 0
   await playUntil(() => {

@@ -1,5 +1,4 @@
 import type { StoreApi } from 'zustand/vanilla'
-import type { Micros } from '#core/base/ids.ts'
 import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-progress.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { Frame, LogWindow, Position } from '../../protocol/protocol.ts'
@@ -173,7 +172,7 @@ export class Player {
     return this.clock.schedule
   }
 
-  /** Returns the displayed viewing time in milliseconds, at any playback speed. */
+  /** Returns the displayed viewing time in milliseconds. */
   getViewingTime(): number {
     const { frame } = this.state.getState()
     return frame === null ? 0 : this.clock.getTime(frame, this.now)
@@ -218,7 +217,7 @@ export class Player {
   }
 
   /**
-   * Plays forward by the schedule, even at a fixed speed, and pauses at `position` once its transition has run.
+   * Plays forward and pauses at `position` once its transition has run.
    * Resolves on arrival, or when a seek or an edit interrupts it. It passes breakpoints and violations.
    */
   playTo(position: Position, options: PlayToOptions = {}): Promise<void> {
@@ -300,15 +299,14 @@ export class Player {
   }
 
   private tick(elapsedMs: number): void {
-    const { playing, frame, slowdown } = this.state.getState()
+    const { playing, frame } = this.state.getState()
     if (frame === null) return
     if (playing && this.externalClock === null) requestRedraw()
     if (this.externalClock !== null) this.syncToClock(frame, this.externalClock)
     else if (playing && this.playhead.isSettledAt(frame)) {
       if (this.animatedSeek !== null) this.advanceAnimatedSeek(frame, elapsedMs, this.animatedSeek)
       else if (this.hasFinished(frame)) this.state.setState({ playing: false })
-      else if (slowdown === 'auto') this.advanceBySchedule(frame, elapsedMs)
-      else this.advanceAtFixedSpeed(frame, Math.min((elapsedMs * 1000) / slowdown, this.maxStep(elapsedMs)))
+      else this.advanceBySchedule(frame, elapsedMs)
     }
     for (const listener of this.listeners)
       this.draw(listener, this.state.getState().frame ?? frame, elapsedMs)
@@ -317,7 +315,7 @@ export class Player {
   /** Whether the run has ended and its last transition has been shown. */
   private hasFinished(frame: Frame): boolean {
     if (frame.end === null || this.canPlayPastEnd()) return false
-    return this.state.getState().slowdown !== 'auto' || this.clock.getMoment(frame, this.now).transition === 1
+    return this.clock.getMoment(frame, this.now).transition === 1
   }
 
   /** Returns how far playback may advance in one animation frame while the user points at a message, in µs. */
@@ -372,18 +370,6 @@ export class Player {
   private lacksRecords(): boolean {
     const { frame, status } = this.state.getState()
     return status.kind !== 'failed' && (frame === null || this.records.lacksFactsUpTo(frame.events))
-  }
-
-  private advanceAtFixedSpeed(frame: Frame, deltaMicros: number): void {
-    const goal = this.now + deltaMicros
-    this.clock.displayedMs = null
-    this.companion?.finishTransition()
-    if (goal < frame.until) {
-      this.now = goal
-    } else {
-      this.now = Math.max(this.now, frame.until - 1)
-      this.playhead.requestForPlayback({ kind: 'time', at: Math.floor(goal) as Micros, skip: null })
-    }
   }
 
   /** Returns the event count at which playback must pause on its way to a new frame, or `null` if it goes on. */

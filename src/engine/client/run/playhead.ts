@@ -100,7 +100,7 @@ export class Playhead {
   }
 
   /** Like `requestPosition`, for ongoing playback, which stops at breakpoints and violations. */
-  requestForPlayback(position: Position, viewingMs: number | null = null): void {
+  requestForPlayback(position: Position, viewingMs: number): void {
     this.playbackTarget = position
     void this.requestPosition(position, viewingMs)
   }
@@ -305,11 +305,10 @@ export class Playhead {
 
   /** Sets the viewing time for a frame that was requested by position, just before it is displayed. */
   private resetViewingTime(frame: Frame, requested: Position): void {
-    const { playing, slowdown, frame: previous } = this.state.getState()
-    const isAuto = playing && slowdown === 'auto'
+    const { playing, frame: previous } = this.state.getState()
     const isEdit = requested === this.loadTarget && frame.events !== previous?.events
     // What the user has just done skips the rest of any hold, but gets its own transition.
-    if (isAuto && isEdit)
+    if (playing && isEdit)
       this.clock.displayedMs = this.clock.schedule.viewingTimeOfEvent({
         event: frame.events - 1,
         at: frame.time,

@@ -95,13 +95,11 @@ export class Run {
    */
   open(scenario: Scenario, edits: EditHistory | null = null): Promise<void> {
     this.dropQueuedActions()
-    const { slowdown } = this.state.getState()
     this.state.setState({
       ...(edits ?? createEditHistory(scenario)),
       scenario,
       edited: edits !== null,
       selection: scenario.view.selection,
-      slowdown: scenario.view.slowdown ?? slowdown,
       ...INITIAL_TOOL_STATE,
     })
     return this.load(scenario, viewStateToSeekPosition(scenario.view))

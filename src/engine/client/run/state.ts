@@ -1,6 +1,6 @@
 import type { ServerId } from '#core/base/ids.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
-import type { PlaybackSlowdown, Scenario, SelectedServerOrMessage } from '#core/scenario/scenario.ts'
+import type { Scenario, SelectedServerOrMessage } from '#core/scenario/scenario.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { createEditHistory, type EditHistory } from './edit-history.ts'
 
@@ -39,8 +39,6 @@ export interface RunState extends EditHistory {
   /** How far an unfinished seek has simulated, in µs and in events, or `null` if none has reported progress. */
   readonly seekProgress: Pick<Frame, 'time' | 'events'> | null
   readonly playing: boolean
-  /** Simulated time runs at 1/slowdown of real time, or follows the `PlaybackSchedule`. */
-  readonly slowdown: PlaybackSlowdown
   /** How many milliseconds of the schedule's viewing time pass in a real one: 1 at Auto, 2 at twice its speed. */
   readonly autoRate: number
   readonly selection: SelectedServerOrMessage | null
@@ -79,7 +77,6 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   frame: null,
   seekProgress: null,
   playing: true,
-  slowdown: scenario.view.slowdown ?? 'auto',
   autoRate: 1,
   selection: null,
   selectedLink: null,

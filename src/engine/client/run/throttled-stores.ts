@@ -1,6 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { beginWork } from '../pending-work.ts'
-import { MAX_FOLLOWED_MESSAGES } from './fleeting.ts'
 import { memoizePerRun, type Run } from './run.ts'
 import type { RunState } from './state.ts'
 
@@ -11,6 +10,8 @@ const SEEK_THROTTLE_MS = 2000
 const MAX_READABLE_FACTS_PER_SECOND = 8
 /** The rate of reported facts, per second of real time, above which graphics are updated less often. */
 const MAX_LIVE_FACTS_PER_SECOND = 120
+/** Beyond this many messages in flight, nobody follows a single one. */
+const MAX_FOLLOWED_MESSAGES = 100
 
 /**
  * Returns two throttled copies of a run's state store, to save React renders: `live` for graphics, and the

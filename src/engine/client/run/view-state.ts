@@ -32,7 +32,7 @@ export async function waitForScenarioToExport(run: Run): Promise<Scenario> {
 }
 
 /**
- * Returns the playback position, selection and speed to autosave. It uses the displayed position rather than
+ * Returns the playback position and selection to autosave. It uses the displayed position rather than
  * the target of a pending seek, which might never finish. While a scenario or an edit is loading, it uses the
  * position at which that will open.
  */
@@ -56,14 +56,14 @@ function isOpening({ state, player: { seekTarget } }: Run): boolean {
 }
 
 /**
- * Returns the position, selection and speed at playback time `now` (µs). Before the first frame, uses the
+ * Returns the position and selection at playback time `now` (µs). Before the first frame, uses the
  * scenario's initial position.
  */
 export function getScenarioViewStateAtTime(
   now: number,
-  { frame, scenario, selection, slowdown }: Pick<RunState, 'frame' | 'scenario' | 'selection' | 'slowdown'>,
+  { frame, scenario, selection }: Pick<RunState, 'frame' | 'scenario' | 'selection'>,
 ): ScenarioViewState {
-  const view = { selection: dropStaleSelection(selection, scenario), slowdown }
+  const view = { selection: dropStaleSelection(selection, scenario) }
   if (frame === null) return { ...scenario.view, ...view }
   const at = Math.floor(now) as Micros
   return { at, skip: countEventsShownAt(frame, at), ...view }

@@ -167,11 +167,11 @@ export class LabSession {
   /** Each run gets a new worker, because a program can leave the interpreter in any state. */
   private restartCluster(scenario: Scenario): void {
     const { run } = this
-    const { scenario: open, slowdown } = run.state.getState()
+    const { scenario: open } = run.state.getState()
     cancelWaitingActions(run)
     run.dropQueuedActions()
     run.state.setState({ status: { kind: 'starting' } })
-    if (scenario !== open) void run.open({ ...scenario, view: { ...scenario.view, slowdown } })
+    if (scenario !== open) void run.open(scenario)
     run.start(() => {
       this.port = startProgramWorker(this.state.getState().runningSource)
       return this.port

@@ -44,7 +44,7 @@ export function buildRunTour(
       number: run + 1,
       value: formattedValue,
     }).slice(0, MAX_SCENARIO_NAME_LENGTH),
-    view: { at: from, skip: null, selection: null, slowdown: 'auto' },
+    view: { at: from, skip: null, selection: null },
     stops: [
       step(
         from,

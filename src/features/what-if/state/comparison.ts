@@ -41,7 +41,7 @@ export function startRunComparison(
   // The panes are small, so a selection's popover would cover other servers.
   setSelection(original, null)
   cancelWaitingActions(original)
-  const { scenario, frame, playing, slowdown, autoRate } = original.state.getState()
+  const { scenario, frame, playing, autoRate } = original.state.getState()
   const initialScenario = { ...(whatIf.scenario ?? scenario), stops: [], view }
   const variant = new Run(initialScenario)
   const {
@@ -59,7 +59,6 @@ export function startRunComparison(
   const canReuseFrame = frame !== null && edits === null && original.isCurrentFrame(frame)
   variant.state.setState({
     playing,
-    slowdown,
     autoRate,
     ...(canReuseFrame && { frame: { ...frame, epoch: 0 } }),
   })
@@ -146,12 +145,7 @@ function timeOf({ records }: Run, events: number) {
   return (isLater ? message?.sentAt : fact?.at) ?? (0 as never)
 }
 
-const SHARED_KEYS = [
-  'playing',
-  'slowdown',
-  'autoRate',
-  'selection',
-] as const satisfies readonly (keyof RunState)[]
+const SHARED_KEYS = ['playing', 'autoRate', 'selection'] as const satisfies readonly (keyof RunState)[]
 
 /**
  * Copies changes of playback state and selection from one run to the other. Returns an unsubscribe function.

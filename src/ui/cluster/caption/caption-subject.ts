@@ -21,9 +21,6 @@ export interface CaptionSubject {
 /** How many groups back a key event can join an earlier one. */
 const MAX_INTERLEAVED_GROUPS = 6
 
-/** The viewing time after which a key event gives way to later notable events, at a fixed speed. */
-const FIXED_SPEED_LIFETIME_MS = 6000
-
 /** How often the caption moves on while Auto speed hurries through routine work, in milliseconds of viewing time. */
 const ROUTINE_INTERVAL_MS = 3000
 
@@ -34,20 +31,16 @@ interface SubjectOptions {
    * then the subject.
    */
   readonly isPaused: boolean
-  /** A steady workload has no key events. A fixed speed narrates all of it, and Auto speed an event now and then. */
-  readonly isFixedSpeed?: boolean
 }
 
 /** Returns the subject of the caption at a position: the latest group of key events, or `null` before the first. */
 export function findCaptionSubject(
   moment: PlaybackMoment,
-  { schedule, isPaused, isFixedSpeed = false }: SubjectOptions,
+  { schedule, isPaused }: SubjectOptions,
 ): CaptionSubject | null {
   const { frame, facts, factCount } = moment
   const group = schedule.findKeyEventGroup(frame.events)
-  const isExpired = isFixedSpeed && group != null && moment.ageOf(group) > FIXED_SPEED_LIFETIME_MS
-  const routine = group && !isFixedSpeed ? sampleRoutineEvent(group, moment) : null
-  const latest = routine ?? (group && !isExpired ? findSubjectOfGroup(group, moment) : null)
+  const latest = group ? (sampleRoutineEvent(group, moment) ?? findSubjectOfGroup(group, moment)) : null
   const isAtEvent = isPaused && moment.transition === 1 && moment.now === frame.at
   if (latest !== null && (!isAtEvent || latest.record.event === frame.events - 1)) return latest
   const record = findCaptionFact({ facts, factsUpTo: () => factCount }, frame.events)

@@ -100,20 +100,6 @@ test('a commit names its command', () => {
   )
 })
 
-test('at a fixed speed, the caption keeps up with a steady workload', () => {
-  const settings = { ...DEFAULT_SCENARIO.settings, clientRate: 20 }
-  const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, settings })
-  let viewingMs = 0
-  while (playback.momentAt(viewingMs).now < millis(3000)) viewingMs += 1000
-  const moment = playback.momentAt(viewingMs)
-  const subject = findCaptionSubject(moment, {
-    schedule: playback.schedule,
-    isPaused: false,
-    isFixedSpeed: true,
-  })
-  expect(subject?.record.at).toBeGreaterThan(moment.now - millis(300))
-})
-
 test('at Auto speed, the caption samples a steady workload slowly enough to read', () => {
   const settings = { ...DEFAULT_SCENARIO.settings, clientRate: 20 }
   const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, settings })

@@ -6,11 +6,8 @@ import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { getThrottledRunStores, onThrottledTick } from '#engine/client/run/throttled-stores.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import { type CaptionSubject, findCaptionSubject } from './caption-subject.ts'
+import { findCaptionSubject } from './caption-subject.ts'
 import type { CaptionText } from './caption-text.ts'
-
-/** A fixed speed does not wait for key events, so there a caption stays for at least this much real time. */
-const MIN_FIXED_SPEED_DISPLAY_MS = 700
 
 /** What the caption below the cluster diagram describes, and its text. All are `null` before the first key event. */
 interface Caption {
@@ -35,17 +32,12 @@ export async function loadCaptionSentences(): Promise<void> {
   sentences ??= await import('./caption-text.ts').catch(() => void notifyChunkLoadError())
 }
 
-/** Returns the current run's caption. Except at a fixed speed, it depends only on the position. */
+/** Returns the current run's caption. It depends only on the position. */
 export const useCaption = (): Caption => useStore(getCaptionStore(useRun()))
 
 /** Returns the store that holds a run's current caption, creating it on first use. */
 export const getCaptionStore = memoizePerRun((run) => {
   const caption = createErrorIsolatingStore(LOADING_CAPTION)
-  let shown: { subject: CaptionSubject | null; epoch: number; since: number } = {
-    subject: null,
-    epoch: -1,
-    since: 0,
-  }
 
   const update = (): void => {
     const moment = run.player.getMoment()
@@ -55,22 +47,10 @@ export const getCaptionStore = memoizePerRun((run) => {
       if (!caption.getState().isLoading) caption.setState(LOADING_CAPTION)
       return
     }
-    const { playing, slowdown } = run.state.getState()
-    const { epoch, events } = moment.frame
-    const next = findCaptionSubject(moment, {
+    const subject = findCaptionSubject(moment, {
       schedule: run.player.schedule,
-      isPaused: !playing,
-      isFixedSpeed: slowdown !== 'auto',
+      isPaused: !run.state.getState().playing,
     })
-    const isNew = next?.firstEvent !== shown.subject?.firstEvent
-    const isBehind = shown.epoch === epoch && (shown.subject?.record.event ?? Infinity) < events
-    const mustStay =
-      playing &&
-      slowdown !== 'auto' &&
-      isBehind &&
-      performance.now() - shown.since < MIN_FIXED_SPEED_DISPLAY_MS
-    if (!(isNew && mustStay)) shown = { subject: next, epoch, since: isNew ? performance.now() : shown.since }
-    const { subject } = shown
     const { record = null, firstEvent = null } = subject ?? {}
     const text =
       subject && (sentences?.buildCaptionText(subject, moment, { isTrace: run.isRecorded }) ?? null)

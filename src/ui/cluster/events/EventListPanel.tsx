@@ -10,7 +10,6 @@ import {
 import { type EventSentence, splitLeadingName } from '#content/narration/sentence.ts'
 import { describeUpcomingEvent } from '#content/narration/upcoming.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
-import { isSlowedByAtLeast } from '#engine/client/run/fixed-speed.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -38,12 +37,6 @@ import './event-list.css'
 const PREVIEW_ROW_COUNT = 3
 /** The number of older facts that each click on "Show earlier" adds to the event list. */
 const PAGE_SIZE = 40
-/**
- * Playback must be at least this many times slower than real time for routine and upcoming events to be
- * listed.
- */
-const READABLE_SLOWDOWN = 50
-
 /** Side panel that lists past events as sentences, marks the current one, and previews those that follow. */
 export function EventListPanel() {
   const frame = useThrottledRunState((state) => state.frame)
@@ -98,8 +91,7 @@ function FilterButton({ filter, label, title, current, onSelect }: FilterButtonP
 function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter }) {
   const run = useRun()
   const playing = useThrottledRunState((state) => state.playing)
-  const slow = useThrottledRunState((state) => isSlowedByAtLeast(state, READABLE_SLOWDOWN))
-  const expandCurrent = !playing || (filter === 'all' && slow)
+  const expandCurrent = !playing
   /**
    * The index of the first item in the event list, fixed while the user has scrolled away from the current
    * event.
@@ -224,14 +216,10 @@ function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: Scroll
 
 function UpcomingPreview({ frame }: { frame: Frame }) {
   const script = useThrottledRunState((state) => state.scenario.script)
-  const isTooFast = useThrottledRunState(
-    (state) => state.playing && !isSlowedByAtLeast(state, READABLE_SLOWDOWN),
-  )
-  if (isTooFast)
-    return (
-      <li className="events-more events-hint">{t('Pause or slow down playback to see upcoming events.')}</li>
-    )
-  // Keyed by position, because updating text is cheaper than remounting rows ten times a second.
+  const playing = useThrottledRunState((state) => state.playing)
+  if (playing)
+    return <li className="events-more events-hint">{t('Pause playback to see upcoming events.')}</li>
+  // Keyed by position, because updating text is cheaper than remounting rows at each step.
   return frame.upcoming.slice(0, PREVIEW_ROW_COUNT).map((next, i) => {
     const upcomingEvent = getUpcomingEventInfo(next, script)
     return (

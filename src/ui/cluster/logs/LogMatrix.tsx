@@ -1,7 +1,6 @@
 import { type CSSProperties, type PointerEvent, useEffect, useId, useRef, useState } from 'react'
 import { logIndex } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { isTooFastToFollow } from '#engine/client/run/fleeting.ts'
 import type { LogWindow } from '#engine/protocol/protocol.ts'
 import { hasUnrevealedAnswer } from '#services/tour/questions.ts'
 import { getOmittedDetails } from '#services/tour/step-details.ts'
@@ -75,7 +74,6 @@ function RunLogs({ minFontSize, comparison, hasIndexMarkers = false }: Props) {
     omitted: useTour(getOmittedDetails),
     hasIndexMarkers: useIsDebuggerOpen() || hasIndexMarkers,
     reducedMotion: useMediaQuery('(prefers-reduced-motion: reduce)'),
-    isTooFastToFollow: useRunState(isTooFastToFollow),
     scrollOffset: position[0],
     emptyText: hasEnded
       ? t('No entries were appended.')
@@ -103,7 +101,7 @@ const MIN_WIDTH_PX = 80
 /** Renders in every animation frame. */
 function LiveLogs({ options, label, position }: LiveLogsProps) {
   const { player } = useRun()
-  const moment = usePlaybackMoment(isTooFastToFollow)
+  const moment = usePlaybackMoment()
   const isHidden = options.width < MIN_WIDTH_PX || options.height === 0
   const scene = moment === null || isHidden ? null : buildLogsScene(moment, options)
   const { first, columns } = chooseLogWindow(scene?.columns)

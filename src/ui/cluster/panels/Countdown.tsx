@@ -1,5 +1,4 @@
 import { memo, useLayoutEffect, useRef } from 'react'
-import { isSlowedByAtLeast } from '#engine/client/run/fixed-speed.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { setElementText } from '../../components/dom.ts'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
@@ -40,10 +39,7 @@ function LiveDuration({ at, sign }: Props & { readonly sign: 1 | -1 }) {
 type Write = (now: number) => void
 
 /** The minimum wall-clock time between text updates during playback. */
-const UPDATE_INTERVAL_MS = 50
-/** Countdowns update less often when playback is slowed down by less than this factor. */
-const FAST_SLOWDOWN = 50
-const FAST_UPDATE_INTERVAL_MS = 200
+const UPDATE_INTERVAL_MS = 200
 
 /**
  * Returns the callbacks that update a run's countdown displays. They share one timer, so that all countdowns
@@ -55,12 +51,7 @@ const writersOf = memoizePerRun((run) => {
   run.player.onTick((now) => {
     const state = run.state.getState()
     const time = performance.now()
-    if (
-      state.playing &&
-      time - writtenAt <
-        (isSlowedByAtLeast(state, FAST_SLOWDOWN) ? UPDATE_INTERVAL_MS : FAST_UPDATE_INTERVAL_MS)
-    )
-      return
+    if (state.playing && time - writtenAt < UPDATE_INTERVAL_MS) return
     writtenAt = time
     for (const write of writers) write(now)
   })

@@ -1,17 +1,19 @@
 import { ChevronDown, ChevronLeft, ChevronRight, Ellipsis, Pause, Play, Redo2, Undo2 } from 'lucide-react'
 import { type ReactNode, useRef } from 'react'
 import { t } from '#core/i18n/translate.ts'
+import { AUTO_RATES } from '#engine/client/run/state.ts'
 import { canEditRun } from '#services/actions/edit.ts'
+import { setPlaybackSpeed } from '#services/actions/playback.ts'
 import { Button } from '../../components/Button.tsx'
 import { CommandButton } from '../../components/CommandButton.tsx'
 import { CommandMenuItem, DropdownMenu, Menu } from '../../components/DropdownMenu.tsx'
+import { formatPlaybackSpeed } from '../../components/format.ts'
 import { useElementSize } from '../../hooks/browser.ts'
 import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useTour } from '../../hooks/use-tour.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { SeekBar } from './SeekBar.tsx'
-import { formatRunSpeed, SpeedMenuItems } from './SpeedMenuItems.tsx'
 import './playback-bar.css'
 
 /** The width below which the bar shortens its labels and moves Undo and Redo into its menu. */
@@ -90,7 +92,9 @@ function StepButtons() {
 }
 
 function SpeedMenu() {
-  const name = useRunState(formatRunSpeed)
+  const run = useRun()
+  const autoRate = useRunState((state) => state.autoRate)
+  const name = formatPlaybackSpeed(autoRate)
   const trigger = (
     <Button
       className="playback-speed"
@@ -103,7 +107,15 @@ function SpeedMenu() {
   )
   return (
     <DropdownMenu trigger={trigger} side="top">
-      <SpeedMenuItems />
+      <Menu.RadioGroup value={autoRate} onValueChange={(rate) => setPlaybackSpeed(run, rate)}>
+        {AUTO_RATES.map((rate) => (
+          <Menu.RadioItem key={rate} className="menu-item" value={rate} closeOnClick>
+            {formatPlaybackSpeed(rate)}
+            <Menu.RadioItemIndicator className="menu-indicator">✓</Menu.RadioItemIndicator>
+            {rate === 1 && <small>{t('Waits at key events')}</small>}
+          </Menu.RadioItem>
+        ))}
+      </Menu.RadioGroup>
     </DropdownMenu>
   )
 }

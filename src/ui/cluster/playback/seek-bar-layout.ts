@@ -20,7 +20,7 @@ export function fitSeekBarSpan(
   const needed = Math.max(MIN_SPAN_MS, goal.knownMs / MAX_FILL)
   if (needed < spanMs / 2) return needed
   if (needed < spanMs * SCALE_STEP.min) return spanMs
-  // At a fast fixed speed, the run outgrows any gentle change.
+  // During a long seek, the run outgrows any gentle change.
   return goal.isEased ? Math.min(needed, Math.max(spanMs * SCALE_STEP.max, needed / 1.5)) : needed
 }
 

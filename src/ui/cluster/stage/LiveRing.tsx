@@ -2,7 +2,6 @@ import { type ReactNode, type RefObject, useLayoutEffect, useMemo } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import type { HighlightTarget } from '#core/scenario/tour-step.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
-import { getMinReadableTime } from '#engine/client/run/fleeting.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
 import { applyStageToolToServer, applyStageToolToSite } from '#services/selection/selection.ts'
@@ -60,14 +59,12 @@ export function LiveRing({ options, isLesson, sideBySide = null, hoveredLink = n
   const highlighted = highlights.flatMap((target) => (target.kind === 'message' ? [target.message] : []))
   const focus = [...selected, ...highlighted]
   const reducedMotion = useMemo(reducedMotionQuery, []).matches
-  const minReadableTime = useRunState(getMinReadableTime)
   const scene =
     moment &&
     buildRingScene(moment, {
       ...options,
       focus,
       reducedMotion,
-      minReadableTime,
       selected: selection?.kind === 'server' ? selection.server : ownServer,
     })
   useLayoutEffect(() => {

@@ -24,7 +24,7 @@ export function buildScenarioProducingLogs(board: LogBoardState, replay: LeaderH
   const names = nameSimulatedServers(board)
   const { setup, end, termEnds } = replay
   const voters = listVotersByTerm(replay)
-  const view = { at: end, skip: null, selection: null, slowdown: 'auto' as const }
+  const view = { at: end, skip: null, selection: null }
   const stops = termEnds.map(
     ({ at, leaderTerm }): TourStep => ({
       at,
@@ -84,7 +84,7 @@ export function buildEntryLossScenario(
   // The entry can be lost only if the current leader stops before it replicates anything more.
   const initial = start.initial?.map(({ isLeader: _, ...server }) => server) ?? null
   const { setup } = simulateEntryLoss(board, initial, loss)
-  const view = { at: micros(0), skip: null, selection: null, slowdown: 'auto' as const }
+  const view = { at: micros(0), skip: null, selection: null }
   const term = board[cell.server - 1]?.log[cell.index - 1] ?? 0
   const name = t('How entry {index} from term {term} is lost', {
     index: toShownIndex(board, cell.index),

@@ -56,9 +56,9 @@ export interface LogsScene {
  * window that covers `columns.first` to `columns.last`.
  */
 export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions): LogsScene {
-  const { reducedMotion = false, isTooFastToFollow = false } = options
-  const frame = isTooFastToFollow ? { ...moment.frame, inFlightMessages: [] } : moment.frame
-  const layout = layOutLogs(frame, new SceneTiming(moment, reducedMotion || isTooFastToFollow), options)
+  const { reducedMotion = false } = options
+  const { frame } = moment
+  const layout = layOutLogs(frame, new SceneTiming(moment, reducedMotion), options)
   const { columns, fontSize, minFontSize } = layout
   const rows = buildRows(layout)
   const tallies = buildTallies(layout)

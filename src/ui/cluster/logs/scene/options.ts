@@ -18,8 +18,6 @@ export interface LogsSceneOptions {
   /** False for a recorded trace, which does not show the state machines. */
   readonly hasStateMachines?: boolean
   readonly reducedMotion?: boolean
-  /** Shows only the state, with no messages and no transitions. At a high speed they would only flicker. */
-  readonly isTooFastToFollow?: boolean
   /** Leaves out the note on what no server knows, because a lesson may be asking about it. */
   readonly hasOpenQuestion?: boolean
   /** What a lesson has not explained yet. */

@@ -3,7 +3,6 @@
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
-import { isFleeting } from '#engine/client/run/fleeting.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { listRepairs } from '../../logs/scene/repairs.ts'
 import { SceneTiming } from '../../logs/scene/timing.ts'
@@ -63,8 +62,6 @@ interface Options {
   /** The selected server. */
   readonly selected: number | null
   readonly reducedMotion: boolean
-  /** In µs. See `RingOptions`. */
-  readonly minReadableTime: number
 }
 
 /** With more messages than this in flight, only those in focus and those of an election are more than dots. */
@@ -94,9 +91,7 @@ export function placeMessages(moment: PlaybackMoment, options: Options): SceneMe
   const ranked = flights
     .map((flight) => {
       const rank = rankOf(flight)
-      const mayHaveLabel = isFleeting(flight, options.minReadableTime)
-        ? rank === 0
-        : flights.length <= HEAVY_LOAD_MESSAGES || rank <= ELECTION_RANK
+      const mayHaveLabel = flights.length <= HEAVY_LOAD_MESSAGES || rank <= ELECTION_RANK
       const labels = mayHaveLabel ? getLabels(flight, context) : []
       return { flight, rank, labels, isRoutine: mayHaveLabel ? labels.length === 0 : rank === ROUTINE_RANK }
     })

@@ -46,8 +46,6 @@ export interface RingOptions {
   readonly minFontSize?: number
   /** Draws each message as a still arrow, and each change at once. */
   readonly reducedMotion?: boolean
-  /** Messages whose flight is shorter than this many µs are only dots, unless they are in focus. */
-  readonly minReadableTime?: number
   /** Draws the end of each server's log beside it, for views that do not show the logs. */
   readonly showsLogs?: boolean
   /** The messages that get their labels first, such as the selected one. */
@@ -94,14 +92,7 @@ export interface RingScene {
 /** Builds the ring for a moment. Labels get room in this order: tallies, statuses, sides, decisions, messages. */
 export function buildRingScene(playing: PlaybackMoment, options: RingOptions): RingScene {
   const { width, height, minFontSize = MIN_FONT_SIZE_PX } = options
-  const {
-    reducedMotion = false,
-    showsLogs = false,
-    focus = [],
-    selected = null,
-    minReadableTime = 0,
-    chips = null,
-  } = options
+  const { reducedMotion = false, showsLogs = false, focus = [], selected = null, chips = null } = options
   const { moment, remaining } = runOutFiredTimer(reducedMotion ? { ...playing, transition: 1 } : playing)
   const { frame, now } = moment
   const layout = getLayoutAt(moment, { width, height, minFontSize })
@@ -135,7 +126,6 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
     focus,
     selected,
     reducedMotion,
-    minReadableTime,
   })
   const labeled = [...decisions, ...messages.filter(({ isShape }) => !isShape)].map(({ box }) => box)
   return {
