@@ -20,7 +20,7 @@ import { showLabFailure } from '../support/lab-smoke.ts'
 import { expect, test } from '../support/test.ts'
 import { injectSafetyViolation, injectWorkerError } from '../support/worker-faults.ts'
 
-const PANELS = ['Events', 'Queue', 'Details', 'Safety', 'State machines', 'Clients'] as const
+const PANELS = ['Events', 'Queue', 'Details', 'Safety', 'Clients'] as const
 
 test.describe('no axe violations in either theme', () => {
   test('on the main screen and in presentation mode @journey', async ({ page }) => {

@@ -84,7 +84,7 @@ for (const [width, height] of [
       await expect(actionBar(page).getByRole('textbox', { name: 'Command' })).toHaveValue('')
       await actionBar(page).getByRole('button', { name: 'Close the tool' }).tap()
 
-      for (const panel of ['Queue', 'Ask', 'Details', 'State machines', 'Clients', 'Safety', 'Events']) {
+      for (const panel of ['Queue', 'Ask', 'Details', 'Clients', 'Safety', 'Events']) {
         await openPanelTab(page, panel)
         await expectFitsWidth(page, width)
       }

@@ -25,10 +25,6 @@ const TASKS: Record<string, (page: Page) => { clicks: Locator[]; result: Locator
     clicks: [button(page, 'Debugger')],
     result: page.getByRole('table', { name: 'Variables' }).getByRole('row', { name: /^S1.*S3/ }),
   }),
-  'compare state machines': (page) => ({
-    clicks: [button(page, 'Debugger'), tab(page, 'State machines')],
-    result: page.getByRole('table', { name: 'State machines' }).getByRole('row', { name: /^S5/ }),
-  }),
   'change to seven servers': (page) => ({
     clicks: [button(page, 'Cluster options'), menuItem(page, '5 servers'), menuItem(page, '7 servers')],
     result: serverButton(page, 7),

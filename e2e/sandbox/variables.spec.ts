@@ -6,7 +6,7 @@ import {
   isolateServer,
   scriptItemAtMs,
 } from '#core/scenario/script-builders.ts'
-import { openApp, openPanelTab, scenarioLinkAt, scenarioWithServers } from '../support/app.ts'
+import { openApp, scenarioLinkAt, scenarioWithServers } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -31,10 +31,4 @@ test('the tables mark what a crash changed, after opening a link and after stepp
   await expect(variables.getByRole('columnheader', { name: 'In S1’s memory' })).toBeVisible()
   await page.keyboard.press('ArrowRight')
   await expect(changed).toHaveText(['3→lost', '3→lost'])
-
-  await openPanelTab(page, 'State machines')
-  const rows = page.getByRole('table', { name: 'State machines' }).locator('tbody tr')
-  await expect(rows.first()).toContainText('crashed2→lost')
-  await expect(rows.last()).toContainText('1 behind1≠')
-  await expectNoAxeViolations(page, 'the state machines', '.state-table')
 })

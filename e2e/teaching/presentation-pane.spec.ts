@@ -59,7 +59,6 @@ for (const servers of [3, 5, 9])
       for (const [key, name] of Object.entries({
         a: 'Algorithm',
         d: 'Variables',
-        k: 'State machines',
         y: 'Why?',
       })) {
         await page.keyboard.press(key)

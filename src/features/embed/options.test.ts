@@ -17,14 +17,23 @@ describe('parseEmbedOptions', () => {
     })
   })
 
+  test('shows the logs in place of the former panel of state machines', () => {
+    expect(parseEmbedOptions('?logs=no&panel=state-machines&controls=no')).toMatchObject({
+      panel: null,
+      hasLogs: true,
+      hasControls: false,
+      problems: [],
+    })
+  })
+
   test('reads every option', () => {
     const query =
-      '?theme=dark&controls=no&logs=no&panel=state-machines&autoplay=yes&from=100&to=250.5&host=https://example.org&slide=yes'
+      '?theme=dark&controls=no&logs=no&panel=variables&autoplay=yes&from=100&to=250.5&host=https://example.org&slide=yes'
     expect(parseEmbedOptions(query)).toEqual({
       theme: 'dark',
       hasControls: false,
       hasLogs: false,
-      panel: 'state-machines',
+      panel: 'variables',
       autoplay: true,
       from: 100,
       to: 250.5,

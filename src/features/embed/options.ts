@@ -1,4 +1,5 @@
 import { t } from '#core/i18n/translate.ts'
+import { upgradeEmbedQuery } from '#services/compatibility/embed-options.ts'
 import { PERSISTENT_DEBUGGER_TABS } from '#ui/debugger/debugger-state.ts'
 
 /** Appearance and behavior of an embedded player, set in the query string of its iframe. */
@@ -26,7 +27,7 @@ export interface EmbedOptions {
 
 /** Parses the query string of an embed URL. Missing or invalid values get their defaults. */
 export function parseEmbedOptions(query: string): EmbedOptions {
-  const params = new URLSearchParams(query)
+  const params = upgradeEmbedQuery(query)
   const problems: string[] = []
   const read = <T>(name: string, parse: (text: string) => T | undefined): T | null => {
     const value = params.get(name)

@@ -22,7 +22,7 @@ export type UiCommandId =
   | `tour.${'next' | 'back' | 'goToStep' | 'addStep'}`
   | 'whatIf.start'
   | `experiment.${'new' | 'share' | 'svg' | 'png' | 'csv' | 'file' | 'lecture'}`
-  | `debugger.${'algorithm' | 'variables' | 'stateMachines'}`
+  | `debugger.${'algorithm' | 'variables'}`
   | `dialog.${NonNullable<DialogId>}`
   | `presentation.${'toggle' | 'next' | 'back' | 'goToStep' | 'blank'}`
 

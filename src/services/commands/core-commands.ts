@@ -216,7 +216,6 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
   ...inGroup('presentation', [
     { id: 'debugger.algorithm', label: t('Show or hide the algorithm'), keys: ['a'] },
     { id: 'debugger.variables', label: t('Show or hide the variables'), keys: ['d'] },
-    { id: 'debugger.stateMachines', label: t('Show or hide the state machines'), keys: ['k'] },
   ]),
   {
     id: 'tour.next',

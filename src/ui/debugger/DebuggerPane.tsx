@@ -24,7 +24,7 @@ import '../cluster/panels/panels.css'
 import './debugger.css'
 
 /**
- * The rules, variables, state machines and causes of the current event, for the views that have no workbench:
+ * The rules, variables and causes of the current event, for the views that have no workbench:
  * present mode, lessons and embeds. It fills its parent, and renders nothing while it is closed.
  */
 export function DebuggerPane(props: DebuggerPaneProps) {
@@ -99,7 +99,6 @@ export function DebuggerCaption() {
 export const DEBUGGER_BINDINGS: readonly ViewCommandHandler[] = [
   { id: 'debugger.algorithm', run: (run) => toggleDebuggerTab(run, 'algorithm') },
   { id: 'debugger.variables', run: (run) => toggleDebuggerTab(run, 'variables') },
-  { id: 'debugger.stateMachines', run: (run) => toggleDebuggerTab(run, 'state-machines') },
   { id: 'time.why', run: (run) => toggleDebuggerTab(run, 'causes') },
   {
     id: 'page.cancel',

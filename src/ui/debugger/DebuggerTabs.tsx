@@ -3,7 +3,6 @@ import type { ComponentType, ReactNode } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { AlgorithmPanel } from '../cluster/algorithm/AlgorithmPanel.tsx'
 import { CauseListPanel } from '../cluster/caption/CauseList.tsx'
-import { StateMachinesTable } from '../cluster/variables/StateMachinesTable.tsx'
 import { VariablesTable } from '../cluster/variables/VariablesTable.tsx'
 import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
@@ -17,7 +16,6 @@ import './debugger.css'
 const TABS: readonly (TabDefinition<DebuggerTab> & { readonly Body: ComponentType })[] = [
   { id: 'algorithm', label: t('Algorithm'), Body: AlgorithmPanel },
   { id: 'variables', label: t('Variables'), Body: VariablesTable },
-  { id: 'state-machines', label: t('State machines'), Body: StateMachinesTable },
   { id: 'causes', label: t('Why?'), Body: CauseListPanel },
 ]
 

@@ -7,7 +7,7 @@ import { getTourStore, isAtTourStep } from '#services/tour/tour.ts'
 import { closeDialog, showToast } from '#services/ui-state/ui-store.ts'
 
 /** The tabs of the debugger pane that stay open during playback. */
-export const PERSISTENT_DEBUGGER_TABS = ['algorithm', 'variables', 'state-machines'] as const
+export const PERSISTENT_DEBUGGER_TABS = ['algorithm', 'variables'] as const
 
 /** A tab of the debugger pane, which stands in for the workbench in present mode, lessons and embeds. */
 export type DebuggerTab = (typeof PERSISTENT_DEBUGGER_TABS)[number] | 'causes'

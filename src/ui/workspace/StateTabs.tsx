@@ -2,7 +2,6 @@ import type { ComponentType } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { type StateTabId, selectStateTab, useUiState } from '#services/ui-state/ui-store.ts'
 import { ClientsPanel } from '../cluster/clients/ClientsPanel.tsx'
-import { StateMachinesTable } from '../cluster/variables/StateMachinesTable.tsx'
 import { VariablesTable } from '../cluster/variables/VariablesTable.tsx'
 import { Tabs } from '../components/Tabs.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
@@ -11,11 +10,10 @@ import { STATE_TABS } from './panel-names.ts'
 
 const BODIES: Readonly<Record<StateTabId, ComponentType>> = {
   variables: VariablesTable,
-  stateMachines: StateMachinesTable,
   clients: ClientsPanel,
 }
 
-/** Tabs with every server's variables and state machine, and the clients. A trace records only the variables. */
+/** Tabs with every server's variables and the clients. A trace records only the variables. */
 export function StateTabs() {
   const { isRecorded } = useRun()
   const open = useUiState((state) => (isRecorded ? 'variables' : state.stateTab))

@@ -15,7 +15,7 @@ export const SIDE_PANELS: readonly PanelName<SidePanelId>[] = [
   { id: 'algorithm', label: t('Algorithm') },
   { id: 'events', label: t('Events') },
   { id: 'queue', label: t('Queue') },
-  { id: 'details', label: t('Inspect'), keywords: [t('Details')] },
+  { id: 'details', label: t('Inspect'), keywords: [t('Details'), t('State machines'), t('key-value store')] },
   { id: 'ask', label: t('Ask') },
   { id: 'safety', label: t('Safety') },
 ]
@@ -27,6 +27,5 @@ export const STATE_TABS: readonly PanelName<StateTabId>[] = [
     label: t('Variables'),
     keywords: ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied', 'nextIndex', 'matchIndex'],
   },
-  { id: 'stateMachines', label: t('State machines'), keywords: [t('key-value store'), t('compare')] },
   { id: 'clients', label: t('Clients'), keywords: [t('commands'), t('replies')] },
 ]

@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
@@ -9,12 +10,7 @@ import { copyHost, crashHost, type Host } from '#core/simulation/cluster/host.ts
 import { World } from '#core/simulation/world.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { SimulationWorkerSession } from '#engine/worker/session.ts'
-import {
-  buildVariableCells,
-  compareStateMachines,
-  listVariableGroups,
-  type StateCell,
-} from './table-model.ts'
+import { buildVariableCells, listVariableGroups, type StateCell } from './table-model.ts'
 
 function openScenario(scenario: Scenario): (events: number) => Frame {
   const session = new SimulationWorkerSession(() => 0)
@@ -23,18 +19,16 @@ function openScenario(scenario: Scenario): (events: number) => Frame {
   return (events) => session.frame({ position: { kind: 'events', events }, window, lastDelta: 0 })
 }
 
-/** Returns the cells of both tables by address, such as "S1 currentTerm", "S2 nextIndex on S1" or "S3 key x". */
+/** Returns the table's cells by address, such as "S1 currentTerm" or "S2 nextIndex on S1". */
 function readCells(frame: Frame): Map<string, StateCell> {
   const cells = new Map<string, StateCell>()
   const groups = listVariableGroups(frame, false)
   const columns = groups.flatMap(({ names, leader }) =>
     names.map((name) => (leader === null ? name : `${name} on S${leader.id}`)),
   )
-  const { keys, rows } = compareStateMachines(frame, false)
-  for (const { server, values } of rows) {
+  for (const server of frame.servers) {
     for (const [i, cell] of buildVariableCells(frame, groups, server, false).entries())
       if (cell.text !== '') cells.set(`S${server.id} ${columns[i]}`, cell)
-    for (const [i, cell] of values.entries()) cells.set(`S${server.id} key ${keys[i]}`, cell)
   }
   return cells
 }
@@ -47,7 +41,6 @@ function readHosts(hosts: readonly Host[]): Map<string, string> {
     values.set(`S${id} votedFor`, server.votedFor === null ? '–' : `S${server.votedFor}`)
     values.set(`S${id} commitIndex`, up ? `${server.commitIndex}` : 'lost')
     values.set(`S${id} lastApplied`, up ? `${server.lastApplied}` : 'lost')
-    for (const [key, value] of up ? server.store : []) values.set(`S${id} key ${key}`, value)
     for (const peer of server.role === 'leader' ? server.peers : []) {
       values.set(`S${peer.id} nextIndex on S${id}`, `${peer.nextIndex}`)
       values.set(`S${peer.id} matchIndex on S${id}`, `${peer.matchIndex}`)
@@ -56,13 +49,21 @@ function readHosts(hosts: readonly Host[]): Map<string, string> {
   return values
 }
 
+/** Reads every value of the running servers' state machines, by an address such as "S3 x". */
+const readStores = (hosts: readonly Host[]): Map<string, string> =>
+  new Map(
+    hosts.flatMap(({ id, up, server }) =>
+      [...(up ? server.store : [])].map(([key, value]) => [`S${id} ${key}`, value] as const),
+    ),
+  )
+
 function crashAll(hosts: readonly Host[]): Host[] {
   const copies = hosts.map(copyHost)
   for (const host of copies) crashHost(host)
   return copies
 }
 
-test('in random runs, the tables mark exactly what each event changed, however the event is reached', () => {
+test('in random runs, the table marks exactly what each event changed, however the event is reached', () => {
   const seen = new Set<string>()
   const plans = [safeFuzzPlans, brokenRuleFuzzPlans].flatMap((all) =>
     fc.sample(all, { seed: 27, numRuns: byTestSize({ quick: 5, full: 20 }) }),
@@ -75,6 +76,7 @@ test('in random runs, the tables mark exactly what each event changed, however t
     const changesByEvent: Frame['changes'][] = []
     while (world.events < 520) {
       const [before, serverCount] = [readHosts(world.hosts), world.hosts.length]
+      const storesBefore = readStores(world.hosts)
       if (!world.advance()) break
       const frame = play(world.events)
       if (frame.events < world.events) break
@@ -84,10 +86,9 @@ test('in random runs, the tables mark exactly what each event changed, however t
       const wrong = [...after.keys()].filter((address) => !cells.has(address))
       for (const [address, cell] of cells) {
         const [name = '', variable = ''] = address.split(' ')
-        const isKey = variable === 'key'
         const [old, value] = [before.get(address), after.get(address)]
         const isNewServer = Number(name.slice(1)) > serverCount && !address.includes(' on ')
-        const expected = old === value || isNewServer ? undefined : (old ?? (isKey ? '–' : ''))
+        const expected = old === value || isNewServer ? undefined : (old ?? '')
         if (cell.before !== expected || (value === undefined ? !cell.isPlaceholder : cell.text !== value))
           wrong.push(address)
         if (variable === 'currentTerm' && !world.settings.forgetTerm && cell.isUnwritten)
@@ -99,6 +100,15 @@ test('in random runs, the tables mark exactly what each event changed, however t
         if (cell.before !== undefined) seen.add(variable)
         if (cell.isUnwritten) seen.add(`unwritten ${variable}`)
       }
+      // The logs undo these changes to show a state machine just before an entry is applied.
+      const undone = readStores(world.hosts)
+      for (const change of frame.changes) {
+        if (change.name !== 'store') continue
+        seen.add('key')
+        if (change.before === null) undone.delete(`S${change.server} ${change.key}`)
+        else undone.set(`S${change.server} ${change.key}`, change.before)
+      }
+      if (!dequal(undone, storesBefore)) wrong.push('state machines')
       expect(wrong, `seed ${plan.seed}, event ${world.event}`).toEqual([])
     }
     // Going backward restores keyframes, one of which is at exactly 256 events.
@@ -136,17 +146,6 @@ test('each of two leaders has its own nextIndex and matchIndex, the later term f
   ])
 })
 
-test('a store that lags is behind, and one that differs at the same lastApplied has diverged', () => {
-  const frame = openScenario(isolated)(1500)
-  const [stale, ...others] = compareStateMachines(frame, false).rows
-  // S1 lacks the new leader's no-op and the second put.
-  expect(stale).toMatchObject({ behindBy: 2, hasDiverged: false, values: [{ text: '1', differs: true }] })
-  expect(others.map(({ values }) => values)).toEqual(Array(4).fill([{ text: '2', isPlaceholder: false }]))
-  const lastApplied = others[0]?.server.lastApplied ?? frame.committed
-  const servers = frame.servers.map((server) => ({ ...server, lastApplied }))
-  expect(compareStateMachines({ ...frame, servers }, false).rows[0]?.hasDiverged).toBe(true)
-})
-
 test.for([
   [{}, ['currentTerm', 'votedFor']],
   [{ forgetVote: true }, ['currentTerm']],
@@ -164,5 +163,4 @@ test('what a trace does not record is shown as unknown', () => {
   const groups = listVariableGroups(source, true)
   const rows = servers.map((server) => buildVariableCells(source, groups, server, true))
   expect(rows[1]?.map(({ text }) => text)).toEqual(['2', '?', '3', '?', '?', '?'])
-  expect(compareStateMachines(source, true).keys).toEqual([])
 })

@@ -1,4 +1,4 @@
-// What the variables table and the state machines table show, as plain data.
+// What the variables table shows, as plain data.
 
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import type { ServerId } from '#core/base/ids.ts'
@@ -8,24 +8,22 @@ import type { LeaderVariableName, ServerVariableName } from '#core/simulation/hi
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../components/format.ts'
 
-/** The parts of a frame that the tables show. */
+/** The parts of a frame that the table shows. */
 export type TableSource = Pick<Frame, 'servers' | 'changes' | 'settings'>
 
 /** One value in a table. */
 export interface StateCell {
   /** The value, or one of `NO_VALUE`, `LOST` and `UNKNOWN`. Empty if the variable does not apply. */
   readonly text: string
-  /** Whether `text` stands in for a value. A store can hold the text "lost", too. */
+  /** Whether `text` stands in for a value. */
   readonly isPlaceholder: boolean
   /** The text before the last event, if that event changed it. Empty if the variable did not exist. */
   readonly before?: string
   /** Whether the value is only in memory so far, so that a crash would lose it (Thesis §10.2.1). */
   readonly isUnwritten?: boolean
-  /** Whether the value differs from the one on the server that the table compares with. */
-  readonly differs?: boolean
 }
 
-/** Stands for a votedFor that is null, or a key that is not in a store. */
+/** Stands for a votedFor that is null. */
 export const NO_VALUE = '–'
 /** Stands for volatile state on a crashed server. */
 const LOST = t('lost')
@@ -127,68 +125,4 @@ function leaderCell(
     (other) => other.server === leader.id && other.name === name && other.peer === follower,
   )
   return { ...valueCell(peer[name]), ...(change !== undefined && { before: `${change.before ?? ''}` }) }
-}
-
-/** The servers' key-value stores, side by side. */
-export interface StateMachineComparison {
-  /** Every key that a running server has or that the last event removed, sorted. */
-  readonly keys: readonly string[]
-  /** The server that the others are compared with: one that has applied the most entries. */
-  readonly reference: ServerViewModel | null
-  readonly rows: readonly StateMachineRow[]
-}
-
-/** One server's key-value store, and how it compares with the others. */
-export interface StateMachineRow {
-  readonly server: ServerViewModel
-  readonly lastApplied: StateCell
-  /** One cell for each key. */
-  readonly values: readonly StateCell[]
-  /** How many entries fewer than the reference server this one has applied. */
-  readonly behindBy: number
-  /** Whether another server has a different store after applying the same number of entries. */
-  readonly hasDiverged: boolean
-}
-
-const KEY_ORDER = new Intl.Collator('en', { numeric: true })
-
-/** Compares the key-value stores of all servers. A recorded trace has no stores to compare. */
-export function compareStateMachines(source: TableSource, isRecorded: boolean): StateMachineComparison {
-  const { servers, changes } = source
-  const running = isRecorded ? [] : servers.filter(({ state }) => state !== 'down')
-  const stores = new Map(running.map((server) => [server, new Map(server.store)]))
-  const storeChanges = changes.filter((change) => change.name === 'store')
-  const keys = [
-    ...new Set([
-      ...running.flatMap(({ store }) => store.map(([key]) => key)),
-      ...storeChanges.map(({ key }) => key),
-    ]),
-  ].sort(KEY_ORDER.compare)
-  const [reference = null] = [...listLeaders(running), ...running].sort(
-    (a, b) => b.lastApplied - a.lastApplied,
-  )
-  const differsAt = (a: ServerViewModel, b: ServerViewModel, key: string) =>
-    stores.get(a)?.get(key) !== stores.get(b)?.get(key)
-  const rows = servers.map((server): StateMachineRow => {
-    const isCompared = reference !== null && stores.has(server)
-    const values = keys.map((key): StateCell => {
-      const value = stores.get(server)?.get(key)
-      const change = storeChanges.find((other) => other.server === server.id && other.key === key)
-      return {
-        ...(value === undefined ? placeholder(isCompared ? NO_VALUE : LOST) : valueCell(value)),
-        ...(change !== undefined && { before: change.before ?? NO_VALUE }),
-        ...(isCompared && differsAt(server, reference, key) && { differs: true }),
-      }
-    })
-    const hasDiverged =
-      isCompared &&
-      running.some(
-        (other) =>
-          other.lastApplied === server.lastApplied && keys.some((key) => differsAt(server, other, key)),
-      )
-    const behindBy = isCompared ? reference.lastApplied - server.lastApplied : 0
-    const lastApplied = serverCell(source, server, 'lastApplied', isRecorded)
-    return { server, lastApplied, values, behindBy, hasDiverged }
-  })
-  return { keys, reference, rows }
 }

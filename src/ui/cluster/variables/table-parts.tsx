@@ -1,4 +1,4 @@
-// The hook and components that the variables table and the state machines table share.
+// The hook and components that make up the variables table.
 
 import { Crown, Pause, PowerOff } from 'lucide-react'
 import { memo, type ReactNode, useRef } from 'react'
@@ -12,7 +12,7 @@ import { useServersSelectorIgnoringTimers } from '../selectors/stable-servers.ts
 import { NO_VALUE, type StateCell, type TableSource, UNKNOWN } from './table-model.ts'
 import './state-table.css'
 
-/** Returns what the tables show, or `null` before the first frame. Heartbeats do not cause a render. */
+/** Returns what the table shows, or `null` before the first frame. Heartbeats do not cause a render. */
 export function useTableSource(): TableSource | null {
   const servers = useThrottledRunState(useServersSelectorIgnoringTimers())
   const changes = useThrottledRunState(({ frame }) => frame?.changes)
@@ -88,7 +88,7 @@ interface ValueCellProps extends StateCell {
 
 /** A value. If the last event changed it, the cell is outlined and also shows the old value, struck through. */
 export const ValueCell = memo(function ValueCell(cell: ValueCellProps) {
-  const { text, isPlaceholder, before, isUnwritten, differs, isUsedByRule, editable } = cell
+  const { text, isPlaceholder, before, isUnwritten, isUsedByRule, editable } = cell
   const label = isPlaceholder ? PLACEHOLDER_LABELS[text] : undefined
   const value = (
     <span className={isPlaceholder ? 'state-placeholder' : 'state-value'}>
@@ -96,11 +96,7 @@ export const ValueCell = memo(function ValueCell(cell: ValueCellProps) {
     </span>
   )
   return (
-    <td
-      data-changed={before === undefined ? undefined : ''}
-      data-differs={differs ? '' : undefined}
-      data-highlighted={isUsedByRule ? '' : undefined}
-    >
+    <td data-changed={before === undefined ? undefined : ''} data-highlighted={isUsedByRule ? '' : undefined}>
       <span
         className="state-cell"
         title={before ? t('Changed from {before} to {after}', { before, after: text }) : (label ?? text)}
@@ -112,7 +108,6 @@ export const ValueCell = memo(function ValueCell(cell: ValueCellProps) {
           </>
         )}
         {editable === undefined ? value : <EditableVariable {...editable}>{value}</EditableVariable>}
-        {differs && <Glyph text="≠" label={t('differs')} />}
         {isUnwritten && <Glyph text="*" label={t('not yet on disk')} />}
       </span>
     </td>
