@@ -90,7 +90,7 @@ test.describe('with the debugger closed', () => {
     await countClicks(page)
     await serverButton(page, 1).click()
     await actionBar(page).getByRole('button', { name: 'Crash S1' }).click()
-    await chooseClusterOption(page, 'Link latencies')
+    await runCommand(page, 'Edit link latencies')
     await expect(page.getByRole('textbox', { name: 'S2 and S3' })).toBeFocused()
     for (const latency of Object.values(LATENCIES_MS)) await page.keyboard.type(`${latency}\n`)
     for (const id of [2, 3]) {

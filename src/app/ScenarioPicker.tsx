@@ -37,7 +37,6 @@ export function ScenarioPicker() {
       >
         <ClusterSizeSubmenu />
         <CommandMenuItem command="dialog.settings" label={t('Settings')} />
-        <CommandMenuItem command="dialog.links" label={t('Link latencies')} />
         <Menu.Separator className="menu-separator" />
         <CommandMenuItem
           command="dialog.rules"

@@ -16,7 +16,7 @@ interface Props {
   readonly server: ServerId
 }
 
-/** Lists a server's links in both directions, with controls to cut, restore or configure each. */
+/** Lists a server's links in both directions, with the state of each and a form for its latency and faults. */
 export function ServerLinksSection({ frame, server }: Props) {
   const [open, setOpen] = useState<string | null>(null)
   const links = listServerNetworkLinks(frame, server)
@@ -64,21 +64,12 @@ interface LinkRowProps {
 }
 
 function LinkRow({ name, from, to, cut, overrides, cluster, open, onOpen }: LinkRowProps) {
-  const run = useRun()
   return (
     <li>
       <span className="mono inspector-link-name">{name}</span>
       <span className="inspector-link-state" data-cut={cut ? '' : undefined}>
         {cut ? t('cut') : overrides === null ? t('connected') : describeLinkSettings(overrides)}
       </span>
-      <Button
-        small
-        onClick={() => addIntervention(run, { kind: cut ? 'Mend' : 'Cut', from, to })}
-        aria-label={cut ? t('Restore {link}', { link: name }) : t('Cut {link}', { link: name })}
-      >
-        {' '}
-        {cut ? tInContext('network link', 'Restore') : t('Cut')}
-      </Button>
       <Button
         small
         variant="quiet"
