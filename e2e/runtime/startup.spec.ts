@@ -76,17 +76,6 @@ test('a link’s caption keeps its place until the sentences have loaded', async
   expect((await caption.boundingBox())?.height).toBe(height)
 })
 
-test('keys typed while the palette loads reach it in order', async ({ page }) => {
-  await openApp(page)
-  const release = await delayChunks(page, 'PaletteDialog')
-  await page.keyboard.press('Control+k')
-  await page.keyboard.type('keyboard shortcutz')
-  await page.keyboard.press('Backspace')
-  await page.keyboard.press('Enter')
-  release()
-  await expect(dialogByTitle(page, 'Keyboard shortcuts')).toBeVisible()
-})
-
 test('Escape cancels a dialog that is still loading', async ({ page }) => {
   await openApp(page)
   await delayChunks(page, 'PaletteDialog')
@@ -96,14 +85,13 @@ test('Escape cancels a dialog that is still loading', async ({ page }) => {
   await expect(dialogByTitle(page, 'Keyboard shortcuts')).toBeVisible()
 })
 
-test('keys pressed while the first menu loads reach it', async ({ page }) => {
+test('the first menu takes the focus once it has loaded', async ({ page }) => {
   await openApp(page)
   const release = await delayChunks(page, '*')
   const speed = playbackControls(page).getByRole('button', { name: /^Speed/ })
   await speed.press('ArrowDown')
-  await page.keyboard.press('ArrowDown')
   release()
-  await expect(page.getByRole('menuitemradio').nth(1)).toBeFocused()
+  await expect(page.getByRole('menuitemradio').first()).toBeFocused()
   await page.keyboard.press('Escape')
   await expect(speed).toBeFocused()
 })

@@ -19,7 +19,7 @@ import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { executeUiCommand, findUiCommand, getShortcutHint } from '../extensions/command-table.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { usePendingWork } from '../hooks/use-pending-work.ts'
-import { queueKeyPresses } from '../lazy/key-queue.ts'
+import { blockKeyPresses } from '../lazy/block-keys.ts'
 import { KeyHint } from './Button.tsx'
 import './menu.css'
 
@@ -80,10 +80,10 @@ function useMenuLibrary() {
         open(null)
         notifyChunkLoadError()
       })
-    const stopQueueing = queueKeyPresses(() => open(null))
+    const unblockKeys = blockKeyPresses(() => open(null))
     return () => {
       isCanceled = true
-      stopQueueing(library !== null)
+      unblockKeys()
     }
   }, [opening, Loaded])
   useEffect(() => {

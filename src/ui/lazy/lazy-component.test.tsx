@@ -4,10 +4,7 @@ import { Component, type ComponentType, type PropsWithChildren } from 'react'
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { lazyComponent } from './lazy-component.tsx'
 
-afterEach(() => {
-  cleanup()
-  vi.useRealTimers()
-})
+afterEach(cleanup)
 
 class Boundary extends Component<PropsWithChildren> {
   override state = { hasFailed: false }
@@ -17,29 +14,38 @@ class Boundary extends Component<PropsWithChildren> {
   }
 }
 
-test.each([
-  ['arrives', ['h']],
-  ['fails', []],
-  ['is abandoned', []],
-])('when a download %s, the keys typed ahead that are replayed are %j', async (outcome, expected) => {
-  vi.useFakeTimers({ toFake: ['requestAnimationFrame', 'cancelAnimationFrame'] })
-  const received: string[] = []
-  const onKeyDown = (event: KeyboardEvent) => {
-    received.push(event.key)
-    event.preventDefault()
-  }
-  document.addEventListener('keydown', onKeyDown)
-  onTestFinished(() => document.removeEventListener('keydown', onKeyDown))
-  let settle: () => void = () => undefined
-  const download = new Promise<ComponentType>((resolve, reject) => {
-    settle = () => (outcome === 'arrives' ? resolve(() => null) : reject(new Error('offline')))
-  })
-  const Lazy = lazyComponent(() => download, { onCancel: vi.fn() })
-  const { unmount } = render(<Lazy />, { wrapper: Boundary, onCaughtError: vi.fn() })
+test.each(['arrives', 'fails', 'is abandoned'])(
+  'no key reaches the page until a download %s',
+  async (outcome) => {
+    const received: string[] = []
+    const onKeyDown = (event: KeyboardEvent) => {
+      received.push(event.key)
+      event.preventDefault()
+    }
+    document.addEventListener('keydown', onKeyDown)
+    onTestFinished(() => document.removeEventListener('keydown', onKeyDown))
+    let settle: () => void = () => undefined
+    const download = new Promise<ComponentType>((resolve, reject) => {
+      settle = () => (outcome === 'arrives' ? resolve(() => null) : reject(new Error('offline')))
+    })
+    const Lazy = lazyComponent(() => download, { onCancel: vi.fn() })
+    const { unmount } = render(<Lazy />, { wrapper: Boundary, onCaughtError: vi.fn() })
 
-  fireEvent.keyDown(document.body, { key: 'h' })
-  expect(received).toEqual([])
-  await act(async () => (outcome === 'is abandoned' ? unmount() : settle()))
-  vi.runAllTimers()
-  expect(received).toEqual(expected)
+    fireEvent.keyDown(document.body, { key: 'h' })
+    expect(received).toEqual([])
+    await act(async () => (outcome === 'is abandoned' ? unmount() : settle()))
+    fireEvent.keyDown(document.body, { key: 'x' })
+    expect(received).toEqual(['x'])
+  },
+)
+
+test('Escape cancels a stalled download, and the browser keeps its own keys', () => {
+  const onCancel = vi.fn()
+  const Lazy = lazyComponent(() => new Promise<ComponentType>(() => undefined), { onCancel })
+  render(<Lazy />)
+  const presses = [{ key: 'Enter' }, { key: 'F5' }, { key: 'r', ctrlKey: true }]
+  expect(presses.map((press) => fireEvent.keyDown(document.body, press))).toEqual([false, true, true])
+  expect(onCancel).not.toHaveBeenCalled()
+  fireEvent.keyDown(document.body, { key: 'Escape' })
+  expect(onCancel).toHaveBeenCalledOnce()
 })

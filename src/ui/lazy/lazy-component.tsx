@@ -1,12 +1,12 @@
 import { type ComponentType, createElement, useLayoutEffect, useState } from 'react'
 import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { usePendingWork } from '../hooks/use-pending-work.ts'
-import { queueKeyPresses } from './key-queue.ts'
+import { blockKeyPresses } from './block-keys.ts'
 
 interface LazyComponentOptions {
   /**
-   * Closes the component. Give it for one that takes over the keyboard: keys that are pressed while it loads then
-   * wait for it, and Escape calls this function.
+   * Closes the component. Give it for one that takes over the keyboard: keys that are pressed while it loads are then
+   * ignored, and Escape calls this function.
    */
   readonly onCancel?: () => void
 }
@@ -53,8 +53,7 @@ function LazyComponent<Props extends object>({ source, props }: { source: Source
           throw error
         }),
     )
-    const stopQueueing = source.onCancel && queueKeyPresses(source.onCancel)
-    return () => stopQueueing?.(source.loaded !== null)
+    return source.onCancel && blockKeyPresses(source.onCancel)
   }, [Component, source])
   return Component && createElement(Component, props)
 }
