@@ -84,15 +84,6 @@ async function deploy(folder: string, version: string): Promise<void> {
   }
 }
 
-async function deployLegacyWorker(folder: string): Promise<void> {
-  const files = ['./', ...(await filesIn(folder)).filter((name) => name !== 'index.html')]
-  const code = await readFile(new URL('../fixtures/legacy-service-worker.txt', import.meta.url), 'utf8')
-  await writeFile(
-    join(folder, 'service-worker.js'),
-    `const FILES=${JSON.stringify(files)},VERSION="1";${code}`,
-  )
-}
-
 /** Visits a deployment and waits until its own service worker controls the page. */
 async function install(page: Page, url: string, fragment = '#/board'): Promise<void> {
   await page.goto(url + fragment)
@@ -255,33 +246,6 @@ test('nested and sibling deployments keep their own caches', async ({ page, site
     await expectLessonAt(page, `${site.url}${name}/`)
     await expectVersion(page, name)
   }
-})
-
-test('the legacy service worker is upgraded, and only its own cache is deleted', async ({ page, site }) => {
-  await deployLegacyWorker(site.folder)
-  await install(page, site.url)
-  await page.evaluate(async () => (await caches.open('whitewater other')).put('./other/', new Response()))
-  await deploy(site.folder, 'v2')
-  await acceptUpdate(page, 'v2')
-  const urls = await cachedUrls(page)
-  expect(urls).not.toContain('-v1.js')
-  expect(urls).toContain('/other/')
-})
-
-test.describe('under Vary: Origin', () => {
-  test.use({ host: 'vite preview', expectedErrors: /MIME type|404/ })
-
-  test('the legacy service worker is replaced although its page cannot start', async ({ page, site }) => {
-    await deployLegacyWorker(site.folder)
-    await install(page, site.url)
-    await deploy(site.folder, 'v2')
-    await page.reload()
-    await expect
-      .poll(() => page.evaluate(async () => (await fetch('./')).text()), { intervals: [3000] })
-      .toContain('data-version="v2"')
-    await page.reload()
-    await expectVersion(page, 'v2')
-  })
 })
 
 test.describe('after a redeploy without a service worker', () => {

@@ -325,34 +325,14 @@ test.describe('an edited scenario', () => {
     await expect(serverButton(other, 3, 'crashed')).toBeHidden()
   })
 
-  test('is migrated from the legacy localStorage format', async ({ page }) => {
-    const record = (name: string, savedAt: number) => {
-      const scenario = { ...libraryScenarioWithoutTour('leader-crash'), name }
-      const file = JSON.stringify({ whitewater: 1, ...scenario })
-      return { id: name, name, servers: 5, savedAt, link: null, file }
-    }
-    await seedLocalStorage(page, {
-      'whitewater.current': JSON.stringify(record('Mine', 3)),
-      'whitewater.shelf': JSON.stringify([record('Second', 2), record('First', 1)]),
-    })
-    await openApp(page)
-    await expect(scenarioName(page, 'Mine · edited')).toBeVisible()
-    expect(await readSavedNames(page)).toEqual(['Second', 'First'])
-    await page.reload()
-    await waitForCluster(page)
-    await expect(scenarioName(page, 'Mine · edited')).toBeVisible()
-    expect(await readSavedNames(page)).toEqual(['Second', 'First'])
-  })
-
   const noScenario = { id: 'a', name: 'Mine', file: '{}' }
   for (const [what, value, entry] of [
     ['truncated JSON', '{"id":', '{"id":'],
-    ['an invalid scenario', JSON.stringify(noScenario), noScenario],
+    ['an invalid scenario', JSON.stringify(noScenario), JSON.stringify(noScenario)],
   ] as const) {
-    test(`stored as ${what} is reported, preserved and downloadable`, async ({ page }) => {
+    test(`stored as ${what} is preserved and downloadable`, async ({ page }) => {
       await seedLocalStorage(page, { 'whitewater.current': value })
       await openApp(page)
-      await expect(page.getByRole('alert').getByText(sourceText('earlierWorkUnreadable'))).toBeVisible()
       await expect(leaderButton(page)).toBeVisible()
       await page.reload()
       await waitForCluster(page)

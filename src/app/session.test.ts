@@ -23,10 +23,9 @@ import {
   saveOpenScenario,
 } from '#services/persistence/open-scenario.ts'
 import { type SavedScenario, scenarioRepository } from '#services/persistence/scenario-repository.ts'
-import { migrateLegacyScenarios } from '#services/persistence/startup.ts'
 import { loadScenarioFromSessionStorage } from '#services/persistence/tab-state.ts'
 import { setReplayMismatchWarning } from '#services/sharing/share.ts'
-import { createSafeStorage, safeLocalStorage } from '#services/storage/safe-storage.ts'
+import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import { uiStore } from '#services/ui-state/ui-store.ts'
 import { openInitialScenarioWithAutosave } from './session.ts'
 
@@ -229,44 +228,14 @@ test.for([
   expect([run.state.getState().scenario.name, fakeHistory.address]).toEqual(['Mine', address])
 })
 
-describe('scenarios saved in the legacy localStorage format', () => {
-  const legacyRecord = (id: string, savedAt: number) => {
-    const file = JSON.stringify({ whitewater: 1, ...named(id) })
-    return { id, name: id, servers: 5, savedAt, link: null, file }
-  }
-
-  test('are migrated, then removed from localStorage', async () => {
-    const before = createFakeStorage()
-    before.items.set('whitewater.current', JSON.stringify(legacyRecord('Mine', 3)))
-    before.items.set(
-      'whitewater.shelf',
-      JSON.stringify([legacyRecord('Second', 2), { format: 2 }, legacyRecord('First', 1)]),
-    )
-    const { records, unreadable } = await (async () => {
-      await migrateLegacyScenarios(
-        createSafeStorage(() => before),
-        scenarioRepository,
-      )
-      return scenarioRepository.all()
-    })()
-    expect(records.map(({ id, left }) => [id, left])).toEqual([
-      ['Mine', false],
-      ['Second', true],
-      ['First', true],
-    ])
-    expect(unreadable).toMatchObject([{ entry: { format: 2 } }])
-    expect(toastText()).toBe(
-      'The page cannot read some of your earlier work. You can still download it under Scenarios.',
-    )
-    expect(before.items.size).toBe(0)
-  })
-
-  test('stay in localStorage if the migration fails', async () => {
-    safeLocalStorage.set('whitewater.current', JSON.stringify(legacyRecord('Mine', 3)))
-    vi.spyOn(scenarioRepository, 'save').mockResolvedValueOnce({ id: 'Mine', problem: 'full' })
-    await migrateLegacyScenarios(safeLocalStorage, scenarioRepository)
-    expect(safeLocalStorage.get('whitewater.current')).not.toBeNull()
-  })
+test('scenarios in the retired localStorage format are kept, and listed for download', async () => {
+  const retired = [
+    { id: 'whitewater.current', entry: '{"id":"a","file":"{}"}' },
+    { id: 'whitewater.shelf', entry: '[{"id":' },
+  ]
+  for (const { id, entry } of retired) safeLocalStorage.set(id, entry)
+  await loadPage('new')
+  expect(await listSavedScenariosExceptOpen(run)).toMatchObject({ records: [], unreadable: retired })
 })
 
 describe('work from an older engine', () => {

@@ -16,11 +16,7 @@ import {
   type SavedScenario,
   scenarioRepository,
 } from '#services/persistence/scenario-repository.ts'
-import {
-  LAST_SCENARIO_STORAGE_KEY,
-  migrateLegacyScenarios,
-  shouldOpenDefaultScenario,
-} from '#services/persistence/startup.ts'
+import { LAST_SCENARIO_STORAGE_KEY, shouldOpenDefaultScenario } from '#services/persistence/startup.ts'
 import {
   keepAutoRateInTab,
   loadScenarioFromSessionStorage,
@@ -161,9 +157,7 @@ async function restoreHistoryEntry(run: Run, id: string, signal: AbortSignal): P
  * link, or if the URL has no valid link.
  */
 async function openLinkOrResume(run: Run, link: ScenarioLink | null, signal: AbortSignal): Promise<void> {
-  const lookup = migrateLegacyScenarios(safeLocalStorage, scenarioRepository).then(() =>
-    scenarioRepository.inProgress(),
-  )
+  const lookup = scenarioRepository.inProgress()
   const saved = await withTimeout(lookup, STARTUP_TIMEOUT_MS, () => undefined)
   const showsLink =
     link !== null && saved?.link !== link.fragment && (await openScenarioLink(run, link, signal))

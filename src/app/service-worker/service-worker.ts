@@ -45,9 +45,6 @@ self.addEventListener('message', (event) => {
 async function install(event: ExtendableEvent): Promise<void> {
   await precache.install(event)
   await cacheLabFiles()
-  // Under `Vary: Origin` the legacy worker misses its cached scripts, so its page cannot start and offer this update.
-  const isStuck = (await legacyCaches()).some(({ page }) => /origin/i.test(page.headers.get('vary') ?? ''))
-  if (isStuck) void self.skipWaiting()
 }
 
 async function activate(event: ExtendableEvent): Promise<void> {
@@ -59,7 +56,6 @@ async function activate(event: ExtendableEvent): Promise<void> {
   // All versions share one cache, and an even newer one may be filling it.
   if (self.registration.installing === null)
     await Promise.all([precache.activate(event), deleteOldLabFiles()])
-  for (const { name } of await legacyCaches()) await caches.delete(name)
 }
 
 /** Resolves to `null` if Build Raft has never been opened. */
@@ -79,15 +75,4 @@ async function deleteOldLabFiles(): Promise<void> {
   const cache = await openLabCache()
   if (cache === null) return
   for (const request of await cache.keys()) if (!labUrls.includes(request.url)) await cache.delete(request)
-}
-
-/** Returns the caches left by this site's old service worker, each with its cached copy of the start page. */
-async function legacyCaches(): Promise<{ name: string; page: Response }[]> {
-  const found = []
-  for (const name of await caches.keys()) {
-    if (!name.startsWith('whitewater ')) continue
-    const page = await caches.match(scope, { cacheName: name, ignoreVary: true })
-    if (page !== undefined) found.push({ name, page })
-  }
-  return found
 }

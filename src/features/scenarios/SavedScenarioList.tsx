@@ -98,7 +98,7 @@ function SavedScenarioRow({ saved }: { saved: SavedScenario }) {
 }
 
 /**
- * Offers to download saved scenarios that cannot be read because they are corrupt or from a newer version.
+ * Offers to download saved scenarios that cannot be read because they are corrupt or from another version.
  */
 function UnreadableRow({ unreadable }: { unreadable: readonly UnreadableStoredRecord[] }) {
   return (

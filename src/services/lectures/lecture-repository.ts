@@ -1,3 +1,4 @@
+import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import { type Lecture, parseLectureFile, serializeLecture } from '#core/scenario/lecture.ts'
 import { DocumentRepository } from '../persistence/repository.ts'
 
@@ -16,14 +17,14 @@ export interface SavedLecture {
   readonly redo: readonly LecturePatch[]
 }
 
-/** A lecture as stored in IndexedDB. Records from older app versions lack the optional fields. */
+/** A lecture as stored in IndexedDB. */
 export interface LectureRecord {
   readonly id: string
   readonly savedAt: number
   readonly file: string
-  readonly version?: VersionVector
-  readonly undo?: unknown
-  readonly redo?: unknown
+  readonly version: VersionVector
+  readonly undo: unknown
+  readonly redo: unknown
 }
 
 /** Serializes a lecture for storage. */
@@ -41,7 +42,7 @@ export function fromLectureRecord(record: LectureRecord): SavedLecture | null {
     id,
     savedAt,
     lecture: read.lecture,
-    version: versionOf(record),
+    version: record.version,
     undo: parseLecturePatches(undo),
     redo: parseLecturePatches(redo),
   }
@@ -51,14 +52,13 @@ export function fromLectureRecord(record: LectureRecord): SavedLecture | null {
 export const versionVectorIncludes = (version: VersionVector, other: VersionVector): boolean =>
   Object.entries(other).every(([writer, count]) => (version[writer] ?? 0) >= count)
 
-const versionOf = ({ version, savedAt }: LectureRecord): VersionVector => version ?? { unversioned: savedAt }
-
 function isLectureRecord(value: unknown): value is LectureRecord {
   const { id, savedAt, file, version } = (value ?? {}) as Record<string, unknown>
   return (
     typeof id === 'string' &&
     Number.isFinite(savedAt) &&
-    Object.values(version ?? {}).every(Number.isFinite) &&
+    isJsonObject(version) &&
+    Object.values(version).every(Number.isFinite) &&
     typeof file === 'string' &&
     parseLectureFile(file).ok
   )
@@ -67,7 +67,7 @@ function isLectureRecord(value: unknown): value is LectureRecord {
 /** The lectures saved in this browser. */
 export const lectureRepository = new DocumentRepository('whitewater-lectures', {
   isValid: isLectureRecord,
-  supersedes: (record, other) => versionVectorIncludes(versionOf(record), versionOf(other)),
+  supersedes: (record, other) => versionVectorIncludes(record.version, other.version),
 })
 
 /** One undo or redo step for a lecture. It replaces a range of parts, and sets the name and description. */

@@ -1,6 +1,7 @@
 import 'fake-indexeddb/auto'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { type Lecture, MAX_LECTURE_PARTS, serializeLecture } from '#core/scenario/lecture.ts'
+import { IndexedDbStore } from '../persistence/database.ts'
 import { uiStore } from '../ui-state/ui-store.ts'
 import { lectureRepository } from './lecture-repository.ts'
 import {
@@ -117,20 +118,6 @@ test('typing in a stale tab makes exactly one copy', async () => {
   expect(findSaved(id)?.lecture.name).toBe('Theirs')
 })
 
-test('an unversioned lecture can be edited, and an unversioned write is not overwritten', async () => {
-  const record = { id: 'old', savedAt: 1, file: serializeLecture(lecture) }
-  await lectureRepository.storeUnreadable(record)
-  await reload()
-  updateLecture('old', { name: 'Mine' })
-  await reload()
-  expect(names()).toEqual(['Mine'])
-  const later = { ...record, savedAt: 2 }
-  await lectureRepository.storeUnreadable(later)
-  updateLecture('old', { about: 'More' })
-  await reload()
-  expect(names()).toEqual(['Mine', 'Week 5'])
-})
-
 test('every kind of change can be undone and redone across reloads', async () => {
   const id = addLecture(lecture)
   const states = [findSaved(id)?.lecture]
@@ -163,13 +150,17 @@ test('restoring a part cannot exceed the maximum', async () => {
   expect(findSaved(id)?.lecture.parts).toHaveLength(MAX_LECTURE_PARTS)
 })
 
-test('a damaged lecture is reported and never overwritten', async () => {
+test.each([
+  ['a damaged lecture', { file: '{', version: {} }],
+  ['a lecture without a version vector', { file: serializeLecture(lecture) }],
+])('%s is reported and never overwritten', async (_, fields) => {
   const id = addLecture(lecture)
-  const damaged = { id, savedAt: 1, file: '{' }
-  await lectureRepository.storeUnreadable(damaged)
+  const damaged = { id, savedAt: 1, ...fields }
+  await new IndexedDbStore('whitewater-lectures').transact('readwrite', (store) => store.put(damaged))
   updateLecture(id, { name: 'Mine' })
   await reload()
-  expect([names(), lectureStore.getState().unreadable]).toEqual([['Mine'], [damaged]])
+  expect(names()).toEqual(['Mine'])
+  expect(lectureStore.getState().unreadable).toContainEqual(damaged)
 })
 
 test('a failed deletion is reported, and the lecture returns to the list', async () => {

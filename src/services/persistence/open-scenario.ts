@@ -5,9 +5,10 @@ import { describeOlderEngine, ENGINE_VERSION, FRESH_SCENARIO } from '#core/scena
 import type { EditHistory } from '#engine/client/run/edit-history.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
+import { listRetiredScenarios } from '../compatibility/retired-storage.ts'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
 import { setToast, showToast } from '../ui-state/ui-store.ts'
-import { downloadScenario } from './files.ts'
+import { downloadScenario, downloadUnreadableRecords } from './files.ts'
 import { parseEditJournal } from './journal.ts'
 import { formatScenarioTitle } from './names.ts'
 import { createRandomId } from './random.ts'
@@ -100,6 +101,7 @@ export function openSavedScenario(run: Run, saved: SavedScenario | SessionStorag
         read.sentence,
       ),
       'bad',
+      { label: t('Save to file'), run: () => downloadUnreadableRecords([saved]) },
     )
     return false
   }
@@ -197,6 +199,7 @@ export async function listSavedScenariosExceptOpen(
   const withoutOpen = (all: StoredDocumentListing<SavedScenario>) => ({
     ...all,
     records: all.records.filter(({ id }) => id !== getOpenScenarioId(run)),
+    unreadable: [...all.unreadable, ...listRetiredScenarios()],
   })
   return withoutOpen(await scenarioRepository.all((all) => onLate?.(withoutOpen(all))))
 }

@@ -177,16 +177,6 @@ export class DocumentRepository<T extends StoredRecord> {
     return (await Promise.all(saves))[0] ?? { id, problem: null }
   }
 
-  /** Stores a record that failed validation, for manual recovery. Resolves to whether the write succeeded. */
-  storeUnreadable(entry: UnreadableStoredRecord): Promise<boolean> {
-    return this.database
-      .transact('readwrite', (store) => store.put(entry))
-      .then(
-        () => true,
-        () => false,
-      )
-  }
-
   /**
    * Writes a record to IndexedDB, as a copy if it conflicts with the stored one. Any tab can safely repeat
    * the write.

@@ -1,9 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import {
-  LAST_SCENARIO_STORAGE_KEY,
-  LEGACY_LAST_SCENARIO_STORAGE_KEY,
-  shouldOpenDefaultScenario,
-} from './startup.ts'
+import { LAST_SCENARIO_STORAGE_KEY, shouldOpenDefaultScenario } from './startup.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 
@@ -23,7 +19,6 @@ test.for([
   ['#/board/112.11.1', null, '', false, 'a log board'],
   ['#/trace', null, '', false, 'the page for traces'],
   ['', null, LAST_SCENARIO_STORAGE_KEY, false, 'work in progress'],
-  ['', null, LEGACY_LAST_SCENARIO_STORAGE_KEY, false, 'a legacy saved scenario'],
   ['', { whitewater: 'a' }, '', false, 'a reload'],
   ['', { other: 'a' }, '', true, 'the state of another program'],
 ] as const)(

@@ -1,0 +1,22 @@
+// Work in a format that is no longer read stays in localStorage, so that the user can download it.
+
+import { safeLocalStorage } from '../storage/safe-storage.ts'
+
+/** A localStorage key and its unparsed value. */
+interface StoredText {
+  readonly id: string
+  readonly entry: string
+}
+
+/** Lists what remains of the scenarios that were saved before they moved to IndexedDB. */
+export const listRetiredScenarios = (): StoredText[] => readKeys(['whitewater.current', 'whitewater.shelf'])
+
+/** Lists all the homework in this browser, including the answers to assignments that no longer open. */
+export const listStoredHomework = (): StoredText[] =>
+  readKeys(safeLocalStorage.keys().filter((key) => key.startsWith('whitewater.homework.')))
+
+const readKeys = (keys: readonly string[]): StoredText[] =>
+  keys.flatMap((id) => {
+    const entry = safeLocalStorage.get(id)
+    return entry === null ? [] : [{ id, entry }]
+  })
