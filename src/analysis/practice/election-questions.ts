@@ -57,12 +57,12 @@ export function tryVoteQuestion(
 const CLASSIC_WINNERS_SITUATIONS = ['longestLoses', 'outdatedWins', 'equalLogs', 'serverDown'] as const
 
 /**
- * Returns the situations that questions about election winners are drawn from. Each classic case yields to some
- * shortcut, so since version 2 of the generator they make up only a third of the questions.
+ * The situations that questions about election winners are drawn from. Each classic case yields to some
+ * shortcut, so they make up only a third of the questions.
  */
-export const listWinnersSituations = (version: number): readonly WinnersSituation[] => [
+export const WINNERS_SITUATIONS: readonly WinnersSituation[] = [
   ...CLASSIC_WINNERS_SITUATIONS,
-  ...new Array<WinnersSituation>(version === 1 ? 0 : 8).fill('noShortcut'),
+  ...new Array<WinnersSituation>(8).fill('noShortcut'),
 ]
 
 const listWinners = (cluster: PracticeCluster): ServerId[] =>

@@ -18,29 +18,17 @@ const QUESTIONS = PRACTICE_KINDS.flatMap((kind) => SEEDS.map((seed) => generateP
 const questionsOf = <Kind extends PracticeKind>(kind: Kind) =>
   QUESTIONS.filter((question): question is QuestionOf<Kind> => question.kind === kind)
 
-const summarizeQuestions = (version: number) =>
+const summarizeQuestions = () =>
   PRACTICE_KINDS.flatMap((kind) =>
     [0, 1, 2, 0xffffffff].map((seed) => {
-      const { situation, cluster, solution } = generatePracticeQuestion(kind, seed, version)
+      const { situation, cluster, solution } = generatePracticeQuestion(kind, seed)
       return `${kind} ${seed} ${situation}: ${cluster.map(({ log }) => log.join('')).join(' ')} → ${solution}`
     }),
   )
 
 test('a seed yields the same question until PRACTICE_GENERATOR_VERSION changes', () => {
-  const first = summarizeQuestions(1)
-  const changed = summarizeQuestions(PRACTICE_GENERATOR_VERSION).filter((line) => !first.includes(line))
-  expect([PRACTICE_GENERATOR_VERSION, ...changed]).toMatchInlineSnapshot(`
-    [
-      2,
-      "winners 0 noShortcut: 1122 11222 113 113334 11 → 2,3,4",
-      "winners 2 noShortcut: 112 112 11224 113 1122 → 3,4,5",
-      "winners 4294967295 noShortcut: 112 113444 113 11 1122 → 2,3,5",
-    ]
-  `)
-})
-
-test('version 1 keeps its questions', () => {
-  expect(summarizeQuestions(1)).toMatchInlineSnapshot(`
+  expect(PRACTICE_GENERATOR_VERSION).toBe(2)
+  expect(summarizeQuestions()).toMatchInlineSnapshot(`
     [
       "vote 0 longerButOlder: 11 11222 114 112 11 → 0",
       "vote 1 alreadyVoted: 11 11 11 11 113 → 0",
@@ -54,10 +42,10 @@ test('version 1 keeps its questions', () => {
       "commit 1 withOlderEntries: 1677 167 1677 1 16 → 3",
       "commit 2 wholeLog: 1334 133 1334 1334 133 → 4",
       "commit 4294967295 wholeLog: 12244 122 12244 → 5",
-      "winners 0 outdatedWins: 13 14 1 → 1,2",
+      "winners 0 noShortcut: 1122 11222 113 113334 11 → 2,3,4",
       "winners 1 serverDown: 1 1 13 1 13 → 3,5",
-      "winners 2 equalLogs: 11 114 11 → 1,2,3",
-      "winners 4294967295 equalLogs: 11 11 11 1133 1133 → 1,2,3,4,5",
+      "winners 2 noShortcut: 112 112 11224 113 1122 → 3,4,5",
+      "winners 4294967295 noShortcut: 112 113444 113 11 1122 → 2,3,5",
     ]
   `)
 })

@@ -1,9 +1,9 @@
 import { generateCluster, RandomChoices } from './clusters.ts'
 import {
-  listWinnersSituations,
   tryVoteQuestion,
   tryWinnersQuestion,
   VOTE_SITUATIONS,
+  WINNERS_SITUATIONS,
 } from './election-questions.ts'
 import type { PracticeAnswer, PracticeCluster, PracticeQuestion } from './question.ts'
 import {
@@ -22,8 +22,8 @@ export const PRACTICE_KINDS = ['vote', 'append', 'commit', 'winners'] as const
 export type PracticeKind = (typeof PRACTICE_KINDS)[number]
 
 /**
- * Increment this whenever a seed yields a different question, since saved answers refer to seeds. Keep generating
- * the earlier versions, because an assignment is always graded with the one it was made with.
+ * Increment this whenever a seed yields a different question, since saved answers refer to seeds. Assignments that
+ * were made with an earlier version then no longer open, because they could not be graded as they were.
  */
 export const PRACTICE_GENERATOR_VERSION = 2
 
@@ -34,13 +34,8 @@ const ATTEMPTS_PER_CLUSTER = 4
  * Generates a question about a state that a correct cluster of three or five servers can reach. The result
  * depends only on the arguments.
  * @param seed An unsigned 32-bit integer.
- * @param version From 1 to `PRACTICE_GENERATOR_VERSION`.
  */
-export function generatePracticeQuestion(
-  kind: PracticeKind,
-  seed: number,
-  version = PRACTICE_GENERATOR_VERSION,
-): PracticeQuestion {
+export function generatePracticeQuestion(kind: PracticeKind, seed: number): PracticeQuestion {
   const random = new RandomChoices(seed, PRACTICE_KINDS.indexOf(kind))
   // The situation and size are chosen first, so that rare situations are asked as often as common ones.
   const search = <Situation>(
@@ -65,7 +60,7 @@ export function generatePracticeQuestion(
     case 'commit':
       return search(COMMIT_SITUATIONS, tryCommitQuestion)
     case 'winners':
-      return search(listWinnersSituations(version), tryWinnersQuestion)
+      return search(WINNERS_SITUATIONS, tryWinnersQuestion)
   }
 }
 

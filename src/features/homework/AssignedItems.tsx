@@ -86,10 +86,7 @@ export function AssignedPractice({
   const number = clampStepNumber(route.stepNumber, slots.length)
   useNotice(describeMissingStep(route.stepNumber, slots.length))
   const { id, seed } = slots[number - 1] as PracticeSlot
-  const question = useMemo(
-    () => generatePracticeQuestion(kind, seed, assignment.version),
-    [kind, seed, assignment],
-  )
+  const question = useMemo(() => generatePracticeQuestion(kind, seed), [kind, seed])
   const answer = submission.answers[id] ?? null
   const goTo = (step: number) => navigate(assignmentUrlFragment(route.source, kind, step))
   const forward = answer === null ? 'plain' : 'primary'

@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
-import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
+import { PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/question-text.ts'
@@ -46,7 +46,7 @@ export function AssignmentEditor({ addedLesson }: { addedLesson: string | null }
   const [ownChoices] = useState(() => listOwnLessonChoices(draft))
   const wasSaved = useRef(true)
   const edit = (change: Partial<AssignmentDefinition>) => {
-    const next = { ...draft, version: PRACTICE_GENERATOR_VERSION, ...change }
+    const next = { ...draft, ...change }
     const isSaved = saveDraft(next)
     if (!isSaved && wasSaved.current)
       showToast(t('This browser cannot store the assignment. Copy its link before you leave.'), 'bad')

@@ -54,7 +54,7 @@ export function AssignmentLinkForm() {
 /** Grades the result files that are dropped or picked, and shows the class's results. Nothing is stored. */
 export function GradingPage({ assignment }: { assignment: Assignment }) {
   const { files, pending, stage, add, clear } = useGradedFiles(assignment)
-  const report = useMemo(() => buildClassReport(assignment, files), [assignment, files])
+  const report = useMemo(() => buildClassReport(files), [files])
   const picker = useRef<HTMLInputElement>(null)
   const exportCsv = () =>
     downloadFile(

@@ -1,6 +1,9 @@
 import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
+import { listStoredHomework } from '#services/compatibility/retired-storage.ts'
+import { downloadUnreadableRecords } from '#services/persistence/files.ts'
 import type { RouteOfKind } from '#services/routing/routes.ts'
+import { Button } from '#ui/components/Button.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { useNotice } from '#ui/hooks/use-notice.ts'
 import { AssignmentEditor } from './AssignmentEditor.tsx'
@@ -20,6 +23,9 @@ const LINK_PROBLEMS: Readonly<Record<AssignmentLinkProblem, string>> = {
   damaged: t('This link is damaged. Check that it was copied correctly.'),
   otherVersion: t(
     'This link was made with another version of Whitewater. Reload the page, or ask for a new link.',
+  ),
+  retired: t(
+    'This assignment is from an older version of Whitewater, whose questions are no longer available. Ask for a new link.',
   ),
 }
 
@@ -41,10 +47,21 @@ export function HomeworkRoute({ route }: { route: RouteOfKind<'homework' | 'assi
     return (
       <CourseLayout title={t('This assignment cannot be opened')}>
         <p className="learn-about">{LINK_PROBLEMS[assignment]}</p>
+        {assignment === 'retired' && <DownloadHomeworkButton />}
       </CourseLayout>
     )
   if (route.kind === 'grading') return <GradingPage assignment={assignment} />
   return <StudentAssignment assignment={assignment} route={route} />
+}
+
+function DownloadHomeworkButton() {
+  const stored = listStoredHomework()
+  if (stored.length === 0) return null
+  return (
+    <p>
+      <Button onClick={() => downloadUnreadableRecords(stored)}>{t('Download saved homework')}</Button>
+    </p>
+  )
 }
 
 /** Decodes an assignment link. Returns `null` until that is done, or if there is no link. */

@@ -23,9 +23,9 @@ export function NameForm({ assignment, onSubmit }: Props) {
   const [similar, setSimilar] = useState<readonly string[]>([])
   const isAsking = similar.length > 0
   const submit = () => {
-    const normalized = normalizeStudentName(assignment, name)
+    const normalized = normalizeStudentName(name)
     if (normalized === '') return showToast(t('Enter your name to start.'))
-    const isKnown = saved.some((other) => normalizeStudentName(assignment, other) === normalized)
+    const isKnown = saved.some((other) => normalizeStudentName(other) === normalized)
     const found = isKnown || isAsking ? [] : createSimilarNameFinder(saved)(name)
     if (found.length > 0) setSimilar(found)
     else onSubmit(sanitizeDisplayName(name))

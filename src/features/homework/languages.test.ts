@@ -46,7 +46,7 @@ async function handIn(student: string) {
 async function gradeClass(page: Homework, files: readonly File[]) {
   const assignment = await open(page)
   const graded = await Promise.all(files.map((file) => page.gradeFile(assignment, file)))
-  return page.buildClassReport(assignment, graded)
+  return page.buildClassReport(graded)
 }
 
 test('a student gets the same questions and order of options in both languages', async () => {

@@ -39,7 +39,6 @@ function toFile(program: SubmittedProgram) {
 async function grade(...programs: SubmittedProgram[]) {
   const check = createProgramChecker(assignment)
   return buildClassReport(
-    assignment,
     await Promise.all(programs.map((program) => gradeFile(assignment, toFile(program), check))),
   )
 }

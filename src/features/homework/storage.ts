@@ -1,4 +1,5 @@
 import { activeCatalog } from '#core/i18n/translate.ts'
+import { upgradeAssignmentDraft } from '#services/compatibility/assignment-draft.ts'
 import { saveHomeworkAnswer } from '#services/persistence/homework-answer.ts'
 import { safeSessionStorage } from '#services/persistence/tab-state.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
@@ -46,12 +47,10 @@ function readJson(key: string): unknown {
 
 /** Returns the assignment that the teacher last edited, without any items that no longer exist. */
 export function loadDraft(): AssignmentDefinition {
-  const draft = readJson(DRAFT_KEY)
+  const draft = upgradeAssignmentDraft(readJson(DRAFT_KEY))
   if (!isAssignmentDefinition(draft)) return EMPTY_DRAFT
   const { lessons, challenges } = resolveAssignment({ ...draft, ownLessons: [] })
-  // A draft that was saved without a version must keep giving the link that was sent.
   return {
-    version: 1,
     ...draft,
     lessons: lessons.map(({ id }) => id),
     challenges: challenges.map(({ id }) => id),
@@ -77,22 +76,12 @@ export function saveCurrentStudent(assignment: Assignment, student: string | nul
 
 /** Lists the names under which the assignment has been opened in this browser, in alphabetical order. */
 export function listSavedStudents(assignment: Assignment): string[] {
-  // Work from before names were remembered has only the normalized name, at the end of its keys.
-  const prefixes = [
-    NAME_ID,
-    ...listQuestionIds(assignment),
-    ...assignment.challenges.map(({ id }) => id),
-  ].map((id) => getAnswerKey(assignment, '', id))
-  const names = safeLocalStorage
+  const prefix = getAnswerKey(assignment, '', NAME_ID)
+  return safeLocalStorage
     .keys()
-    .flatMap((key) =>
-      prefixes.filter((prefix) => key.startsWith(prefix)).map(({ length }) => key.slice(length)),
-    )
-  return [...new Set(names)]
-    .map((name) => {
-      const typed = readJson(getAnswerKey(assignment, name, NAME_ID))
-      return typeof typed === 'string' ? typed : name
-    })
+    .filter((key) => key.startsWith(prefix))
+    .map(readJson)
+    .filter((name) => typeof name === 'string')
     .sort(new Intl.Collator(activeCatalog().locale).compare)
 }
 
@@ -101,7 +90,7 @@ export function listSavedStudents(assignment: Assignment): string[] {
  * that neither students nor tabs can overwrite each other's work.
  */
 export const getAnswerKey = (assignment: Assignment, student: string, id: string): string =>
-  `whitewater.homework.${assignment.id}.${id}.${normalizeStudentName(assignment, student)}`
+  `whitewater.homework.${assignment.id}.${id}.${normalizeStudentName(student)}`
 
 /** Reads everything that a student has submitted in this browser. Damaged entries count as unanswered. */
 export function loadSubmission(assignment: Assignment, student: string): Submission {

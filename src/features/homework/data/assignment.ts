@@ -37,26 +37,23 @@ export interface AssignmentDefinition {
   readonly ownLessons?: readonly string[]
   /** Build Raft is assigned from stage 1 through this one. Defaults to 0, which leaves it out. */
   readonly lastStage?: number
-  /** The version of the practice generator, and of the rules for students’ names. Defaults to the latest. */
-  readonly version?: number
 }
 
 /** An assignment with its lessons and challenges looked up. */
 export interface Assignment {
-  /** A checksum of the definition. The same title, choices and version always give the same ID. */
+  /** A checksum of the definition. The same title and choices always give the same ID. */
   readonly id: string
   readonly title: string
   readonly lessons: readonly Lesson[]
   readonly practice: AssignmentDefinition['practice']
   readonly challenges: readonly CourseChallenge[]
   readonly lastStage: number
-  readonly version: number
   /** Whether the lessons' questions may have changed since the assignment's link was made. */
   readonly isRevised?: boolean
 }
 
 /** Why an assignment link cannot be opened. */
-export type AssignmentLinkProblem = 'truncated' | 'damaged' | 'otherVersion'
+export type AssignmentLinkProblem = 'truncated' | 'damaged' | 'otherVersion' | 'retired'
 
 const LINK_PREFIX = 'h'
 /** Starts the ID that one of the teacher's own lessons has within an assignment. */
@@ -69,9 +66,8 @@ export const shortTextCodec = textCodec(MAX_NAME_LENGTH)
 /** Validates and encodes a stage of Build Raft, or 0 for none. */
 export const stageCodec = integerCodec<number>(0, LAB_STAGES.length)
 
-const versionCodec = integerCodec<number>(1, PRACTICE_GENERATOR_VERSION)
 const ownLessonsCodec = arrayCodec(textCodec(MAX_LESSON_FILE_LENGTH), MAX_ITEMS)
-const choicesCodec = objectCodec<Omit<AssignmentDefinition, 'version' | 'ownLessons' | 'lastStage'>>({
+const choicesCodec = objectCodec<Omit<AssignmentDefinition, 'ownLessons' | 'lastStage'>>({
   title: shortTextCodec,
   lessons: arrayCodec(shortTextCodec, MAX_ITEMS),
   practice: arrayCodec(
@@ -84,9 +80,8 @@ const choicesCodec = objectCodec<Omit<AssignmentDefinition, 'version' | 'ownLess
 /** Whether untrusted data has the shape of an assignment definition. */
 export function isAssignmentDefinition(value: unknown): value is AssignmentDefinition {
   if (!isJsonObject(value)) return false
-  const { version = PRACTICE_GENERATOR_VERSION, ownLessons = [], lastStage = 0, ...choices } = value
+  const { ownLessons = [], lastStage = 0, ...choices } = value
   return (
-    versionCodec.validate(version) === null &&
     ownLessonsCodec.validate(ownLessons) === null &&
     stageCodec.validate(lastStage) === null &&
     choicesCodec.validate(choices) === null
@@ -99,14 +94,14 @@ export function isAssignmentDefinition(value: unknown): value is AssignmentDefin
  * @param questions The lessons' checksum, which a link has but an ID does not.
  */
 function toBytes(
-  { version = PRACTICE_GENERATOR_VERSION, ownLessons = [], lastStage = 0, ...choices }: AssignmentDefinition,
+  { ownLessons = [], lastStage = 0, ...choices }: AssignmentDefinition,
   questions?: string,
 ): Uint8Array<ArrayBuffer> {
   const writer = new ByteWriter()
   choicesCodec.write(writer, { ...choices, title: sanitizeDisplayName(choices.title) })
   const hasQuestionsField = questions !== undefined || lastStage > 0
   const hasOwnLessonsField = ownLessons.length > 0 || hasQuestionsField
-  if (version > 1 || hasOwnLessonsField) versionCodec.write(writer, version)
+  writer.varint(PRACTICE_GENERATOR_VERSION)
   if (hasOwnLessonsField) ownLessonsCodec.write(writer, ownLessons)
   if (hasQuestionsField) shortTextCodec.write(writer, questions ?? '')
   if (lastStage > 0) stageCodec.write(writer, lastStage)
@@ -127,7 +122,6 @@ export const resolveAssignment = (definition: AssignmentDefinition): Assignment 
   practice: PRACTICE_KINDS.flatMap((kind) => definition.practice.find((set) => set.kind === kind) ?? []),
   challenges: COURSE_CHALLENGES.filter(({ id }) => definition.challenges.includes(id)),
   lastStage: definition.lastStage ?? 0,
-  version: definition.version ?? PRACTICE_GENERATOR_VERSION,
 })
 
 /** Whether an assignment has an item that has or once had this ID. The ID of practice is its kind. */
@@ -167,13 +161,14 @@ export async function decodeAssignmentLink(encoded: string): Promise<Assignment 
   try {
     const reader = new ByteReader(payload)
     const choices = choicesCodec.read(reader) as object
-    const version = reader.atEnd ? 1 : (versionCodec.read(reader) as number)
+    const version = reader.atEnd ? 1 : reader.varint()
+    if (version < PRACTICE_GENERATOR_VERSION) return 'retired'
     if (version > PRACTICE_GENERATOR_VERSION) return 'otherVersion'
     const ownLessons = reader.atEnd ? [] : (ownLessonsCodec.read(reader) as string[])
     const questions = reader.atEnd ? null : shortTextCodec.read(reader)
     const lastStage = reader.atEnd ? 0 : (stageCodec.read(reader) as number)
     if (lastStage > LAB_STAGES.length) return 'otherVersion'
-    const definition: unknown = { ...choices, version, ownLessons, lastStage }
+    const definition: unknown = { ...choices, ownLessons, lastStage }
     if (!isAssignmentDefinition(definition)) return 'damaged'
     const assignment = resolveAssignment(definition)
     const isComplete =

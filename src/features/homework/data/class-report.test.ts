@@ -66,7 +66,7 @@ test.each<[string, Partial<Submission>[], { score: number; conflicts: number }]>
 ])('%s, in either order', (_, works, { score, conflicts }) => {
   const files = works.map(toFile)
   for (const ordered of [files, [...files].reverse()]) {
-    const { students, duplicates } = buildClassReport(assignment, ordered)
+    const { students, duplicates } = buildClassReport(ordered)
     expect(students).toMatchObject([{ grade: { score }, conflicts }])
     expect(duplicates).toEqual([])
     for (const { submission, grade } of students)
@@ -85,7 +85,7 @@ test.each([
   ['张三', '张山', false],
 ])('%s and %s are graded separately, and flagged: %s', (a, b, isSimilar) => {
   const files = [a, b].map((name) => toFile(buildPerfectSubmission(assignment, name)))
-  const { students } = buildClassReport(assignment, files)
+  const { students } = buildClassReport(files)
   expect(students.map(({ grade }) => grade.score)).toEqual([IDS.length + 1, IDS.length + 1])
   expect(students.flatMap(({ similarNames }) => similarNames).sort()).toEqual(isSimilar ? [a, b].sort() : [])
 })

@@ -1,5 +1,4 @@
 import { activeCatalog } from '#core/i18n/translate.ts'
-import type { Assignment } from './assignment.ts'
 import type { GradedFile, ItemGrade, RejectedFile } from './grading.ts'
 import { type MergedSubmission, mergeSubmissions } from './merge.ts'
 import { createSimilarNameFinder } from './similar-names.ts'
@@ -45,10 +44,7 @@ export interface ClassReport {
  * Groups graded files by student, and merges each student's files with `mergeSubmissions`. Names that are merely similar
  * stay apart, since they have different practice questions and may belong to different people.
  */
-export function buildClassReport(
-  assignment: Assignment,
-  files: readonly (GradedFile | RejectedFile)[],
-): ClassReport {
+export function buildClassReport(files: readonly (GradedFile | RejectedFile)[]): ClassReport {
   // The fullest file supplies the spelling of the student's name. A file that was added again replaces its unchecked copy.
   const graded = files
     .filter((file) => 'grade' in file)
@@ -58,7 +54,7 @@ export function buildClassReport(
   const contents = ({ submission, statedScore }: GradedFile) =>
     JSON.stringify([submission.answers, submission.scripts, submission.program?.source, statedScore])
   for (const file of graded) {
-    const name = normalizeStudentName(assignment, file.submission.student)
+    const name = normalizeStudentName(file.submission.student)
     const earlier = byStudent.get(name)
     const counted = earlier?.find((other) => contents(other) === contents(file))
     if (counted !== undefined) duplicates.push({ file, counted })

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS } from '#analysis/practice/practice.ts'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import { encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { serializeScenario } from '#core/scenario/file.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import {
@@ -36,8 +37,9 @@ test('a link restores its assignment, and a bad link reports why it cannot', asy
   const link = await encodeAssignmentLink(DEFINITION)
   expect(await decodeAssignmentLink(link)).toEqual(assignment)
   expect(await decodeAssignmentLink(link.slice(0, -8))).toBe('truncated')
-  const newer = await encodeAssignmentLink({ ...DEFINITION, version: PRACTICE_GENERATOR_VERSION + 1 })
-  expect(await decodeAssignmentLink(newer)).toBe('otherVersion')
+  // No title and three empty lists precede the version.
+  const newer = await encodeUrlFragment('h', Uint8Array.of(0, 0, 0, 0, PRACTICE_GENERATOR_VERSION + 1))
+  expect(await decodeAssignmentLink(newer.slice(1))).toBe('otherVersion')
   expect(await decodeAssignmentLink('nonsense')).toBe('damaged')
   expect(await decodeAssignmentLink(await encodeAssignmentLink({ ...DEFINITION, lessons: ['gone'] }))).toBe(
     'otherVersion',
@@ -70,21 +72,12 @@ test.each([
     grade(JSON.stringify({ ...JSON.parse(text), student: retyped })),
   ])
   expect(files).toMatchObject([{ grade: { score: TOTAL } }, { grade: { score: TOTAL } }])
-  const { students, duplicates } = buildClassReport(assignment, files)
+  const { students, duplicates } = buildClassReport(files)
   expect([students.length, duplicates.length]).toEqual([1, 1])
 })
 
 test('classmates with the same name are told apart by their student IDs', () => {
   expect(getAssignmentVariant(assignment, '张伟 01')).not.toEqual(getAssignmentVariant(assignment, '张伟 02'))
-})
-
-test('a link and a result file of version 1 are still graded with its questions', async () => {
-  const first = await decodeAssignmentLink('h0.DuJVFuEGV2VlayAxAAICAgMGAA')
-  if (typeof first === 'string') throw new Error(first)
-  const text =
-    '{"whitewaterResult":1,"title":"Week 1","student":"张 三","score":8,"assignment":"1s8bgea","questions":"k5j7kd","answers":{"commit-1-v1":[3],"commit-2-v1":[5],"winners-1-v1":[1,2],"winners-2-v1":[1,2,3],"winners-3-v1":[3],"winners-4-v1":[3,4,5],"winners-5-v1":[2,4],"winners-6-v1":[1]},"scripts":{}}'
-  const graded = await gradeFile(first, { name: 'a.json', size: text.length, text: async () => text })
-  expect(graded).toMatchObject({ grade: { score: 8, total: 8 } })
 })
 
 test('the score comes from the answers, the name and a replay, never from the stated score', async () => {
@@ -122,10 +115,7 @@ test('each student counts once, whatever the order of the files', async () => {
     grade(adaText, 'copy'),
     grade('?'),
   ])
-  for (const report of [
-    buildClassReport(assignment, files),
-    buildClassReport(assignment, [...files].reverse()),
-  ]) {
+  for (const report of [buildClassReport(files), buildClassReport([...files].reverse())]) {
     expect(report.students.map(({ grade }) => grade.score)).toEqual([TOTAL])
     expect(report.students[0]?.files).toHaveLength(2)
     expect(report.duplicates).toHaveLength(1)
@@ -149,7 +139,7 @@ test('the most-missed questions count wrong and missing answers separately', () 
       grade: gradeSubmission(assignment, submission),
     }
   })
-  expect(buildClassReport(assignment, files).missed).toMatchObject([
+  expect(buildClassReport(files).missed).toMatchObject([
     { id: first, wrong: 2, unanswered: 0, asked: 3 },
     { id: 'read-the-past', wrong: 0, unanswered: 1, asked: 3 },
   ])

@@ -82,8 +82,7 @@ export function gradeSubmission(
       .map(({ id, seed }) => {
         const isAnswered = answers[id] !== undefined
         const isCorrect =
-          isAnswered &&
-          isPracticeAnswerCorrect(generatePracticeQuestion(kind, seed, assignment.version), answers[id])
+          isAnswered && isPracticeAnswerCorrect(generatePracticeQuestion(kind, seed), answers[id])
         return { id: kind, answerId: id, text: PRACTICE_KIND_LABELS[kind], isAnswered, isCorrect }
       })
     return item('practice', kind, PRACTICE_KIND_LABELS[kind], marks)

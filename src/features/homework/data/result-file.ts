@@ -1,5 +1,6 @@
 // The JSON file that a student hands in. It holds answers, scripts and code, but not the assignment itself.
 
+import { PRACTICE_GENERATOR_VERSION } from '#analysis/practice/practice.ts'
 import type { CourseChallenge } from '#content/challenges/challenges.ts'
 import { Hasher } from '#core/base/hash.ts'
 import { sanitizeDisplayName } from '#core/base/visible.ts'
@@ -49,7 +50,7 @@ export const listQuestionIds = (assignment: Assignment): readonly string[] => [
 /** Returns a checksum that changes when an update changes how the assignment is graded, but not with wording. */
 function getQuestionsVersion(assignment: Assignment): string {
   const hasher = new Hasher().string(listQuestionIds(assignment).join())
-  if (assignment.practice.length > 0) hasher.number(assignment.version)
+  if (assignment.practice.length > 0) hasher.number(PRACTICE_GENERATOR_VERSION)
   if (assignment.challenges.length > 0) hasher.number(ENGINE_VERSION)
   return hasher.value().toString(36)
 }
@@ -90,7 +91,7 @@ export function parseResultFile(
   if (id !== assignment.id) return 'otherAssignment'
   if (questions !== getQuestionsVersion(assignment)) return 'otherVersion'
   if (typeof student !== 'string' || shortTextCodec.validate(student) !== null) return 'damaged'
-  if (normalizeStudentName(assignment, student) === '' || !isJsonObject(answers) || !isJsonObject(scripts))
+  if (normalizeStudentName(student) === '' || !isJsonObject(answers) || !isJsonObject(scripts))
     return 'damaged'
   const answered = listQuestionIds(assignment).filter((id) => Object.hasOwn(answers, id))
   const attempted = assignment.challenges.filter(({ id }) => Object.hasOwn(scripts, id))

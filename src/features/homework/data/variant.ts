@@ -1,4 +1,4 @@
-import type { PracticeKind } from '#analysis/practice/practice.ts'
+import { PRACTICE_GENERATOR_VERSION, type PracticeKind } from '#analysis/practice/practice.ts'
 import { Hasher } from '#core/base/hash.ts'
 import { sanitizeDisplayName } from '#core/base/visible.ts'
 import type { Assignment } from './assignment.ts'
@@ -27,18 +27,18 @@ const MIDDLE_DOTS = /[•‧∙・]/g
  * Returns the form of a name that identifies a student. Case, full-width forms, spacing and invisible characters
  * are ignored.
  */
-export function normalizeStudentName({ version }: Assignment, name: string): string {
+export function normalizeStudentName(name: string): string {
   const normalized = sanitizeDisplayName(name.replace(/\p{DI}/gu, '').normalize('NFKC')).toLowerCase()
-  return version === 1 ? normalized : normalized.replace(SPACE_IN_CHINESE_NAME, '').replace(MIDDLE_DOTS, '·')
+  return normalized.replace(SPACE_IN_CHINESE_NAME, '').replace(MIDDLE_DOTS, '·')
 }
 
 /** Derives a student's variant. It depends only on the assignment's ID and the normalized name. */
 export function getAssignmentVariant(assignment: Assignment, student: string): AssignmentVariant {
-  const name = normalizeStudentName(assignment, student)
+  const name = normalizeStudentName(student)
   const seedFor = (purpose: string) => new Hasher().string(assignment.id).string(name).string(purpose).value()
   const practice = assignment.practice.flatMap(({ kind, count }) =>
     Array.from({ length: count }, (_, i) => {
-      const id = `${kind}-${i + 1}-v${assignment.version}`
+      const id = `${kind}-${i + 1}-v${PRACTICE_GENERATOR_VERSION}`
       return { id, kind, seed: seedFor(id) }
     }),
   )

@@ -12,7 +12,7 @@ export const buildPerfectSubmission = (assignment: Assignment, student: string):
     ...assignment.lessons.flatMap(listGradedQuestions).map(({ id, correct }) => [id, correct]),
     ...getAssignmentVariant(assignment, student).practice.map(({ id, kind, seed }) => [
       id,
-      generatePracticeQuestion(kind, seed, assignment.version).solution,
+      generatePracticeQuestion(kind, seed).solution,
     ]),
   ]),
   scripts: Object.fromEntries(assignment.challenges.map(({ id }) => [id, CHALLENGE_SOLUTIONS[id] ?? []])),
