@@ -117,3 +117,11 @@ describe('rejects an invalid journal:', () => {
     expect(parseEditJournal(opened, view).ok).toBe(false)
   })
 })
+
+test('a scenario that was saved with a fixed speed opens', () => {
+  const view = { ...DEFAULT_SCENARIO.view, at: millis(123), slowdown: 50 }
+  const journal = JSON.stringify({ whitewater: 1, ...DEFAULT_SCENARIO, view })
+  expect(parseEditJournal(journal, view)).toMatchObject({
+    edits: { scenario: { view: { at: millis(123) } } },
+  })
+})

@@ -1,0 +1,47 @@
+// @vitest-environment jsdom
+import { render, screen } from '@testing-library/react'
+import { userEvent } from '@testing-library/user-event'
+import type { ReactNode } from 'react'
+import { afterEach, expect, test, vi } from 'vitest'
+import { downloadUnreadableRecords } from '#services/persistence/files.ts'
+import { HomeworkRoute } from './HomeworkRoute.tsx'
+import { decodeAssignmentLink, encodeAssignmentLink } from './model/assignment.ts'
+import { gradeFile } from './model/grading.ts'
+import { loadDraft } from './storage.ts'
+
+vi.mock('#ui/course/CourseLayout.tsx', () => ({
+  CourseLayout: ({ children }: { children: ReactNode }) => children,
+}))
+vi.mock('./AssignedItems.tsx', () => ({}))
+vi.mock('#services/persistence/files.ts')
+
+afterEach(() => localStorage.clear())
+
+const LINK = 'h0.D87PbXEGV2VlayAxAAICAgMEAAI'
+
+test('a draft that was saved with its generator version gives the link that was sent', async () => {
+  localStorage.setItem(
+    'whitewater.homework.draft',
+    '{"title":"Week 1","lessons":[],"practice":[{"kind":"commit","count":2},{"kind":"winners","count":4}],"challenges":[],"ownLessons":[],"lastStage":0,"version":2}',
+  )
+  expect(await encodeAssignmentLink(loadDraft())).toBe(LINK)
+})
+
+test('an existing link and result file keep their grade', async () => {
+  const assignment = await decodeAssignmentLink(LINK)
+  if (typeof assignment === 'string') throw new Error(assignment)
+  const text =
+    '{"whitewaterResult":1,"title":"Week 1","student":"张 三","score":6,"assignment":"kjdpx8","questions":"1pb74fg","answers":{"commit-1-v2":[1],"commit-2-v2":[1],"winners-1-v2":[1,3,5],"winners-2-v2":[3],"winners-3-v2":[1,3,4],"winners-4-v2":[3,4,5]},"scripts":{}}'
+  const graded = await gradeFile(assignment, { name: 'a.json', size: text.length, text: async () => text })
+  expect(graded).toMatchObject({ grade: { score: 6, total: 6 } })
+})
+
+test('a link from the first generator is refused, and its saved answers can be downloaded', async () => {
+  const answer = { id: 'whitewater.homework.1s8bgea.commit-1-v1.ada', entry: '[3]' }
+  localStorage.setItem(answer.id, answer.entry)
+  const source = 'h0.DuJVFuEGV2VlayAxAAICAgMGAA'
+  expect(await decodeAssignmentLink(source)).toBe('retired')
+  render(<HomeworkRoute route={{ kind: 'assignment', source, item: null, stepNumber: 1 }} />)
+  await userEvent.click(await screen.findByRole('button', { name: 'Download saved homework' }))
+  expect(downloadUnreadableRecords).toHaveBeenCalledWith([answer])
+})
