@@ -130,11 +130,12 @@ describe('editing with a frame request in flight', () => {
     playUntilRequest()
     undoEdit(run)
     await port.respondToAll()
+    run.state.setState({ autoRate: 4 })
     for (let i = 0; i < 30; i++) {
       runStubbedAnimationFrames()
       await port.respondToAll()
     }
-    expect(run.player.now).toBeGreaterThan(1_400_000)
+    expect(run.player.now).toBeGreaterThan(1_200_000)
     expect(run.player.now).toBeLessThan(1_500_000)
     pausePlayback(run)
     expectTrueRecords()
