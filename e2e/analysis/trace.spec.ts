@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs'
-import { pathToFileURL } from 'node:url'
 import { gzipSync } from 'node:zlib'
 import type { Page } from '@playwright/test'
 import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
@@ -93,28 +92,7 @@ test('a trace can be opened, pasted, or dropped onto the sandbox', async ({ page
   await expect(now(page)).toContainText(VOTED_TWICE)
 })
 
-test('the standalone report escapes HTML from the trace', async ({ page }, info) => {
-  const hostile = '</code></style><script>document.title = "hacked"</script><img src="x" onerror="alert(1)">'
-  const other = { t: 0, node: 4, event: 'state', term: 1, role: 'follower', log: [[1, hostile]] }
-  await page.goto('/#/trace')
-  await page.locator('input[type=file][aria-label=Trace]').setInputFiles({
-    name: 'lab <img src=x>.ndjson',
-    mimeType: 'text/plain',
-    buffer: Buffer.from(`${JSON.stringify(other)}\n${TWO_VOTES}`),
-  })
-  const download = page.waitForEvent('download')
-  await page.getByRole('button', { name: 'Save report' }).click()
-  const file = info.outputPath('report.html')
-  await (await download).saveAs(file)
-  await page.goto(pathToFileURL(file).href)
-  await expect(page.getByRole('heading', { level: 1 })).toContainText(inOrder('Line 3: ', VOTED_TWICE))
-  await page.getByText('Raw text').first().click()
-  await expect(page.getByText(hostile).first()).toBeVisible()
-  await expect(page.locator('img, script')).toHaveCount(0)
-  await expect(page).toHaveTitle('Raft trace report')
-})
-
-test('the user can step through a violation’s causes, including in presentation mode', async ({ page }) => {
+test('the user can step through a violation’s causes', async ({ page }) => {
   await page.goto('/#/trace')
   await page.getByRole('button', { name: 'Try an example' }).click()
   await page.getByRole('button', { name: 'How it happened' }).click()
@@ -125,40 +103,6 @@ test('the user can step through a violation’s causes, including in presentatio
   await expect(page.getByText(lineHeading(58))).toBeVisible()
   await lines(page).getByRole('button', { name: /^60/ }).click()
   await expect(page.getByText(lineHeading(60))).toBeVisible()
-  // In presentation mode, the clicker reaches the same violation.
-  await page.keyboard.press('p')
-  const words = page.getByRole('region', { name: 'What happened' })
-  await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
-  await page.keyboard.press('PageUp')
-  await expect(words).toContainText(sourceText('votesFor', { server: 'S2', candidate: 'S3' }))
-  await page.keyboard.press('PageUp')
-  await expect(words).toContainText(sourcePattern('traceViolation'))
-  await page.keyboard.press('PageUp')
-  await expect(words).toContainText(sourceText('startsElection', { server: 'S3' }))
-  await expectNoAxeViolations(page, 'the page')
-  await page.keyboard.press('p')
-  await expect(lines(page)).toBeVisible()
-})
-
-test('a correct run with the same faults is shown beside the trace and opens as a scenario', async ({
-  page,
-}) => {
-  await page.goto('/#/trace')
-  await page.getByRole('button', { name: 'Try an example' }).click()
-  await expect(now(page)).toContainText(VOTED_FOR_STALE_LOG)
-  await page.getByRole('button', { name: 'Open as scenario' }).click()
-  const correct = page.getByRole('region', { name: 'Correct Raft', exact: true })
-  await expect(correct.getByRole('button', { name: /^S3, candidate, term 2/ })).toBeVisible()
-  // In the correct run, S3 gets no votes because it lacks an entry.
-  await page
-    .getByRole('button', { name: sourcePattern('traceLeaderLacksEntry', { server: 'S3', term: 2 }) })
-    .click()
-  await expect(
-    page.getByRole('region', { name: 'Your Raft' }).getByRole('button', { name: /^S3, leader/ }),
-  ).toBeVisible()
-  await expect(correct.getByRole('button', { name: /^S3, candidate, term 2/ })).toBeVisible()
-  await page.getByRole('button', { name: 'Open in simulator' }).click()
-  await expect(page).toHaveTitle(/Example, with correct Raft/)
 })
 
 test('loading a long trace can be canceled', async ({ page }) => {
@@ -228,11 +172,6 @@ test('a trace with too many servers says why it is neither replayed nor read in 
   await openFiles(page, { 'many.log': starts.join('\n') })
   await expect(page.getByText(sourceText('traceNotReplayed', { limit: 9 }))).toBeVisible()
   await expect(page.getByText(sourceText('traceServerLimit', { limit: 100 })).first()).toBeVisible()
-  const download = page.waitForEvent('download')
-  await page.getByRole('button', { name: 'Save report' }).click()
-  expect(readFileSync(await (await download).path(), 'utf8')).toContain(
-    sourceText('unreadableLines', { count: 100 }),
-  )
 })
 
 test('unknown state is shown as unknown, and a corrected convention is applied and saved', async ({

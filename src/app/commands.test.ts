@@ -4,7 +4,7 @@ import { Run } from '#engine/client/run/run.ts'
 import { resolveUiCommandsForView } from '#services/commands/command.ts'
 import { shortcutFromKeyEvent } from '#services/commands/keys.ts'
 import { preferencesStore } from '#services/ui-state/preferences.ts'
-import { closeDialog, uiStore } from '#services/ui-state/ui-store.ts'
+import { closeDialog, isPresenting, uiStore } from '#services/ui-state/ui-store.ts'
 import {
   activateViewCommandOverrides,
   executeShortcut,
@@ -76,9 +76,10 @@ test.for([
   expect(run.state.getState().tool).toBe('select')
 })
 
-test('a recorded run has playback commands, but no tools or dialogs', () => {
+test('a recorded run has playback commands, but no tools, dialogs or present mode', () => {
   const recorded = new Run(DEFAULT_SCENARIO, { isRecorded: true })
-  for (const shortcut of [...'xtcmrfqs?', 'Enter', 'Space']) executeShortcut(recorded, shortcut)
+  for (const shortcut of [...'xtcmrfpqs?', 'Enter', 'Space']) executeShortcut(recorded, shortcut)
   expect(recorded.state.getState()).toMatchObject({ tool: 'select', playing: false })
   expect(uiStore.getState().dialog).toBeNull()
+  expect(isPresenting()).toBe(false)
 })

@@ -96,10 +96,6 @@ export interface ProgramWorkerApi {
 export interface TraceWorkerApi extends FrameSource {
   /** Returns the lines of the trace file that surround the last processed event. */
   lines(request: { events: number; around: number }): Promise<{ lines: readonly TraceFileLine[] }>
-  /**
-   * Builds a scenario that repeats the trace's faults and commands. `isWhole` is false if some did not fit.
-   */
-  scenario(request: object): { scenario: Scenario | null; isWhole: boolean; changesMembers: boolean }
 }
 
 /**

@@ -12,6 +12,7 @@ export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
     keys: ['p'],
     group: 'page',
     order: 30,
+    enabled: (run) => !run.isRecorded,
     run: togglePresenting,
   },
   {

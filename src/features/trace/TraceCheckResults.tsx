@@ -1,12 +1,10 @@
 import { useEffect, useRef } from 'react'
 import { MAX_SERVERS } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { Button } from '#ui/components/Button.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
 import { PaperSectionLink } from '#ui/components/rich-text.tsx'
 import type { TraceProblemSummary } from './model/text/report.ts'
 import { formatTraceLines } from './model/text/summary.ts'
-import { saveTraceReport } from './report/html-report.tsx'
 import {
   formatTraceSize,
   MissingTraceFields,
@@ -40,10 +38,7 @@ export function TraceCheckResults({ trace, result }: { trace: LoadedTrace; resul
             {
               limit: MAX_SERVERS,
             },
-          )}{' '}
-          <Button small onClick={() => saveTraceReport(trace.name, result)}>
-            {t('Save report')}
-          </Button>
+          )}
         </p>
       )}
       <MissingTraceFields result={result} />

@@ -1,5 +1,7 @@
+import { useEffect } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
+import { stopPresenting } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { FileDropZone } from '#ui/components/FileDropZone.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
@@ -21,6 +23,8 @@ export function TracePage() {
   useFocusRecovery()
   usePasteTrace()
   usePageTitle(PAGE_TITLE)
+  // A trace can be dropped onto a presentation, and this page has no present mode.
+  useEffect(() => stopPresenting(), [])
   if (check.kind === 'open' && check.playback !== null)
     return (
       <>

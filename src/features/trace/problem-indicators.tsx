@@ -110,7 +110,7 @@ function showInPanel(selector: string): void {
 }
 
 /** A caption that states which Raft rule the current trace event violates, with the offending values. */
-export function TraceProblemCaption({ problem }: { problem: SeekableTraceProblem }) {
+function TraceProblemCaption({ problem }: { problem: SeekableTraceProblem }) {
   const at = useThrottledRunState(({ frame }) => frame?.at ?? 0)
   const { sentence, section, detail } = problem
   const values = { time: formatMillisWithoutUnit(at), finding: sentence }

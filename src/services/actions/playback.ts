@@ -113,23 +113,13 @@ const NO_LATER_LANDMARK: Readonly<Record<Landmark, (time: string) => string>> = 
 /**
  * Pauses and seeks to the next (1) or previous (−1) election, commit, intervention or notable event. Shows a
  * toast if there is none.
- * @param others Extra candidate positions, as event counts. The nearest candidate wins.
  */
-export function seekToAdjacentEventOfKind(
-  run: Run,
-  landmark: Landmark,
-  direction: 1 | -1,
-  others: readonly number[] = [],
-): Promise<void> {
+export function seekToAdjacentEventOfKind(run: Run, landmark: Landmark, direction: 1 | -1): Promise<void> {
   pausePlayback(run)
   return enqueueStep(run, async (from, isCancelled) => {
     const response = await findEvent(run, { what: landmark, from, direction }, isCancelled)
     if (response === null) return
-    const { searchedTo } = response
-    const ahead = others.filter((other) => (other - from) * direction > 0)
-    const found = response.events === null ? ahead : [response.events, ...ahead]
-    const events =
-      found.length === 0 ? null : direction * Math.min(...found.map((count) => count * direction))
+    const { events, searchedTo } = response
     if (events !== null) void run.player.seek({ kind: 'events', events })
     else if (direction === -1) showToast(NO_EARLIER_LANDMARK[landmark])
     else showToast(NO_LATER_LANDMARK[landmark]((searchedTo / 1000).toFixed(0)))

@@ -1,5 +1,5 @@
 import { ChevronLeft, ChevronRight, X } from 'lucide-react'
-import type { ComponentType, ReactNode } from 'react'
+import type { ComponentType } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { AlgorithmPanel } from '../cluster/algorithm/AlgorithmPanel.tsx'
 import { CauseListPanel } from '../cluster/caption/CauseList.tsx'
@@ -23,15 +23,12 @@ const TABS: readonly (TabDefinition<DebuggerTab> & { readonly Body: ComponentTyp
 export interface DebuggerPaneProps {
   /** Whether to show the tabs and buttons, or only the content of the open tab. */
   readonly hasControls?: boolean
-  /** Replaces the content of the Algorithm tab. */
-  readonly algorithm?: ReactNode
 }
 
 /** The content of `DebuggerPane`, with the tab `open`. */
 export function DebuggerTabs({
   open,
   hasControls = true,
-  algorithm = <AlgorithmPanel compact={!hasControls} />,
 }: DebuggerPaneProps & { readonly open: DebuggerTab }) {
   const run = useRun()
   const tab = TABS.find(({ id }) => id === open)
@@ -39,7 +36,7 @@ export function DebuggerTabs({
   const content = (
     <div className="debugger-body">
       <PanelErrorBoundary key={tab.id} name={t('The panel')}>
-        {tab.id === 'algorithm' ? algorithm : <tab.Body />}
+        {tab.id === 'algorithm' ? <AlgorithmPanel compact={!hasControls} /> : <tab.Body />}
       </PanelErrorBoundary>
     </div>
   )

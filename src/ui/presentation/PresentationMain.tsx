@@ -22,8 +22,6 @@ import './presentation-dialogs.css'
 interface Props {
   /** Whether the side pane shows the logs. */
   readonly hasLogs: boolean
-  /** Replaces the Algorithm tab of the debugger pane. */
-  readonly algorithm?: ReactNode
   /** Content for a row below the stage, such as the timeline. */
   readonly children?: ReactNode
 }
@@ -32,7 +30,7 @@ interface Props {
  * The stage of present mode and the one pane beside it. The pane holds the logs, the debugger or a side
  * dialog. The stage shrinks to make room for it, so that it never covers a server.
  */
-export function PresentationMain({ hasLogs, algorithm, children }: Props) {
+export function PresentationMain({ hasLogs, children }: Props) {
   usePresentationZoom()
   const hasDebugger = useDebuggerTab() !== null
   const isAboutLogs = useTour((tour) => tour.entries[tour.index]?.step.shows.includes('logs') === true)
@@ -67,7 +65,7 @@ export function PresentationMain({ hasLogs, algorithm, children }: Props) {
           </PanelErrorBoundary>
         </div>
         {closeUp.ring === undefined && <StepRules reservesRoom />}
-        <DebuggerPane algorithm={algorithm} />
+        <DebuggerPane />
       </div>
       {children}
       {hasGoal ? <LazyGoalBar /> : <ActionBar hasDetails={false} />}

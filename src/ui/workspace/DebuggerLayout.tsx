@@ -28,7 +28,6 @@ const STATE_PANE: PaneDefinition = {
   minSizePx: 320,
   neighborMinSizePx: 250,
 }
-const NARROW_STATE_PANE: PaneDefinition = { ...STATE_PANE, defaultSize: '30%', minSizePx: 250 }
 const TIMELINE_PANE: PaneDefinition = {
   id: 'timeline',
   name: t('the timeline'),
@@ -41,17 +40,16 @@ const TIMELINE_PANE: PaneDefinition = {
 interface Props {
   readonly parts: WorkbenchParts
   readonly sideTabs: SidePanelTabs | undefined
-  readonly isStageWide: boolean
 }
 
 /** The layout of a large screen with the debugger open. Dragging the side panel shut closes the debugger. */
-export function DebuggerPanes({ parts, sideTabs = SIMULATION_TABS, isStageWide }: Props) {
+export function DebuggerPanes({ parts, sideTabs = SIMULATION_TABS }: Props) {
   const run = useRun()
   const { stage, logs, actions, caption, playback, timeline } = parts
   const center = (
     <div className="workbench-center">
       <SplitPane
-        pane={isStageWide ? NARROW_STATE_PANE : STATE_PANE}
+        pane={STATE_PANE}
         isOpen={Boolean(logs)}
         neighbor={
           <div className="workbench-picture" data-stage="alone">

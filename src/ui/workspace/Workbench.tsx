@@ -38,8 +38,6 @@ interface Props {
   /** A strip of text between the header and the picture. */
   readonly note?: ReactNode
   readonly stage: ReactNode
-  /** Whether the stage needs extra width because it shows two clusters. */
-  readonly isStageWide?: boolean
   /** The bar below the logs. */
   readonly actions?: ReactNode
   readonly caption: ReactNode
@@ -63,7 +61,7 @@ export interface WorkbenchLayout {
  * playback bar. The debugger adds the variables and a side panel. It also installs the view's keyboard shortcuts.
  */
 export function Workbench(props: Props) {
-  const { className = '', header, isStageWide = false, sideTabs, prompt } = props
+  const { className = '', header, sideTabs, prompt } = props
   const isSmallScreen = useIsSmallScreen()
   const run = useRun()
   const hasDebugger = useStore(debuggerVisibilityStore, (visibility) => isDebuggerOpen(run, visibility))
@@ -118,14 +116,14 @@ export function Workbench(props: Props) {
         ) : (
           <main className="workbench-panes" data-drawer={hasSideDialog || undefined}>
             {debuggerModule ? (
-              <debuggerModule.DebuggerPanes parts={parts} sideTabs={sideTabs} isStageWide={isStageWide} />
+              <debuggerModule.DebuggerPanes parts={parts} sideTabs={sideTabs} />
             ) : layout ? (
               <div className="workbench-center">
                 {layout.render(parts)}
                 {parts.timeline}
               </div>
             ) : (
-              !isRestoring && <PictureLayout parts={parts} isStageWide={isStageWide} />
+              !isRestoring && <PictureLayout parts={parts} />
             )}
             <div className="workbench-drawer" data-side-dialog-container />
           </main>
@@ -137,12 +135,12 @@ export function Workbench(props: Props) {
 }
 
 /** The layout of a large screen while the debugger is closed. */
-function PictureLayout({ parts, isStageWide }: { parts: WorkbenchParts; isStageWide: boolean }) {
+function PictureLayout({ parts }: { parts: WorkbenchParts }) {
   const { stage, logs, actions, caption, playback, timeline } = parts
   const hasCauses = useStore(getCauseListStore(useRun()), ({ list }) => list !== null)
   return (
     <div className="workbench-center" data-causes={hasCauses || undefined}>
-      <div className="workbench-picture" data-stage={logs ? (isStageWide ? 'wide' : 'normal') : 'alone'}>
+      <div className="workbench-picture" data-stage={logs ? 'normal' : 'alone'}>
         {stage}
         {logs}
         {actions}

@@ -18,10 +18,7 @@ interface Props {
   readonly finding?: { readonly field: string | null } | null
 }
 
-/**
- * Shows the current line of a trace as labeled fields, its neighbors as one phrase each, and the raw text on request.
- * It needs no scripts, so the saved report uses it too.
- */
+/** Shows the current line of a trace as labeled fields, its neighbors as one phrase each, and the raw text on request. */
 export function TraceLines({ rows, finding = null }: Props) {
   return (
     <div className="trace-lines" data-finding={finding === null ? undefined : ''}>

@@ -8,7 +8,7 @@ import type { TraceCheckResult } from '../worker/protocol.ts'
 
 interface Props {
   readonly result: TraceCheckResult
-  readonly Heading: 'h1' | 'h2' | 'h3' | 'h4'
+  readonly Heading: 'h2' | 'h3' | 'h4'
 }
 
 /** States the overall result of a trace check. */

@@ -32,7 +32,6 @@ test('a trace is playable during the check, then seeks to the first problem', ()
     numbering: PAPER_NUMBERING,
     events: 9,
     latencyMicros: 3000,
-    hasSends: true,
     hasUnloggedEntries: false,
     hasClock: true,
   }

@@ -15,7 +15,6 @@ import type {
   TraceWorkerRequest,
   TraceWorkerResponse,
 } from '../worker/protocol.ts'
-import { stopReferenceSimulation } from './reference-run.ts'
 
 /** The loading and checking state of the most recently opened trace. */
 type TraceCheckState =
@@ -140,7 +139,6 @@ function fail(name: string): void {
 export function unloadTraceFile(): void {
   const { check } = traceCheckStore.getState()
   if (check.kind === 'open') check.playback?.run.close()
-  stopReferenceSimulation()
   worker?.terminate()
   worker = null
   setCheck({ kind: 'none' })

@@ -39,8 +39,6 @@ export interface TraceMetadata extends Pick<ParsedTrace, 'files'> {
   readonly latencyMicros: number
   /** Whether the trace has timestamps. Without them, events are spaced 1 ms apart. */
   readonly hasClock: boolean
-  /** Whether the trace has `send` lines. Without them, it does not show lost requests. */
-  readonly hasSends: boolean
   /** Whether a log begins with entries that are neither in the trace nor in a recorded snapshot. */
   readonly hasUnloggedEntries: boolean
 }

@@ -36,7 +36,6 @@ import { findTraceCausalChain, findTraceEventCauses } from './causes.ts'
 import type { TraceLinePosition, TraceMetadata } from './protocol.ts'
 import { InFlightMessageIndex, TraceTimelineCache } from './replay-records.ts'
 import type { TraceLineStore } from './trace-file.ts'
-import { convertTraceToScenario } from './trace-to-scenario.ts'
 
 /** The wall-clock time that one frame request may spend on converting trace events to timeline records. */
 const TIME_BUDGET_MS = 15
@@ -68,7 +67,6 @@ export class TraceReplaySession implements TraceWorkerApi {
       events: length,
       latencyMicros: medianLatency,
       hasClock: timeline.hasClock,
-      hasSends: timeline.events.some(({ kind }) => kind === 'send'),
       hasUnloggedEntries: timeline.events.some(({ after }) => (after.log?.base ?? 0) > (after.snapshot ?? 0)),
     }
   }
@@ -82,10 +80,6 @@ export class TraceReplaySession implements TraceWorkerApi {
   causes({ event, of }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
     const find = of === 'event' ? findTraceCausalChain : findTraceEventCauses
     return { links: find(this.replay, event) }
-  }
-
-  scenario(): WorkerResponseMap['scenario'] {
-    return convertTraceToScenario(this.replay)
   }
 
   async lines({ events, around }: WorkerRequestParams['lines']): Promise<WorkerResponseMap['lines']> {

@@ -31,7 +31,7 @@ export interface SideBySideStageOptions {
   /** Whether the user can intervene in this run. */
   readonly isEditable: boolean
   /** Renders SVG content over the ring. */
-  readonly marks?: (scene: RingScene) => ReactNode
+  readonly marks: (scene: RingScene) => ReactNode
 }
 
 interface Props {
@@ -94,7 +94,7 @@ export function LiveRing({ options, isLesson, sideBySide = null, hoveredLink = n
       <MessageOutlines messages={scene.messages} names={highlighted} className="message-highlight" />
       <MessageOutlines messages={scene.messages} names={selected} className="message-selected" />
       {(ownServer !== null || question?.kind === 'majorities') && <StepMarks layout={layout} />}
-      {sideBySide?.marks?.(scene)}
+      {sideBySide?.marks(scene)}
     </RingDrawing>
   )
 }
