@@ -9,7 +9,6 @@ import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
 import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/errors/boundaries.tsx'
-import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { useRunState } from '#ui/hooks/run-context.ts'
 import { useTour } from '#ui/hooks/use-tour.ts'
 import { useFocusRecovery } from '#ui/keyboard/focus.ts'
@@ -47,7 +46,7 @@ export function SimulatorPage() {
         actions={<ActionBar />}
         caption={<Caption hasTour={hasTour} />}
         layout={hasTour ? TOUR_LAYOUT : undefined}
-        timeline={<TimelineWithCurve />}
+        timeline={<TimelinePane />}
         prompt={hasTour ? null : <WelcomePrompt />}
       />
       <DialogAndFileDropOverlays />
@@ -148,21 +147,11 @@ const Timeline = lazyComponent(() =>
   import('#ui/cluster/timeline/Timeline.tsx').then((module) => module.Timeline),
 )
 
-function TimelineWithCurve() {
-  const showsProbabilityCurve = useRunState((state) => state.showsProbabilityCurve)
-  return (
-    <>
-      {showsProbabilityCurve && (
-        <ToastErrorBoundary>
-          <FeatureSlot name="aboveTimeline" presenting={false} />
-        </ToastErrorBoundary>
-      )}
-      <PanelErrorBoundary name={t('The timeline')}>
-        <Timeline />
-      </PanelErrorBoundary>
-    </>
-  )
-}
+const TimelinePane = () => (
+  <PanelErrorBoundary name={t('The timeline')}>
+    <Timeline />
+  </PanelErrorBoundary>
+)
 
 function useScenarioTitle(): void {
   const name = useRunState(({ scenario }) => scenario.name)

@@ -6,7 +6,6 @@ import { exportFeatureModule } from '#features/export/feature.ts'
 import { forcedConfigurationFeatureModule } from '#features/forced-configuration/feature.ts'
 import { helpFeatureModule } from '#features/help/feature.ts'
 import { qrCodeFeatureModule } from '#features/join/feature.ts'
-import { outcomeProbabilityFeatureModule } from '#features/likelihood/feature.ts'
 import { commandPaletteFeatureModule } from '#features/palette/feature.ts'
 import { presentationFeatureModule } from '#features/presentation/feature.ts'
 import { scenariosFeatureModule } from '#features/scenarios/feature.ts'
@@ -27,7 +26,6 @@ export const APP_FEATURE_MODULES: readonly FeatureModule[] = [
   clusterQuestionsFeatureModule,
   qrCodeFeatureModule,
   counterexampleFeatureModule,
-  outcomeProbabilityFeatureModule,
   experimentsFeatureModule,
   presentationFeatureModule,
   scenariosFeatureModule,

@@ -14,8 +14,8 @@ import { UNSAFE_RAFT_VARIANTS } from '#core/scenario/settings/unsafe-variants.ts
 import { validateScenario } from '#core/scenario/validate.ts'
 import type { ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
+import { RecordingTestSimulation } from '#core/simulation/testing/observed-run.ts'
 import { World } from '#core/simulation/world.ts'
-import { LastEventRecorder } from '../likelihood/sampling.ts'
 import {
   findInjectableBugByName,
   INJECTABLE_RAFT_BUGS,
@@ -79,13 +79,9 @@ function withRuleRestored(
 
 /** Returns the rules named by `RuleBroken` facts up to the violation. */
 function reportedBrokenRules({ setup, finding }: Counterexample): Set<string> {
-  const world = new World(setup)
-  const last = new LastEventRecorder()
-  world.observer = last
-  const reported = new Set<string>()
-  while (world.events <= finding.event && world.advance())
-    for (const fact of last.facts) if (fact.kind === 'RuleBroken') reported.add(fact.broken)
-  return reported
+  const { world, facts } = new RecordingTestSimulation(setup)
+  while (world.events <= finding.event && world.advance());
+  return new Set(facts.flatMap(({ fact }) => (fact.kind === 'RuleBroken' ? [fact.broken] : [])))
 }
 
 /** Asserts that the bug causes the violation: it disappears once the rule is restored. */

@@ -20,8 +20,6 @@ export const RandomPurpose = {
   ClientLatency: 11,
   /** Choices made by the counterexample search, outside the simulation itself. */
   Search: 13,
-  /** Picks a seed for each random continuation of a run. */
-  Future: 14,
   /** Varies the time of an intervention between the runs of an experiment. */
   Experiment: 15,
   /** Generates practice questions. */

@@ -104,8 +104,7 @@ export class World {
   terms = 0
   /** The number of terms that the initial state and edits have jumped over. They do not count toward the limit. */
   skippedTerms: number
-  /** The random seed. Initially the scenario's, but `reseed` can change it. */
-  seed: number
+  readonly seed: number
   private readonly step: RaftImplementation
   private readonly limits: RunLimits
   private readonly hasCommandsSentOnce: boolean
@@ -113,7 +112,6 @@ export class World {
   private readonly clientContext: ClientContext & {
     now: Micros
     event: number
-    seed: number
     servers: number
     settings: Settings
     staleReads: StaleReadDetector
@@ -210,7 +208,6 @@ export class World {
   forClient(): ClientContext {
     this.clientContext.now = this.now
     this.clientContext.event = this.event
-    this.clientContext.seed = this.seed
     this.clientContext.settings = this.settings
     this.clientContext.servers = this.hosts.length
     this.clientContext.staleReads = this.staleReads
@@ -328,17 +325,8 @@ export class World {
     this.halted = { at: this.now, event: this.event, fact }
   }
 
-  /**
-   * Sets the seed for all future random draws. Running timers, messages in flight and the script are
-   * unaffected.
-   */
-  reseed(seed: number): void {
-    this.seed = seed
-    this.network.reseed(seed)
-  }
-
   snapshot(): WorldState {
-    const { now, events, eventsNow, committed, scriptDone, entries, terms, seed, settings, halted } = this
+    const { now, events, eventsNow, committed, scriptDone, entries, terms, settings, halted } = this
     const hosts = this.hosts.map(copyHost)
     const clients = this.clients.map(copyClient)
     return {
@@ -351,7 +339,6 @@ export class World {
       entries,
       terms,
       skippedTerms: this.skippedTerms,
-      seed,
       settings,
       hosts,
       clients,
@@ -373,7 +360,6 @@ export class World {
     this.entries = from.entries
     this.terms = from.terms
     this.skippedTerms = from.skippedTerms
-    this.seed = from.seed
     this.settings = from.settings
     this.hosts = from.hosts.map(copyHost)
     this.clients = from.clients.map(copyClient)

@@ -13,7 +13,6 @@ import { Timeline } from '#ui/cluster/timeline/Timeline.tsx'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
 import { DebuggerCaption } from '#ui/debugger/DebuggerPane.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/errors/boundaries.tsx'
-import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useIsTourSuspended, useShowsTourStep, useTour, useTourExperiment } from '#ui/hooks/use-tour.ts'
 import { useIsPointerIdle, useShrinkTextToFit } from '#ui/presentation/hooks.ts'
@@ -39,12 +38,11 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
   const hasSpeaker = useSpeakerWindowConnection()
   const isIdle = useIsPointerIdle()
   const isBlank = useUiState(isScreenBlank)
-  const showsCurve = useRunState((state) => state.showsProbabilityCurve)
   const shows = useTour(getTourStepPanels)
   // Show the logs while the tour is suspended, since the presenter may send a client command.
   const isSuspended = useIsTourSuspended()
   const hasTour = useTour(({ entries }) => entries.length > 0)
-  const hasTimeline = showsCurve || shows?.includes('timeline') === true
+  const hasTimeline = shows?.includes('timeline') === true
   return (
     <div
       className="presentation"
@@ -61,11 +59,6 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
           <PresentationMain hasLogs={shows === null || shows.includes('logs') || isSuspended}>
             {hasTimeline && (
               <div className="presentation-time">
-                {showsCurve && (
-                  <ToastErrorBoundary>
-                    <FeatureSlot name="aboveTimeline" presenting />
-                  </ToastErrorBoundary>
-                )}
                 <PanelErrorBoundary name={t('The timeline')}>
                   <Timeline />
                 </PanelErrorBoundary>

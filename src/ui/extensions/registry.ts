@@ -42,8 +42,6 @@ export interface FeatureSlotProps {
   imageExport: object
   /** Slot for overlays that work on every page. */
   pageOverlay: object
-  /** Slot directly above the timeline, rendered while `RunState.showsProbabilityCurve` is set. */
-  aboveTimeline: { presenting: boolean }
   /** Slot for buttons that act on an in-flight message. `compact` asks for icons without labels. */
   messageActions: { message: Frame['inFlightMessages'][number]['name']; compact: boolean }
   /** Slot for buttons beside the lists of safety properties and of unsafe Raft settings. */
@@ -54,8 +52,6 @@ export interface FeatureSlotProps {
   ruleMistakes: { rule: RuleId }
   /** Slot for the questions about the whole cluster in the Inspect tab. */
   clusterQuestions: object
-  /** Slot for content at the bottom of the safety panel. */
-  safetyPanelFooter: object
   /** Slot for buttons below a safety violation. `event` is the index of the event that caused it. */
   violationActions: { event: number }
 }

@@ -221,10 +221,6 @@ function useOpenPanes(hasDebugger: boolean, bindings: readonly ViewCommandHandle
       { id: 'pane.reset', run: () => resetPanes() },
     ],
   })
-  const showsProbabilityCurve = useRunState((state) => state.showsProbabilityCurve)
-  useLayoutEffect(() => {
-    if (showsProbabilityCurve) updatePane('timeline', { isOpen: true })
-  }, [showsProbabilityCurve])
   const breakpointHit = useRunState(({ ruleStop }) => (ruleStop?.isBreakpoint ? ruleStop : null))
   useLayoutEffect(() => {
     if (breakpointHit === null) return

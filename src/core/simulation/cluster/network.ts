@@ -41,7 +41,7 @@ export class Network {
   readonly inFlight: MinHeap<InFlightMessage>
   /** Where the servers and clients are. Call `setCuts` after changing it, to update the clients' links. */
   topology: Topology
-  private seed: number
+  private readonly seed: number
   /** How many messages each link has carried. */
   private readonly sent: Uint32Array
   /** For each link, the arrival time of its latest in-order message, which the next one must not overtake. */
@@ -71,11 +71,6 @@ export class Network {
 
   copy(): Network {
     return new Network(this.seed, this)
-  }
-
-  /** Changes the random seed for messages sent from now on. */
-  reseed(seed: number): void {
-    this.seed = seed
   }
 
   /** Adds the link state to `hash`. In-flight messages and the topology are hashed separately. */

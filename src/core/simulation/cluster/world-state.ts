@@ -23,7 +23,6 @@ export interface WorldState {
   readonly entries: number
   readonly terms: number
   readonly skippedTerms: number
-  readonly seed: number
   readonly settings: Settings
   readonly hosts: readonly Host[]
   readonly clients: readonly Client[]

@@ -83,7 +83,6 @@ export class Run {
       frame: null,
       playing: false,
       selection: null,
-      showsProbabilityCurve: false,
     })
     this.startWorker()
     this.load(scenario, position)

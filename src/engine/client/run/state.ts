@@ -57,8 +57,6 @@ export interface RunState extends EditHistory {
    * state hash differs, or its link names a tour step that does not exist.
    */
   readonly replayMismatchWarning: string | null
-  /** Whether the probability curve is shown above the timeline. */
-  readonly showsProbabilityCurve: boolean
   /** The rules at which playback pauses when they take effect. */
   readonly breakpoints: readonly RuleId[]
   /**
@@ -84,7 +82,6 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   tool: 'select',
   draftPartition: [],
   replayMismatchWarning: null,
-  showsProbabilityCurve: false,
   breakpoints: [],
   ruleStop: null,
 })

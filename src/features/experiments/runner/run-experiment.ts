@@ -3,7 +3,6 @@ import type { Experiment } from '../model/experiment.ts'
 import type { Measurement } from '../model/metrics.ts'
 import type { TrialRequest } from '../worker/session.ts'
 import { TrialRunner } from './trial-runner.ts'
-import { borrowTrialWorker } from './trial-workers.ts'
 
 /** The measurements of an experiment, indexed by series and then by run. */
 type Results = readonly (readonly Measurement[])[]
@@ -46,8 +45,7 @@ export function runExperiment(
     }
     signal.addEventListener('abort', abort)
     const runner = new TrialRunner({
-      startWorker: borrowTrialWorker,
-      load: { kind: 'loadExperiment', experiment },
+      experiment,
       nextBatch: () => trials.nextBatch(),
       onResponse(response) {
         if (response.kind === 'refused') {
@@ -65,8 +63,7 @@ export function runExperiment(
         reportedRuns = trials.completeRuns
         onProgress(trials.results())
       },
-      onFailure(message, workersLeft) {
-        if (workersLeft > 0) return
+      onFailure(message) {
         signal.removeEventListener('abort', abort)
         reject(new Error(message))
       },

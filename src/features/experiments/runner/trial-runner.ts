@@ -1,19 +1,18 @@
 import { startWorkerPool, type WorkerPool, workerPoolSize } from '#engine/client/workers/worker-pool.ts'
+import type { Experiment } from '../model/experiment.ts'
 import type { TrialRequest, TrialResponse } from '../worker/session.ts'
-import type { TrialPort } from './trial-workers.ts'
+import { borrowTrialWorker } from './trial-workers.ts'
 
-/** Work that can be split into batches of trials. Batches may finish in any order. */
-export interface TrialTask {
-  readonly startWorker: () => TrialPort
-  /** The request that each worker gets before its first batch. */
-  readonly load: TrialRequest
-  /** Returns the next batch, or `null` if there is none for now. It is asked again after each response. */
+/** An experiment that is split into batches of trials. Batches may finish in any order. */
+interface TrialTask {
+  readonly experiment: Experiment
+  /** Returns the next batch, or `null` if all have been handed out. */
   nextBatch(): TrialRequest | null
   onResponse(response: TrialResponse): void
   /** Called after responses have arrived, at most ten times per second. */
   onProgress(): void
-  /** Called for each worker that fails, possibly from the constructor. Its batches go to the others. */
-  onFailure(message: string, workersLeft: number): void
+  /** Called when the last worker has failed, possibly from the constructor. Until then, the others take over. */
+  onFailure(message: string): void
 }
 
 const PROGRESS_INTERVAL_MS = 100
@@ -33,21 +32,16 @@ export class TrialRunner {
   constructor(task: TrialTask) {
     this.task = task
     this.pool = startWorkerPool<TrialRequest, TrialResponse>({
-      startWorker: task.startWorker,
+      startWorker: borrowTrialWorker,
       size: workerPoolSize(),
-      job: () => task.load,
+      job: () => ({ kind: 'load', experiment: task.experiment }),
       onReport: (response, worker) => this.handleResponse(response, worker),
       onFail: (message, worker, workersLeft) => this.handleFailure(message, worker, workersLeft),
     })
   }
 
-  /** Whether every batch that the task has handed out has been answered. */
-  get isIdle(): boolean {
-    return this.orphaned.length === 0 && [...this.assigned.values()].every(({ length }) => length === 0)
-  }
-
-  /** Hands out batches to the workers that have room. Call it when the task gains work between responses. */
-  assignBatches(): void {
+  /** Hands out batches to the workers that have room. */
+  private assignBatches(): void {
     for (let depth = 0; depth < BATCHES_PER_WORKER; depth++)
       for (const [worker, batches] of this.assigned) {
         if (batches.length > depth) continue
@@ -83,8 +77,8 @@ export class TrialRunner {
   private handleFailure(message: string, worker: number, workersLeft: number): void {
     this.orphaned.push(...(this.assigned.get(worker) ?? []))
     this.assigned.delete(worker)
-    if (workersLeft === 0) this.cancelProgress()
-    this.task.onFailure(message, workersLeft)
-    this.assignBatches()
+    if (workersLeft > 0) return this.assignBatches()
+    this.cancelProgress()
+    this.task.onFailure(message)
   }
 }

@@ -1,18 +1,11 @@
-// Starts trial workers, and keeps them for a while between tasks. A new worker must load its script and warm up
+// Starts trial workers, and keeps them for a while between experiments. A new worker must load its script and warm up
 // the compiler, which takes longer than a small experiment, and a slider restarts one many times per second.
 
 import { openWorkerPort, type WorkerPort } from '#engine/client/workers/worker-port.ts'
 import type { TrialRequest, TrialResponse } from '../worker/session.ts'
 
 /** The page's connection to a trial worker. */
-export type TrialPort = WorkerPort<TrialRequest, TrialResponse>
-
-/** Starts a new trial worker. See `openWorkerPort` for `onLoadError`. */
-export const startTrialWorker = (onLoadError?: () => void): TrialPort =>
-  openWorkerPort(
-    () => new Worker(new URL('../worker/trial-worker.ts', import.meta.url), { type: 'module' }),
-    onLoadError,
-  )
+type TrialPort = WorkerPort<TrialRequest, TrialResponse>
 
 /** How long a worker may spend on batches that are no longer wanted before it is terminated. */
 const MAX_DRAIN_MS = 200
@@ -60,7 +53,9 @@ class ReusableWorker {
   }
 
   private start(): TrialPort {
-    const port = startTrialWorker()
+    const port: TrialPort = openWorkerPort(
+      () => new Worker(new URL('../worker/trial-worker.ts', import.meta.url), { type: 'module' }),
+    )
     port.onmessage = (event) => {
       if (this.unwanted === 0) {
         this.pending.shift()

@@ -91,7 +91,6 @@ export function SafetyPanel() {
           },
         )}
       </p>
-      <FeatureSlot name="safetyPanelFooter" />
     </div>
   )
 }

@@ -122,7 +122,6 @@ export const isLearnerInOwnLog = ({ id, server }: Host) =>
 
 export function electsAnybody(run: OracleRun): boolean {
   const future = run.fork()
-  future.world.reseed(run.random.below(1_000_000))
   return future.play(700, () => future.world.hosts.some(isRunningLeader))
 }
 
