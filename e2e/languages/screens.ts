@@ -160,7 +160,6 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
   async 'tours and comparisons'(walker) {
     await walker.open('tour', '#/scenario/figure-7/2')
     await walker.open('handout', '#/handout/scenario/figure-7')
-    await walker.open('join', '#/join/scenario/figure-7')
     await walker.open('partition', partitioned)
     await walker.open('bad link', '#w1.AAAA')
     await walker.command('What if… (compare with a second run)')

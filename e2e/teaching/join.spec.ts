@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { millis } from '#core/base/ids.ts'
-import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { sourcePattern } from '#tooling/testing/source-text.ts'
 import {
   dialogByTitle,
   expectPaused,
@@ -48,10 +48,6 @@ test('a phone joins a lesson at the presented step', async ({ page, newIsolatedP
 
   const phone = await newIsolatedPage(PHONE)
   await phone.goto(url)
-  await expect(phone.getByRole('heading', { name: title })).toBeVisible()
-  await expect(phone.getByText(sourceText('raftIntroduction'))).toBeVisible()
-  await expect(phone).toHaveTitle(`${title} — Whitewater`)
-  await phone.getByRole('link', { name: `Join at step 5 of ${count}` }).click()
   await expect(phone.getByText(`5 / ${count}`)).toBeVisible()
   await expect(phone.getByRole('region', { name: 'Current step' })).toContainText(
     getStepText('is-a-majority-enough', 5),
@@ -72,18 +68,15 @@ test('a phone joins a presented library scenario', async ({ page, newIsolatedPag
   await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
   await page.keyboard.press('q')
   const url = await readQrUrl(page)
-  expect(url).toMatch(/#\/join\/scenario\/leader-crash\/3$/)
+  expect(url).toMatch(/#\/scenario\/leader-crash\/3$/)
   const { height = 0 } = (await qrCode(page).boundingBox()) ?? {}
   expect(height / PROJECTOR.height).toBeGreaterThan(0.85)
-  await expectNoAxeViolations(page, 'the code', '.join')
+  await expectNoAxeViolations(page, 'the code', '.qr-dialog')
   await page.keyboard.press('q')
   await expect(qrCode(page)).toBeHidden()
 
   const phone = await newIsolatedPage(PHONE)
   await phone.goto(url)
-  await expect(phone.getByRole('heading', { name: 'The leader crashes' })).toBeVisible()
-  await expectNoAxeViolations(phone, 'what a phone joins', '.join-page')
-  await phone.getByRole('link', { name: 'Join at step 3 of 6' }).click()
   await expect(tourBar(phone)).toContainText(getTourText('leader-crash', 3))
   await expect.poll(() => readTimeMs(phone)).toBe(await readTimeMs(page))
 })
@@ -99,8 +92,6 @@ test('a phone joins an edited scenario at the same simulated time', async ({ pag
   await dialogByTitle(page, 'Share').getByRole('button', { name: 'QR code' }).click()
   const phone = await newIsolatedPage(PHONE)
   await phone.goto(await readQrUrl(page))
-  await expect(phone.getByRole('heading', { name: 'The leader crashes' })).toBeVisible()
-  await phone.getByRole('link', { name: 'Start' }).click()
   await expect(serverButton(phone, 1, 'crashed')).toBeVisible()
   await expect.poll(() => readTimeMs(phone)).toBe(300)
 })
@@ -123,7 +114,7 @@ test('a link too long for a readable QR code shows a warning and offers the orig
   const joinDialog = dialogByTitle(page, 'The leader crashes')
   await expect(joinDialog).toContainText(sourcePattern('qrCodeTooDense'))
   await joinDialog.getByRole('button', { name: 'Show the QR code for the original scenario' }).click()
-  expect(await readQrUrl(page)).toMatch(/#\/join\/scenario\/leader-crash$/)
+  expect(await readQrUrl(page)).toMatch(/#\/scenario\/leader-crash$/)
 })
 
 test('opening a library route preserves the user’s edits', async ({ page }) => {
@@ -135,19 +126,6 @@ test('opening a library route preserves the user’s edits', async ({ page }) =>
   await expect(page.getByRole('button', { name: 'A split vote' })).toBeVisible()
   await page.getByRole('status').getByRole('button', { name: 'Reopen' }).click()
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-})
-
-test('an invalid join URL shows an error and links to the first lesson', async ({ page }) => {
-  for (const [url, message] of [
-    ['w1.abc', sourceText('linkIncomplete')],
-    ['learn/no-such-lesson/3', sourceText('noSuchLesson')],
-    ['', sourceText('addressIncomplete')],
-  ] as const) {
-    await page.goto(`/#/join/${url}`)
-    await expect(page.getByText(message)).toBeVisible()
-  }
-  await page.getByRole('link', { name: 'Raft in ten minutes' }).click()
-  await expect(page.getByText(/^1 \/ \d+$/)).toBeVisible()
 })
 
 test('a link opened while saved scenarios are still loading takes precedence', async ({ page }) => {

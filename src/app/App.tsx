@@ -51,9 +51,6 @@ const LessonRoute = lazyComponent(() =>
 const PracticePage = lazyComponent(() =>
   import('#features/course/PracticePage.tsx').then((module) => module.PracticePage),
 )
-const QrCodeLandingPage = lazyComponent(() =>
-  import('#features/join/QrCodeLandingPage.tsx').then((module) => module.QrCodeLandingPage),
-)
 const LogBoardPage = lazyComponent(() =>
   import('#features/log-board/LogBoardPage.tsx').then((module) => module.LogBoardPage),
 )
@@ -173,8 +170,6 @@ function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number)
       return <TracePage />
     case 'build':
       return <BuildRoute key={key} source={route.source} />
-    case 'join':
-      return <QrCodeLandingPage to={route.to} />
     case 'handout':
       return <HandoutPage key={route.source} fragment={route.source} />
     case 'unknown':

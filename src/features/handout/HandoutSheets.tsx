@@ -11,8 +11,8 @@ import { translateStepText } from '#core/scenario/stored-text.ts'
 import type { TourQuestion } from '#core/scenario/tour-step.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { getOptionOrder } from '#services/lessons/option-order.ts'
-import { buildQrLandingUrl } from '#services/sharing/join.ts'
 import { createQrCode, isScannableWhenProjected } from '#services/sharing/qr.ts'
+import { buildQrCodeUrl } from '#services/sharing/qr-target.ts'
 import type { TourPart } from '#services/tour/tour.ts'
 import { formatServerName } from '#ui/components/format.ts'
 import { tRich } from '#ui/components/rich-message.ts'
@@ -161,7 +161,7 @@ function PrintedStep({
 
 /** A QR code that opens the handout's content in the app. Omitted for `file:` URLs and overly long links. */
 function HandoutQrCode({ to }: { to: string }) {
-  const code = location.protocol === 'file:' ? null : createQrCode(buildQrLandingUrl(to))
+  const code = location.protocol === 'file:' ? null : createQrCode(buildQrCodeUrl(to))
   if (code === null || !isScannableWhenProjected(code)) return null
   return (
     <p className="handout-qr-code">

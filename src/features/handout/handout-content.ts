@@ -8,7 +8,7 @@ import { addIntervention } from '#services/actions/edit.ts'
 import { formatLectureTitle } from '#services/lectures/lectures.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { parseRoute } from '#services/routing/routes.ts'
-import { getQrCodeTargetForRun } from '#services/sharing/join.ts'
+import { getQrCodeTargetForRun } from '#services/sharing/qr-target.ts'
 import { loadRouteContent } from '#services/sharing/route-content.ts'
 import { getTourStepPosition, type TourPartWithScenarios } from '#services/tour/tour.ts'
 

@@ -15,7 +15,6 @@ test.for([
   ['#/elsewhere', null, '', false, 'an unknown address, which has its own page'],
   ['#w1.abc', null, '', false, 'a link'],
   ['#/scenario/leader-crash', null, '', false, 'a scenario of the library'],
-  ['#/join/learn/two-leaders', null, '', false, 'a join link'],
   ['#/board/112.11.1', null, '', false, 'a log board'],
   ['#/trace', null, '', false, 'the page for traces'],
   ['', null, LAST_SCENARIO_STORAGE_KEY, false, 'work in progress'],

@@ -1,4 +1,5 @@
 // The only module that reads or writes the URL fragment and the session history.
+import { unwrapJoinLink } from '../compatibility/join-links.ts'
 import { LANGUAGE_PARAMETER } from '../ui-state/language.ts'
 import { parseRoute, type Route } from './routes.ts'
 
@@ -18,7 +19,7 @@ let controller = new AbortController()
 let lastFragment = ''
 
 /** Returns the URL fragment with its `#`. Empty if there is none, or outside a browser. */
-export const currentUrlFragment = (): string => globalThis.location?.hash ?? ''
+export const currentUrlFragment = (): string => unwrapJoinLink(globalThis.location?.hash ?? '')
 
 /** Returns the route of the current URL, including changes made by `replaceUrlFragment`. */
 export const currentRoute = (): Route => parseRoute(currentUrlFragment())

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { lessonUrlFragment, parseRoute, qrLandingUrlFragment } from './routes.ts'
+import { handoutUrlFragment, lessonUrlFragment, parseRoute } from './routes.ts'
 
 test.for([
   ['', { kind: 'cluster', link: null }],
@@ -13,7 +13,6 @@ test.for([
   ['#/talk/l1.abc/0', { kind: 'talk', source: 'l1.abc', stepNumber: 0 }],
   ['#/speaker/a-1', { kind: 'speaker', presentationId: 'a-1' }],
   ['#/handout/', { kind: 'handout', source: '#/' }],
-  ['#/joinery', { kind: 'unknown' }],
   ['#/learn', { kind: 'course', part: 'lessons' }],
   ['#/learn/outages', { kind: 'course', part: 'outages' }],
   ['#/learn/challenges', { kind: 'course', part: 'exercises' }],
@@ -27,9 +26,8 @@ test.for([
   ['#/board', { kind: 'board', logs: null }],
   ['#/board/112.11.0d', { kind: 'board', logs: '112.11.0d' }],
   ['#/trace', { kind: 'trace' }],
+  ['#/join/learn/two-leaders/4', { kind: 'lesson', id: 'two-leaders', stepNumber: 4 }],
   ['#/boarding', { kind: 'unknown' }],
-  ['#/join', { kind: 'join', to: '#/' }],
-  ['#/join/learn/two-leaders/4', { kind: 'join', to: '#/learn/two-leaders/4' }],
 ] as const)('%s', ([fragment, route]) => {
   expect(parseRoute(fragment)).toEqual(route)
 })
@@ -48,8 +46,8 @@ test.for([
   '#w1.aB-_9',
   '#w0.x',
   '#/talk/w1.x/3',
-])('a join link leads to %s', (to) => {
-  expect(parseRoute(qrLandingUrlFragment(to))).toEqual({ kind: 'join', to })
+])('a handout link contains %s', (to) => {
+  expect(parseRoute(handoutUrlFragment(to))).toEqual({ kind: 'handout', source: to })
 })
 
 const APPENDED = [

@@ -1,5 +1,6 @@
 import { t } from '#core/i18n/translate.ts'
 import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
+import { unwrapJoinLink } from '../compatibility/join-links.ts'
 
 /** Where a linked scenario comes from: the built-in library, or the link itself (`#w1.…`). */
 export type LinkedScenarioSource =
@@ -48,8 +49,6 @@ export type Route =
   | { readonly kind: 'grading'; readonly source: string | null }
   /** `source` is a built-in experiment's ID or an encoded experiment; null reopens the last one. */
   | { readonly kind: 'experiments'; readonly source: string | null }
-  /** The landing page of a QR code that leads to the fragment `to`. */
-  | { readonly kind: 'join'; readonly to: string }
   /** A printable handout of the lesson, lecture or scenario at the given URL fragment. */
   | { readonly kind: 'handout'; readonly source: string }
   /** A fragment that names no page. */
@@ -102,7 +101,6 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
   [/^#\/grade(?:\/(.*))?$/s, (source) => ({ kind: 'grading', source: source || null })],
   [/^#\/build(?:\/(.*))?$/s, (source) => ({ kind: 'build', source: source || null })],
   [/^#\/trace$/, () => ({ kind: 'trace' })],
-  [/^#\/join(?:\/(.*))?$/s, (path) => ({ kind: 'join', to: nestedFragment(path) })],
   [/^#\/handout(?:\/(.*))?$/s, (path) => ({ kind: 'handout', source: nestedFragment(path) })],
   [
     /^(#(?:\/scenario\/|[^/]).*)$/s,
@@ -112,7 +110,7 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
 
 /** Parses a URL fragment, including its `#`. Ignores what chat apps append to a link (see `cleanUrlFragment`). */
 export function parseRoute(fragment: string): Route {
-  const cleaned = cleanUrlFragment(fragment)
+  const cleaned = unwrapJoinLink(cleanUrlFragment(fragment))
   for (const [pattern, toRoute] of ROUTES) {
     const match = pattern.exec(cleaned)
     if (match !== null) return toRoute(...match.slice(1))
@@ -288,9 +286,6 @@ export const lecturePlaybackUrlFragment = (source: string, stepNumber = 1): stri
 
 /** Returns the URL fragment of a presentation's speaker window. */
 export const speakerWindowUrlFragment = (presentationId: string): string => `#/speaker/${presentationId}`
-
-/** Returns the QR landing page for a fragment: `#/learn/two-leaders/3` → `#/join/learn/two-leaders/3`. */
-export const qrLandingUrlFragment = (fragment: string): string => `#/join/${nestedPath(fragment)}`
 
 /** Returns the printable version of a fragment: `#/learn/two-leaders` → `#/handout/learn/two-leaders`. */
 export const handoutUrlFragment = (fragment: string): string => `#/handout/${nestedPath(fragment)}`

@@ -16,7 +16,7 @@ function rasterize({ path, width }: QrCode): Uint8ClampedArray {
 const read = (code: QrCode) => jsQR(rasterize(code), code.width * 3, code.width * 3)?.data
 
 test.for([40, 100, 644, 1500])('%i characters round-trip through a QR scanner', (length) => {
-  const text = 'https://example.org/#/join/learn/two-leaders/3'.padEnd(length, '-a').slice(0, length)
+  const text = 'https://example.org/#/learn/two-leaders/3'.padEnd(length, '-a').slice(0, length)
   const code = createQrCode(text)
   expect(code !== null && read(code)).toBe(text)
 })
@@ -30,5 +30,5 @@ test('up to 644 characters can be projected, and up to 2953 encoded', () => {
 })
 
 test('a lesson URL gives a small code', () => {
-  expect(createQrCode('https://example.org/whitewater/#/join/learn/is-a-majority-enough/5')?.width).toBe(41)
+  expect(createQrCode('https://example.org/whitewater/#/learn/is-a-majority-enough/5')?.width).toBe(41)
 })

@@ -5,13 +5,7 @@ import type { Lecture } from '#core/scenario/lecture.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { LinkOptions } from '#core/scenario/scenario-codec.ts'
 import { loadLectureByIdOrLink } from '../lectures/lectures.ts'
-import {
-  getScenarioLink,
-  lecturePlaybackUrlFragment,
-  lessonUrlFragment,
-  type Route,
-  type ScenarioLink,
-} from '../routing/routes.ts'
+import { getScenarioLink, type Route, type ScenarioLink } from '../routing/routes.ts'
 import { countTourSteps, type TourPartWithScenarios } from '../tour/tour.ts'
 import { loadLinkedScenario } from './library-links.ts'
 import {
@@ -26,8 +20,6 @@ interface TourContent {
   /** The step number in the URL (1-based). There may be no such step. */
   readonly stepNumber: number
   readonly stepCount: number
-  /** The URL fragment of the first step. */
-  readonly start: string
 }
 
 /** The lesson, lecture or scenario that a route names. */
@@ -59,7 +51,6 @@ export async function loadRouteContent(route: Route): Promise<RouteContent | str
     const lesson = await loadLesson(route.id)
     if (typeof lesson === 'string') return lesson
     const part = lessonToTourPart(lesson)
-    const start = lessonUrlFragment(route.id)
     const { stepNumber, notice } = resolveLessonStep(lesson, route)
     return {
       kind: 'lesson',
@@ -67,7 +58,6 @@ export async function loadRouteContent(route: Route): Promise<RouteContent | str
       parts: [part],
       stepNumber,
       stepCount: countTourSteps(part),
-      start,
       notice: notice || describeTourLinkChanges([part], stepNumber),
     }
   }
@@ -83,7 +73,6 @@ export async function loadRouteContent(route: Route): Promise<RouteContent | str
       parts,
       stepNumber: route.stepNumber,
       stepCount,
-      start: lecturePlaybackUrlFragment(route.source),
       notice: joinSentences(
         describeMissingLectureParts(lecture),
         describeTourLinkChanges(parts, route.stepNumber),
@@ -91,7 +80,7 @@ export async function loadRouteContent(route: Route): Promise<RouteContent | str
     }
   }
   const link = getScenarioLink(route)
-  if (link === null) return t(/* id: addressIncomplete */ 'This address is incomplete.')
+  if (link === null) return t('This address is incomplete.')
   const decoded = await loadLinkedScenario(link.source)
   if (!decoded.ok) return decoded.sentence
   const { ok, scenario, stateHash, ...options } = decoded

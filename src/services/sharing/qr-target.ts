@@ -5,7 +5,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import { waitForScenarioToExport } from '#engine/client/run/view-state.ts'
 import { loadLectureByIdOrLink } from '../lectures/lectures.ts'
 import { currentRoute, currentUrlFragment } from '../routing/navigation.ts'
-import { lecturePlaybackUrlFragment, qrLandingUrlFragment } from '../routing/routes.ts'
+import { lecturePlaybackUrlFragment } from '../routing/routes.ts'
 import { getTourStore } from '../tour/tour.ts'
 import { findBuiltInScenarioUrlFragment, findUneditedScenarioUrlFragment } from './built-in-links.ts'
 
@@ -70,8 +70,7 @@ async function lectureStepFragment(run: Run, lectureRef: string, stepNumber: num
 }
 
 /**
- * Returns the absolute URL to put in a QR code: a landing page that leads to the fragment `to`. Unlike other shared
+ * Returns the absolute URL of the fragment `to` for a QR code. Unlike other shared
  * links, it keeps a `?lang=` parameter, so that the audience sees the same words as on the projector or handout.
  */
-export const buildQrLandingUrl = (to: string): string =>
-  location.href.replace(/#.*$/s, '') + qrLandingUrlFragment(to)
+export const buildQrCodeUrl = (to: string): string => location.href.replace(/#.*$/s, '') + to

@@ -5,13 +5,13 @@ import { t } from '#core/i18n/translate.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { downloadCurrentScenario } from '#services/persistence/files.ts'
 import { onNavigation } from '#services/routing/navigation.ts'
-import { buildQrLandingUrl, getQrCodeTargetForRoute, type QrCodeTarget } from '#services/sharing/join.ts'
 import { createQrCode, isScannableWhenProjected, type QrCode } from '#services/sharing/qr.ts'
+import { buildQrCodeUrl, getQrCodeTargetForRoute, type QrCodeTarget } from '#services/sharing/qr-target.ts'
 import { closeDialog, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { formatInteger } from '#ui/components/format.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
-import { type LinkPreview, useLinkPreview } from './link-preview.ts'
+import { type LinkHeading, loadLinkHeading } from './link-heading.ts'
 import './qr-code-dialog.css'
 
 /** Length of the longest URL that is also shown as text with its QR code. */
@@ -23,14 +23,13 @@ const close = () => closeDialog()
 
 /** Full-screen dialog with a QR code that links to the current page and position. */
 export function QrCodeDialog() {
-  const target = useJoinTarget()
+  const target = useQrCodeTarget()
   // The user's fallback choice when the QR code is too dense.
   const [fallback, setFallback] = useState<string | null>(null)
   const [allowsDense, setAllowsDense] = useState(false)
   const popup = useRef<HTMLDivElement>(null)
   const to = fallback ?? target?.to ?? null
-  const preview = useLinkPreview(to)
-  const url = to === null ? '' : buildQrLandingUrl(to)
+  const url = to === null ? '' : buildQrCodeUrl(to)
   const code = to === null ? null : createQrCode(url)
   const isShown = code !== null && (allowsDense || isScannableWhenProjected(code))
   const onKeyDown = (event: KeyboardEvent) => {
@@ -42,7 +41,7 @@ export function QrCodeDialog() {
     <Dialog.Root open onOpenChange={(open) => !open && close()}>
       <Dialog.Portal>
         <Dialog.Popup
-          className="join"
+          className="qr-dialog"
           ref={popup}
           initialFocus={popup}
           // `useFocusRecovery` restores the focus.
@@ -50,8 +49,8 @@ export function QrCodeDialog() {
           onKeyDown={onKeyDown}
         >
           {isShown && <QrCodeFigure code={code} url={url} />}
-          <div className="join-text">
-            <PreviewHeading preview={preview} />
+          <div className="qr-dialog-text">
+            <Heading key={to} to={to} />
             {isShown && <p>{t('Scan the code with your phone’s camera.')}</p>}
             {target !== null && !isShown && (
               <DenseCodeWarning
@@ -63,7 +62,7 @@ export function QrCodeDialog() {
           </div>
           <Dialog.Close
             render={
-              <Button variant="quiet" label={t('Close')} hotkey="Esc" className="join-close">
+              <Button variant="quiet" label={t('Close')} hotkey="Esc" className="qr-dialog-close">
                 <X aria-hidden="true" />
               </Button>
             }
@@ -75,7 +74,7 @@ export function QrCodeDialog() {
 }
 
 /** Pauses playback and returns the link to the current position, or `null` while it is being built. */
-function useJoinTarget(): QrCodeTarget | null {
+function useQrCodeTarget(): QrCodeTarget | null {
   const run = useRun()
   const [target, setTarget] = useState<QrCodeTarget | null>(null)
   useEffect(() => {
@@ -98,19 +97,22 @@ function useJoinTarget(): QrCodeTarget | null {
   return target
 }
 
-function PreviewHeading({ preview }: { preview: LinkPreview | string | null }) {
-  const { title, step } = typeof preview === 'object' && preview !== null ? preview : DEFAULT_HEADING
+function Heading({ to }: { to: string | null }) {
+  const [heading, setHeading] = useState<LinkHeading | null>(null)
+  useEffect(() => {
+    if (to !== null) loadLinkHeading(to).then(setHeading, notifyChunkLoadError)
+  }, [to])
   return (
     <>
-      <Dialog.Title className="join-title">{title}</Dialog.Title>
-      {step !== null && (
-        <p className="join-step">{t('Step {number} of {total}', { number: step.at, total: step.of })}</p>
+      <Dialog.Title className="qr-dialog-title">{heading?.title ?? t('QR code')}</Dialog.Title>
+      {heading?.step && (
+        <p className="qr-dialog-step">
+          {t('Step {number} of {total}', { number: heading.step.number, total: heading.step.total })}
+        </p>
       )}
     </>
   )
 }
-
-const DEFAULT_HEADING = { title: t('Join'), step: null } as const
 
 function QrCodeFigure({ code: { path, width }, url }: { code: QrCode; url: string }) {
   const displayUrl = url.replace(/^https?:\/\//, '')
@@ -118,7 +120,7 @@ function QrCodeFigure({ code: { path, width }, url }: { code: QrCode; url: strin
   return (
     <>
       <svg
-        className="join-qr-code"
+        className="qr-dialog-code"
         viewBox={`0 0 ${width} ${width}`}
         shapeRendering="crispEdges"
         role="img"
@@ -127,7 +129,7 @@ function QrCodeFigure({ code: { path, width }, url }: { code: QrCode; url: strin
         <path d={path} />
       </svg>
       {isTypeable && (
-        <p className="join-url" style={{ '--length': displayUrl.length } as CSSProperties}>
+        <p className="qr-dialog-url" style={{ '--length': displayUrl.length } as CSSProperties}>
           {displayUrl}
         </p>
       )}
@@ -155,7 +157,7 @@ function DenseCodeWarning({ length, onShowOriginal, onShowAnyway }: DenseCodeWar
           { length: formatInteger(length) },
         )}
       </p>
-      <div className="join-actions">
+      <div className="qr-dialog-actions">
         {onShowOriginal !== null && (
           <Button variant="primary" onClick={onShowOriginal}>
             {t('Show the QR code for the original scenario')}

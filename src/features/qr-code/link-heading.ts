@@ -1,0 +1,37 @@
+import { t } from '#core/i18n/translate.ts'
+import { translateStoredName } from '#core/scenario/stored-text.ts'
+import { formatLectureTitle } from '#services/lectures/lectures.ts'
+import { parseRoute } from '#services/routing/routes.ts'
+import { clampStepNumber } from '#services/sharing/link-notices.ts'
+import { loadRouteContent } from '#services/sharing/route-content.ts'
+
+/** Tells the audience what a QR code opens. */
+export interface LinkHeading {
+  readonly title: string
+  /** The linked step (1-based) and the step count, or `null` if there is no tour. */
+  readonly step: { readonly number: number; readonly total: number } | null
+}
+
+/**
+ * Loads the title and step of the content at a URL fragment. Resolves to `null` if there is no such content, and
+ * rejects if it cannot be downloaded.
+ */
+export async function loadLinkHeading(fragment: string): Promise<LinkHeading | null> {
+  const route = parseRoute(fragment)
+  if (route.kind === 'board') return { title: t('Log board'), step: null }
+  if (route.kind === 'experiments') return { title: t('An experiment'), step: null }
+  const content = await loadRouteContent(route)
+  if (typeof content === 'string') return null
+  if (content.kind === 'scenario') {
+    const { name, stops, view } = content.scenario
+    const number = Math.max(1, stops.findLastIndex(({ at }) => at <= view.at) + 1)
+    return {
+      title: translateStoredName(name) || t('A Raft cluster'),
+      step: stops.length === 0 ? null : { number, total: stops.length },
+    }
+  }
+  return {
+    title: content.kind === 'lesson' ? content.lesson.title : formatLectureTitle(content.lecture),
+    step: { number: clampStepNumber(content.stepNumber, content.stepCount), total: content.stepCount },
+  }
+}
