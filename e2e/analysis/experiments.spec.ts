@@ -10,11 +10,7 @@ import {
   clickLastTourStep,
   findTextSmallerThan,
   leaderButton,
-  openApp,
-  openPanelTab,
   readTimeMs,
-  runCommand,
-  serverButton,
   tourBar,
   waitForAnimationFrame,
 } from '../support/app.ts'
@@ -72,16 +68,12 @@ async function download(page: Page, item: RegExp): Promise<Buffer> {
   return readFile(await (await started).path())
 }
 
-test('a point, a key press and the worst run each open a run with the plotted value', async ({ page }) => {
+test('a point, a key press and the worst run each open a run with the plotted value @journey', async ({
+  page,
+}) => {
   await openExperiment(page)
   expect(await readMedians(page)).toEqual(computeMedians(SMALL))
   await expect(page.getByRole('row', { name: /^150–200/ })).toContainText('max 513 ms')
-
-  // More runs continue from the ones already measured.
-  await page.getByRole('textbox', { name: 'Runs per series' }).fill('91')
-  await page.keyboard.press('Enter')
-  await expectDone(page, 182)
-  expect(await readMedians(page)).toEqual(computeMedians({ ...SMALL, runs: 91 }))
 
   const marker = await plot(page).locator('.plot-symbol').first().boundingBox()
   await page.mouse.move(marker?.x ?? 0, (marker?.y ?? 0) + 30)
@@ -106,25 +98,15 @@ test('a point, a key press and the worst run each open a run with the plotted va
 test('results follow edits, which survive a reload, a link and a file', async ({ page, newIsolatedPage }) => {
   await openExperiment(page)
   await page.getByRole('slider', { name: 'One-way latency' }).press('ArrowLeft')
-  await page.getByRole('textbox', { name: 'Another value' }).fill('50-40')
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('alert')).toContainText(sourceText('enterTimeoutRange'))
-  await page.getByRole('textbox', { name: 'Another value' }).fill('50-100')
-  await page.keyboard.press('Enter')
-  await page.getByRole('button', { name: 'Remove 150–175 ms' }).click()
-  await page.getByRole('button', { name: 'Undo' }).click()
-  await page.reload()
-  await expectDone(page, 180)
-  const { scenario, vary } = SMALL
+  const { scenario } = SMALL
   const expected = computeMedians({
     ...SMALL,
     scenario: {
       ...scenario,
       settings: { ...scenario.settings, latencyMin: millis(6), latencyMax: millis(7) },
     },
-    vary: [figure16Variation(50, 100), ...vary],
   })
-  expect(await readMedians(page)).toEqual(expected)
+  await expect.poll(() => readMedians(page)).toEqual(expected)
 
   const file = await download(page, /to a file/)
   const link = await encodeExperimentLink(parseExperimentFile(file.toString()))
@@ -137,75 +119,32 @@ test('results follow edits, which survive a reload, a link and a file', async ({
   const other = await newIsolatedPage()
   await other.goto(page.url())
   await expect.poll(() => readMedians(other)).toEqual(expected)
-  await other.getByRole('combobox', { name: 'Experiment' }).selectOption('back-off')
+  await other.getByRole('link', { name: /^Back off/ }).click()
   await expect(other.getByRole('heading', { level: 1 })).toHaveText('Back off by entry or by term?')
-  await other.getByText('More options').click()
   const chooser = other.waitForEvent('filechooser')
   await other.getByRole('button', { name: 'Open an experiment file' }).click()
   await (await chooser).setFiles({ name: 'mine.json', mimeType: 'application/json', buffer: file })
   await expect.poll(() => readMedians(other)).toEqual(expected)
 })
 
-test('the scenario in the simulator becomes an experiment, and can be edited from it', async ({ page }) => {
-  await openApp(page, '#/scenario/leader-crash')
-  await runCommand(page, 'Run an experiment on this scenario')
-  await expectDone(page, 600)
-  // With every seed, it is the leader that crashes.
-  for (const text of await page.locator('td[data-statistic=Min]').allTextContents())
-    expect(parseNumber(text)).toBeGreaterThan(50)
-  await page.getByRole('button', { name: 'Edit the scenario' }).click()
-  await expect(serverButton(page, 2)).toBeVisible()
-  await runCommand(page, 'S2: Crash')
-  await expect(serverButton(page, 2, 'crashed')).toBeVisible()
-  await page.getByRole('button', { name: 'Back to the experiment' }).click()
-  await expectDone(page, 600)
-  const { scenario } = parseExperimentFile((await download(page, /to a file/)).toString())
-  expect(scenario.script.map(({ act }) => act)).toContainEqual({ kind: 'Crash', server: 2 })
-})
-
-test('the Ask tab and the Scenarios dialog both lead to an experiment', async ({ page }) => {
-  await openApp(page, '#/scenario/leader-crash')
-  await openPanelTab(page, 'Ask')
-  await page.getByRole('button', { name: 'Run an experiment' }).click()
-  await expect(plot(page)).toBeVisible()
-  await page.goBack()
-  await page.getByRole('button', { name: /^Scenarios/ }).click()
-  await page.getByRole('dialog').getByRole('button', { name: 'Run an experiment' }).click()
-  await expect(plot(page)).toBeVisible()
-  await page.goBack()
-  await expect(serverButton(page, 2)).toBeVisible()
-  await expect(page.getByRole('dialog')).toHaveCount(0)
-})
-
-test('measuring failover where nothing fails offers a scenario with a crash @journey', async ({ page }) => {
-  await page.goto('/#/experiments/cluster-size')
-  await page.getByRole('combobox', { name: 'Measure' }).selectOption('time-without-leader')
-  await expect(page.getByText(sourceText('allRunsZero'))).toBeVisible()
-  await expectNoAxeViolations(page, 'a plot of zeros')
-  await page.getByRole('button', { name: 'Use “The leader crashes”' }).click()
-  await expect.poll(async () => Math.min(...(await readMedians(page)))).toBeGreaterThan(50)
-  await expect(page.getByText(sourceText('allRunsZero'))).toHaveCount(0)
-})
-
 test('unfinished runs are shown, a long experiment can be canceled, and errors are explained', async ({
   page,
 }) => {
-  await openExperiment(page, { ...SMALL, limit: millis(1000), vary: [figure16Variation(150, 150)] })
+  const split = { ...SMALL, limit: millis(1000), vary: [figure16Variation(150, 150)] }
+  await openExperiment(page, split)
   await expect(medians(page)).toHaveText(/^≥ 9\d\d/)
   await expect(
     page.getByRole('row', { name: /^150–150/ }).getByRole('cell', { name: '60', exact: true }),
   ).toBeVisible()
   await expectNoAxeViolations(page, 'experiments')
 
-  await page.getByRole('textbox', { name: 'Runs per series' }).fill('100000')
-  await page.keyboard.press('Enter')
+  await page.goto(`/#/experiments/${await encodeExperimentLink({ ...split, runs: 100_000 })}`)
   await expect(page.getByText(/^[1-9][\d,]* of 100,000 runs/)).toBeVisible()
   await page.getByRole('button', { name: 'Cancel' }).click()
   const completed = parseNumber(await page.getByText(/of 100,000 runs/).textContent())
   expect((await download(page, /CSV/)).toString().trim().split('\n')).toHaveLength(completed + 1)
 
-  await page.getByRole('textbox', { name: 'Time limit' }).fill('600000')
-  await page.keyboard.press('Enter')
+  await page.goto(`/#/experiments/${await encodeExperimentLink({ ...SMALL, runs: 100_000 })}`)
   await expect(page.getByRole('alert')).toContainText(sourcePattern('experimentTooLong'))
   await expect(plot(page)).toHaveCount(0)
   await page.goto('/#/experiments/no-such-thing')

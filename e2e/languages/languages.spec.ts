@@ -81,16 +81,6 @@ test('switching the language keeps an edit that was just made', async ({ page })
   await expect(playheadSlider(page)).toHaveAttribute('aria-valuenow', '900.0')
 })
 
-test('a title is not translated or trimmed while it is being typed', async ({ page }) => {
-  await page.goto('/?lang=zh-CN#/experiments')
-  await page.getByText(chinese('More options'), { exact: true }).click()
-  const title = page.getByRole('textbox', { name: chinese('Title'), exact: true })
-  await title.clear()
-  await title.pressSequentially('Score by site')
-  await title.blur()
-  await expect(title).toHaveValue('Score by site')
-})
-
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
   test('the language menu is among the site’s links', async ({ page }) => {

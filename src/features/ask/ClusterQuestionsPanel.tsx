@@ -1,4 +1,4 @@
-import { ChartLine, Check, ChevronRight, Play, X } from 'lucide-react'
+import { Check, ChevronRight, Play, X } from 'lucide-react'
 import { type ReactNode, useCallback, useSyncExternalStore } from 'react'
 import { useStore } from 'zustand'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
@@ -22,7 +22,6 @@ import type { LogEntry } from '#core/raft/model/log.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { formatServerName } from '#ui/components/format.ts'
 import { PaperSectionLink } from '#ui/components/rich-text.tsx'
@@ -45,20 +44,7 @@ import './ask-panel.css'
  * Offers questions about the current cluster state, such as who can win an election, and answers them by
  * simulating possible futures.
  */
-export const ClusterQuestionsPanel = () => (
-  <ClusterQuestions>
-    <section aria-labelledby="asking-runs">
-      <h3 id="asking-runs">
-        {t('Ask about many runs')} <small>{t('the same scenario with other seeds')}</small>
-      </h3>
-      <CommandButton command="experiment.new" small className="ask-panel-experiment">
-        <ChartLine aria-hidden="true" /> {t('Run an experiment')}
-      </CommandButton>
-    </section>
-  </ClusterQuestions>
-)
-
-function ClusterQuestions({ children }: { children?: ReactNode }) {
+export function ClusterQuestionsPanel() {
   const frame = useThrottledRunState((state) => state.frame)
   const selectedEntry = useStore(getClusterQuestionsStore(useRun()), ({ entry }) => entry)
   if (frame === null) return null
@@ -97,7 +83,6 @@ function ClusterQuestions({ children }: { children?: ReactNode }) {
           </QuestionRow>
         </section>
       )}
-      {children}
     </div>
   )
 }
@@ -185,7 +170,7 @@ export function ClusterQuestionsDialog() {
   const presenting = useUiState(isPresenting)
   return (
     <DialogFrame title={t('Ask about this moment')} shape={presenting ? 'side' : 'wide'}>
-      <ClusterQuestions />
+      <ClusterQuestionsPanel />
     </DialogFrame>
   )
 }

@@ -5,18 +5,18 @@ import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 
 import type { FeatureSlotProps } from '#ui/extensions/registry.ts'
-import { ExperimentForm } from './form/ExperimentForm.tsx'
+import { ExperimentControls } from './ExperimentControls.tsx'
 import { ResultsView } from './results/ResultsView.tsx'
 import { useExperimentFromSource } from './state/persistence.ts'
 import { useExperimentState } from './state/store.ts'
 import './experiments.css'
 import './experiment-lecture.css'
 
-/** An experiment as one step of a lecture. The presenter can open the form, but edits do not change the lecture. */
+/** An experiment as one step of a lecture. The presenter can move the sliders, which does not change the lecture. */
 export function ExperimentSlide({ source, onWatch }: FeatureSlotProps['experimentView']) {
   const { definition, error } = useExperimentFromSource(source)
   const presenting = useUiState(isPresenting)
-  const [showsForm, setShowsForm] = useState(false)
+  const [showsControls, setShowsControls] = useState(false)
   return (
     <div className="experiments experiment-slide" data-presenting={presenting || undefined}>
       {error !== null && (
@@ -29,12 +29,16 @@ export function ExperimentSlide({ source, onWatch }: FeatureSlotProps['experimen
       {definition !== null && (
         <>
           <div className="experiment-panes">
-            {showsForm && <ExperimentForm definition={definition} />}
             <ResultsView definition={definition} onWatch={onWatch} />
+            {showsControls && <ExperimentControls definition={definition} />}
           </div>
           <section className="experiment-presenter" aria-label={t('Experiment')}>
-            {!showsForm && <RunCount total={definition.runs * definition.vary.length} />}
-            <Button variant="quiet" aria-pressed={showsForm} onClick={() => setShowsForm(!showsForm)}>
+            {!showsControls && <RunCount total={definition.runs * definition.vary.length} />}
+            <Button
+              variant="quiet"
+              aria-pressed={showsControls}
+              onClick={() => setShowsControls(!showsControls)}
+            >
               <SlidersHorizontal aria-hidden="true" /> {t('Setup')}
             </Button>
           </section>

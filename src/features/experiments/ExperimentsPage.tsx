@@ -1,5 +1,5 @@
 import { Download, Link, Presentation, SlidersHorizontal, X } from 'lucide-react'
-import { useContext, useState } from 'react'
+import { useContext, useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
@@ -28,12 +28,13 @@ import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { PresentationBlackout } from '#ui/presentation/PresentationControls.tsx'
 import { useOpenInSimulator } from '#ui/tour/use-open-in-simulator.ts'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
-import { ExperimentForm } from './form/ExperimentForm.tsx'
+import { ExperimentControls } from './ExperimentControls.tsx'
+import { ExperimentList } from './ExperimentList.tsx'
 import { addExperimentToLecture, LectureMenuItems } from './LectureMenuItems.tsx'
 import { exportExperiment } from './results/export.tsx'
 import { ResultsView } from './results/ResultsView.tsx'
 import { encodeExperimentSource, useRoutedExperiment } from './state/persistence.ts'
-import { experimentStore, undoExperimentEdit, useExperimentState } from './state/store.ts'
+import { experimentStore, useExperimentState } from './state/store.ts'
 import './experiments.css'
 
 const EXPORT_FORMATS = ['svg', 'png', 'csv', 'file'] as const
@@ -45,11 +46,6 @@ const BINDINGS: readonly ViewCommandHandler[] = [
     id: `experiment.${format}` as const,
     run: () => void exportExperiment(format),
   })),
-  {
-    id: 'page.undo',
-    enabled: () => experimentStore.getState().undoStack.length > 0,
-    run: undoExperimentEdit,
-  },
   { id: 'page.cancel', enabled: () => isPresenting(), run: stopPresenting },
   { id: 'presentation.blank', enabled: () => isPresenting(), run: toggleBlankScreen },
 ]
@@ -60,7 +56,7 @@ export function ExperimentsPage({ route }: { route: RouteOfKind<'experiments'> }
   const definition = useExperimentState((state) => state.definition)
   const presenting = useUiState(isPresenting)
   const isBlank = useUiState(isScreenBlank)
-  const [presentsForm, setPresentsForm] = useState(false)
+  const [presentsControls, setPresentsControls] = useState(false)
   const openFile = useContext(FileOpenerContext)
   const openInSimulator = useOpenInSimulator()
   const watch = (scenario: Scenario) => {
@@ -68,6 +64,13 @@ export function ExperimentsPage({ route }: { route: RouteOfKind<'experiments'> }
     // The tour's first step says what is measured, and Next plays the run.
     pausePlayback(run)
   }
+  const panes = useRef<HTMLDivElement>(null)
+  // The sliders keep the series, so they change only with the experiment.
+  const series = definition?.vary
+  useEffect(() => {
+    // On a small screen, the list from which it was chosen is below the results.
+    if (series !== undefined && panes.current !== null) panes.current.scrollTop = 0
+  }, [series])
   useRoutedExperiment(route)
   useKeyboardCommands({ only: ['presentation.toggle', 'dialog.qrCode'], bindings: BINDINGS })
   useFocusRecovery()
@@ -76,14 +79,19 @@ export function ExperimentsPage({ route }: { route: RouteOfKind<'experiments'> }
     <div className="experiments" data-presenting={presenting || undefined}>
       {presenting ? <ToastRegion /> : <ExperimentsHeader />}
       {definition !== null && (
-        <div className="experiment-panes">
-          {(!presenting || presentsForm) && <ExperimentForm definition={definition} />}
+        <div className="experiment-panes" ref={panes}>
           <ResultsView definition={definition} onWatch={watch} />
+          {(!presenting || presentsControls) && <ExperimentControls definition={definition} />}
+          {!presenting && <ExperimentList definition={definition} />}
         </div>
       )}
       {presenting && (
         <footer className="experiment-presenter">
-          <Button variant="quiet" aria-pressed={presentsForm} onClick={() => setPresentsForm(!presentsForm)}>
+          <Button
+            variant="quiet"
+            aria-pressed={presentsControls}
+            onClick={() => setPresentsControls(!presentsControls)}
+          >
             <SlidersHorizontal aria-hidden="true" /> {t('Setup')}
           </Button>
           <CommandButton command="presentation.toggle" variant="quiet" label={t('Leave present mode')}>

@@ -1,49 +1,48 @@
 import { csvParse } from 'd3'
 import { expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { micros, millis } from '#core/base/ids.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 import { BUILT_IN_EXPERIMENTS, DEFAULT_EXPERIMENT, figure16Variation } from './model/built-in.ts'
 import { resolveExperiment } from './model/definition.ts'
 import { measureSeries } from './model/experiment.ts'
-import { parseExperimentFile, serializeExperiment } from './model/experiment-file.ts'
 import { METRICS, type MetricId } from './model/metrics.ts'
 import { buildRunTour } from './model/run-tour.ts'
 import { layOutPlot } from './plot/plot-layout.ts'
 import { formatResultsAsCsv, formatStatistic, toPlotData } from './results/statistics.ts'
-import { createExperiment, withMetric, withParameter } from './state/edits.ts'
-import { findParameter, listSeriesNames, PARAMETERS } from './state/parameters.ts'
+import { findParameter, listSeriesNames } from './state/parameters.ts'
 import type { ExperimentResults } from './state/store.ts'
 
-test('every parameter suggests series that can run, survive a file and lead back to it', () => {
-  for (const parameter of PARAMETERS) {
-    const definition = withParameter(DEFAULT_EXPERIMENT, parameter)
-    expect(resolveExperiment(definition).series.length, parameter.name).toBeGreaterThan(1)
-    expect(findParameter(parseExperimentFile(serializeExperiment(definition)))?.name).toBe(parameter.name)
-  }
+test.for([
+  [figure16Variation(12, 24), 'Election timeout', '12–24 ms'],
+  [{ label: '5-10', settings: { latencyMax: millis(10) } }, 'One-way latency', '5–10 ms'],
+  [{ label: 'fast', settings: { heartbeatInterval: millis(10) } }, 'Heartbeat interval', 'fast'],
+  [{ label: '7', servers: 7 }, 'Number of servers', '7 servers'],
+  [{ label: '7', servers: 7, settings: { preVote: true } }, undefined, '7'],
+] as const)('the series %j varies %s and is named %s', ([variation, parameter, name]) => {
+  expect(findParameter({ vary: [variation] })?.name).toBe(parameter)
+  expect(listSeriesNames({ vary: [variation] })).toEqual([name])
 })
 
-test('every library scenario can be measured with every metric, and its runs open as valid scenarios', () => {
+test('every library scenario can be measured, and its runs open as valid scenarios', () => {
   const metrics = Object.keys(METRICS) as MetricId[]
   for (const [i, { id, scenario }] of SCENARIO_LIBRARY.entries()) {
-    const experiments = metrics.map((metric) =>
-      resolveExperiment(withMetric(createExperiment(scenario), metric)),
-    )
     // Simulating one metric per scenario keeps the test quick.
-    const experiment = { ...(experiments[i % metrics.length] as (typeof experiments)[number]), runs: 2 }
-    for (const series of experiment.series.slice(0, 1))
+    const metric = metrics[i % metrics.length] as MetricId
+    const experiment = resolveExperiment({
+      ...DEFAULT_EXPERIMENT,
+      scenario,
+      metric,
+      runs: 2,
+      limit: micros((scenario.script.at(-1)?.at ?? 0) + millis(2000)),
+      vary: [{ label: 'a', settings: METRICS[metric].needsCommands ? { clientRate: 20 } : {} }],
+    })
+    for (const series of experiment.series)
       for (const [run, measurement] of measureSeries(experiment, series).entries())
         expect(validateScenario(buildRunTour(experiment, series, run, measurement)), id).toMatchObject({
           ok: true,
         })
   }
-})
-
-test('a typed range of timeouts gives the series of Figure 16', () => {
-  const parse = (text: string) =>
-    findParameter(DEFAULT_EXPERIMENT)?.parse?.(text, DEFAULT_EXPERIMENT.scenario)
-  expect(['12-24', ' 12 – 24 ms'].map(parse)).toEqual([figure16Variation(12, 24), figure16Variation(12, 24)])
-  expect(['', '24-12', '1-2-3', '-5', 'abc', '1-999999'].map(parse)).toEqual(Array(6).fill(null))
-  expect(listSeriesNames({ vary: [figure16Variation(12, 24)] })).toEqual(['12–24 ms'])
 })
 
 test('every built-in experiment has its own title, by which an unedited one is recognized', () => {

@@ -1,25 +1,10 @@
 import { lazy } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import { canEditRun } from '#services/actions/edit.ts'
-import { navigate } from '#services/routing/navigation.ts'
-import { experimentUrlFragment, OPEN_SCENARIO_SOURCE } from '#services/routing/routes.ts'
-import { closeDialog } from '#services/ui-state/ui-store.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { tryLeaveComparison } from '#ui/workspace/leave-comparison.ts'
 
-/** Registers the commands of experiments. The page supplies the handlers of most, and is loaded on demand. */
+/** Registers the commands of experiments. The page supplies their handlers, and is loaded on demand. */
 export const experimentsFeatureModule: FeatureModule = {
   commands: [
-    {
-      id: 'experiment.new',
-      label: t('Run an experiment on this scenario'),
-      keywords: [t('many seeds'), t('measure'), t('plot')],
-      enabled: canEditRun,
-      run() {
-        closeDialog()
-        if (tryLeaveComparison()) navigate(experimentUrlFragment(OPEN_SCENARIO_SOURCE))
-      },
-    },
     { id: 'experiment.share', label: t('Copy a link to the experiment'), keywords: [t('share')] },
     { id: 'experiment.svg', label: t('Export the plot as SVG') },
     { id: 'experiment.png', label: t('Export the plot as PNG') },

@@ -4,7 +4,7 @@ import type { LessonMistake } from '#content/lessons/markdown/lesson-file.ts'
 import { t } from '#core/i18n/translate.ts'
 import { findLesson, resolveLessonStep } from '#services/lessons/lesson-parts.ts'
 import { findLibraryEntry } from '#services/persistence/library.ts'
-import { getScenarioLink, OPEN_SCENARIO_SOURCE, parseRoute } from '#services/routing/routes.ts'
+import { getScenarioLink, parseRoute } from '#services/routing/routes.ts'
 import { describeMissingStep } from '#services/sharing/link-notices.ts'
 
 /** The address of a link to a page of Whitewater. The first alternative skips code, which is shown as it is. */
@@ -43,7 +43,7 @@ function findLinkNotice(address: string): string | null {
     return steps === undefined ? null : describeMissingStep(source.stepNumber, steps.length)
   }
   if (route.kind === 'talk') return findReadyLecture(route.source) === undefined ? null : ''
-  if (route.kind === 'experiments' && route.source !== null && route.source !== OPEN_SCENARIO_SOURCE)
+  if (route.kind === 'experiments' && route.source !== null)
     return isBuiltInExperimentId(route.source) ? '' : null
   return route.kind === 'unknown' ? null : ''
 }

@@ -1,4 +1,4 @@
-import { ChartLine, Columns2, Download, FolderOpen, MessageSquarePlus } from 'lucide-react'
+import { Columns2, Download, FolderOpen, MessageSquarePlus } from 'lucide-react'
 import { useId, useState } from 'react'
 import type { LibraryEntry } from '#content/library/library.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -182,12 +182,6 @@ function CurrentScenarioSection() {
         title={t('A tour pauses the scenario at each step and shows your explanation')}
       >
         <MessageSquarePlus aria-hidden="true" /> {t('Add a tour step here')}
-      </CommandButton>
-      <CommandButton
-        command="experiment.new"
-        title={t('Run this scenario with many seeds and plot the results')}
-      >
-        <ChartLine aria-hidden="true" /> {t('Run an experiment')}
       </CommandButton>
     </section>
   )

@@ -21,7 +21,7 @@ export type UiCommandId =
   | `pane.${PaneId | 'reset'}`
   | `tour.${'next' | 'back' | 'goToStep' | 'addStep'}`
   | 'whatIf.start'
-  | `experiment.${'new' | 'share' | 'svg' | 'png' | 'csv' | 'file' | 'lecture'}`
+  | `experiment.${'share' | 'svg' | 'png' | 'csv' | 'file' | 'lecture'}`
   | `debugger.${'algorithm' | 'variables'}`
   | `dialog.${NonNullable<DialogId>}`
   | `presentation.${'toggle' | 'next' | 'back' | 'goToStep' | 'blank'}`

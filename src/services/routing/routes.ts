@@ -261,9 +261,6 @@ export const PUZZLE_ROUTE_PREFIX = 'ask/'
 export const puzzleUrlFragment = (logs: string): string =>
   `${LOG_BOARD_URL_FRAGMENT}/${PUZZLE_ROUTE_PREFIX}${logs}`
 
-/** The route's source for a new experiment on the scenario that is open in the simulator. */
-export const OPEN_SCENARIO_SOURCE = 'new'
-
 /** Returns the URL fragment of an experiment, given its built-in ID or its encoding. */
 export const experimentUrlFragment = (source: string): string => `${EXPERIMENTS_URL_FRAGMENT}/${source}`
 

@@ -18,7 +18,7 @@ export const MAX_LIMIT_MS = 600_000
 /** The most simulated time, over all runs, that an experiment may need. */
 const MAX_TOTAL_SECONDS = 1_000_000
 
-/** An experiment as users edit, save and share it: one scenario, and how each series differs from it. */
+/** An experiment as users write, save and share it: one scenario, and how each series differs from it. */
 export interface ExperimentDefinition extends Omit<Experiment, 'series' | 'original'> {
   /** The heading of the results, in English if built in. If it is empty, one is derived from the metric. */
   readonly title: string
@@ -84,7 +84,7 @@ export function resolveExperiment(definition: ExperimentDefinition): Experiment 
 }
 
 /** Whether a client sends any command in the scenario. */
-export const sendsCommands = ({ settings, script }: Scenario): boolean =>
+const sendsCommands = ({ settings, script }: Scenario): boolean =>
   settings.clientRate > 0 ||
   script.some(
     ({ act }) => act.kind === 'Command' || (act.kind === 'Change' && (act.settings.clientRate ?? 0) > 0),

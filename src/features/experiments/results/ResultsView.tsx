@@ -1,15 +1,12 @@
 import { useCallback, useMemo, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { findLibraryEntry } from '#services/persistence/library.ts'
-import { Button } from '#ui/components/Button.tsx'
 import { formatInteger } from '#ui/components/format.ts'
 import type { ExperimentDefinition } from '../model/definition.ts'
 import { FIGURE_16_NOTES, isFigure16Setup } from '../model/figure-16.ts'
 import { METRIC_TEXT } from '../model/metric-text.ts'
 import { buildRunTour } from '../model/run-tour.ts'
 import { RunPlot } from '../plot/RunPlot.tsx'
-import { withScenario } from '../state/edits.ts'
 import { listSeriesNames } from '../state/parameters.ts'
 import { findUneditedBuiltIn } from '../state/persistence.ts'
 import { type ExperimentResults, setExperiment, useExperimentState } from '../state/store.ts'
@@ -45,7 +42,7 @@ export function ResultsView({ definition, onWatch }: Props) {
                 type="radio"
                 name="plot"
                 checked={definition.plot === plot}
-                onChange={() => setExperiment({ ...definition, plot }, 'plot')}
+                onChange={() => setExperiment({ ...definition, plot })}
               />
               <span>{label}</span>
             </label>
@@ -63,7 +60,6 @@ export function ResultsView({ definition, onWatch }: Props) {
           {error}
         </p>
       )}
-      {results !== null && !isOutdated && <NoFailureHint results={results} />}
       {results === null && !isStopped && (
         <p className="experiment-pending">{t('Starting the first runs…')}</p>
       )}
@@ -86,24 +82,6 @@ export function ResultsView({ definition, onWatch }: Props) {
 function describeMetric({ metric }: ExperimentDefinition): string {
   const { name, definition } = METRIC_TEXT[metric]
   return t('{metric}: {definition}', { metric: name, definition })
-}
-
-/** Explains a plot of zeros when the metric is about failover and the scenario has none, and offers one that does. */
-function NoFailureHint({ results: { definition, measurements } }: { results: ExperimentResults }) {
-  const crash = findLibraryEntry('leader-crash')
-  const needsFailure = definition.metric === 'time-without-leader' || definition.metric === 'elections'
-  const isAllZero = measurements.every((series) => series.every(({ value }) => value === 0))
-  if (!needsFailure || !isAllZero || crash === undefined) return null
-  return (
-    <p className="experiment-hint">
-      {t(
-        /* id: allRunsZero */ 'Every run so far has a value of zero. To compare recovery times, use a scenario in which the leader fails.',
-      )}
-      <Button onClick={() => setExperiment(withScenario(definition, crash.scenario))}>
-        {t('Use “{title}”', { title: crash.title })}
-      </Button>
-    </p>
-  )
 }
 
 function Results({

@@ -1,10 +1,11 @@
 // The open experiment and its results. They outlive the page, so that returning from a run shows them at once.
 
+import { dequal } from 'dequal'
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { type ExperimentDefinition, InvalidExperimentError, resolveExperiment } from '../model/definition.ts'
-import type { Experiment, ExperimentSeries } from '../model/experiment.ts'
+import type { Experiment } from '../model/experiment.ts'
 import type { Measurement } from '../model/metrics.ts'
 import { runExperiment } from '../runner/run-experiment.ts'
 
@@ -18,8 +19,6 @@ export interface ExperimentResults {
 interface ExperimentState {
   /** `null` until the first experiment is opened. */
   readonly definition: ExperimentDefinition | null
-  /** Earlier definitions, most recent last. */
-  readonly undoStack: readonly ExperimentDefinition[]
   /** The latest results. After an edit, they belong to an earlier definition until new ones arrive. */
   readonly results: ExperimentResults | null
   readonly status: 'running' | 'stopped' | 'done'
@@ -32,7 +31,6 @@ interface ExperimentState {
 /** The open experiment. Change it only through the functions of this module. */
 export const experimentStore = createStore<ExperimentState>()(() => ({
   definition: null,
-  undoStack: [],
   results: null,
   status: 'stopped',
   completed: 0,
@@ -43,35 +41,14 @@ export const experimentStore = createStore<ExperimentState>()(() => ({
 export const useExperimentState = <T>(selector: (state: ExperimentState) => T): T =>
   useStore(experimentStore, selector)
 
-const MAX_UNDO_STEPS = 50
 /** Partial results are shown when they have grown by this factor, since drawing them takes longer as they grow. */
 const REDRAW_GROWTH = 1.2
 
 let controller = new AbortController()
-let lastControl: string | undefined
 
-/**
- * Replaces the open experiment and runs it.
- * @param control Names a slider or field. Consecutive changes by the same one are undone together.
- */
-export function setExperiment(definition: ExperimentDefinition, control?: string): void {
-  const { definition: previous, undoStack } = experimentStore.getState()
-  const isNewStep = previous !== null && (control === undefined || control !== lastControl)
-  lastControl = control
-  experimentStore.setState({
-    definition,
-    undoStack: isNewStep ? [...undoStack, previous].slice(-MAX_UNDO_STEPS) : undoStack,
-  })
-  void startRuns()
-}
-
-/** Returns to the experiment from before the last change, if there is one. */
-export function undoExperimentEdit(): void {
-  const { undoStack } = experimentStore.getState()
-  const definition = undoStack.at(-1)
-  if (definition === undefined) return
-  lastControl = undefined
-  experimentStore.setState({ definition, undoStack: undoStack.slice(0, -1) })
+/** Replaces the open experiment and runs it. */
+export function setExperiment(definition: ExperimentDefinition): void {
+  experimentStore.setState({ definition })
   void startRuns()
 }
 
@@ -98,16 +75,10 @@ export async function startRuns(): Promise<void> {
   if (definition === null) return
   try {
     const experiment = resolveExperiment(definition)
-    const known = experiment.series.map((series) => findMeasurements(previous, experiment, series))
-    const reused = known.map((runs) => (runs.length === experiment.runs ? runs : undefined))
-    const earlier = known.filter((_, i) => reused[i] === undefined)
-    const missing = experiment.series.filter((_, i) => reused[i] === undefined)
+    const earlier = previous !== null && dequal(previous.experiment, experiment) ? previous.measurements : []
     let drawnRuns = 0
-    const report = (fresh: ExperimentResults['measurements']) => {
-      const measurements = experiment.series.map(
-        (series, i) => reused[i] ?? fresh[missing.indexOf(series)] ?? [],
-      )
-      const runs = fresh[0]?.length ?? experiment.runs
+    const report = (measurements: ExperimentResults['measurements']) => {
+      const runs = measurements[0]?.length ?? 0
       const isDone = runs === experiment.runs
       const completed = measurements.reduce((sum, { length }) => sum + length, 0)
       const shouldDraw = isDone || runs >= drawnRuns * REDRAW_GROWTH
@@ -123,11 +94,8 @@ export async function startRuns(): Promise<void> {
     // Whatever stops the runs, the results must then match the reported progress.
     signal.addEventListener('abort', () => latest && experimentStore.setState({ results: latest }))
     experimentStore.setState({ status: 'running', completed: 0, error: null })
-    report(
-      missing.length === 0
-        ? []
-        : await runExperiment({ ...experiment, series: missing }, { signal, onProgress: report, earlier }),
-    )
+    const isComplete = earlier[0]?.length === experiment.runs
+    report(isComplete ? earlier : await runExperiment(experiment, { signal, onProgress: report, earlier }))
   } catch (error) {
     if (signal.aborted) return
     const isInvalid = error instanceof InvalidExperimentError
@@ -138,21 +106,3 @@ export async function startRuns(): Promise<void> {
     })
   }
 }
-
-/** Returns the first measurements of a series, as many as earlier results hold and the experiment needs. */
-function findMeasurements(
-  results: ExperimentResults | null,
-  experiment: Experiment,
-  series: ExperimentSeries,
-): readonly Measurement[] {
-  if (results === null) return []
-  const key = seriesKey(experiment, series)
-  const index = results.experiment.series.findIndex((other) => seriesKey(results.experiment, other) === key)
-  return results.measurements[index]?.slice(0, experiment.runs) ?? []
-}
-
-/** Returns a string that is equal for series whose runs give equal measurements. */
-const seriesKey = (
-  { metric, limit, randomizeLastIntervention, original }: Experiment,
-  { scenario }: ExperimentSeries,
-) => JSON.stringify([metric, limit, randomizeLastIntervention, original, scenario])

@@ -1,0 +1,119 @@
+import { minIndex, range } from 'd3'
+import { micros, millis } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
+import { Button } from '#ui/components/Button.tsx'
+import type { ExperimentDefinition } from './model/definition.ts'
+import { METRICS } from './model/metrics.ts'
+import { withOriginalSettings, withSettings } from './state/edits.ts'
+import { listVariedKeys, startsWithSites } from './state/parameters.ts'
+import { setExperiment, startRuns, stopRuns, useExperimentState } from './state/store.ts'
+
+interface Props {
+  readonly definition: ExperimentDefinition
+}
+
+/** The sliders of the open experiment, and its progress. Every change runs it again. */
+export function ExperimentControls({ definition }: Props) {
+  return (
+    <section className="experiment-controls" aria-label={t('Setup')}>
+      <SettingSliders definition={definition} />
+      <Button
+        small
+        disabled={definition.originalSettings === undefined}
+        onClick={() => setExperiment(withOriginalSettings(definition))}
+      >
+        {t('Reset')}
+      </Button>
+      <Progress total={definition.runs * definition.vary.length} />
+    </section>
+  )
+}
+
+const LATENCY_STOPS = [0.2, 0.5, ...range(1, 10), 10, 12, 15, 20, 25, 30, 40, 50, 75, 100].map(millis)
+const LOSS_STOPS = range(0, 51).map((percent) => percent * 10_000)
+const CLIENT_RATE_STOPS = [0, 1, 2, 5, 10, 20, 30, 50, 75, 100, 150, 200]
+
+/** Sliders for the conditions that all series share. */
+function SettingSliders({ definition }: Props) {
+  const { latencyMin, latencyMax, loss, clientRate } = definition.scenario.settings
+  const varied = listVariedKeys(definition.vary)
+  const change = (settings: Partial<Settings>) => setExperiment(withSettings(definition, settings))
+  return (
+    <>
+      {!varied.has('latencyMin') && !varied.has('latencyMax') && !startsWithSites(definition.scenario) && (
+        <Slider
+          label={t('One-way latency')}
+          text={`${latencyMin / 1000}–${latencyMax / 1000} ms`}
+          stops={LATENCY_STOPS}
+          value={latencyMin}
+          onChange={(min) =>
+            change({ latencyMin: micros(min), latencyMax: micros(min + Math.abs(latencyMax - latencyMin)) })
+          }
+        />
+      )}
+      {!varied.has('loss') && (
+        <Slider
+          label={t('Message loss')}
+          text={`${loss / 10_000}%`}
+          stops={LOSS_STOPS}
+          value={loss}
+          onChange={(next) => change({ loss: next })}
+        />
+      )}
+      {!varied.has('clientRate') && (METRICS[definition.metric].needsCommands || clientRate > 0) && (
+        <Slider
+          label={t('Steady commands')}
+          text={t('{count} per second', { count: clientRate })}
+          stops={CLIENT_RATE_STOPS}
+          value={clientRate}
+          onChange={(next) => change({ clientRate: next })}
+        />
+      )}
+    </>
+  )
+}
+
+interface SliderProps {
+  readonly label: string
+  /** The current value with its unit. */
+  readonly text: string
+  /** The values that the slider snaps to, ascending. */
+  readonly stops: readonly number[]
+  readonly value: number
+  readonly onChange: (value: number) => void
+}
+
+function Slider({ label, text, stops, value, onChange }: SliderProps) {
+  return (
+    <label className="experiment-slider">
+      {label} <span aria-hidden="true">{text}</span>
+      <input
+        type="range"
+        min={0}
+        max={stops.length - 1}
+        value={minIndex(stops, (stop) => Math.abs(stop - value))}
+        aria-valuetext={text}
+        onChange={({ currentTarget }) => onChange(stops[currentTarget.valueAsNumber] ?? value)}
+      />
+    </label>
+  )
+}
+
+function Progress({ total }: { total: number }) {
+  const status = useExperimentState((state) => state.status)
+  const completed = useExperimentState((state) => state.completed)
+  return (
+    <div className="experiment-progress">
+      <progress aria-label={t('Progress')} value={completed} max={total} />
+      <span className="tabular" role="status" aria-live={status === 'running' ? 'off' : 'polite'}>
+        {t('{completed, number} of {total, number} runs', { completed, total })}
+      </span>
+      {status !== 'done' && (
+        <Button small onClick={status === 'running' ? stopRuns : () => void startRuns()}>
+          {status === 'running' ? t('Cancel') : t('Run again')}
+        </Button>
+      )}
+    </div>
+  )
+}
