@@ -60,7 +60,7 @@ export function VariablesTable() {
     ? t('? marks a value that the trace does not record.')
     : hasSlowDisk && t('* marks a value that is not yet on disk, so a crash would lose it.')
   return (
-    <StateTable label={t('Variables')} legend={legend}>
+    <StateTable legend={legend}>
       <colgroup />
       {groups.map(({ names }, i) => (
         <colgroup key={i} span={names.length} />

@@ -21,14 +21,14 @@ export function useTableSource(): TableSource | null {
 }
 
 interface StateTableProps {
-  readonly label: string
   /** The line under the table that explains its marks. */
   readonly legend: ReactNode
   readonly children: ReactNode
 }
 
 /** A table with a row per server. If it does not fit, it scrolls and can be focused to do so. */
-export function StateTable({ label, legend, children }: StateTableProps) {
+export function StateTable({ legend, children }: StateTableProps) {
+  const label = t('Variables')
   const viewport = useRef<HTMLElement>(null)
   const table = useRef<HTMLTableElement>(null)
   const [content, visible] = [useElementSize(table, {}), useElementSize(viewport, {})]
