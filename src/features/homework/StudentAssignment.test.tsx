@@ -74,12 +74,13 @@ test('a name that was used before is offered, and a similar one needs confirmati
   expect(completed()).toBe(1)
 })
 
-test('work that was saved without a list of names is offered too', async () => {
+test('only the names from this assignment are offered', async () => {
   localStorage.setItem(`whitewater.homework.${assignment.id}.${FIRST}.j. r. lópez`, '[1]')
-  localStorage.setItem(`whitewater.homework.other.${FIRST}.ada`, '[1]')
+  localStorage.setItem(`whitewater.homework.${assignment.id}.name.j. r. lópez`, '"J. R. López"')
+  localStorage.setItem('whitewater.homework.other.name.ada', '"Ada"')
   openInNewTab()
-  expect(screen.queryByRole('button', { name: /ada/ })).toBeNull()
-  await click(/j\. r\. lópez/)
+  expect(screen.queryByRole('button', { name: /Ada/ })).toBeNull()
+  await click(/J\. R\. López/)
   expect(completed()).toBe(1)
 })
 

@@ -4,9 +4,9 @@ import { userEvent } from '@testing-library/user-event'
 import type { ReactNode } from 'react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { downloadUnreadableRecords } from '#services/persistence/files.ts'
+import { decodeAssignmentLink, encodeAssignmentLink } from './data/assignment.ts'
+import { gradeFile } from './data/grading.ts'
 import { HomeworkRoute } from './HomeworkRoute.tsx'
-import { decodeAssignmentLink, encodeAssignmentLink } from './model/assignment.ts'
-import { gradeFile } from './model/grading.ts'
 import { loadDraft } from './storage.ts'
 
 vi.mock('#ui/course/CourseLayout.tsx', () => ({
