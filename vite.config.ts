@@ -1,6 +1,7 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
 import { compiledContentPlugin } from './src/cli/bundle.mjs'
+import { bindImportsPlugin } from './src/tooling/vite/bind-imports-plugin.ts'
 import { catalogPlugin } from './src/tooling/vite/catalog-plugin.ts'
 import { nameChunkFile, STARTUP_CHUNK_GROUPS } from './src/tooling/vite/chunks.ts'
 import { contentSecurityPolicyPlugin, linkPreviewPlugin } from './src/tooling/vite/html-plugins.ts'
@@ -13,8 +14,14 @@ import {
 } from './src/tooling/vite/script-plugins.ts'
 import { startupBudgetPlugin } from './src/tooling/vite/startup-budget-plugin.ts'
 
-const ISOLATED_LAYERS = '{engine/client,services,ui,features,app,tooling}'
-const testsIn = (folders: string) => [`src/${folders}/**/*.test.{ts,tsx}`]
+/** Tests of code without module-level state. They share their modules, which are then loaded and optimized only once. */
+const STATELESS_TESTS = [
+  '{core,analysis,content,cli,tooling}',
+  'engine/{worker,client/schedule}',
+  'features/*/{model,worker}',
+  'ui/close-up',
+  'ui/cluster/{caption,inspector,logs,playback,scene,selectors,stage/*,upcoming,variables}',
+].map((folders) => `src/${folders}/**/*.test.ts`)
 const testSize =
   (['full', 'long'] as const).find((size) => size === process.env['WHITEWATER_SIZE']) ?? 'quick'
 
@@ -22,6 +29,7 @@ export default defineConfig({
   base: './', // Relative URLs let the build work from any directory.
   plugins: [
     react({ jsxImportSource: '#jsx' }),
+    bindImportsPlugin(),
     markdownPlugin(),
     compiledContentPlugin(process.cwd()),
     catalogPlugin(),
@@ -60,6 +68,10 @@ export default defineConfig({
       testSize,
       fuzzSeed: Number(process.env['WHITEWATER_SEED'] ?? 1),
     },
+    tags: [
+      { name: 'sized', description: 'Runs in `npm test`, and with more or other inputs at the full size.' },
+      { name: 'slow', description: 'Left out of `npm test`. Runs at the full size.' },
+    ],
     // Generous, because speed is measured by the benchmarks.
     testTimeout: testSize === 'long' ? 3_600_000 : 120_000,
     expect: { poll: { timeout: 30_000 } },
@@ -68,16 +80,10 @@ export default defineConfig({
     // Simulations allocate many short-lived objects, so a larger young generation reduces GC time.
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
     projects: [
-      // These layers have module-level state and use module mocks, so their test files need isolation.
-      { extends: true, test: { name: 'page', include: testsIn(ISOLATED_LAYERS) } },
+      { extends: true, test: { name: 'stateless', include: STATELESS_TESTS, isolate: false } },
       {
         extends: true,
-        test: {
-          name: 'core',
-          include: testsIn('*'),
-          exclude: [`src/${ISOLATED_LAYERS}/**`],
-          isolate: false,
-        },
+        test: { name: 'isolated', include: ['src/**/*.test.{ts,tsx}'], exclude: STATELESS_TESTS },
       },
     ],
   },

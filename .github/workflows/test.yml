@@ -22,4 +22,4 @@ jobs:
       - run: npm test
       # The runner already has Chrome, Firefox and geckodriver.
       - run: sudo apt-get update && sudo apt-get install -y webkit2gtk-driver xvfb
-      - run: npm run test:all
+      - run: npm run test:rest

@@ -1,8 +1,8 @@
+// @module-tag slow
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { byTestSize } from '#core/base/testing/test-size.ts'
 import { runCli } from './testing/run-cli.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'whitewater-'))
@@ -34,12 +34,11 @@ test('an exception cannot forge another line', () => {
 })
 
 // This has to wait for the watchdog.
-if (byTestSize({ quick: false, full: true }))
-  test('a built-in function that never returns is stopped, and the next file is checked', () => {
-    const file = write('hangs.js', 'Array.prototype.includes.call({ length: 2 ** 53 - 1 }, 1)')
-    const { lines } = lab('--json', file, write('empty.js', ''))
-    expect(lines.map((line) => JSON.parse(line).finding)).toMatchObject([
-      { rule: 'tooSlow', line: 3 },
-      { rule: 'TimeoutRaisesTerm' },
-    ])
-  })
+test('a built-in function that never returns is stopped, and the next file is checked', () => {
+  const file = write('hangs.js', 'Array.prototype.includes.call({ length: 2 ** 53 - 1 }, 1)')
+  const { lines } = lab('--json', file, write('empty.js', ''))
+  expect(lines.map((line) => JSON.parse(line).finding)).toMatchObject([
+    { rule: 'tooSlow', line: 3 },
+    { rule: 'TimeoutRaisesTerm' },
+  ])
+})

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { INJECTABLE_RAFT_BUGS } from '#analysis/search/bugs.ts'
 import { describeOptionalFaults } from '#content/counterexample/optional-fault-text.ts'

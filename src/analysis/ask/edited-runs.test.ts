@@ -13,7 +13,7 @@ import { analyzeEntryLoss } from './loss.ts'
 
 const SEEDS = Array.from({ length: byTestSize({ quick: 5, full: 50 }) }, (_, i) => i + 1)
 
-it.for(SEEDS)('every question has an answer after random edits with seed %i', (seed) => {
+it.for(SEEDS)('every question has an answer after random edits with seed %i', { tags: 'sized' }, (seed) => {
   const { setup, world: end } = runRandomEdits(seed)
   const history = createSafetyCheckedHistory(setup)
   history.goTo({ kind: 'time', at: end.now, skip: null })

@@ -65,7 +65,9 @@ it.for<[SafetyPropertyId, Act[]]>([
   })
 })
 
-it('every violation of a Figure 3 property or of durability is blamed on an unsafe edit, and Why? leads to one', () => {
+it('every violation of a Figure 3 property or of durability is blamed on an unsafe edit, and Why? leads to one', {
+  tags: 'sized',
+}, () => {
   let blamed = 0
   for (let seed = 1; seed <= byTestSize({ quick: 15, full: 300 }); seed++) {
     const { setup, world } = runRandomEdits(seed)

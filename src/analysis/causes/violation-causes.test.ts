@@ -113,7 +113,7 @@ test('does not blame a stale read on an earlier duplicate of the write that it r
   expect(wrongReply?.violation).not.toHaveProperty('repeated')
 })
 
-test('in random runs, every violation of a guarantee has a cause', () => {
+test('in random runs, every violation of a guarantee has a cause', { tags: 'sized' }, () => {
   const numRuns = byTestSize({ quick: 15, full: 150 })
   const found = fc
     .sample(fc.oneof(unsafeFuzzPlans, brokenRuleFuzzPlans), { seed: 1, numRuns })

@@ -69,7 +69,7 @@ function answerByPaper({ kind, server, message }: Decision): readonly [answer: n
 describe('in random runs', () => {
   const decisions = listRandomDecisions(RUNS)
 
-  test('the right answer is the one that the paper gives', () => {
+  test('the right answer is the one that the paper gives', { tags: 'sized' }, () => {
     expect(decisions.find((decision) => decision.answer !== answerByPaper(decision)[0])).toBeUndefined()
     const listSituations = (kind: string) =>
       [...new Set(decisions.flatMap((one) => (one.kind === kind ? answerByPaper(one)[1] : [])))].sort()
@@ -82,12 +82,14 @@ describe('in random runs', () => {
     ])
   })
 
-  test('no broken rule is blamed', () => {
+  test('no broken rule is blamed', { tags: 'sized' }, () => {
     expect(decisions.find(isDecidedByBrokenRule)).toBeUndefined()
     expect(decisions.find((decision) => findMistake(decision, decision.answer) !== null)).toBeUndefined()
   })
 
-  test('a vote that is wrongly granted is traced to the rule that forbids it, and a wrong refusal to none', () => {
+  test('a vote that is wrongly granted is traced to the rule that forbids it, and a wrong refusal to none', {
+    tags: 'sized',
+  }, () => {
     const expected: Record<string, unknown[]> = {
       'old term': ['voteInOldTerm', null],
       voted: ['voteTwice', null],
@@ -105,7 +107,9 @@ const withOwnEntries = ({ log, ...server }: Server) => ({
   entries: log.buffer.slice(0, log.length - log.base),
 })
 
-test('a step stops where the server is as the decision found it, and finds the same decision from there', () => {
+test('a step stops where the server is as the decision found it, and finds the same decision from there', {
+  tags: 'sized',
+}, () => {
   let found = 0
   for (const plan of fc.sample(safeFuzzPlans, { seed: 2, numRuns: RUNS / 5 })) {
     const { setup, world: end } = runFuzzPlan(plan)

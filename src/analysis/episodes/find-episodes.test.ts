@@ -219,7 +219,9 @@ test.for([
   checkAgainstOracle(observe(setup, { events: world.events }))
 })
 
-test(`episodes agree with the servers' states in ${RANDOM_EVENTS} events of random runs`, () => {
+test(`episodes agree with the servers' states in ${RANDOM_EVENTS} events of random runs`, {
+  tags: 'sized',
+}, () => {
   const kinds = new Set<Episode['kind']>()
   for (let seed = (FUZZ_SEED - 1) * RANDOM_EVENTS + 1, events = 0; events < RANDOM_EVENTS; seed++) {
     for (const plan of fc.sample(safeFuzzPlans, { seed, numRuns: 1 })) {

@@ -131,7 +131,7 @@ test('occurrences before the step do not count', () => {
   expect(findGoalOutcome(buildCluster(), goal, { at: millis(0), skip: null }).kind).toBe('reached')
 })
 
-test('a run stops at its event limit', () => {
+test('a run stops at its event limit', { tags: 'slow' }, () => {
   const script = [scriptItemAtMs(900_000_000, isolateServer(3))]
   expect(findGoalOutcome(buildCluster({ script }), { leadersAtOnce: 2 }, STEP).kind).toBe('tooLong')
 })

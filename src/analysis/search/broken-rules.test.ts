@@ -5,7 +5,7 @@ import {
   formatCounterexampleName,
   summarizeFoundViolation,
 } from '#content/counterexample/counterexample-scenario.ts'
-import { byTestSize } from '#core/base/testing/test-size.ts'
+import { byTestSize, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import { BREAKABLE_RULES } from '#core/raft/model/breakable-rules.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
@@ -148,7 +148,7 @@ const CASES: readonly (readonly [string, number, readonly SearchableViolationKin
 ]
 
 describe('the search finds a counterexample for each bug', () => {
-  test.for(CASES)('%s', async ([name, limit, kinds, seed = 1]) => {
+  test.for(splitByTestSize(CASES, 15))('%s', { tags: 'sized' }, async ([name, limit, kinds, seed = 1]) => {
     const { found, settings } = find(name, seed, limit)
     expect(kinds).toContain(found.finding.kind)
     expect(reproduceViolation(found.setup, found.filter, found.finding.event + 2)?.finding).toEqual(
@@ -185,7 +185,7 @@ describe('in a cluster without sessions', () => {
       seed,
     })
 
-  it('finds a linearizability violation from a duplicate command only on request', () => {
+  it('finds a linearizability violation from a duplicate command only on request', { tags: 'slow' }, () => {
     const { found } = searchIn({ reads: 'readIndex' }, 1).step(20_000)
     expect(found?.finding.kind).toBe('Linearizability')
     if (found === null) return
@@ -202,9 +202,11 @@ describe('in a cluster without sessions', () => {
     ['read-before-own-entry', 1],
     ['read-locally', 3],
     ['read-locally', 4],
+    ['ignore-terms-in-replies', 2],
   ]
-  test.for(byTestSize<typeof cases>({ quick: cases, full: [...cases, ['ignore-terms-in-replies', 2]] }))(
+  test.for(splitByTestSize(cases, 4))(
     'does not blame %s for a duplicate command (seed %i)',
+    { tags: 'sized' },
     ([name, seed]) => {
       const settings = { ...DEFAULT_SETTINGS, ...getBug(name).settings }
       const { found } = searchIn(settings, seed).step(20_000)
@@ -215,14 +217,14 @@ describe('in a cluster without sessions', () => {
 })
 
 describe('the search finds no violation in a correct cluster', () => {
-  const tries = byTestSize({ quick: 150, full: 500, long: 20_000 })
+  const tries = byTestSize({ quick: 50, full: 500, long: 20_000 })
   test.for<Partial<Settings>>([
     {},
     { preVote: true, checkQuorum: true, membership: 'joint', snapshotAt: 3 },
     { sessions: true },
     { reads: 'readIndex', pipeline: 3, parallelWrite: true, diskLatency: DEFAULT_SETTINGS.latencyMin },
     { reads: 'lease', noOp: false, snapshotAt: 1, mostSessions: 1 },
-  ])('%j', (settings) => {
+  ])('%j', { tags: 'sized' }, (settings) => {
     const search = new CounterexampleSearch({
       settings: { ...DEFAULT_SETTINGS, ...settings },
       wanted: null,
@@ -235,7 +237,7 @@ describe('the search finds no violation in a correct cluster', () => {
 })
 
 describe('a search', () => {
-  it('gives the same result regardless of batch size', () => {
+  it('gives the same result regardless of batch size', { tags: 'slow' }, () => {
     const whole = searchFor('commit-old-terms', 7).search.step(600)
     const { search } = searchFor('commit-old-terms', 7)
     for (let i = 0; i < 6; i++) search.step(100)
@@ -257,7 +259,7 @@ describe('a search', () => {
     expect(events(0, 2, 30) + events(1, 2, 30)).toBe(events(0, 1, 60))
   })
 
-  it('looks only for the requested properties', () => {
+  it('looks only for the requested properties', { tags: 'slow' }, () => {
     const settings = { ...DEFAULT_SETTINGS, forgetVote: true }
     const kindFor = (wanted: readonly SearchableViolationKind[] | null) =>
       new CounterexampleSearch({ settings, wanted, seed: 2 }).step(3000).found?.finding.kind

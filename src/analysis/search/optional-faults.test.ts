@@ -32,7 +32,7 @@ test.for([[], ...OPTIONAL_FAULT_GROUPS.map((group) => [group])].map((groups) => 
 
 test.for([{}, { preVote: true, checkQuorum: true, reads: 'readIndex', membership: 'joint' } as const])(
   'correct Raft stays safe with sites, learners and slow disks: %j',
-  { timeout: 300_000 },
+  { tags: 'sized' },
   (changes) => {
     const scenarios = byTestSize({ quick: 60, full: 2000, long: 20_000 })
     const settings = { ...DEFAULT_SETTINGS, sessions: true, ...changes }

@@ -45,19 +45,25 @@ function prepareSearch(name: UnsafeVariantId) {
   return { settings: settingsWithBugs([bug]), extraFaults: bug.extraFaults, seed: 1 }
 }
 
-test.for(BLOCKING)('the search finds and shrinks a run that does not recover only because of %s', (name) => {
-  const options = prepareSearch(name)
-  const { found } = new RecoverySearch(options).step(1000)
-  if (found === null) throw new Error('nothing is found')
-  const maxRuns = byTestSize({ quick: 3, full: 300, long: 3000 })
-  const { setup, failure } = finishShrinking(shrinkRecoveryFailureStepwise(found, { ...options, maxRuns }))
-  expect(setup.script.length).toBeLessThanOrEqual(byTestSize({ quick: found.setup.script.length, full: 12 }))
-  const leavesMinorityDown = failure.leftDown.length > 0
-  expect(checkRecovery(setup, { leavesMinorityDown }).kind).toBe('stuck')
-  if (leavesMinorityDown) expect(checkRecovery(setup).kind).toBe('recovered')
-  const intact = { ...setup, settings: { ...setup.settings, ...NO_BROKEN_RULES } }
-  expect(checkRecovery(intact, { leavesMinorityDown }).kind).toBe('recovered')
-})
+test.for(BLOCKING)(
+  'the search finds and shrinks a run that does not recover only because of %s',
+  { tags: 'slow' },
+  (name) => {
+    const options = prepareSearch(name)
+    const { found } = new RecoverySearch(options).step(1000)
+    if (found === null) throw new Error('nothing is found')
+    const maxRuns = byTestSize({ quick: 3, full: 300, long: 3000 })
+    const { setup, failure } = finishShrinking(shrinkRecoveryFailureStepwise(found, { ...options, maxRuns }))
+    expect(setup.script.length).toBeLessThanOrEqual(
+      byTestSize({ quick: found.setup.script.length, full: 12 }),
+    )
+    const leavesMinorityDown = failure.leftDown.length > 0
+    expect(checkRecovery(setup, { leavesMinorityDown }).kind).toBe('stuck')
+    if (leavesMinorityDown) expect(checkRecovery(setup).kind).toBe('recovered')
+    const intact = { ...setup, settings: { ...setup.settings, ...NO_BROKEN_RULES } }
+    expect(checkRecovery(intact, { leavesMinorityDown }).kind).toBe('recovered')
+  },
+)
 
 test('every mistake that harms only progress is known either to block it or to delay it', () => {
   const names = INJECTABLE_RAFT_BUGS.filter(({ harm }) => harm === 'progress').map(({ name }) => name)

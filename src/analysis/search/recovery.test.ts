@@ -204,7 +204,7 @@ describe('RecoverySearch', () => {
       latencyMin: micros(500),
       latencyMax: millis(1),
     },
-  ])('raises no false alarm on correct Raft with %j', { timeout: 300_000 }, (changes) => {
+  ])('raises no false alarm on correct Raft with %j', { tags: 'sized' }, (changes) => {
     const settings = { ...DEFAULT_SETTINGS, ...changes }
     const search = new RecoverySearch({ settings, seed: 1, optionalFaults: ['sites', 'learners', 'disks'] })
     expect(search.step(scenarios)).toMatchObject({ scenarios, found: null })

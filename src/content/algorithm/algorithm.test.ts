@@ -250,7 +250,9 @@ function findFalseClaims(step: ObservedStep): string[] {
   return found
 }
 
-test('in random runs and demonstrations, every rule is reached and agrees with the state before and after', () => {
+test('in random runs and demonstrations, every rule is reached and agrees with the state before and after', {
+  tags: 'slow',
+}, () => {
   const reached = { effect: new Set<RuleId>(), broken: new Set<RuleId>(), none: new Set<RuleId>() }
   const failures = new Map<string, string>()
   for (const run of [...RANDOM_RUNS, ...SCRIPTED_RUNS])

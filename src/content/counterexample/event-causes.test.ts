@@ -169,7 +169,9 @@ test.for<[string, SimulationConfig, (fact: Fact) => boolean, number]>([
   expect(findCauses(setup, matches, nth)).toMatchSnapshot()
 })
 
-test('in random runs, every election timeout has a cause, and each cause agrees with the state', () => {
+test('in random runs, every election timeout has a cause, and each cause agrees with the state', {
+  tags: 'slow',
+}, () => {
   const seen = new Set<string>()
   for (const plan of fc.sample(safeFuzzPlans, { seed: 27, numRuns: byTestSize({ quick: 25, full: 60 }) })) {
     const history = simulate(runFuzzPlan(plan).setup)

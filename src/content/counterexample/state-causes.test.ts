@@ -207,7 +207,9 @@ test('does not blame one follower’s crash for what happens at another', () => 
   expect(interventionTimes(chain)).toEqual([1])
 })
 
-test('in random runs, each state is traced to an earlier intervention of the right kind', () => {
+test('in random runs, each state is traced to an earlier intervention of the right kind', {
+  tags: 'sized',
+}, () => {
   const ORIGINS: Readonly<Record<string, RegExp>> = {
     Down: /^Crash/,
     Paused: /^Pause$/,

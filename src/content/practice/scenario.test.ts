@@ -90,7 +90,9 @@ test('the leader reaches the matchIndex values shown and the commitIndex of the 
   }
 })
 
-test('a misjudged server is the one that runs for election, and gets the result that the text states', () => {
+test('a misjudged server is the one that runs for election, and gets the result that the text states', {
+  tags: 'slow',
+}, () => {
   for (const question of questionsOf('winners')) {
     const { cluster, solution } = question
     for (const id of listServerIds(cluster)) {

@@ -43,7 +43,9 @@ const plans = fc.record({
   clientPatience: fc.constantFrom(millis(100), millis(10_000)),
 })
 
-test('with crashes, pauses and duplicated messages, a lost write never takes effect, and an unanswered one may', () => {
+test('with crashes, pauses and duplicated messages, a lost write never takes effect, and an unanswered one may', {
+  tags: 'sized',
+}, () => {
   const seen = { lost: 0, appliedWithoutReply: 0 }
   for (const plan of fc.sample(plans, { seed: FUZZ_SEED, numRuns: byTestSize({ quick: 25, full: 600 }) })) {
     const { seed, steps, ...settings } = plan

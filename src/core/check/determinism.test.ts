@@ -40,7 +40,7 @@ describe('a simulation', () => {
     expect(hashDeterminismCorpus()).toEqual(EXPECTED_CORPUS_STATE_HASHES)
   })
 
-  it.each(corpus)('is deterministic: %s', (name, setup) => {
+  it.each(corpus)('is deterministic: %s', { tags: 'sized' }, (name, setup) => {
     const first = straightHashes(setup)
     expect(first.size).toBe(END / HASH_INTERVAL)
     expect(hashesAlong(new World(setup))).toEqual(first)
@@ -52,7 +52,7 @@ describe('a simulation', () => {
     expect(computeStateHashesDuringRun(copy)).toEqual(EXPECTED_CORPUS_STATE_HASHES[name])
   })
 
-  it.each(corpus)('has the same history from every keyframe: %s', (_, setup) => {
+  it.each(corpus)('has the same history from every keyframe: %s', { tags: 'sized' }, (_, setup) => {
     const straight = straightHashes(setup)
     const world = new World(setup)
     const keyframes = [world.snapshot()]
@@ -67,7 +67,7 @@ describe('a simulation', () => {
     }
   })
 
-  it.each(corpus)('satisfies all safety properties: %s', (_, setup) => {
+  it.each(corpus)('satisfies all safety properties: %s', { tags: 'sized' }, (_, setup) => {
     const world = new World(setup)
     const checker = new SafetyChecker(world)
     expect(checker.initialViolation).toBeNull()

@@ -14,7 +14,7 @@ const PLANS = { seed: FUZZ_SEED, numRuns: RUNS, endOnFailure: true }
 /** Far more events than any microsecond of these runs needs. */
 const MAX_SIMULTANEOUS_EVENTS = 300
 
-test('the edits that count as tolerated never lead to a violation', () => {
+test('the edits that count as tolerated never lead to a violation', { tags: 'sized' }, () => {
   let edits = 0
   fc.assert(
     fc.property(editFuzzPlans, (plan) => {
@@ -28,7 +28,9 @@ test('the edits that count as tolerated never lead to a violation', () => {
   expect(edits).toBeGreaterThan(RUNS)
 })
 
-test('after any edits, time goes on, no assertion fails, and a snapshot replays the same', () => {
+test('after any edits, time goes on, no assertion fails, and a snapshot replays the same', {
+  tags: 'sized',
+}, () => {
   let unsafe = 0
   fc.assert(
     fc.property(editFuzzPlans, (plan) => {

@@ -93,7 +93,9 @@ const setups: fc.Arbitrary<SimulationConfig> = fc.integer({ min: 3, max: 7 }).ch
 })
 
 describe('a stable leader is elected within the deadline', () => {
-  it('whenever a majority is connected, with PreVote and CheckQuorum (Thesis §6.2, §9.6)', () => {
+  it('whenever a majority is connected, with PreVote and CheckQuorum (Thesis §6.2, §9.6)', {
+    tags: 'sized',
+  }, () => {
     fc.assert(fc.property(setups, expectLeader), { numRuns: RUNS, seed: FUZZ_SEED })
   })
 

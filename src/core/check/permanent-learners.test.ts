@@ -161,7 +161,7 @@ it('a new server that never comes up costs the quorum as a voter, but not as a l
   expect(isAnswered(addLearner(4))).toBe(true)
 })
 
-it('in random runs, a learner neither campaigns nor counts toward a quorum', { timeout: 120_000 }, () => {
+it('in random runs, a learner neither campaigns nor counts toward a quorum', { tags: 'slow' }, () => {
   let checked = 0
   const ignore = () => undefined
   const trace = (world: World): SimulationObserver => ({

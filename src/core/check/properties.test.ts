@@ -219,7 +219,7 @@ function forAllPlans(plans: fc.Arbitrary<FuzzPlan>, runs: number, check: (plan: 
 }
 
 describe('under random interventions', () => {
-  it('the safety properties hold after every event', () => {
+  it('the safety properties hold after every event', { tags: 'sized' }, () => {
     let events = 0
     forAllPlans(safeFuzzPlans, RUNS, (plan) => {
       events += runFuzzPlan(plan).world.events
@@ -227,7 +227,7 @@ describe('under random interventions', () => {
     expect(events / RUNS).toBeGreaterThan(1000)
   })
 
-  it('a leader is elected and commits once the faults are repaired (§5.2)', () => {
+  it('a leader is elected and commits once the faults are repaired (§5.2)', { tags: 'sized' }, () => {
     let healed = 0
     const lacking: string[] = []
     forAllPlans(safeFuzzPlans, RUNS / 2.5, (plan) => {
@@ -243,6 +243,7 @@ describe('under random interventions', () => {
 
   it.each(LIVENESS_CONDITIONS.filter(({ withhold }) => withhold !== null))(
     'nothing is committed without $name',
+    { tags: 'sized' },
     (need) => {
       let checked = 0
       forAllPlans(safeFuzzPlans, RUNS / 50, (plan) => {
@@ -258,7 +259,7 @@ describe('under random interventions', () => {
     expect(need && plan && expectStalledWithout(need, plan)).toBe(true)
   })
 
-  it('the recorded script reproduces the run', () => {
+  it('the recorded script reproduces the run', { tags: 'sized' }, () => {
     forAllPlans(safeFuzzPlans, RUNS / 25, (plan) => {
       const { world, setup } = runFuzzPlan(plan)
       const again = new World(setup)
@@ -267,7 +268,7 @@ describe('under random interventions', () => {
     })
   })
 
-  it('unsafe settings cause reproducible violations and never crash the simulator', () => {
+  it('unsafe settings cause reproducible violations and never crash the simulator', { tags: 'slow' }, () => {
     const reached: string[] = []
     const ends = collectOutcomes(unsafeFuzzPlans, (world) => new UnsafeBehaviorObserver(world, reached))
     const summary = `${tally(reached)}; outcomes: ${tally(ends)}`
@@ -277,7 +278,7 @@ describe('under random interventions', () => {
       expect(ends, summary).toContain(end)
   })
 
-  it('broken rules cause reproducible violations and never crash the simulator', () => {
+  it('broken rules cause reproducible violations and never crash the simulator', { tags: 'slow' }, () => {
     const ends = collectOutcomes(fc.oneof(brokenRuleFuzzPlans, anyBrokenRuleFuzzPlans))
     const summary = `outcomes: ${tally(ends)}`
     for (const end of ['ElectionSafety', 'StateMachineSafety', 'LogMatching', 'LeaderCompleteness'])

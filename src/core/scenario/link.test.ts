@@ -196,7 +196,7 @@ const hashes = fc.option(fc.integer({ min: 0, max: 0xffff_ffff }))
 const sample = fc.sample(scenarios, { seed: 5, numRuns: 12 })
 
 describe('a link', () => {
-  it('round-trips any scenario', async () => {
+  it('round-trips any scenario', { tags: 'sized' }, async () => {
     await fc.assert(
       fc.asyncProperty(scenarios, hashes, async (scenario, stateHash) => {
         const opened = await decodeScenarioLink(await encodeScenarioLink(scenario, stateHash))
@@ -237,7 +237,7 @@ describe('a damaged link', () => {
     }
   })
 
-  it('is rejected if any single character is wrong', async () => {
+  it('is rejected if any single character is wrong', { tags: 'sized' }, async () => {
     let tried = 0
     const stride = byTestSize({ quick: 5, full: 1 })
     for (const { scenario } of SCENARIO_LIBRARY.filter((_, i) => i % stride === 0)) {
@@ -389,6 +389,7 @@ describe('a forged link with a valid checksum', () => {
 describe('link length in characters', () => {
   it.each(SCENARIO_LIBRARY.map(({ id, scenario }) => [id, scenario] as const))(
     '%s: at most 300 unless its script is long, and 800 with its tour',
+    { tags: 'slow' },
     async (_, scenario) => {
       const bare = await encodeScenarioLink({ ...scenario, stops: [] }, 0xdead_beef)
       expect(bare.length).toBeLessThanOrEqual(Math.max(300, 100 + 10 * scenario.script.length))
@@ -431,6 +432,7 @@ describe('link length in characters', () => {
 
   it.each(BREAKABLE_RULES)(
     'breaking the rule %s adds at most 6, or 8 with a two-byte number',
+    { tags: 'slow' },
     async (rule) => {
       const limit = BREAKABLE_RULE_TRAITS[rule].number < 128 ? 6 : 8
       for (const entry of SCENARIO_LIBRARY) {

@@ -42,7 +42,7 @@ function createTimeStarvedSession(scenario: Scenario) {
   return { mirror, session, frame }
 }
 
-test('a frame truncates the in-flight messages but counts them all', () => {
+test('a frame truncates the in-flight messages but counts them all', { tags: 'slow' }, () => {
   const { frame } = createTimeStarvedSession(storm)
   const all = new World(storm)
   for (let responses = 1; ; responses++) {
@@ -62,7 +62,7 @@ test('a frame truncates the in-flight messages but counts them all', () => {
   }
 })
 
-test('new and changed records arrive in bounded batches', () => {
+test('new and changed records arrive in bounded batches', { tags: 'slow' }, () => {
   const at = millis(100)
   const script = [{ at, skip: 0, act: { kind: 'Partition', groups: [[1, 2, 3, 4]] } }]
   const { frame, mirror } = createTimeStarvedSession({ ...storm, script } as unknown as Scenario)

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { describe, expect, test } from 'vitest'
 import { type Micros, millis, serverId } from '#core/base/ids.ts'
+import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
 import { SafetyChecker } from '#core/check/safety-checker.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -224,10 +225,17 @@ const ACTIONS: readonly ((ui: FakeUi, random: SeededTestRandom) => void)[] = [
 ]
 
 describe('random seeks and edits match a simulation from scratch', () => {
-  test.each(Array.from({ length: 60 }, (_, i) => i + 1))('seed %i', (seed) => runRandomActions(seed))
+  test.each(
+    splitByTestSize(
+      Array.from({ length: 60 }, (_, i) => i + 1),
+      10,
+    ),
+  )('seed %i', { tags: 'sized' }, (seed) => runRandomActions(seed))
   // A small budget forces the evictions of a long run.
-  test.each([61, 62, 63, 64, 65, 66, 67, 68])('seed %i, with a small memory budget', (seed) =>
-    runRandomActions(seed, { keyframes: 100_000, records: 200 }),
+  test.each(splitByTestSize([61, 62, 63, 64, 65, 66, 67, 68], 4))(
+    'seed %i, with a small memory budget',
+    { tags: 'sized' },
+    (seed) => runRandomActions(seed, { keyframes: 100_000, records: 200 }),
   )
 })
 

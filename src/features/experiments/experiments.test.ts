@@ -24,7 +24,7 @@ test.for([
   expect(listSeriesNames({ vary: [variation] })).toEqual([name])
 })
 
-test('every library scenario can be measured, and its runs open as valid scenarios', () => {
+test('every library scenario can be measured, and its runs open as valid scenarios', { tags: 'slow' }, () => {
   const metrics = Object.keys(METRICS) as MetricId[]
   for (const [i, { id, scenario }] of SCENARIO_LIBRARY.entries()) {
     // Simulating one metric per scenario keeps the test quick.

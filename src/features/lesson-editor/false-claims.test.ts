@@ -10,8 +10,10 @@ function listMistakes(text: string) {
   return parsed.ok ? listFalseClaims(parsed.lesson, parsed.sections) : [parsed]
 }
 
-test.for(COURSE_LESSONS)('a copy of $id is checked in full, and has no mistakes', (lesson) =>
-  expect(listMistakes(formatLessonCopy(lesson))).toEqual([]),
+test.for(COURSE_LESSONS)(
+  'a copy of $id is checked in full, and has no mistakes',
+  { tags: 'slow' },
+  (lesson) => expect(listMistakes(formatLessonCopy(lesson))).toEqual([]),
 )
 
 test.for([

@@ -18,7 +18,7 @@ function analyzeEncodedLogs(logs: string) {
   return { board, result: analyzeLogBoard(board), losses }
 }
 
-test("the puzzles match the generator's output and are sorted by difficulty", () => {
+test("the puzzles match the generator's output and are sorted by difficulty", { tags: 'slow' }, () => {
   expect(LOG_PUZZLES).toEqual(generateLogPuzzles())
   const points = LOG_PUZZLES.map((logs) => ratePuzzleDifficulty(analyzeEncodedLogs(logs).board)?.points ?? 0)
   expect(points).toEqual(points.toSorted((a, b) => a - b))

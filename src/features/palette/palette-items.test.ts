@@ -10,7 +10,7 @@ import { listPaletteItems, searchPaletteItems } from './palette-items.ts'
 const items = listPaletteItems(new Run(), COURSE_LESSONS)
 const findLabels = (query: string) => searchPaletteItems(items, query).map(({ label }) => label)
 
-test('every item has a unique name, which finds it first', () => {
+test('every item has a unique name, which finds it first', { tags: 'slow' }, () => {
   const names = items.map(({ category, label }) => `${category} ${label}`)
   expect(names).toEqual([...new Set(names)])
   for (const { label } of items) expect(findLabels(label)[0]?.toLowerCase()).toBe(label.toLowerCase())

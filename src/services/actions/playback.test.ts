@@ -189,7 +189,7 @@ describe('the shared position', () => {
   })
 })
 
-describe('a long seek', () => {
+describe('a long seek', { tags: 'slow' }, () => {
   test('is superseded by a new seek', async () => {
     const shown = run.open(far)
     await port.respond()

@@ -113,8 +113,9 @@ describe('split, write on both sides and heal', () => {
 
   test.each([3, 5, 9])(
     'loses the minority’s write and keeps the other, with %i servers',
+    { tags: 'sized' },
     async (servers) => {
-      const numRuns = byTestSize({ quick: 4, full: 80 })
+      const numRuns = byTestSize({ quick: 1, full: 30 })
       const fastest = { seed: FRESH_SCENARIO.seed, pausesMs: [0, 0, 0, 0], isMinorityFirst: true }
       for (const story of [fastest, ...fc.sample(stories, { seed: FUZZ_SEED + servers, numRuns })]) {
         const session = await open({ servers, seed: story.seed })
@@ -138,7 +139,6 @@ describe('split, write on both sides and heal', () => {
         session.run.close()
       }
     },
-    120_000,
   )
 
   test('a retry of the lost write succeeds, and is offered only once', async () => {

@@ -44,19 +44,26 @@ export const extractAllMessages = (): MessageUse[] =>
     ...extractImportedMarkdown(file, source),
   ])
 
-/** Returns the uses that have an ID. This is much faster than `extractAllMessages`. */
-export const extractMessagesWithIds = (): MessageUse[] =>
+/** Returns the uses that have this ID. This is much faster than `extractAllMessages`. */
+export const extractMessagesWithId = (id: string): MessageUse[] =>
   readSourceFiles()
-    .filter(({ source }) => ID_COMMENT.test(source) || source.includes('claim('))
+    .filter(
+      ({ source }) =>
+        source.includes(`id: ${id} `) || (source.includes('claim(') && source.includes(`'${id}'`)),
+    )
     .flatMap(({ file, source }) => extractMessages(file, source))
-    .filter(({ id }) => id !== null)
+    .filter((use) => use.id === id)
 
-const readSourceFiles = (): { file: string; source: string }[] =>
-  readdirSync('src', { recursive: true, encoding: 'utf8' })
+let sourceFiles: { file: string; source: string }[] | undefined
+
+function readSourceFiles() {
+  sourceFiles ??= readdirSync('src', { recursive: true, encoding: 'utf8' })
     .map((path) => path.replaceAll('\\', '/'))
     .filter((path) => /\.tsx?$/.test(path) && !NOT_SHIPPED.test(path))
     .sort()
     .map((file) => ({ file, source: readFileSync(`src/${file}`, 'utf8') }))
+  return sourceFiles
+}
 
 /** Returns the messages in the Markdown documents that a source file imports. */
 const extractImportedMarkdown = (importer: string, source: string): MessageUse[] =>

@@ -28,7 +28,9 @@ const files =
     : (parts.length > 0 ? parts : knownParts).flatMap(listLongTestFiles)
 // Without a file, Vitest would run every test.
 if (files.length === 0) throw new Error(`No test file has a ${size} size in: ${parts.join(', ')}`)
-const { status } = spawnSync(process.execPath, [VITEST, 'run', ...files], {
+// The other tests in these files are the same as in `npm test`.
+const filter = size === 'full' ? ['--tags-filter', 'sized or slow'] : []
+const { status } = spawnSync(process.execPath, [VITEST, 'run', ...files, ...filter], {
   env: { ...process.env, WHITEWATER_SIZE: size, WHITEWATER_SEED: values.seed },
   stdio: 'inherit',
 })

@@ -19,19 +19,26 @@ export const LONG_TEST_PARTS = {
   traces: 'src/features/trace/model/correct-runs.',
   mutants: 'src/features/trace/model/mutants.',
   snippets: 'src/features/trace/model/snippets.',
+  content: 'src/content/',
+  logs: 'src/ui/cluster/logs/',
   captions: 'src/ui/cluster/caption/',
   verdicts: 'src/ui/cluster/stage/',
 }
 
+/** What marks a file as having tests for a size: a tag (see vite.config.ts), or a `long` value for `byTestSize`. */
+const SIZE_MARKS = { full: /(tags: '|@module-tag )(sized|slow)\b/, long: /\bbyTestSize[(<].*\blong: /s }
+
 /**
- * Returns the test files that give `byTestSize` a value for `size`, relative to the project's root.
+ * Returns the test files that have something to run at `size`, relative to the project's root.
  * @param {'full' | 'long'} size
  */
 export function listTestFilesWithSize(size) {
-  const sizedCall = new RegExp(`\\bbyTestSize[(<][^]*\\b${size}: `)
   return readdirSync(new URL('src', ROOT), { recursive: true, encoding: 'utf8' })
     .map((path) => `src/${path.replaceAll('\\', '/')}`)
-    .filter((path) => /\.test\.tsx?$/.test(path) && sizedCall.test(readFileSync(new URL(path, ROOT), 'utf8')))
+    .filter(
+      (path) =>
+        /\.test\.tsx?$/.test(path) && SIZE_MARKS[size].test(readFileSync(new URL(path, ROOT), 'utf8')),
+    )
     .sort()
 }
 

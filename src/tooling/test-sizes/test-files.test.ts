@@ -9,7 +9,7 @@ test('every file with a long size is in exactly one part', () => {
   expect(PARTS.flatMap(listLongTestFiles).sort()).toEqual(listTestFilesWithSize('long'))
 })
 
-test('the tests get the size that the command asks for', () => {
+test('the tests get the size that the command asks for', { tags: 'sized' }, () => {
   expect(byTestSize({ quick: 'quick', full: 'full' })).toBe(process.env['WHITEWATER_SIZE'] ?? 'quick')
 })
 

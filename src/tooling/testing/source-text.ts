@@ -5,12 +5,12 @@
 import { type MessageFormatElement, parse, TYPE } from '@formatjs/icu-messageformat-parser'
 import { IntlMessageFormat } from 'intl-messageformat'
 import type { MessageValues } from '#core/i18n/translate.ts'
-import { extractMessagesWithIds, type MessageUse } from '../i18n/extract.ts'
+import { extractMessagesWithId, type MessageUse } from '../i18n/extract.ts'
 
 /** Values for some of a message's placeholders. A regular expression stands for any text that it matches. */
 export type PatternValues = Readonly<Record<string, MessageValues[string] | RegExp>>
 
-let uses: readonly MessageUse[] | undefined
+const usesById = new Map<string, readonly MessageUse[]>()
 
 /**
  * Returns the message with this ID as the reader sees it, without tags or `**`.
@@ -29,8 +29,9 @@ export const sourcePattern = (id: string, values: PatternValues = {}): RegExp =>
 
 /** Returns the message with this ID as it is written, which is also its key in a catalog. */
 export function sourceMessage(id: string): string {
-  uses ??= extractMessagesWithIds()
-  const [message, ...others] = new Set(uses.filter((use) => use.id === id).map((use) => use.message))
+  const uses = usesById.get(id) ?? extractMessagesWithId(id)
+  usesById.set(id, uses)
+  const [message, ...others] = new Set(uses.map((use) => use.message))
   if (message === undefined) throw new Error(`No message has the ID “${id}”.`)
   if (others.length > 0) throw new Error(`Several messages have the ID “${id}”. Give one its own ID comment.`)
   return message

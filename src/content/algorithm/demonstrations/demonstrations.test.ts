@@ -123,17 +123,12 @@ describe.for(UNSAFE_RAFT_VARIANTS)('the demonstration of $id', (variant) => {
   })
 })
 
-describe('in random runs', () => {
-  const numRuns = byTestSize({ quick: 2, full: 60 })
+describe('in random runs', { tags: 'slow' }, () => {
+  const numRuns = byTestSize({ quick: 6, long: 60 })
   const plansFor = (rule: BreakableRule) =>
     fc.sample(safeFuzzPlans, { numRuns, seed: 1000 * FUZZ_SEED + BREAKABLE_RULE_TRAITS[rule].number })
 
-  // Some rules take hundreds of plans to reach. At the quick size, their demonstrations show that they are reported.
-  const rulesToReach = byTestSize<readonly BreakableRule[]>({
-    quick: ['voteTwice', 'countMinority'],
-    full: BREAKABLE_RULES,
-  })
-  it.for(rulesToReach)('%s is reached', (rule) => {
+  it.for(BREAKABLE_RULES)('%s is reached', (rule) => {
     const seeds = Array.from({ length: MAX_PLANS_TO_REACH_RULE }, (_, i) => i + 1)
     const reaches = (seed: number) =>
       fc.sample(safeFuzzPlans, { numRuns: 1, seed }).some((plan) => isReported(plan, rule))

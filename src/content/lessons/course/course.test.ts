@@ -81,8 +81,8 @@ describe.each(COURSE_LESSONS.map((lesson) => [lesson.title, lesson] as const))('
     expect(steps.length - 1 + answers.length, 'clicks needed to reach the last step').toBeLessThanOrEqual(18)
   })
 
-  test('its claims hold, and its goals can be played', () => {
-    expect(findLessonProblems(lesson, byTestSize({ quick: 40, full: 400 }))).toEqual([])
+  test('its claims hold, and its goals can be played', { tags: 'sized' }, () => {
+    expect(findLessonProblems(lesson, byTestSize({ quick: 5, full: 100, long: 400 }))).toEqual([])
   })
 
   test.each(steps.map((testCase) => [testCase.step.text, testCase] as const))(

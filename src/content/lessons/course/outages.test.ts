@@ -38,10 +38,13 @@ describe.each(OUTAGES)('$id', (lesson) => {
   const { outage, remedied } = getOutageRuns(lesson)
   const hasSymptom = (scenario: Scenario) => (seed: number) => SYMPTOMS[id]?.(runToLastStep(scenario, seed))
 
-  test('occurs with other seeds', () => expect(SEEDS.filter(hasSymptom(outage))).toEqual(SEEDS))
+  test('occurs with other seeds', { tags: 'slow' }, () =>
+    expect(SEEDS.filter(hasSymptom(outage))).toEqual(SEEDS),
+  )
 
-  test('is prevented by its remedy with other seeds', () =>
-    expect(SEEDS.filter(hasSymptom(remedied))).toEqual([]))
+  test('is prevented by its remedy with other seeds', { tags: 'slow' }, () =>
+    expect(SEEDS.filter(hasSymptom(remedied))).toEqual([]),
+  )
 
   test('reaches every step without a violation that would stop the run', () => {
     for (const { scenario } of scenes) {

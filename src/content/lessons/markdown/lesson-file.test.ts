@@ -145,7 +145,7 @@ test.for([
   ['a huge file', `title: A\n---\n## A\n${'a\n\n'.repeat(30_000)}`],
 ])('rejects %s', ([, rest]) => expect(parseLessonFile(`---\n${rest}`).ok).toBe(false))
 
-test('a damaged lesson is read or rejected with one of its lines, and never throws', () => {
+test('a damaged lesson is read or rejected with one of its lines, and never throws', { tags: 'slow' }, () => {
   const files = COURSE_LESSONS.slice(1, 8).map(formatLessonCopy)
   const insertion = fc.constantFrom(
     '',

@@ -168,7 +168,9 @@ const randomRuns = (gap: number, valueAt: (step: number) => number) =>
 
 const numRuns = byTestSize({ quick: 15, full: 100, long: 1000 })
 
-test('with distinct values, the reads that are flagged are those that cannot be linearized', () => {
+test('with distinct values, the reads that are flagged are those that cannot be linearized', {
+  tags: 'sized',
+}, () => {
   const replies = fc
     .sample(
       randomRuns(90, (step) => step),
@@ -179,7 +181,9 @@ test('with distinct values, the reads that are flagged are those that cannot be 
   expect(replies.filter(({ stale }) => stale).length).toBeGreaterThan(numRuns / 5)
 })
 
-test('with repeated values and overlapping commands, no read that can be linearized is flagged', () => {
+test('with repeated values and overlapping commands, no read that can be linearized is flagged', {
+  tags: 'sized',
+}, () => {
   const replies = fc
     .sample(
       randomRuns(30, (step) => step % 3),

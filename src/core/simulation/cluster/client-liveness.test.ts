@@ -74,7 +74,7 @@ const outages = fc.integer({ min: 3, max: 9 }).chain((servers) =>
   }),
 )
 
-test('liveness: while a majority is connected, every request is answered', () => {
+test('liveness: while a majority is connected, every request is answered', { tags: 'sized' }, () => {
   fc.assert(
     fc.property(outages, ({ servers, seed, minority, faults, isOneWay, target, sentAt, kind, settings }) => {
       const majority = idsUpTo(servers).filter((id) => !minority.includes(id))

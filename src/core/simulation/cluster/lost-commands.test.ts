@@ -82,7 +82,9 @@ describe('a command that is sent once', () => {
   })
 })
 
-test('in random runs, exactly the appended commands that are never applied are reported lost', () => {
+test('in random runs, exactly the appended commands that are never applied are reported lost', {
+  tags: 'sized',
+}, () => {
   const step = fc.record({ n: fc.nat(9), server: fc.integer({ min: 1, max: 5 }) })
   const plans = fc.record({
     seed: fc.nat(),

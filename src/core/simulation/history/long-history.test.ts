@@ -1,4 +1,5 @@
 import { describe, expect, test, vi } from 'vitest'
+import { splitByTestSize } from '../../base/testing/test-size.ts'
 import { hashWorldState } from '../cluster/state-hash.ts'
 import type { ScriptItem } from '../model/script.ts'
 import {
@@ -75,8 +76,9 @@ describe('a long history', () => {
     expect(replayed.length).toBeLessThan(20)
   })
 
-  test.each([0, 1, 700, 4321, 4320, 11_999, 8000, 12_000])(
+  test.each(splitByTestSize([0, 1, 700, 4321, 4320, 11_999, 8000, 12_000], 4))(
     'matches a straight run after seeking to event %i',
+    { tags: 'sized' },
     (events) => {
       const history = long()
       history.seek(5000)
@@ -88,28 +90,33 @@ describe('a long history', () => {
     },
   )
 
-  test.each([300, 2500, 6000, 6100, 5000, 11_900])('records the window around event %i', (position) => {
-    const history = long()
-    history.seek(position)
-    expect(history.record(position)).toBe(true)
-    const { recording } = history
-    const isNear = ({ event }: { readonly event: number }) => event >= position - 20 && event < position + 30
-    expect(recording.messages.filter(isNear)).toEqual(
-      whole.recording.messages
-        .filter(isNear)
-        .map((message) => recording.messages.find(({ serial }) => serial === message.serial)),
-    )
-    expect(recording.facts.filter(isNear)).toEqual(whole.recording.facts.filter(isNear))
-    expect(recording.facts.filter(isNear).length).toBeGreaterThan(20)
-    // Each server's status is available, however long ago it last changed.
-    for (const server of [1, 2, 3]) {
-      const last = (source: typeof whole) =>
-        source.recording.statusChanges.findLast(
-          (change) => change.server === server && change.event < position,
-        )
-      expect({ ...last(history), at: 0, event: 0 }).toEqual({ ...last(whole), at: 0, event: 0 })
-    }
-  })
+  test.each(splitByTestSize([300, 2500, 6000, 6100, 5000, 11_900], 6))(
+    'records the window around event %i',
+    { tags: 'sized' },
+    (position) => {
+      const history = long()
+      history.seek(position)
+      expect(history.record(position)).toBe(true)
+      const { recording } = history
+      const isNear = ({ event }: { readonly event: number }) =>
+        event >= position - 20 && event < position + 30
+      expect(recording.messages.filter(isNear)).toEqual(
+        whole.recording.messages
+          .filter(isNear)
+          .map((message) => recording.messages.find(({ serial }) => serial === message.serial)),
+      )
+      expect(recording.facts.filter(isNear)).toEqual(whole.recording.facts.filter(isNear))
+      expect(recording.facts.filter(isNear).length).toBeGreaterThan(20)
+      // Each server's status is available, however long ago it last changed.
+      for (const server of [1, 2, 3]) {
+        const last = (source: typeof whole) =>
+          source.recording.statusChanges.findLast(
+            (change) => change.server === server && change.event < position,
+          )
+        expect({ ...last(history), at: 0, event: 0 }).toEqual({ ...last(whole), at: 0, event: 0 })
+      }
+    },
+  )
 
   test('has the same landmarks', () => {
     const history = long()
@@ -164,16 +171,20 @@ describe('a long history', () => {
     expect(events).toBe(0)
   })
 
-  test.each([100, 1500])('finishes recording in slices of %i events with a tiny keyframe budget', (turn) => {
-    const history = new SimulationHistory(setup, createChecker, { ...BUDGET, keyframes: 40_000 })
-    history.seek(EVENTS)
-    const executed = vi.spyOn(history.world, 'advance')
-    const isLate = () => executed.mock.calls.length % turn === 0
-    // Seek back to the displayed position between slices.
-    for (let i = 0; i < EVENTS / turn && !history.record(EVENTS, isLate); i++) history.seek(EVENTS)
-    expect(history.isRecordedAround(EVENTS)).toBe(true)
-    expect(executed.mock.calls.length).toBeLessThanOrEqual(EVENTS)
-  })
+  test.each([100, 1500])(
+    'finishes recording in slices of %i events with a tiny keyframe budget',
+    { tags: 'slow' },
+    (turn) => {
+      const history = new SimulationHistory(setup, createChecker, { ...BUDGET, keyframes: 40_000 })
+      history.seek(EVENTS)
+      const executed = vi.spyOn(history.world, 'advance')
+      const isLate = () => executed.mock.calls.length % turn === 0
+      // Seek back to the displayed position between slices.
+      for (let i = 0; i < EVENTS / turn && !history.record(EVENTS, isLate); i++) history.seek(EVENTS)
+      expect(history.isRecordedAround(EVENTS)).toBe(true)
+      expect(executed.mock.calls.length).toBeLessThanOrEqual(EVENTS)
+    },
+  )
 
   test('makes progress when a seek yields after every event', () => {
     const history = new SimulationHistory(setup, createChecker, BUDGET)

@@ -48,7 +48,7 @@ const isLoss = (fact: Fact): boolean =>
   ['EntriesErased', 'SteppedDown', 'ServerCrashed', 'CommandLost'].includes(fact.kind) ||
   (fact.kind === 'TermAdopted' && fact.role === 'leader')
 
-describe.for([...LIBRARY_RUNS, ...RANDOM_RUNS])('in $id', ({ scenario, until }) => {
+describe.for([...LIBRARY_RUNS, ...RANDOM_RUNS])('in $id', { tags: 'sized' }, ({ scenario, until }) => {
   test('key events stay two seconds, and every loss is seen happening', () => {
     const { schedule, records } = simulate(scenario, until)
     const starts = schedule.keyEventGroups.map(({ viewingMs }) => viewingMs)

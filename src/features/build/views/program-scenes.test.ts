@@ -37,15 +37,19 @@ class Raft extends Base {
 
 const SEEDS = Array.from({ length: byTestSize({ quick: 4, full: 10 }) }, (_, i) => i + 1)
 
-test.for(SEEDS)('the picture can draw states that Raft never reaches (seed %i)', async (seed) => {
-  const session = await ProgramWorkerSession.open(CHAOTIC_PROGRAM)
-  const { scenario } = LAB_STAGES[3 + (seed % 5)] ?? expect.unreachable()
-  const size = { width: 420, height: 400 }
-  for (const moment of playMoments({ ...scenario, seed }, { session, stepMs: 270, until: millis(800) })) {
-    expect(getProgramView(moment.frame)?.error).toBeNull()
-    expect(buildLogsScene(moment, { ...size, hasIndexMarkers: true }).rows).toHaveLength(scenario.servers)
-    expect(buildRingScene(moment, { ...size, minFontSize: 12, showsLogs: true }).servers).toHaveLength(
-      scenario.servers,
-    )
-  }
-})
+test.for(SEEDS)(
+  'the picture can draw states that Raft never reaches (seed %i)',
+  { tags: 'slow' },
+  async (seed) => {
+    const session = await ProgramWorkerSession.open(CHAOTIC_PROGRAM)
+    const { scenario } = LAB_STAGES[3 + (seed % 5)] ?? expect.unreachable()
+    const size = { width: 420, height: 400 }
+    for (const moment of playMoments({ ...scenario, seed }, { session, stepMs: 270, until: millis(800) })) {
+      expect(getProgramView(moment.frame)?.error).toBeNull()
+      expect(buildLogsScene(moment, { ...size, hasIndexMarkers: true }).rows).toHaveLength(scenario.servers)
+      expect(buildRingScene(moment, { ...size, minFontSize: 12, showsLogs: true }).servers).toHaveLength(
+        scenario.servers,
+      )
+    }
+  },
+)

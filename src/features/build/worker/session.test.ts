@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
+import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import type { Frame, Position } from '#engine/protocol/protocol.ts'
@@ -34,7 +35,9 @@ async function open(source: string, scenario: Scenario) {
 
 const shown = ({ servers, inFlightMessages, program }: Frame) => ({ servers, inFlightMessages, program })
 
-test('rewinding and editing give what a fresh run gives, even with state that cannot be copied', async () => {
+test('rewinding and editing give what a fresh run gives, even with state that cannot be copied', {
+  tags: 'slow',
+}, async () => {
   const source = `const next = (function* () { for (let sum = 0; ; ) yield (sum += Math.random()) })()
     ${SOLUTION_PROGRAM.replace('adoptTerm(term) {', 'adoptTerm(term) { this.hidden = next.next().value')}`
   const base = scenarioOf(8)
@@ -185,8 +188,9 @@ async function findCounterexamples(source: string) {
   return found as [LabCounterexample, LabCounterexample]
 }
 
-test.for(BUGGY_PROGRAMS)(
+test.for(splitByTestSize(BUGGY_PROGRAMS, 8))(
   'planted bug %$ opens as a short run that can be shared, and ends at the line',
+  { tags: 'sized' },
   async (source) => {
     const [original, { setup, events, finding, hint }] = await findCounterexamples(source)
     expect(events).toBeLessThanOrEqual(Math.min(original.events, 40))
@@ -211,6 +215,7 @@ test('a stall opens soon after it begins, in the state that its sentence describ
 
 test.for([SOLUTION_PROGRAM, writeProgramUpTo(8)])(
   '§5.4.2: playing on overwrites the entry that the Figure 8 bug has committed in program %$',
+  { tags: 'slow' },
   async (correct) => {
     const source = correct.replace(OWN_TERM_CHECK, '')
     const [, { setup, events }] = await findCounterexamples(source)

@@ -178,7 +178,7 @@ describe('CounterexampleSearcher', { timeout: 60_000 }, () => {
     expect(last('progress')?.scenarios).toBe(20)
   })
 
-  test('finds the same first violation with any number of workers', () => {
+  test('finds the same first violation with any number of workers', { tags: 'slow' }, () => {
     const [alone = 0] = firstViolationPerWorker(1, { forgetVote: true })
     expect(alone).toBeLessThan(5000)
     expect(Math.min(...firstViolationPerWorker(3, { forgetVote: true }))).toBe(alone)

@@ -47,6 +47,7 @@ test('every built-in series is a valid scenario', () => {
 
 test.for([1, 3, 5, 9])(
   'with an instant network, %i servers wait for the minimum of their timeouts',
+  { tags: 'slow' },
   (servers) => {
     const settings = { ...DEFAULT_SCENARIO.settings, latencyMin: micros(1), latencyMax: micros(1) }
     const series = [{ label: '', scenario: { ...DEFAULT_SCENARIO, servers, settings } }]

@@ -131,7 +131,7 @@ test('an interrupted experiment continues after the runs that every series alrea
   for (const [i, series] of results.entries()) expect(series[9]).toBe(expected[i]?.[9])
 })
 
-test('an experiment that would take hours is refused during its first run', { timeout: 60_000 }, async () => {
+test('an experiment that would take hours is refused during its first run', { tags: 'slow' }, async () => {
   const settings = { ...DEFAULT_SCENARIO.settings, heartbeatInterval: millis(1) }
   const series = [{ label: 'busy', scenario: { ...DEFAULT_SCENARIO, settings } }]
   setWorkerCount(1)

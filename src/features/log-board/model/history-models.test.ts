@@ -44,7 +44,7 @@ test.each(
   },
 )
 
-test('accepts every board that a random walk reaches', () => {
+test('accepts every board that a random walk reaches', { tags: 'slow' }, () => {
   const seeds = Array.from({ length: byTestSize({ quick: 300, long: 40_000 }) }, (_, i) => i + 1)
   expect(checkLogBoardAgainstRandomRuns(seeds)).toEqual([])
 })

@@ -138,7 +138,9 @@ test('the leader and the commit index narrow down what is committed', () => {
   expect(statuses('1 1 leader term 1; 1 1; 1')).toBe('yes yes')
 })
 
-test('in random runs, the true leader and commit index are accepted, and the simulator continues from them', () => {
+test('in random runs, the true leader and commit index are accepted, and the simulator continues from them', {
+  tags: 'sized',
+}, () => {
   let leaders = 0
   const runs = byTestSize({ quick: 100, full: 400 })
   for (let seed = 1; seed <= runs; seed++) {

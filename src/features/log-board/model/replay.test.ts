@@ -14,7 +14,7 @@ import {
   logBoardFromWorld,
 } from './testing/boards.ts'
 
-test('finds a history for every state that the simulator reaches', () => {
+test('finds a history for every state that the simulator reaches', { tags: 'slow' }, () => {
   const seen = new Set<string>()
   for (let seed = 1; seed <= 30; seed++) {
     const world = createFaultyWorld(seed)

@@ -106,7 +106,7 @@ describe('a hand-written trace', () => {
   })
 })
 
-describe('a run of an independent implementation', () => {
+describe('a run of an independent implementation', { tags: 'slow' }, () => {
   test.each(CORRECT_RUNS)('%s is clean', async (name) => {
     expect(await checkCase(`generated/${name}.ndjson.gz`)).toEqual([])
   })

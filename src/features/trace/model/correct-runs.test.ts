@@ -86,7 +86,7 @@ describe.each(Object.entries(PLANS))('no false positives for a correct cluster %
     expect(events / RUNS).toBeGreaterThan(50)
   })
 
-  test('in reformatted and incomplete traces', () => {
+  test('in reformatted and incomplete traces', { tags: 'slow' }, () => {
     let forms = 0
     const check = (plan: FuzzPlan) => {
       const lines = traceOf(plan, true)

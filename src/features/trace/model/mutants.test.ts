@@ -138,6 +138,7 @@ test.for(RAFT_MUTANTS)('the pattern of mutant $name occurs exactly once in $file
 
 test.for(['voteTwice', 'forgetVote', 'a vote compares only terms', 'a leader counts nextIndex'])(
   'the bug "%s" is reported where it first shows, in each of three runs',
+  { tags: 'slow' },
   async (name) => {
     const result = await BUGS.find((bug) => bug.name === name)?.measure(3)
     expect(result).toEqual({ name, shown: 3, named: 3, early: 0 })

@@ -308,6 +308,7 @@ async function outcomesWith(seed: number, ...changes: ScriptItem[]): Promise<str
 
 test.each(byTestSize({ quick: [1], full: [1, 2] }))(
   'one lost vote request changes only the timing (seed %i)',
+  { tags: 'sized' },
   async (seed) => {
     const shown: string[] = []
     for (const to of [2, 3, 4, 5])

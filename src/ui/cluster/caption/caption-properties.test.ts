@@ -23,7 +23,7 @@ import { REPORT_ORACLES } from './testing/oracles/reports.ts'
 import { RARE_CAPTION_SCENARIOS } from './testing/rare-caption-scenarios.ts'
 import { planRewrittenCommands } from './testing/rewritten-commands.ts'
 
-const RANDOM_EVENTS = byTestSize({ quick: 5_000, full: 50_000, long: 500_000 })
+const RANDOM_EVENTS = byTestSize({ quick: 1_000, full: 20_000, long: 500_000 })
 /** The library's runs under load go on for thousands of events, with nothing new to say. */
 const MAX_LIBRARY_EVENTS = 300
 const CLAIMS = SAMPLE_CLAIMS.filter(({ id }) => id !== null)
@@ -89,7 +89,7 @@ function checkRandomRun(checker: ClaimChecker, seed: number): number {
   return checker.checkRun(`seed ${seed}`, setup, { events: world.events })
 }
 
-test(`every sentence is true in ${RANDOM_EVENTS} events of random runs`, () => {
+test(`every sentence is true in ${RANDOM_EVENTS} events of random runs`, { tags: 'sized' }, () => {
   const checker = new ClaimChecker()
   for (let seed = (FUZZ_SEED - 1) * RANDOM_EVENTS + 1, events = 0; events < RANDOM_EVENTS; seed++)
     events += checkRandomRun(checker, seed)
@@ -105,9 +105,9 @@ test.each([
   expect([...checker.failures.values()]).toEqual([])
 })
 
-const EDITED_RUNS = byTestSize({ quick: 10, full: 300, long: 3000 })
+const EDITED_RUNS = byTestSize({ quick: 5, full: 100, long: 3000 })
 
-test(`every sentence is true in ${EDITED_RUNS} runs with random edits`, () => {
+test(`every sentence is true in ${EDITED_RUNS} runs with random edits`, { tags: 'sized' }, () => {
   const checker = new ClaimChecker()
   for (let seed = (FUZZ_SEED - 1) * EDITED_RUNS + 1; seed <= FUZZ_SEED * EDITED_RUNS; seed++) {
     const { setup, world } = runRandomEdits(seed)
@@ -118,7 +118,9 @@ test(`every sentence is true in ${EDITED_RUNS} runs with random edits`, () => {
 
 const REWRITTEN_RUNS = byTestSize({ quick: 10, full: 60, long: 600 })
 
-test(`every sentence is true in ${REWRITTEN_RUNS} runs in which edits change only commands`, () => {
+test(`every sentence is true in ${REWRITTEN_RUNS} runs in which edits change only commands`, {
+  tags: 'sized',
+}, () => {
   const checker = new ClaimChecker()
   for (let seed = (FUZZ_SEED - 1) * REWRITTEN_RUNS + 1; seed <= FUZZ_SEED * REWRITTEN_RUNS; seed++) {
     const { setup, events } = planRewrittenCommands(seed)

@@ -69,6 +69,7 @@ const SCENARIO_IDS = byTestSize({
 
 test.for(SCENARIO_IDS)(
   'in %s, a subject stays for two seconds, and scrubbing gives the same caption',
+  { tags: 'sized' },
   (id) => {
     const { playback, shown } = play(findScenario(id))
     const changes = shown.filter((caption, i) => caption.id !== shown[i - 1]?.id && caption.id !== undefined)

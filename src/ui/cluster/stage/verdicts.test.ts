@@ -93,7 +93,7 @@ test('scripted states reach every oracle, and each verdict is true', () => {
   ).toEqual([])
 })
 
-test(`verdicts agree with the oracle in ${RUNS * SAMPLES_PER_RUN} random states`, () => {
+test(`verdicts agree with the oracle in ${RUNS * SAMPLES_PER_RUN} random states`, { tags: 'sized' }, () => {
   const checker = new VerdictChecker()
   for (let seed = 1, samples = 0; samples < RUNS * SAMPLES_PER_RUN; seed++) samples += checkRun(seed, checker)
   expect(checker.failures).toEqual([])

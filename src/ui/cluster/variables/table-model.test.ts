@@ -63,7 +63,9 @@ function crashAll(hosts: readonly Host[]): Host[] {
   return copies
 }
 
-test('in random runs, the table marks exactly what each event changed, however the event is reached', () => {
+test('in random runs, the table marks exactly what each event changed, however the event is reached', {
+  tags: 'slow',
+}, () => {
   const seen = new Set<string>()
   const plans = [safeFuzzPlans, brokenRuleFuzzPlans].flatMap((all) =>
     fc.sample(all, { seed: 27, numRuns: byTestSize({ quick: 5, full: 20 }) }),

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { byTestSize } from '#core/base/testing/test-size.ts'
+import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import { PROBE } from '../sandbox/instrument.ts'
 import { checkLabProgram } from './check-program.ts'
 import { SOLUTION_PROGRAM as SOLUTION } from './programs.ts'
@@ -44,12 +44,9 @@ const LEGAL_CHOICES = [
   ],
 ] as const
 
-test.for(LEGAL_CHOICES.slice(0, byTestSize({ quick: 1, full: LEGAL_CHOICES.length })))(
-  '%s passes every stage',
-  async ([, write]) => {
-    expect(await check(write())).toEqual({ passed: true, stage: 8, finding: null })
-  },
-)
+test.for(LEGAL_CHOICES)('%s passes every stage', { tags: 'slow' }, async ([, write]) => {
+  expect(await check(write())).toEqual({ passed: true, stage: 8, finding: null })
+})
 
 test('five lines pass the first stage', async () => {
   const source = `class Raft extends Server {
@@ -60,8 +57,9 @@ test('five lines pass the first stage', async () => {
   expect(await check(source)).toMatchObject({ stage: 2, finding: { rule: 'TimeoutMakesCandidate', line: 2 } })
 })
 
-test.for([1, 2, 3, 4, 5, 6, 7])(
+test.for(splitByTestSize([1, 2, 3, 4, 5, 6, 7], 4))(
   'stage %i needs nothing from the next, which needs something new',
+  { tags: 'sized' },
   async (stage) => {
     expect(await check(writeProgramUpTo(stage))).toMatchObject({ passed: false, stage: stage + 1 })
   },
@@ -178,10 +176,14 @@ const BUGS = [
   ],
 ] as const
 
-test.for(BUGS)('stage %i finds %s when “%s” becomes “%s”', async ([stage, rule, from, to, culprit]) => {
-  const source = edit(from, to)
-  expect(await check(source)).toMatchObject({ stage, finding: { rule, line: lineOf(source, culprit) } })
-})
+test.for(splitByTestSize(BUGS, 10))(
+  'stage %i finds %s when “%s” becomes “%s”',
+  { tags: 'sized' },
+  async ([stage, rule, from, to, culprit]) => {
+    const source = edit(from, to)
+    expect(await check(source)).toMatchObject({ stage, finding: { rule, line: lineOf(source, culprit) } })
+  },
+)
 
 test('a stall names the handler that is misspelled', async () => {
   const source = SOLUTION.replaceAll('onHeartbeatTimeout', 'onHeartBeatTimeout')

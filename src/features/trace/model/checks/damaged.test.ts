@@ -52,7 +52,7 @@ const damage = fc.record({
   ),
 })
 
-test('parses and checks a corrupted trace without throwing', () => {
+test('parses and checks a corrupted trace without throwing', { tags: 'slow' }, () => {
   const whole = someTrace()
   const traces = [whole, toCourseLabFormat(whole)].map((lines) => lines.map((line) => JSON.stringify(line)))
   const check = (which: number, damages: readonly { line: number; place: number; by: string }[]) => {

@@ -30,20 +30,30 @@ function loadedRun(seed: number): NamedRun {
   return { name: `seed ${seed}`, scenario: { ...DEFAULT_SCENARIO, seed, servers, settings } }
 }
 
-const SEEDS = Array.from({ length: byTestSize({ quick: 4, full: 40 }) }, (_, i) => 100 * FUZZ_SEED + i)
+const SEEDS = Array.from(
+  { length: byTestSize({ quick: 1, full: 8, long: 40 }) },
+  (_, i) => 100 * FUZZ_SEED + i,
+)
 
-test.for(SEEDS.map(loadedRun))('load alone shows no repair and moves no row: $name', (run) => {
-  const playback = new HeadlessPlayback(run.scenario, PAGE_LOG_WINDOW)
-  const end = playback.frameAt({ kind: 'time', at: millis(4000), skip: null })
-  const duration = playback.schedule.viewingTimeOfEvent({ event: end.events - 1, at: end.lastEvent?.at ?? 0 })
-  const scenes = Array.from({ length: 60 }, (_, i) =>
-    buildRunScene(run, playback.momentAt((i * duration) / 60)),
-  )
-  expect(scenes.at(-1)?.rows[0]?.server.lastIndex).toBeGreaterThan(1)
-  expect(scenes.filter(({ followed }) => followed !== null).length).toBe(0)
-  const boxes = scenes.map(({ rows }) => rows.map(({ nameBox }) => nameBox))
-  expect(boxes).toEqual(boxes.map(() => boxes[0]))
-})
+test.for(SEEDS.map(loadedRun))(
+  'load alone shows no repair and moves no row: $name',
+  { tags: 'sized' },
+  (run) => {
+    const playback = new HeadlessPlayback(run.scenario, PAGE_LOG_WINDOW)
+    const end = playback.frameAt({ kind: 'time', at: millis(4000), skip: null })
+    const duration = playback.schedule.viewingTimeOfEvent({
+      event: end.events - 1,
+      at: end.lastEvent?.at ?? 0,
+    })
+    const scenes = Array.from({ length: 60 }, (_, i) =>
+      buildRunScene(run, playback.momentAt((i * duration) / 60)),
+    )
+    expect(scenes.at(-1)?.rows[0]?.server.lastIndex).toBeGreaterThan(1)
+    expect(scenes.filter(({ followed }) => followed !== null).length).toBe(0)
+    const boxes = scenes.map(({ rows }) => rows.map(({ nameBox }) => nameBox))
+    expect(boxes).toEqual(boxes.map(() => boxes[0]))
+  },
+)
 
 test.for(['long-absent', 'long-absent-snapshot'].map(libraryRun))(
   'a server that returns is followed for every batch that it missed: $name',

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test } from 'vitest'
 import { messages } from '#content/locales/zh-CN.po'
-import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { activateCatalog, SOURCE_CATALOG } from '#core/i18n/translate.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { type Box, boxesOverlap } from '../../scene/geometry.ts'
@@ -25,17 +25,17 @@ const PANES = {
   presentation: { width: 590, height: 520, minFontSize: 20 },
 }
 const LIBRARY_RUNS = byTestSize({ quick: TYPICAL_LIBRARY_IDS, full: ALL_LIBRARY_IDS }).map(libraryRun)
-const RANDOM_RUNS = Array.from({ length: byTestSize({ quick: 4, full: 60 }) }, (_, i) =>
+const RANDOM_RUNS = Array.from({ length: byTestSize({ quick: 4, full: 12, long: 60 }) }, (_, i) =>
   randomRun(2000 * FUZZ_SEED + i, 3 + 2 * (i % 4)),
 )
 
 afterEach(() => activateCatalog(SOURCE_CATALOG))
 
 describe('nothing is clipped, and what stands still does not overlap', () => {
-  test.for([...LIBRARY_RUNS, ...RANDOM_RUNS])('$name', (run) => {
+  test.for([...LIBRARY_RUNS, ...RANDOM_RUNS])('$name', { tags: 'sized' }, (run) => {
     const problems = new Set<string>()
     let count = 0
-    for (const moment of playRun(run, byTestSize({ quick: 1900, full: 700 }))) {
+    for (const moment of playRun(run, byTestSize({ quick: 3700, full: 1900, long: 700 }))) {
       activateCatalog(count++ % 2 === 0 ? SOURCE_CATALOG : { locale: 'zh-CN', messages })
       for (const [pane, options] of Object.entries(PANES)) {
         const scene = buildRunScene(run, moment, options)
@@ -136,20 +136,17 @@ function findCovered({ messages, rows, check, followed }: LogsScene): string[] {
 describe('between two frames, no entry jumps or vanishes', () => {
   /** In CSS pixels at 40 frames per second. It is less than a column, but allows for a quick scroll. */
   const MAX_STEP = 40
-  const ids = ['figure-7', 'figure-8', 'unwritten']
-  test.for(
-    byTestSize({
-      quick: ids,
-      full: [
-        ...ids,
-        'minority-leader',
-        'figure-8-overwritten',
-        'old-tail',
-        'long-absent',
-        'long-absent-snapshot',
-      ],
-    }).map(libraryRun),
-  )('$name', (run) => {
+  const ids = [
+    'unwritten',
+    'figure-7',
+    'figure-8',
+    'minority-leader',
+    'figure-8-overwritten',
+    'old-tail',
+    'long-absent',
+    'long-absent-snapshot',
+  ]
+  test.for(splitByTestSize(ids, ids.length).map(libraryRun))('$name', { tags: 'sized' }, (run) => {
     const problems: string[] = []
     let before: ReturnType<typeof locateEntries> = new Map()
     for (const moment of playRun(run, 25)) {

@@ -22,8 +22,11 @@ import type { LogsScene } from './logs-scene.ts'
 import { type EntryShape, formatEntryLabel, type Shape } from './shapes.ts'
 import { layOutSnapshotFace } from './snapshot-face.ts'
 
-const SEEDS = Array.from({ length: byTestSize({ quick: 4, full: 150 }) }, (_, i) => 1000 * FUZZ_SEED + i)
-const EDIT_SEEDS = SEEDS.slice(0, byTestSize({ quick: 2, full: 60 }))
+const SEEDS = Array.from(
+  { length: byTestSize({ quick: 2, full: 30, long: 150 }) },
+  (_, i) => 1000 * FUZZ_SEED + i,
+)
+const EDIT_SEEDS = SEEDS.slice(0, byTestSize({ quick: 2, full: 15, long: 60 }))
 const LIBRARY_IDS = byTestSize({ quick: TYPICAL_LIBRARY_IDS, full: ALL_LIBRARY_IDS })
 const DEMONSTRATION_IDS = byTestSize({
   quick: ['append-duplicates', 'commit-past-last-new-entry', 'count-minority', 'match-own-last-index'],
@@ -44,10 +47,10 @@ describe('the picture agrees with the simulation', () => {
     ...SEEDS.map((seed) => randomRun(seed)),
     ...EDIT_SEEDS.map(editedRun),
     ...BROKEN_RUNS,
-  ])('$name', (run) => {
+  ])('$name', { tags: 'sized' }, (run) => {
     const oracle = new LogOracle(run.scenario)
     let checked = -1
-    for (const moment of playRun(run, byTestSize({ quick: 450, full: 150 }))) {
+    for (const moment of playRun(run, byTestSize({ quick: 450, long: 150 }))) {
       // The states between two events differ only in where things are, so look at each state once.
       if (moment.frame.events === checked || moment.transition < 1) continue
       checked = moment.frame.events

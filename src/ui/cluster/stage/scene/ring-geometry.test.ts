@@ -70,7 +70,7 @@ function findDefects(scene: RingScene): string[] {
 }
 
 describe.for(['en', 'zh-CN'])('in %s', (locale) => {
-  test.for([3, 5, 9])('no label of %i servers overlaps or is cut off', (servers) => {
+  test.for([3, 5, 9])('no label of %i servers overlaps or is cut off', { tags: 'sized' }, (servers) => {
     const build = locale === 'en' ? buildRingScene : inChinese.buildRingScene
     const runs = byTestSize({ quick: 1, full: 2, long: 40 })
     for (let seed = servers; seed < servers + runs; seed++)
@@ -119,7 +119,7 @@ test.for([3, 5, 9])('the latencies of %i servers stand on their links and overla
   expect(labeled.size).toBeGreaterThanOrEqual(servers === 9 ? 27 : script.length / 2)
 })
 
-test('scrubbing to a position gives the same scene as playing to it', () => {
+test('scrubbing to a position gives the same scene as playing to it', { tags: 'sized' }, () => {
   const scenario = createRandomScenario(2, 5)
   const stepMs = byTestSize({ quick: 3970, full: 770 })
   const played = Array.from(playMoments(scenario, { stepMs, until: millis(800) }), (moment) =>

@@ -239,6 +239,7 @@ const VARIED_SCENARIOS = [
 
 test.for(VARIED_SCENARIOS)(
   'in $id, tallies, comparisons, reasons and entries agree with the simulation',
+  { tags: 'sized' },
   ({ id, events, shows }) => {
     const seen = new Set<string>()
     check(getLibraryScenario(id), seen, events)
@@ -250,10 +251,14 @@ const OTHER_SCENARIOS = SCENARIO_LIBRARY.map(({ id }) => id).filter((id) =>
   VARIED_SCENARIOS.every((varied) => varied.id !== id),
 )
 
-test.for(byTestSize({ quick: ['slow-disks'], full: OTHER_SCENARIOS }))('they agree in %s', (id) => {
-  expect.hasAssertions()
-  check(getLibraryScenario(id), new Set())
-})
+test.for(byTestSize({ quick: ['slow-disks'], full: OTHER_SCENARIOS }))(
+  'they agree in %s',
+  { tags: 'sized' },
+  (id) => {
+    expect.hasAssertions()
+    check(getLibraryScenario(id), new Set())
+  },
+)
 
 /** The oracle knows neither of these ways to count votes. */
 const MISCOUNTS = ['count-minority', 'keep-old-votes']
@@ -261,7 +266,7 @@ const ELECTION_RUNS = DEMONSTRATION_RUNS.filter(
   ({ id }) => id in ELECTION_DEMONSTRATIONS && !MISCOUNTS.includes(id),
 )
 
-test.for(ELECTION_RUNS)('they agree in the demonstration of $id', ({ scenario }) => {
+test.for(ELECTION_RUNS)('they agree in the demonstration of $id', { tags: 'sized' }, ({ scenario }) => {
   expect.hasAssertions()
   check(scenario, new Set(), 24)
 })
@@ -298,7 +303,7 @@ test('a leader that is cut off is seen asking each follower once to confirm a re
   expect([...receivers.values()].sort()).toEqual([2, 3, 4, 5])
 })
 
-test('in random runs, they agree too', () => {
+test('in random runs, they agree too', { tags: 'sized' }, () => {
   const seen = new Set<string>()
   const upTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1)
   for (const seed of byTestSize({ quick: [4, 7], full: upTo(16), long: upTo(400) }))
@@ -310,7 +315,7 @@ test('in random runs, they agree too', () => {
 
 const EDIT_SEEDS = Array.from({ length: byTestSize({ quick: 2, full: 40, long: 400 }) }, (_, i) => i + 1)
 
-test.for(EDIT_SEEDS)('after random edits with seed %i, they agree too', (seed) => {
+test.for(EDIT_SEEDS)('after random edits with seed %i, they agree too', { tags: 'sized' }, (seed) => {
   expect.hasAssertions()
   check(createEditedScenario(seed), new Set())
 })
