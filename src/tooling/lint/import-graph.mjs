@@ -66,7 +66,7 @@ function isAllowedLayer({ from, to }) {
   const isDeterministic = DETERMINISTIC_LAYERS.includes(target)
   // Any test may use the built-in scenarios and the narration.
   if (TEST_CODE.test(from) && isDeterministic) return true
-  if (/\.test\./.test(from) && to.startsWith('tooling/testing/')) return true
+  if (/\.test\./.test(from) && /^(tooling|app)\/testing\//.test(to)) return true
   const isHeadless = isDeterministic || FEATURE_MODEL.test(to)
   if (FEATURE_MODEL.test(from)) return isHeadless
   if (source === 'cli') return isHeadless || target === 'cli'
