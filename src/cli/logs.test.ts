@@ -62,7 +62,7 @@ test('ambiguous logs get no answer, but the arguments for each reading', () => {
   })
 })
 
-test('invalid arguments print a usage error', () => {
+test('invalid arguments print a usage error', { tags: 'slow' }, () => {
   expect(logs('1,x')).toEqual({
     status: 2,
     stdout: '',

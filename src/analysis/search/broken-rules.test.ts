@@ -148,7 +148,7 @@ const CASES: readonly (readonly [string, number, readonly SearchableViolationKin
 ]
 
 describe('the search finds a counterexample for each bug', () => {
-  test.for(splitByTestSize(CASES, 15))('%s', { tags: 'sized' }, async ([name, limit, kinds, seed = 1]) => {
+  test.for(splitByTestSize(CASES, 14))('%s', { tags: 'sized' }, async ([name, limit, kinds, seed = 1]) => {
     const { found, settings } = find(name, seed, limit)
     expect(kinds).toContain(found.finding.kind)
     expect(reproduceViolation(found.setup, found.filter, found.finding.event + 2)?.finding).toEqual(

@@ -210,7 +210,9 @@ describe('RecoverySearch', () => {
     expect(search.step(scenarios)).toMatchObject({ scenarios, found: null })
   })
 
-  test('shrinks a failure to the data loss that causes it, with every other fault ended', () => {
+  test('shrinks a failure to the data loss that causes it, with every other fault ended', {
+    tags: 'slow',
+  }, () => {
     const settings = DEFAULT_SETTINGS
     const { found } = new RecoverySearch({ settings, seed: 1, optionalFaults: ['data-loss'] }).step(100)
     if (found === null) throw new Error('data loss can keep a follower from catching up')

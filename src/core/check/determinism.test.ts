@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { byTestSize } from '../base/testing/test-size.ts'
+import { splitByTestSize } from '../base/testing/test-size.ts'
 import { hashWorldState } from '../simulation/cluster/state-hash.ts'
 import type { SimulationConfig } from '../simulation/model/script.ts'
 import { World } from '../simulation/world.ts'
@@ -12,8 +12,8 @@ import {
 } from './testing/corpus.ts'
 import { EXPECTED_CORPUS_STATE_HASHES } from './testing/expected-hashes.ts'
 
-const corpus = Object.entries(DETERMINISM_CORPUS)
-const END = byTestSize({ quick: 2000, full: EVENT_COUNTS_TO_HASH_AT.at(-1) as number })
+const corpus = splitByTestSize(Object.entries(DETERMINISM_CORPUS), 10)
+const END = EVENT_COUNTS_TO_HASH_AT.at(-1) as number
 /** The number of events between state hashes, and between keyframes. */
 const HASH_INTERVAL = 500
 
@@ -47,7 +47,7 @@ describe('a simulation', () => {
     expect(first.get(END)).toBe(EXPECTED_CORPUS_STATE_HASHES[name]?.[EVENT_COUNTS_TO_HASH_AT.indexOf(END)])
   })
 
-  it.each(corpus)('has the same history after a JSON round trip: %s', (name, setup) => {
+  it.each(corpus)('has the same history after a JSON round trip: %s', { tags: 'sized' }, (name, setup) => {
     const copy = JSON.parse(JSON.stringify(setup)) as SimulationConfig
     expect(computeStateHashesDuringRun(copy)).toEqual(EXPECTED_CORPUS_STATE_HASHES[name])
   })

@@ -68,7 +68,7 @@ describe('encoded frames', () => {
     expect(after?.settings).toBe(before?.settings)
   })
 
-  test('round-trip with clients, paused servers and changing cluster sizes', () => {
+  test('round-trip with clients, paused servers and changing cluster sizes', { tags: 'slow' }, () => {
     const [encoder, decoder] = [new WorkerResponseEncoder(), new WorkerResponseDecoder()]
     const settings = {
       ...DEFAULT_SCENARIO.settings,

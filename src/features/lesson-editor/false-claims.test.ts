@@ -19,7 +19,7 @@ test.for(COURSE_LESSONS)(
 test.for([
   ['a late step', LESSON_TEMPLATE.replace('at: 200 ms', 'at: 3000 s')],
   ['a long wait', `${LESSON_TEMPLATE.replace('[crash S1]', '[wait 3000 s, crash S1]')}\n## Next\nText.`],
-])('a lesson with %s is reported as not checked', ([, text = '']) =>
+])('a lesson with %s is reported as not checked', { tags: 'slow' }, ([, text = '']) =>
   expect(listMistakes(text)).toMatchObject([
     { sentence: expect.stringMatching(sourcePattern('lessonSimulatesTooMuch')) },
   ]),

@@ -16,7 +16,7 @@ test('every item has a unique name, which finds it first', { tags: 'slow' }, () 
   for (const { label } of items) expect(findLabels(label)[0]?.toLowerCase()).toBe(label.toLowerCase())
 })
 
-test('every setting can be found by its label', () => {
+test('every setting can be found by its label', { tags: 'slow' }, () => {
   for (const { label } of SETTING_DEFINITIONS) expect(findLabels(label), label).not.toEqual([])
 })
 

@@ -31,6 +31,7 @@ afterEach(() => setDisplayNumbering(PAPER_NUMBERING))
 
 test.for(['figure-8-overwritten', 'long-absent-snapshot'])(
   'a trace of %s is shown in the program’s numbering',
+  { tags: 'slow' },
   (id) => {
     setDisplayNumbering({ firstIndex: 1001, firstCommitIndex: 1001, firstTerm: 2001 })
     const texts = [...new Set(Array.from(replayAsTrace(getLibraryScenario(id)), listTexts).flat())]

@@ -200,7 +200,7 @@ describe('interventions made faster than frames arrive', () => {
   })
 })
 
-describe('a slow worker, which simulates its way there from an earlier moment', () => {
+describe('a slow worker, which simulates its way there from an earlier moment', { tags: 'slow' }, () => {
   /** Runs an action, and returns the times in ms that are displayed until it has finished. */
   async function listDisplayedTimes(action: () => unknown): Promise<number[]> {
     const times = new Set<number>()

@@ -121,6 +121,7 @@ describe('a jump ahead', () => {
 
   test.each(['act', 'election'] as const)(
     'finds an %s that follows minutes of heartbeats',
+    { tags: 'slow' },
     async (landmark) => {
       const script = [
         scriptItemAt(200_000, { kind: 'TimeOut', server: 1 }),

@@ -95,7 +95,7 @@ test('a link waits for the pending seek and opens at its target', async () => {
   expect(run.state.getState().replayMismatchWarning).toBeNull()
 })
 
-test('warns of a replay mismatch once the linked position is reached', async () => {
+test('warns of a replay mismatch once the linked position is reached', { tags: 'slow' }, async () => {
   await openScenarioLink(run, parseScenarioLink(await encodeScenarioLink(far, 12345)))
   await port.respondToAll()
   await expect

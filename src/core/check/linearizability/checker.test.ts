@@ -410,7 +410,7 @@ describe('on small histories', () => {
   const lostIn = (all: readonly Draft[]) => (operation: ObservedClientOperation) =>
     all[(operation.client ?? 11) - 11]?.lost ?? false
 
-  it('the offline and online checkers agree with brute force', () => {
+  it('the offline and online checkers agree with brute force', { tags: 'slow' }, () => {
     let wrong = 0
     forAll(drafts(8), (all) => {
       const operations = toHistory(all)

@@ -204,7 +204,9 @@ test.for(splitByTestSize(BUGGY_PROGRAMS, 8))(
   },
 )
 
-test('a stall opens soon after it begins, in the state that its sentence describes', async () => {
+test('a stall opens soon after it begins, in the state that its sentence describes', {
+  tags: 'slow',
+}, async () => {
   const source = SOLUTION_PROGRAM.replace('leaderCommit: this.commitIndex', 'leaderCommit: 0')
   const [, { setup, events, finding }] = await findCounterexamples(source)
   expect(finding.rule).toBe('commitNotLearned')

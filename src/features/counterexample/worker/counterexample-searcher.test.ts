@@ -98,7 +98,9 @@ describe('CounterexampleSearcher', { timeout: 60_000 }, () => {
     expect(last('started')?.targets).toEqual(targets)
   })
 
-  test('stops at a violation, shrinks it on request and reports a valid scenario', async () => {
+  test('stops at a violation, shrinks it on request and reports a valid scenario', {
+    tags: 'slow',
+  }, async () => {
     const worker = createSearcher()
     worker.handleRequest(task({ countMinority: true }))
     expect(runSlices(worker, 100)).toBe(false)

@@ -95,7 +95,9 @@ test('an entry that every electable server has can still be lost after two elect
   })
 })
 
-test('an entry is safe exactly if every leader has it, however leaders replicate their logs', () => {
+test('an entry is safe exactly if every leader has it, however leaders replicate their logs', {
+  tags: 'slow',
+}, () => {
   const some = ['', '15', '124']
   for (const logs of enumerateLogCombinations([['124'], some, ['124'], ['3', '15'], ['1244', '124']])) {
     const board = logBoardFromStrings(logs)

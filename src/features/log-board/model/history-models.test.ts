@@ -39,6 +39,7 @@ test.each(
   }),
 )(
   'matches the message model, including votes: $servers servers, $entries entries, $terms terms',
+  { tags: 'slow' },
   ({ servers, entries, terms }) => {
     expect(checkLogBoardAgainstMessageModel(servers, entries, terms)).toEqual([])
   },

@@ -121,7 +121,9 @@ test.each([
   )
 })
 
-test('scenarios built from a board are valid, and the simulator agrees on who can win', () => {
+test('scenarios built from a board are valid, and the simulator agrees on who can win', {
+  tags: 'slow',
+}, () => {
   const all = generateAllPossibleLogs(2, 3)
   let count = 0
   for (const logs of enumerateLogCombinations([all, all, all, ['', '12'], ['', '1']])) {

@@ -44,7 +44,7 @@ test('replaying a history produces exactly the logs on the board', () => {
   }
 })
 
-test('replaying a history also reproduces terms, votes and crashed servers', () => {
+test('replaying a history also reproduces terms, votes and crashed servers', { tags: 'slow' }, () => {
   for (let seed = 101; seed <= 130; seed++) {
     const world = createFaultyWorld(seed)
     for (const time of [700, 1500]) {

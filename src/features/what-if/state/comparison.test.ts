@@ -2,7 +2,6 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { findRunDifferences } from '#analysis/compare/run-diff.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis, serverId } from '#core/base/ids.ts'
-import { byTestSize } from '#core/base/testing/test-size.ts'
 import { listVoters } from '#core/raft/model/configuration.ts'
 import { entriesBetween, firstIndex, lastIndex } from '#core/raft/model/log.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
@@ -306,9 +305,9 @@ async function outcomesWith(seed: number, ...changes: ScriptItem[]): Promise<str
   return [...shown]
 }
 
-test.each(byTestSize({ quick: [1], full: [1, 2] }))(
+test.each([1, 2])(
   'one lost vote request changes only the timing (seed %i)',
-  { tags: 'sized' },
+  { tags: 'slow' },
   async (seed) => {
     const shown: string[] = []
     for (const to of [2, 3, 4, 5])

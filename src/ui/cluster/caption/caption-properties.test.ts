@@ -33,7 +33,7 @@ test('every claim has an oracle, and every oracle has a claim', () => {
   expect([...Object.keys(ORACLES), ...Object.keys(REPORT_ORACLES)].sort()).toEqual(ids.sort())
 })
 
-test('scripted runs reach every sentence, and each is true', () => {
+test('scripted runs reach every sentence, and each is true', { tags: 'slow' }, () => {
   const checker = new ClaimChecker()
   for (const { id, scenario } of SCENARIO_LIBRARY)
     checker.checkRun(id, scenario, {

@@ -57,7 +57,7 @@ test('five lines pass the first stage', async () => {
   expect(await check(source)).toMatchObject({ stage: 2, finding: { rule: 'TimeoutMakesCandidate', line: 2 } })
 })
 
-test.for(splitByTestSize([1, 2, 3, 4, 5, 6, 7], 4))(
+test.for(splitByTestSize([1, 2, 3, 4, 5, 6, 7], 7))(
   'stage %i needs nothing from the next, which needs something new',
   { tags: 'sized' },
   async (stage) => {
@@ -176,7 +176,7 @@ const BUGS = [
   ],
 ] as const
 
-test.for(splitByTestSize(BUGS, 10))(
+test.for(splitByTestSize(BUGS, 12))(
   'stage %i finds %s when “%s” becomes “%s”',
   { tags: 'sized' },
   async ([stage, rule, from, to, culprit]) => {

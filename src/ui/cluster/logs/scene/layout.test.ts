@@ -25,7 +25,7 @@ const PANES = {
   presentation: { width: 590, height: 520, minFontSize: 20 },
 }
 const LIBRARY_RUNS = byTestSize({ quick: TYPICAL_LIBRARY_IDS, full: ALL_LIBRARY_IDS }).map(libraryRun)
-const RANDOM_RUNS = Array.from({ length: byTestSize({ quick: 4, full: 12, long: 60 }) }, (_, i) =>
+const RANDOM_RUNS = Array.from({ length: byTestSize({ quick: 2, full: 12, long: 60 }) }, (_, i) =>
   randomRun(2000 * FUZZ_SEED + i, 3 + 2 * (i % 4)),
 )
 

@@ -30,6 +30,7 @@ test.for([
   ['present mode', 690, 540, 20],
 ] as const)(
   'on %s, everything is drawn inside its own site and no other',
+  { tags: 'slow' },
   ([, width, height, minFontSize]) => {
     for (const servers of [1, 2, 3, 5, 9])
       for (const siteCount of [1, 2, 3, 5]) {

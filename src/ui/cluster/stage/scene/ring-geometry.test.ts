@@ -70,17 +70,21 @@ function findDefects(scene: RingScene): string[] {
 }
 
 describe.for(['en', 'zh-CN'])('in %s', (locale) => {
-  test.for([3, 5, 9])('no label of %i servers overlaps or is cut off', { tags: 'sized' }, (servers) => {
-    const build = locale === 'en' ? buildRingScene : inChinese.buildRingScene
-    const runs = byTestSize({ quick: 1, full: 2, long: 40 })
-    for (let seed = servers; seed < servers + runs; seed++)
-      for (const moment of playMoments(createRandomScenario(seed, servers), {
-        stepMs: byTestSize({ quick: 2330, full: 930, long: 430 }),
-        until: millis(byTestSize({ quick: 600, full: 900 })),
-      }))
-        for (const [name, pane] of Object.entries(PANES))
-          expect(findDefects(build(moment, pane)), `${name}, seed ${seed}, ${moment.now} µs`).toEqual([])
-  })
+  test.for(byTestSize({ quick: [5], full: [3, 5, 9] }))(
+    'no label of %i servers overlaps or is cut off',
+    { tags: 'sized' },
+    (servers) => {
+      const build = locale === 'en' ? buildRingScene : inChinese.buildRingScene
+      const runs = byTestSize({ quick: 1, full: 2, long: 40 })
+      for (let seed = servers; seed < servers + runs; seed++)
+        for (const moment of playMoments(createRandomScenario(seed, servers), {
+          stepMs: byTestSize({ quick: 2330, full: 930, long: 430 }),
+          until: millis(byTestSize({ quick: 600, full: 900 })),
+        }))
+          for (const [name, pane] of Object.entries(PANES))
+            expect(findDefects(build(moment, pane)), `${name}, seed ${seed}, ${moment.now} µs`).toEqual([])
+    },
+  )
 })
 
 test.for([3, 5, 9])('the latencies of %i servers stand on their links and overlap nothing', (servers) => {
