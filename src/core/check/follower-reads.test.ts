@@ -122,7 +122,7 @@ describe('ReadIndex at a follower (Thesis §6.4)', () => {
     expect(simulate({ followerReads: 'readIndex', sessions: true }, script).answers).toEqual(['S4: 1'])
   })
 
-  it('never returns a stale value under random faults', { timeout: 120_000 }, () => {
+  it('never returns a stale value under random faults', { tags: 'slow' }, () => {
     const plans = safeFuzzPlans.map((plan): FuzzPlan => {
       const reads = plan.seed % 2 === 0 ? 'log' : 'readIndex'
       const faults = { loss: 50_000, duplicate: 150_000, reorder: 150_000 }

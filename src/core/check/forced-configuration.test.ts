@@ -124,7 +124,7 @@ class CommitOracle implements SimulationObserver {
   redirected(): void {}
 }
 
-it('in random runs, the reported loss is exact, and the simulator never throws', { timeout: 120_000 }, () => {
+it('in random runs, the reported loss is exact, and the simulator never throws', { tags: 'slow' }, () => {
   const seen = { losses: 0, writes: 0, intact: 0 }
   for (const plan of fc.sample(safeFuzzPlans, { numRuns: 80, seed: 28 })) {
     const trial = runFuzzPlan(

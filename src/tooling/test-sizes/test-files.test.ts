@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { LONG_TEST_PARTS, listLongTestFiles, listTestFilesWithSize } from './test-files.mjs'
@@ -26,4 +26,13 @@ test('a file runs at a larger size only if it declares that size', () => {
   expect(listTestFilesWithSize('full')).toContain('src/core/check/properties.test.ts')
   expect(listTestFilesWithSize('full')).not.toContain('src/features/trace/model/snippets.test.ts')
   expect(listTestFilesWithSize('long')).toContain('src/features/trace/model/snippets.test.ts')
+})
+
+test('a file with cases for the full size tags a test, or they would never run', () => {
+  const sized = readdirSync('src', { recursive: true, encoding: 'utf8' })
+    .map((path) => `src/${path.replaceAll('\\', '/')}`)
+    .filter((path) => /\.test\.tsx?$/.test(path))
+    .filter((path) => /splitByTestSize\(|byTestSize[(<].*\bfull: /s.test(readFileSync(path, 'utf8')))
+  expect(sized).toContain('src/core/check/properties.test.ts')
+  expect(listTestFilesWithSize('full')).toEqual(expect.arrayContaining(sized))
 })
