@@ -2,10 +2,9 @@ import type { Page } from '@playwright/test'
 import type { CourseChallenge } from '#content/challenges/challenges.ts'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
-import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { openApp, scenarioLinkAt, serverButton } from '../support/app.ts'
+import { openApp, serverButton } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import {
   chooseLessonOption,
@@ -165,16 +164,6 @@ test('electing the wrong server in the introduction is a dead end, from which Re
   await expect(serverButton(page, 3, 'follower').first()).toBeVisible()
   await serverButton(page, 2).first().click()
   await runClockUntilVisible(page, bar.getByText(sourceText('goalReached')))
-})
-
-test('an old link to a challenge shows its task, and leads to the challenge', async ({ page }) => {
-  const { question } = COURSE_CHALLENGES.find(({ id }) => id === 'elect-s4') as CourseChallenge
-  await page.goto(`/${await scenarioLinkAt({ ...DEFAULT_SCENARIO, name: 'Elect S4' }, 20)}`)
-  const note = page.getByRole('region', { name: 'Challenge' })
-  await expect(note).toContainText(question.text)
-  await expectNoAxeViolations(page, 'an old link to a challenge')
-  await note.getByRole('link').click()
-  await expect(stepPanel(page)).toContainText(question.text)
 })
 
 test('a challenge gives hints, is played on the picture and is then marked as solved', async ({ page }) => {

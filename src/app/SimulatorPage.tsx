@@ -3,7 +3,6 @@ import { useEffect } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
-import { findLinkedChallengeId } from '#services/sharing/challenge-links.ts'
 import { getTourStore, isAtOrSeekingTourStep } from '#services/tour/tour.ts'
 import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
 import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
@@ -41,7 +40,7 @@ export function SimulatorPage() {
     <DisplayModeRouter endAction={endAction} onExplore={null}>
       <Workbench
         header={<Header />}
-        note={<Notes />}
+        note={<LinkNote />}
         stage={<Stage />}
         actions={<ActionBar />}
         caption={<Caption hasTour={hasTour} />}
@@ -73,24 +72,6 @@ const Header = () => (
     </CommandButton>
   </SiteHeader>
 )
-
-const ChallengeNote = lazyComponent(() =>
-  import('#features/course/ChallengeNote.tsx').then((module) => module.ChallengeNote),
-)
-
-function Notes() {
-  const challengeId = useRunState(({ scenario }) => findLinkedChallengeId(scenario))
-  return (
-    <>
-      <LinkNote />
-      {challengeId !== undefined && (
-        <ToastErrorBoundary>
-          <ChallengeNote key={challengeId} id={challengeId} />
-        </ToastErrorBoundary>
-      )}
-    </>
-  )
-}
 
 const ViolationBanner = lazyComponent(() =>
   import('#ui/cluster/safety/ViolationBanner.tsx').then((module) => module.ViolationBanner),

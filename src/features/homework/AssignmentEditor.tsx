@@ -23,6 +23,7 @@ import {
 } from './data/assignment.ts'
 import { listQuestionIds } from './data/result-file.ts'
 import { listOwnLessonChoices, withOwnLesson } from './own-lesson-choices.ts'
+import { RemovedChallengesNotice } from './RemovedChallengesNotice.tsx'
 import { EMPTY_DRAFT, loadDraft, saveDraft } from './storage.ts'
 
 const LESSON_CHOICES = COURSE_LESSONS.map((lesson) => ({
@@ -46,7 +47,9 @@ export function AssignmentEditor({ addedLesson }: { addedLesson: string | null }
   const [ownChoices] = useState(() => listOwnLessonChoices(draft))
   const wasSaved = useRef(true)
   const edit = (change: Partial<AssignmentDefinition>) => {
-    const next = { ...draft, ...change }
+    // Removed challenges stay only until the first edit, so that the draft still gives the link that was sent.
+    const challenges = draft.challenges.filter((id) => CHALLENGE_CHOICES.some((choice) => choice.id === id))
+    const next = { ...draft, challenges, ...change }
     const isSaved = saveDraft(next)
     if (!isSaved && wasSaved.current)
       showToast(t('This browser cannot store the assignment. Copy its link before you leave.'), 'bad')
@@ -209,6 +212,7 @@ function LinkPanel({ draft, onClear }: { draft: AssignmentDefinition; onClear: (
   return (
     <section className="homework-panel" aria-label={t('Share the assignment')}>
       <p role="status">{missing ?? t('Total points: {points}', { points })}</p>
+      <RemovedChallengesNotice assignment={assignment} />
       <label className="homework-field">
         {t('Assignment link')}
         <input className="field" readOnly value={url} onFocus={(event) => event.target.select()} />

@@ -15,6 +15,7 @@ import type { Assignment } from './data/assignment.ts'
 import { buildClassReport } from './data/class-report.ts'
 import { type GradedFile, gradeFile, type RejectedFile } from './data/grading.ts'
 import { createProgramChecker, type ProgramChecker } from './data/program.ts'
+import { RemovedChallengesNotice } from './RemovedChallengesNotice.tsx'
 import { formatGradesAsCsv } from './report-text.ts'
 
 /** Asks for the link of the assignment to grade. The questions come from it, never from a student's file. */
@@ -70,6 +71,7 @@ export function GradingPage({ assignment }: { assignment: Assignment }) {
         text={t('Drop the result files to grade them')}
         onFile={(...dropped) => void add(dropped)}
       />
+      <RemovedChallengesNotice assignment={assignment} />
       {assignment.isRevised && (
         <p className="homework-notice" role="note">
           {t(

@@ -18,6 +18,7 @@ import { gradeSubmission, type ItemGrade } from './data/grading.ts'
 import { type Submission, serializeResultFile } from './data/result-file.ts'
 import { LoadResultButton } from './LoadResultButton.tsx'
 import { NameForm } from './NameForm.tsx'
+import { RemovedChallengesNotice } from './RemovedChallengesNotice.tsx'
 import {
   getAnswerKey,
   getProgramId,
@@ -56,6 +57,7 @@ export function StudentAssignment(props: Props) {
 
 const Notices = ({ assignment }: { assignment: Assignment }) => (
   <>
+    <RemovedChallengesNotice assignment={assignment} />
     {assignment.isRevised && (
       <p className="homework-notice" role="note">
         {t(

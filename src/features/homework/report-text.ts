@@ -79,7 +79,8 @@ function describeStatedScore({ statedScore, grade, submission, check }: GradedFi
         { stage: check.statedStage },
       ),
     ]
-  if (statedScore === grade.score + unconfirmedStages) return []
+  const expected = grade.score + unconfirmedStages
+  if (statedScore === expected || statedScore === expected + (submission.ungradedCount ?? 0)) return []
   return [
     statedScore === null
       ? t('The file contains no score, so it may have been edited.')

@@ -45,15 +45,14 @@ function readJson(key: string): unknown {
   }
 }
 
-/** Returns the assignment that the teacher last edited, without any items that no longer exist. */
+/** Returns the assignment that the teacher last edited, without any lessons that no longer exist. */
 export function loadDraft(): AssignmentDefinition {
   const draft = upgradeAssignmentDraft(readJson(DRAFT_KEY))
   if (!isAssignmentDefinition(draft)) return EMPTY_DRAFT
-  const { lessons, challenges } = resolveAssignment({ ...draft, ownLessons: [] })
+  const { lessons } = resolveAssignment({ ...draft, ownLessons: [] })
   return {
     ...draft,
     lessons: lessons.map(({ id }) => id),
-    challenges: challenges.map(({ id }) => id),
   }
 }
 
@@ -103,11 +102,16 @@ export function loadSubmission(assignment: Assignment, student: string): Submiss
     const script = read(challenge.id)
     return isChallengeScript(challenge, script) ? [[challenge.id, script] as const] : []
   })
+  // These are never replayed, but they are the student's work, so the result file keeps them.
+  const ungradedScripts = assignment.removedChallengeIds.flatMap((id) => {
+    const script = read(id)
+    return Array.isArray(script) ? [[id, script] as const] : []
+  })
   const program = loadSubmittedProgram(getProgramId(assignment, student))
   return {
     student,
     answers: Object.fromEntries(answers),
-    scripts: Object.fromEntries(scripts),
+    scripts: Object.fromEntries([...scripts, ...ungradedScripts]),
     ...(program && { program }),
   }
 }

@@ -1,6 +1,7 @@
 import { t } from '#core/i18n/translate.ts'
 import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
 import { unwrapJoinLink } from '../compatibility/join-links.ts'
+import { CHALLENGE_REPLACEMENTS } from '../compatibility/removed-challenges.ts'
 
 /** Where a linked scenario comes from: the built-in library, or the link itself (`#w1.…`). */
 export type LinkedScenarioSource =
@@ -113,7 +114,9 @@ export function parseRoute(fragment: string): Route {
   const cleaned = unwrapJoinLink(cleanUrlFragment(fragment))
   for (const [pattern, toRoute] of ROUTES) {
     const match = pattern.exec(cleaned)
-    if (match !== null) return toRoute(...match.slice(1))
+    if (match === null) continue
+    const route = toRoute(...match.slice(1))
+    return route.kind === 'lesson' ? { ...route, ...CHALLENGE_REPLACEMENTS.get(route.id) } : route
   }
   return { kind: 'unknown' }
 }

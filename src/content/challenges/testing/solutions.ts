@@ -1,5 +1,4 @@
 import {
-  buildGetCommand,
   buildPutCommand,
   clientRequest,
   crashServer,
@@ -15,13 +14,6 @@ import type { ScriptItem } from '#core/simulation/model/script.ts'
 /** A solution for each challenge, by ID, as an older result file may hold it. Without interventions, S3 leads from 183 ms. */
 export const CHALLENGE_SOLUTIONS: Readonly<Record<string, readonly ScriptItem[]>> = {
   'elect-s4': [scriptItemAtMs(20, expireElectionTimer(4))],
-  'two-leaders-at-once': [scriptItemAtMs(300, isolateServer(3))],
-  'race-ahead': [scriptItemAtMs(300, isolateServer(1))],
-  'hands-off': [scriptItemAtMs(300, isolateServer(1)), scriptItemAtMs(900, HEAL_NETWORK)],
-  'stop-all-commits': [
-    scriptItemAtMs(300, partitionNetwork([3, 1], [2, 4, 5])),
-    scriptItemAtMs(310, clientRequest(3, buildPutCommand('x', '1'))),
-  ],
   'three-crashes': [
     scriptItemAtMs(300, crashServer(1)),
     scriptItemAtMs(310, clientRequest(3, buildPutCommand('x', '1'))),
@@ -46,12 +38,5 @@ export const CHALLENGE_SOLUTIONS: Readonly<Record<string, readonly ScriptItem[]>
     scriptItemAtMs(370, restartServer(3)),
     scriptItemAtMs(375, expireElectionTimer(3)),
     scriptItemAtMs(420, partitionNetwork([3, 1, 2], [4, 5])),
-  ],
-  'read-the-past': [
-    scriptItemAtMs(250, clientRequest(3, buildPutCommand('x', '1'))),
-    scriptItemAtMs(350, isolateServer(3)),
-    scriptItemAtMs(400, expireElectionTimer(1)),
-    scriptItemAtMs(480, clientRequest(1, buildPutCommand('x', '2'))),
-    scriptItemAtMs(600, clientRequest(3, buildGetCommand('x'))),
   ],
 }

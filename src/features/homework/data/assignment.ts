@@ -16,6 +16,7 @@ import {
 } from '#core/scenario/encoding/codec.ts'
 import { crc32, decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
+import { CHALLENGE_REPLACEMENTS } from '#services/compatibility/removed-challenges.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { findLesson } from '#services/lessons/lesson-parts.ts'
 import { LAB_STAGES } from '../../build/index.ts'
@@ -47,6 +48,8 @@ export interface Assignment {
   readonly lessons: readonly Lesson[]
   readonly practice: AssignmentDefinition['practice']
   readonly challenges: readonly CourseChallenge[]
+  /** The assigned challenges that this version no longer has. They earn no points. */
+  readonly removedChallengeIds: readonly string[]
   readonly lastStage: number
   /** Whether the lessons' questions may have changed since the assignment's link was made. */
   readonly isRevised?: boolean
@@ -121,6 +124,7 @@ export const resolveAssignment = (definition: AssignmentDefinition): Assignment 
   ],
   practice: PRACTICE_KINDS.flatMap((kind) => definition.practice.find((set) => set.kind === kind) ?? []),
   challenges: COURSE_CHALLENGES.filter(({ id }) => definition.challenges.includes(id)),
+  removedChallengeIds: definition.challenges.filter((id) => CHALLENGE_REPLACEMENTS.has(id)),
   lastStage: definition.lastStage ?? 0,
 })
 
@@ -175,7 +179,7 @@ export async function decodeAssignmentLink(encoded: string): Promise<Assignment 
       reader.atEnd &&
       definition.lessons.every(findLesson) &&
       assignment.lessons.filter(({ id }) => id.startsWith(OWN_LESSON_PREFIX)).length === ownLessons.length &&
-      assignment.challenges.length === definition.challenges.length
+      assignment.challenges.length + assignment.removedChallengeIds.length === definition.challenges.length
     // A link without the checksum is older than the current lessons.
     const isRevised = assignment.lessons.length > 0 && questions !== hashLessonQuestions(assignment)
     return isComplete ? { ...assignment, ...(isRevised && { isRevised }) } : 'otherVersion'

@@ -21,7 +21,7 @@ const DEFINITION: AssignmentDefinition = {
   title: 'Week 3',
   lessons: COURSE_LESSONS.slice(1, 3).map(({ id }) => id),
   practice: PRACTICE_KINDS.map((kind) => ({ kind, count: 3 })),
-  challenges: ['elect-s4', 'read-the-past'],
+  challenges: ['elect-s4', 'build-figure-8'],
 }
 const assignment = resolveAssignment(DEFINITION)
 const TOTAL = listQuestionIds(assignment).length + 2
@@ -84,7 +84,7 @@ test('the score comes from the answers, the name and a replay, never from the st
   expect(await scoreOf(edited({ score: 0 }))).toBe(TOTAL)
   expect(await scoreOf(edited({ answers: {}, scripts: {} }))).toBe(0)
   expect(
-    await scoreOf(edited({ scripts: { 'elect-s4': [], 'read-the-past': ada.scripts['elect-s4'] } })),
+    await scoreOf(edited({ scripts: { 'elect-s4': [], 'build-figure-8': ada.scripts['elect-s4'] } })),
   ).toBe(TOTAL - 2)
   expect(await scoreOf(edited({ student: 'Someone Else' }))).toBeLessThan(TOTAL)
 })
@@ -141,6 +141,6 @@ test('the most-missed questions count wrong and missing answers separately', () 
   })
   expect(buildClassReport(files).missed).toMatchObject([
     { id: first, wrong: 2, unanswered: 0, asked: 3 },
-    { id: 'read-the-past', wrong: 0, unanswered: 1, asked: 3 },
+    { id: 'build-figure-8', wrong: 0, unanswered: 1, asked: 3 },
   ])
 })

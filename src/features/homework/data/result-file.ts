@@ -26,6 +26,8 @@ export interface Submission {
   /** The scripts that are claimed to solve challenges, by challenge ID. */
   readonly scripts: Readonly<Record<string, readonly ScriptItem[]>>
   readonly program?: SubmittedProgram
+  /** How many removed challenges a result file has a script for. Its stated score may include a point for each. */
+  readonly ungradedCount?: number
 }
 
 /** Why a file is not a result of the assignment that is being graded. */
@@ -51,7 +53,7 @@ export const listQuestionIds = (assignment: Assignment): readonly string[] => [
 function getQuestionsVersion(assignment: Assignment): string {
   const hasher = new Hasher().string(listQuestionIds(assignment).join())
   if (assignment.practice.length > 0) hasher.number(PRACTICE_GENERATOR_VERSION)
-  if (assignment.challenges.length > 0) hasher.number(ENGINE_VERSION)
+  if (assignment.challenges.length + assignment.removedChallengeIds.length > 0) hasher.number(ENGINE_VERSION)
   return hasher.value().toString(36)
 }
 
@@ -98,12 +100,14 @@ export function parseResultFile(
   if (!answered.every((id) => isAnswer(answers[id]))) return 'damaged'
   if (!attempted.every((challenge) => isChallengeScript(challenge, scripts[challenge.id]))) return 'damaged'
   if (program !== undefined && !isSubmittedProgram(program)) return 'damaged'
+  const ungradedCount = assignment.removedChallengeIds.filter((id) => Object.hasOwn(scripts, id)).length
   return {
     submission: {
       student: sanitizeDisplayName(student),
       answers: Object.fromEntries(answered.map((id) => [id, answers[id] as readonly number[]])),
       scripts: Object.fromEntries(attempted.map(({ id }) => [id, scripts[id] as readonly ScriptItem[]])),
       ...(assignment.lastStage > 0 && program && { program }),
+      ...(ungradedCount > 0 && { ungradedCount }),
     },
     statedScore: typeof score === 'number' ? score : null,
   }

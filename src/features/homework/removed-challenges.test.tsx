@@ -1,0 +1,66 @@
+// @vitest-environment jsdom
+import { render, screen } from '@testing-library/react'
+import { assert, expect, test } from 'vitest'
+import { safeLocalStorage } from '#services/storage/safe-storage.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
+import { decodeAssignmentLink, encodeAssignmentLink } from './data/assignment.ts'
+import { buildClassReport } from './data/class-report.ts'
+import { gradeFile } from './data/grading.ts'
+import { serializeResultFile } from './data/result-file.ts'
+import { RemovedChallengesNotice } from './RemovedChallengesNotice.tsx'
+import { describeIrregularities } from './report-text.ts'
+import { getAnswerKey, loadDraft, loadSubmission } from './storage.ts'
+
+// Commit 7795d103 made these links and result files. It still had the challenge `race-ahead`.
+const ONE_OF_TWO = {
+  link: 'h0.H7-8yu8GV2VlayAxAAACCGVsZWN0LXM0CnJhY2UtYWhlYWQC',
+  file: '{"whitewaterResult":1,"title":"Week 1","student":"Ada","score":2,"assignment":"18c25r6","questions":"u48tf4","answers":{},"scripts":{"elect-s4":[{"at":20000,"skip":0,"act":{"kind":"TimeOut","server":4}}],"race-ahead":[{"at":300000,"skip":0,"act":{"kind":"Isolate","server":1}}]}}',
+  remaining: 1,
+}
+const THE_ONLY_ONE = {
+  link: 'h0.FhO6KdAGV2VlayAxAAABCnJhY2UtYWhlYWQC',
+  file: '{"whitewaterResult":1,"title":"Week 1","student":"Ada","score":1,"assignment":"2y4y47","questions":"u48tf4","answers":{},"scripts":{"race-ahead":[{"at":300000,"skip":0,"act":{"kind":"Isolate","server":1}}]}}',
+  remaining: 0,
+}
+
+async function openAssignment(link: string) {
+  const assignment = await decodeAssignmentLink(link)
+  assert(typeof assignment !== 'string')
+  return assignment
+}
+
+test.for([ONE_OF_TWO, THE_ONLY_ONE])(
+  'a result file is graded on the $remaining remaining challenges',
+  async ({ link, file, remaining }) => {
+    const assignment = await openAssignment(link)
+    const graded = await gradeFile(assignment, { name: 'a.json', size: file.length, text: async () => file })
+    expect(graded).toMatchObject({ grade: { score: remaining, total: remaining } })
+    // The file states its old score, which is no sign of tampering.
+    expect(buildClassReport([graded]).students.map(describeIrregularities)).toEqual([''])
+  },
+)
+
+test('the notice counts the removed challenges', async () => {
+  render(<RemovedChallengesNotice assignment={await openAssignment(ONE_OF_TWO.link)} />)
+  expect(screen.getByRole('note').textContent).toBe(sourceText('challengesRemoved', { count: 1 }))
+})
+
+test('a saved solution to a removed challenge can still be downloaded', async () => {
+  const assignment = await openAssignment(THE_ONLY_ONE.link)
+  const { scripts } = JSON.parse(THE_ONLY_ONE.file)
+  safeLocalStorage.set(getAnswerKey(assignment, 'Ada', 'race-ahead'), JSON.stringify(scripts['race-ahead']))
+  const file = serializeResultFile(assignment, loadSubmission(assignment, 'Ada'), 0)
+  expect(JSON.parse(file).scripts).toEqual(scripts)
+})
+
+test('a draft still gives the link that was sent', async () => {
+  const draft = {
+    title: 'Week 1',
+    lessons: [],
+    practice: [],
+    challenges: ['elect-s4', 'race-ahead'],
+    version: 2,
+  }
+  safeLocalStorage.set('whitewater.homework.draft', JSON.stringify(draft))
+  expect(await encodeAssignmentLink(loadDraft())).toBe(ONE_OF_TWO.link)
+})
