@@ -27,7 +27,7 @@ const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/
 const openFromLibrary = async (page: Page, title: string) => {
   await page.getByRole('button', { name: /^Scenarios/ }).click()
   await dialogByTitle(page, 'Scenarios')
-    .getByRole('button', { name: new RegExp(`^${escapeRegExp(title)} `) })
+    .getByRole('button', { name: new RegExp(`^${escapeRegExp(title)}( |$)`) })
     .click()
   await expect(dialogByTitle(page, 'Scenarios')).toBeHidden()
 }
@@ -57,13 +57,12 @@ test('every library scenario opens from the dialog, paused and with its tour', a
 
 test('the last step offers the next scenario', async ({ page }) => {
   await openApp(page)
-  await openFromLibrary(page, 'The first election')
+  await openFromLibrary(page, 'Shutdown without a leadership transfer')
   for (const [text, button] of [
-    [getTourText('first-election', 1), 'Next'],
-    [getTourText('first-election', 2), 'Next'],
-    [getTourText('first-election', 3), 'Next'],
-    [getTourText('first-election', 4), 'Next: A split vote'],
-    [getTourText('split-vote', 1), 'Next'],
+    [getTourText('maintenance', 1), 'Next'],
+    [getTourText('maintenance', 2), 'Next'],
+    [getTourText('maintenance', 3), 'Next: Shutdown after a leadership transfer'],
+    [getTourText('maintenance-transfer', 1), 'Next'],
   ] as const) {
     await waitForTourStep(page)
     await expect(tourBar(page)).toContainText(text)
@@ -77,9 +76,9 @@ test('a tour fits on a phone and has no axe violations', async ({ newIsolatedPag
     hasTouch: true,
     isMobile: true,
   })
-  const story = SCENARIO_LIBRARY.find(({ id }) => id === 'remove-leader')?.scenario ?? DEFAULT_SCENARIO
+  const story = SCENARIO_LIBRARY.find(({ id }) => id === 'unwritten')?.scenario ?? DEFAULT_SCENARIO
   await openApp(page, await scenarioLinkAt(story, story.view.at / 1000))
-  await expect(tourBar(page)).toContainText(getTourText('remove-leader', 1))
+  await expect(tourBar(page)).toContainText(getTourText('unwritten', 1))
   await expect(tourBar(page)).not.toBeFocused()
   await expect(tourBar(page).getByRole('button', { name: 'Next', exact: true })).toBeInViewport({ ratio: 1 })
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
@@ -88,12 +87,12 @@ test('a tour fits on a phone and has no axe violations', async ({ newIsolatedPag
 
 test.describe('with the debugger closed', () => {
   test('a tour plays like a lesson, and closing it leaves the simulator at that moment', async ({ page }) => {
-    await openApp(page, '#/scenario/split-vote/2')
-    await expect(tourBar(page)).toContainText(getTourText('split-vote', 2))
+    await openApp(page, '#/scenario/unwritten/2')
+    await expect(tourBar(page)).toContainText(getTourText('unwritten', 2))
     await page.keyboard.press('Space')
-    await expect(tourBar(page)).toContainText(getTourText('split-vote', 3))
+    await expect(tourBar(page)).toContainText(getTourText('unwritten', 3))
     await waitForTourStep(page)
-    const step = SCENARIO_LIBRARY.find(({ id }) => id === 'split-vote')?.scenario.stops[2]
+    const step = SCENARIO_LIBRARY.find(({ id }) => id === 'unwritten')?.scenario.stops[2]
     await expect.poll(() => readTimeMs(page)).toBe((step?.at ?? 0) / 1000)
     await expectNoAxeViolations(page, 'a tour beside the picture')
     await tourBar(page).getByRole('button', { name: 'Close the tour' }).click()
@@ -104,12 +103,12 @@ test.describe('with the debugger closed', () => {
 
 test('an intervention truncates the tour, and undo restores it', async ({ page }) => {
   await openApp(page)
-  await openFromLibrary(page, 'A split vote')
-  await expect(tourBar(page)).toContainText(getTourText('split-vote', 1))
+  await openFromLibrary(page, 'Lost before it was written')
+  await expect(tourBar(page)).toContainText(getTourText('unwritten', 1))
   await page.keyboard.press('ArrowRight')
-  await expect(tourBar(page)).toContainText(sourceText('startsElection', { server: 'S5' }))
+  await expect(tourBar(page)).not.toContainText(getTourText('unwritten', 1))
   await tourBar(page).getByRole('button', { name: 'Back' }).click()
-  await expect(tourBar(page)).toContainText(getTourText('split-vote', 1))
+  await expect(tourBar(page)).toContainText(getTourText('unwritten', 1))
   await page.keyboard.press('1')
   await page.keyboard.press('x')
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()

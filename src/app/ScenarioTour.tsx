@@ -1,4 +1,4 @@
-import { CornerUpLeft, Pencil, X } from 'lucide-react'
+import { BookOpen, CornerUpLeft, Pencil, X } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { getCurrentTourPart, leaveTour, type Tour } from '#services/tour/tour.ts'
@@ -15,6 +15,7 @@ import { StepPanel } from '#ui/tour/StepPanel.tsx'
 import { TourPlayer } from '#ui/tour/TourPlayer.tsx'
 import type { WorkbenchParts } from '#ui/workspace/workbench-parts.ts'
 import { useBackToPreviousPageAction, useTourEndAction } from './caption-bar/end-actions.ts'
+import { useLibraryPosition } from './caption-bar/use-library-position.ts'
 
 /**
  * Plays the open scenario's tour like a lesson. The playback bar stays below the picture, and gives way to the
@@ -53,6 +54,7 @@ export function ScenarioStepPanel({
   const panel = useRef<HTMLElement>(null)
   const entries = useTour((tour) => tour.entries)
   const showsStep = useShowsTourStep()
+  const lessonFragment = useLibraryPosition().current?.lessonFragment
   useEffect(() => {
     if (entries === startedEntries) return
     startedEntries = entries
@@ -71,6 +73,13 @@ export function ScenarioStepPanel({
       ref={panel}
       header={<PanelHeader showsStep={showsStep} />}
       banner={banner}
+      afterStep={
+        lessonFragment && (
+          <a className="step-lesson-link" href={lessonFragment}>
+            <BookOpen aria-hidden="true" /> {t('Open the lesson')}
+          </a>
+        )
+      }
       whileAway={<EventCaption />}
       endAction={useTourEndAction()}
       hotkey={hasStepKeys && showsStep ? getShortcutHint('tour.next') : undefined}

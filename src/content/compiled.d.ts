@@ -5,7 +5,7 @@
 export const lessons: readonly import('./lessons/lesson.ts').Lesson[]
 /** From `#compiled/challenges`: the challenges, in order. */
 export const challenges: readonly import('./lessons/lesson.ts').Lesson[]
-/** From `#compiled/library`: the scenarios with a tour, in order. */
+/** From `#compiled/library`: the scenarios, in order. */
 export const entries: readonly import('./library/entry.ts').ScenarioLibraryEntry[]
 /** From `#compiled/faq`. */
 export const faq: readonly { readonly text: string; readonly lesson: string; readonly step: number }[]

@@ -1,14 +1,12 @@
-import { useEffect, useState } from 'react'
 import { useStore } from 'zustand'
-import type { LibraryEntry } from '#content/library/library.ts'
 import { t } from '#core/i18n/translate.ts'
 import { getOpenScenarioId, openScenario } from '#services/persistence/open-scenario.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { parseRoute, type Route } from '#services/routing/routes.ts'
-import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import type { TourEndAction } from '#ui/tour/TourNavigation.tsx'
 import { simulatorBackLinkStore } from '#ui/tour/use-open-in-simulator.ts'
+import { useLibraryPosition } from './use-library-position.ts'
 
 /**
  * Returns the button action for the end of a guided tour: open the next library scenario or, failing that, go
@@ -17,28 +15,12 @@ import { simulatorBackLinkStore } from '#ui/tour/use-open-in-simulator.ts'
 export function useTourEndAction(): TourEndAction | null {
   const run = useRun()
   const back = useBackToPreviousPageAction()
-  const next = useNextLibraryEntry()
-  if (next === null) return back
+  const { next } = useLibraryPosition()
+  if (next === undefined) return back
   return {
     label: t('Next: {title}', { title: next.title }),
     onSelect: () => void openScenario(run, next.scenario),
   }
-}
-
-/** Returns the library entry after the open tour, if any. The library loads when a scenario has a tour. */
-function useNextLibraryEntry(): LibraryEntry | null {
-  // An edited scenario is no longer part of the library's sequence.
-  const name = useRunState(({ scenario, undoable }) =>
-    undoable.length > 0 || scenario.stops.length === 0 ? null : scenario.name,
-  )
-  const [findNext, setFindNext] = useState<((name: string) => LibraryEntry | null) | null>(null)
-  useEffect(() => {
-    if (name === null) return
-    import('#services/persistence/library.ts')
-      .then(({ findNextLibraryEntry }) => setFindNext(() => findNextLibraryEntry))
-      .catch(notifyChunkLoadError)
-  }, [name])
-  return name === null || findNext === null ? null : findNext(name)
 }
 
 /**

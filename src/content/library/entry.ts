@@ -31,6 +31,10 @@ export interface ScenarioLibraryEntry {
   /** Two or three sentences on what the scenario demonstrates. */
   readonly description: string
   readonly chapter: ScenarioLibraryChapter
+  /** The URL fragment of the lesson, or of its step, that teaches what the scenario shows; `null` if none does. */
+  readonly lessonFragment: string | null
+  /** Whether its steps explain the run. Otherwise, they only mark where to start and stop watching. */
+  readonly isNarrated: boolean
   /** The group of related examples that this one is compared with; `null` if it stands alone. */
   readonly variantGroup: VariantGroup | null
   /** Whether the scenario deliberately violates a safety property. */

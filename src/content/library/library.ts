@@ -6,13 +6,15 @@ import type { ScenarioLibraryEntry } from './entry.ts'
 
 export type { ScenarioLibraryEntry as LibraryEntry }
 
-/** All built-in example scenarios, by chapter and from easiest to hardest. Each tour is a Markdown file in this folder. */
+/** All built-in example scenarios, by chapter and from easiest to hardest. Each is a Markdown file in this folder. */
 export const SCENARIO_LIBRARY: readonly ScenarioLibraryEntry[] = [
   {
     id: 'fresh',
     title: t('Fresh cluster'),
     description: t('Five servers have just started. Wait for a leader, or intervene.'),
     chapter: 'Leader election',
+    lessonFragment: null,
+    isNarrated: false,
     variantGroup: null,
     violatesSafety: false,
     scenario: FRESH_SCENARIO,

@@ -19,6 +19,13 @@ it('every tour matches the reviewed snapshot', async () => {
   await expect(text).toMatchFileSnapshot('testing/tours.txt')
 })
 
+it('a scenario has either a lesson or narration, and only Figures 7 and 8 have both', () => {
+  const exceptions = entriesWithTours.filter(
+    ({ lessonFragment, isNarrated }) => (lessonFragment !== null) === isNarrated,
+  )
+  expect(exceptions.map(({ id }) => id)).toEqual(['figure-7', 'figure-8', 'figure-8-overwritten'])
+})
+
 function formatTour({ id, scenario }: (typeof SCENARIO_LIBRARY)[number]): string {
   const world = new World(scenario)
   let last = { at: 0, fact: null as Fact | null }

@@ -47,7 +47,7 @@ export function LessonListPage() {
               ))}
             </optgroup>
             <optgroup label={t('Scenarios')}>
-              {SCENARIO_LIBRARY.filter(({ steps }) => steps.length > 0).map(({ id, title }) => (
+              {SCENARIO_LIBRARY.filter(({ isNarrated }) => isNarrated).map(({ id, title }) => (
                 <option key={id} value={SCENARIO_SOURCE_PREFIX + id}>
                   {title}
                 </option>

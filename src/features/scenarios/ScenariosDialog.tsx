@@ -1,26 +1,24 @@
-import { Columns2, Download, FolderOpen, MessageSquarePlus } from 'lucide-react'
+import { Download, FolderOpen, MessageSquarePlus } from 'lucide-react'
 import { useId, useState } from 'react'
-import type { LibraryEntry } from '#content/library/library.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { renameScenario } from '#services/actions/edit.ts'
 import { autoplay } from '#services/actions/playback.ts'
-import { formatClusterSize } from '#services/persistence/cluster-size.ts'
 import { downloadCurrentScenario } from '#services/persistence/files.ts'
-import { findLibraryEntry, SCENARIO_LIBRARY_GROUPS } from '#services/persistence/library.ts'
+import { SCENARIO_LIBRARY_GROUPS } from '#services/persistence/library.ts'
 import { sanitizeNameInput } from '#services/persistence/names.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'
-import { closeDialog, startComparison } from '#services/ui-state/ui-store.ts'
+import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
-import { isFeatureSlotFilled } from '#ui/extensions/registry.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useCourseLessons } from '#ui/hooks/use-course-lessons.ts'
 import { useFilePicker } from '#ui/hooks/use-file-picker.ts'
+import { LibraryCard } from './LibraryCard.tsx'
 import { ClusterSizeIcon, NewClusterForm } from './NewClusterForm.tsx'
 import { SavedScenarioList, UndoneScenarioVersionList } from './SavedScenarioList.tsx'
 import './scenarios-dialog.css'
@@ -43,9 +41,15 @@ export function ScenariosDialog() {
             <section key={name} aria-label={name}>
               <h3>{name}</h3>
               <div className="scenarios-cards">
-                {entries.map((entry) => (
-                  <LibraryCard key={entry.id} entry={entry} />
-                ))}
+                {entries
+                  .filter(({ id, variantGroup }) => variantGroup === null || variantGroup.baselineId === id)
+                  .map((entry) => (
+                    <LibraryCard
+                      key={entry.id}
+                      entry={entry}
+                      onOpen={(scenario) => openAndClose(run, scenario)}
+                    />
+                  ))}
               </div>
             </section>
           ))}
@@ -84,61 +88,6 @@ function OutageSection() {
         ))}
       </div>
     </section>
-  )
-}
-
-/** A library scenario's card. A variant of another scenario also gets a button that compares the two. */
-function LibraryCard({ entry }: { entry: LibraryEntry }) {
-  const run = useRun()
-  const baseline =
-    entry.variantGroup === null || entry.variantGroup.baselineId === entry.id
-      ? undefined
-      : findLibraryEntry(entry.variantGroup.baselineId)
-  if (baseline === undefined || !isFeatureSlotFilled('comparisonView'))
-    return <OpenScenarioButton entry={entry} />
-  const compare = () => {
-    closeDialog()
-    void openScenario(run, baseline.scenario)
-    autoplay(run)
-    startComparison({ scenario: entry.scenario })
-  }
-  return (
-    <div className="scenarios-pair">
-      <OpenScenarioButton entry={entry} />
-      <Button
-        small
-        variant="quiet"
-        aria-label={t('Compare side by side: “{first}” and “{second}”', {
-          first: baseline.title,
-          second: entry.title,
-        })}
-        onClick={compare}
-      >
-        <Columns2 aria-hidden="true" />
-        {t('Compare side by side')}
-      </Button>
-    </div>
-  )
-}
-
-function OpenScenarioButton({
-  entry: { title, description, scenario, violatesSafety },
-}: {
-  entry: LibraryEntry
-}) {
-  const run = useRun()
-  return (
-    <button type="button" className="scenarios-card" onClick={() => openAndClose(run, scenario)}>
-      <span className="scenarios-card-header">
-        <ClusterSizeIcon servers={scenario.servers} />
-        <b>{title}</b>
-      </span>
-      <span>{description}</span>
-      <span className="scenarios-card-footer">
-        {formatClusterSize(scenario.servers)}
-        {violatesSafety && ` · ${t('violates a safety property')}`}
-      </span>
-    </button>
   )
 }
 

@@ -17,14 +17,9 @@ export const SCENARIO_LIBRARY_GROUPS: readonly LibraryGroup[] = SCENARIO_LIBRARY
 export const findLibraryEntry = (id: string): LibraryEntry | undefined =>
   SCENARIO_LIBRARY.find((entry) => entry.id === id)
 
-/**
- * Returns the library entry after the scenario called `name`, or `null` if that is the last one or not in the
- * library.
- */
-export function findNextLibraryEntry(name: string): LibraryEntry | null {
-  const index = SCENARIO_LIBRARY.findIndex(({ scenario }) => scenario.name === name)
-  return index === -1 ? null : (SCENARIO_LIBRARY[index + 1] ?? null)
-}
+/** Lists the other variants of the setup whose baseline is `entry`, in library order. */
+export const listLibraryVariants = (entry: LibraryEntry): readonly LibraryEntry[] =>
+  SCENARIO_LIBRARY.filter((other) => other !== entry && other.variantGroup?.baselineId === entry.id)
 
 /** Parses user input as a decimal seed from 0 to 2³² − 1. Returns `null` if it is invalid. */
 export function parseSeedInput(text: string): number | null {

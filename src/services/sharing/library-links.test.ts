@@ -4,9 +4,10 @@ import { millis } from '#core/base/ids.ts'
 import { parseScenarioFile, serializeScenario } from '#core/scenario/file.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { parseScenarioLink, scenarioUrlFragment } from '../routing/routes.ts'
+import { parseRoute, parseScenarioLink, scenarioUrlFragment } from '../routing/routes.ts'
 import { findBuiltInScenarioUrlFragment, findUneditedScenarioUrlFragment } from './built-in-links.ts'
 import { loadLinkedScenario } from './library-links.ts'
+import { loadRouteContent } from './route-content.ts'
 
 const loadFragment = (fragment: string) => loadLinkedScenario(parseScenarioLink(fragment).source)
 
@@ -30,38 +31,37 @@ test('every library tour step round-trips through its fragment', async () => {
   }
 })
 
-const crash =
-  entriesWithTours.find(({ id }) => id === 'leader-crash')?.scenario ?? SCENARIO_LIBRARY[0]?.scenario
+const crash = entriesWithTours.find(({ id }) => id === 'unwritten')?.scenario ?? SCENARIO_LIBRARY[0]?.scenario
 if (crash === undefined) throw new Error('the library is empty')
 
 test('a position between steps links to the earlier step', async () => {
   const at = millis(430)
   expect(await findBuiltInScenarioUrlFragment({ ...crash, view: { ...crash.view, at } })).toBe(
-    '#/scenario/leader-crash/3',
+    '#/scenario/unwritten/3',
   )
 })
 
 test('recognizes a library scenario after saving and parsing it', async () => {
   const read = parseScenarioFile(serializeScenario(crash))
-  expect(read.ok && (await findBuiltInScenarioUrlFragment(read.scenario))).toBe('#/scenario/leader-crash')
+  expect(read.ok && (await findBuiltInScenarioUrlFragment(read.scenario))).toBe('#/scenario/unwritten')
 })
 
 test('a modified scenario has no library fragment, but its original does', async () => {
   const changed = { ...crash, seed: crash.seed + 1 }
   expect(await findBuiltInScenarioUrlFragment(changed)).toBeNull()
-  expect(findUneditedScenarioUrlFragment(changed)).toBe('#/scenario/leader-crash')
+  expect(findUneditedScenarioUrlFragment(changed)).toBe('#/scenario/unwritten')
   expect(findUneditedScenarioUrlFragment({ ...changed, name: 'My own' })).toBeNull()
 })
 
 test.for([
-  ['#/scenario/leader-crash/99', 'a step after the last', crash.stops.at(-1)?.at],
-  ['#/scenario/leader-crash/0', 'a step before the first', crash.stops[0]?.at],
+  ['#/scenario/unwritten/99', 'a step after the last', crash.stops.at(-1)?.at],
+  ['#/scenario/unwritten/0', 'a step before the first', crash.stops[0]?.at],
   ['#/scenario/fresh/2', 'a scenario without a tour', 0],
 ] as const)('%s: %s', async ([fragment, , at]) => {
   expect((await scenarioAt(fragment)).view.at).toBe(at)
 })
 
-test.for(['#/scenario/', '#/scenario/no-such-one/2', '#/scenario/leader-crash/3/4', '#/scenario/%20'])(
+test.for(['#/scenario/', '#/scenario/no-such-one/2', '#/scenario/unwritten/3/4', '#/scenario/%20'])(
   '%s gives an error message',
   async (fragment) => {
     const read = await loadFragment(fragment)
@@ -75,4 +75,12 @@ test('loads an encoded link', async () => {
 
 test('an oversized fragment is rejected without backtracking', async () => {
   expect((await loadFragment(scenarioUrlFragment(`${'-'.repeat(1_000_000)}!x`))).ok).toBe(false)
+})
+
+test('every link from the library to a lesson opens an existing step', async () => {
+  for (const fragment of SCENARIO_LIBRARY.flatMap(({ lessonFragment }) => lessonFragment ?? []))
+    expect(await loadRouteContent(parseRoute(fragment)), fragment).toMatchObject({
+      kind: 'lesson',
+      notice: '',
+    })
 })

@@ -1,3 +1,4 @@
+import type { LessonScene } from '#content/lessons/lesson.ts'
 import type { MarkdownDocument } from '#content/lessons/markdown/document.ts'
 import { MarkdownError } from '#content/lessons/markdown/error.ts'
 import { readLesson } from '#content/lessons/markdown/parse-lesson.ts'
@@ -9,17 +10,24 @@ import {
   readMap,
   textSyntax,
 } from '#content/lessons/markdown/syntax.ts'
+import { timeSyntax } from '#content/lessons/markdown/values.ts'
 import {
   SCENARIO_LIBRARY_CHAPTERS,
   type ScenarioLibraryChapter,
   type ScenarioLibraryEntry,
 } from '#content/library/entry.ts'
+import type { Micros } from '#core/base/ids.ts'
 import { SETTING_DEFINITIONS } from '#core/scenario/settings/all-definitions.ts'
 import type { SettingKey } from '#core/scenario/settings/definition.ts'
+import type { TourStep } from '#core/scenario/tour-step.ts'
 
 /** The front matter that a library scenario has in addition to a lesson's. */
 interface LibraryFields {
   readonly chapter: ScenarioLibraryChapter
+  /** The URL fragment of the lesson that teaches what the scenario shows. */
+  readonly lesson?: string
+  /** For a scenario with only an overview, the time by which what it describes has happened. */
+  readonly until?: Micros
   /** The ID of the first scenario of its group of variants. */
   readonly baseline?: string
   /** The settings that differ within that group. */
@@ -29,6 +37,8 @@ interface LibraryFields {
 
 const LIBRARY_FIELDS = {
   chapter: choiceSyntax(SCENARIO_LIBRARY_CHAPTERS),
+  lesson: textSyntax,
+  until: timeSyntax,
   baseline: textSyntax,
   varies: listSyntax(choiceSyntax(SETTING_DEFINITIONS.map(({ key }) => key))),
   violatesSafety: booleanSyntax,
@@ -52,17 +62,34 @@ export function readLibraryEntry(document: MarkdownDocument): { order: number; e
   const [scene] = scenes
   const first = scene?.scenario.stops[0]
   if (scenes.length > 1 || !scene || !first) throw new MarkdownError(1, 'A library scenario has one scene.')
-  const { scenario, steps } = scene
-  const { chapter, baseline, varies = [], violatesSafety = false } = fields
+  const { scenario, steps } = fields.until === undefined ? scene : addOutcomeStep(scene, first, fields.until)
+  const { chapter, lesson = null, baseline, varies = [], violatesSafety = false } = fields
   const entry = {
     id,
     title,
     description: getLibraryDescription(first.text),
     chapter,
+    lessonFragment: lesson,
+    isNarrated: fields.until === undefined,
     variantGroup: baseline === undefined ? null : { baselineId: baseline, settings: varies },
     violatesSafety,
     scenario: { ...scenario, name: scenario.name || title, view: { ...scenario.view, at: first.at } },
     steps,
   }
   return { order, entry }
+}
+
+/** Adds a step that keeps the description up, so that Next plays the run wherever it is shown and pauses at `at`. */
+function addOutcomeStep({ scenario, steps }: LessonScene, overview: TourStep, at: Micros): LessonScene {
+  const step = { ...overview, at, text: getLibraryDescription(overview.text), targets: [] }
+  const details = {
+    id: 'outcome',
+    title: 'Outcome',
+    section: '',
+    claims: {},
+    rules: [],
+    teaches: [],
+    isPrediction: false,
+  }
+  return { scenario: { ...scenario, stops: [...scenario.stops, step] }, steps: [...steps, details] }
 }

@@ -1,7 +1,7 @@
 import { CONTENT_PATHS, listContentFiles, readContentFile } from './files.ts'
 import { readLibraryEntry } from './library-entry.ts'
 
-/** The library's scenarios with a tour, in English, sorted by `order`. */
+/** The library's scenarios, in English, sorted by `order`. */
 export const entries = listContentFiles(CONTENT_PATHS.library)
   .map((path) => readContentFile(path, readLibraryEntry))
   .sort((a, b) => a.order - b.order)

@@ -8,7 +8,7 @@ const FONT = /\.woff2$/
 /** The lazily loaded module that each kind of commonly shared link needs, by the start of its URL fragment. */
 const ROUTE_MODULES = {
   '#/learn/': 'features/course/LessonRoute.tsx',
-  '#/scenario/': 'services/persistence/library.ts',
+  '#/scenario/': 'content/library/library.ts',
 }
 
 /**

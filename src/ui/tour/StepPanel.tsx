@@ -14,6 +14,8 @@ import './step-panel.css'
 interface Props extends Omit<TourNavigationProps, 'hasSummary'> {
   /** A row above the step, for a page whose header does not have the tour's title and buttons. */
   readonly header?: ReactNode
+  /** What follows the text of every step, such as a link. */
+  readonly afterStep?: ReactNode
   /** What to show after the last step, if anything. */
   readonly summary?: ReactNode
   /** Replaces the step while the playhead is elsewhere. By default, the step stays, with a way back to it. */
@@ -24,7 +26,7 @@ interface Props extends Omit<TourNavigationProps, 'hasSummary'> {
 }
 
 /** The text, question and navigation of the current step of a lesson or tour. */
-export function StepPanel({ header, summary, whileAway, banner, ref, ...navigation }: Props) {
+export function StepPanel({ header, afterStep, summary, whileAway, banner, ref, ...navigation }: Props) {
   const hasSummary = summary !== undefined
   const showsSummary = useTour((tour) => tour.isFinished) && hasSummary
   const isSeeking = useTour((tour) => tour.isSeeking)
@@ -44,7 +46,10 @@ export function StepPanel({ header, summary, whileAway, banner, ref, ...navigati
         ) : isReplaced ? (
           whileAway
         ) : (
-          <Step isAway={isAway} />
+          <>
+            <Step isAway={isAway} />
+            {afterStep}
+          </>
         )}
         {banner}
       </div>

@@ -1,0 +1,68 @@
+import { Columns2 } from 'lucide-react'
+import type { LibraryEntry } from '#content/library/library.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { autoplay } from '#services/actions/playback.ts'
+import { formatClusterSize } from '#services/persistence/cluster-size.ts'
+import { listLibraryVariants } from '#services/persistence/library.ts'
+import { startComparison } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { isFeatureSlotFilled } from '#ui/extensions/registry.ts'
+import { useRun } from '#ui/hooks/run-context.ts'
+import { ClusterSizeIcon } from './NewClusterForm.tsx'
+
+interface Props {
+  readonly entry: LibraryEntry
+  readonly onOpen: (scenario: Scenario) => void
+}
+
+/** A library scenario's card. Each of its variants has a row, which opens it alone or beside this scenario. */
+export function LibraryCard({ entry, onOpen }: Props) {
+  const run = useRun()
+  const { title, description, scenario, isNarrated, violatesSafety } = entry
+  const compareWith = (variant: LibraryEntry) => {
+    onOpen(scenario)
+    autoplay(run)
+    startComparison({ scenario: variant.scenario })
+  }
+  return (
+    <div className="scenarios-setup">
+      <button type="button" className="scenarios-card" onClick={() => onOpen(scenario)}>
+        <span className="scenarios-card-header">
+          <ClusterSizeIcon servers={scenario.servers} />
+          <b>{title}</b>
+        </span>
+        <span>{description}</span>
+        <span className="scenarios-card-footer">
+          {formatClusterSize(scenario.servers)}
+          {isNarrated && ` · ${t('guided tour')}`}
+          {violatesSafety && ` · ${t('violates a safety property')}`}
+        </span>
+      </button>
+      {listLibraryVariants(entry).map((variant) => (
+        <div key={variant.id} className="scenarios-variant">
+          <button
+            type="button"
+            className="scenarios-variant-open"
+            title={variant.description}
+            onClick={() => onOpen(variant.scenario)}
+          >
+            {variant.title} {variant.violatesSafety && <small>{t('violates a safety property')}</small>}
+          </button>
+          {isFeatureSlotFilled('comparisonView') && (
+            <Button
+              variant="quiet"
+              label={t('Compare side by side: “{first}” and “{second}”', {
+                first: title,
+                second: variant.title,
+              })}
+              onClick={() => compareWith(variant)}
+            >
+              <Columns2 aria-hidden="true" />
+            </Button>
+          )}
+        </div>
+      ))}
+    </div>
+  )
+}

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest'
+import { parseRoute } from '../routing/routes.ts'
+import { describeMissingStep } from './link-notices.ts'
+import { loadRouteContent } from './route-content.ts'
+
+const load = (fragment: string) => loadRouteContent(parseRoute(fragment))
+
+test('a link to a removed step opens the outcome, and says so', async () => {
+  expect(await load('#/scenario/leader-crash/3')).toMatchObject({
+    scenario: { view: { at: 875_000 } },
+    notice: describeMissingStep(3, 2),
+  })
+})
+
+test('a lecture from 7795d103 keeps a part that has lost its narration', async () => {
+  expect(await load('#/talk/l0.IYWBonwGV2VlayAxAAICDGxlYWRlci1jcmFzaAIIZmlndXJlLTg')).toMatchObject({
+    parts: [{ fragment: '#/scenario/leader-crash' }, { fragment: '#/scenario/figure-8' }],
+    stepCount: 6,
+    notice: '',
+  })
+})
