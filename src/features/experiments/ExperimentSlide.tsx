@@ -33,7 +33,7 @@ export function ExperimentSlide({ source, onWatch }: FeatureSlotProps['experimen
             {showsControls && <ExperimentControls definition={definition} />}
           </div>
           <section className="experiment-presenter" aria-label={t('Experiment')}>
-            {!showsControls && <RunCount total={definition.runs * definition.vary.length} />}
+            {(presenting || !showsControls) && <RunCount total={definition.runs * definition.vary.length} />}
             <Button
               variant="quiet"
               aria-pressed={showsControls}
