@@ -8,26 +8,29 @@ import { useTraceFilePicker } from './TracePicker.tsx'
 import { useTrace } from './trace-context.ts'
 
 /** The site header with the trace's name and size, and buttons that open another trace or close it. */
-export const TraceHeader = () => <SiteHeader subject={<TraceTitle />} />
-
-function TraceTitle() {
+export function TraceHeader() {
   const { name, playback, result } = useTrace()
   const { input, choose } = useTraceFilePicker()
   const { names, events } = playback.metadata
   const runs = result?.runStarts.length ?? 1
-  return (
+  const subject = (
     <>
       <div className="trace-title">
         <h1 title={name}>{name}</h1>
         <p>{formatTraceSize(names.length, events, runs)}</p>
       </div>
-      {input}
-      <Button variant="quiet" label={t('Open another trace')} onClick={choose}>
-        <FolderOpen aria-hidden="true" />
-      </Button>
       <Button variant="quiet" label={t('Close the trace')} onClick={unloadTraceFile}>
         <X aria-hidden="true" />
       </Button>
     </>
+  )
+  return (
+    <SiteHeader subject={subject}>
+      {input}
+      <Button variant="primary" aria-label={t('Open another trace')} onClick={choose}>
+        <FolderOpen className="narrow-only" aria-hidden="true" />
+        <span className="wide-only">{t('Open another trace')}</span>
+      </Button>
+    </SiteHeader>
   )
 }
