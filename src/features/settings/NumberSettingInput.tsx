@@ -8,7 +8,7 @@ import {
   type NumericSettingDefinition,
   nearestSliderIndex,
   parseSettingInput,
-} from '#ui/settings/setting-scale.ts'
+} from './setting-scale.ts'
 
 interface Props {
   readonly definition: NumericSettingDefinition

@@ -7,8 +7,8 @@ import type { Settings } from '#core/simulation/model/settings.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { OnOffSwitch } from '#ui/components/OnOffSwitch.tsx'
 import { PaperSectionLink } from '#ui/components/rich-text.tsx'
-import { formatSettingWithUnit } from '#ui/settings/setting-scale.ts'
 import { NumberSettingInput } from './NumberSettingInput.tsx'
+import { formatSettingWithUnit } from './setting-scale.ts'
 
 interface Props {
   readonly definition: SettingDefinition

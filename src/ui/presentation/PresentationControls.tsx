@@ -10,18 +10,17 @@ import { useRun, useRunState } from '../hooks/run-context.ts'
 import './presentation.css'
 
 interface Props {
-  /** The label of the forward button. Defaults to "Next". */
-  readonly nextLabel?: string
-  /** Whether to offer playback and the debugger. Defaults to true. */
-  readonly hasCluster?: boolean
-  readonly hasOutline?: boolean
+  /** The label of the forward button. */
+  readonly nextLabel: string
+  /** Whether to offer playback and the debugger. */
+  readonly hasCluster: boolean
+  readonly hasOutline: boolean
   /** Extra items for the Tools menu. */
-  readonly children?: ReactNode
+  readonly children: ReactNode
 }
 
 /** The presenter's buttons in present mode. Each has a label, and keeps its place when a label changes. */
-export function PresentationControls(props: Props) {
-  const { nextLabel = t('Next'), hasCluster = true, hasOutline = false, children } = props
+export function PresentationControls({ nextLabel, hasCluster, hasOutline, children }: Props) {
   const playing = useRunState((state) => state.playing)
   return (
     <div className="presentation-controls">
