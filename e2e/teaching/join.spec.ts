@@ -63,12 +63,12 @@ test('a phone joins a lesson at the presented step', async ({ page, newIsolatedP
 
 test('a phone joins a presented library scenario', async ({ page, newIsolatedPage }) => {
   await page.setViewportSize(PROJECTOR)
-  await openApp(page, '#/scenario/leader-crash/3')
+  await openApp(page, '#/scenario/figure-7/3')
   await page.keyboard.press('p')
   await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
   await page.keyboard.press('q')
   const url = await readQrUrl(page)
-  expect(url).toMatch(/#\/scenario\/leader-crash\/3$/)
+  expect(url).toMatch(/#\/scenario\/figure-7\/3$/)
   const { height = 0 } = (await qrCode(page).boundingBox()) ?? {}
   expect(height / PROJECTOR.height).toBeGreaterThan(0.85)
   await expectNoAxeViolations(page, 'the code', '.qr-dialog')
@@ -77,7 +77,7 @@ test('a phone joins a presented library scenario', async ({ page, newIsolatedPag
 
   const phone = await newIsolatedPage(PHONE)
   await phone.goto(url)
-  await expect(tourBar(phone)).toContainText(getTourText('leader-crash', 3))
+  await expect(tourBar(phone)).toContainText(getTourText('figure-7', 3))
   await expect.poll(() => readTimeMs(phone)).toBe(await readTimeMs(page))
 })
 

@@ -153,7 +153,7 @@ test('a mismatch in a link from an older engine mentions both', async () => {
 })
 
 test('a link to a step that does not exist says so', async () => {
-  await respondUntil(openScenarioLink(run, parseScenarioLink('#/scenario/leader-crash/99')))
+  await respondUntil(openScenarioLink(run, parseScenarioLink('#/scenario/figure-7/99')))
   expect(warning()).toBe(describeMissingStep(99, 6))
 })
 
