@@ -2,6 +2,8 @@ import { vi } from 'vitest'
 
 /** The size of every element in CSS pixels, since jsdom has no layout. */
 const ELEMENT_SIZE = { clientWidth: 800, clientHeight: 500 }
+/** Away from the origin, where every click lands and would otherwise grab the separator between two panes. */
+const ELEMENT_BOX = new DOMRect(100, 100, 0, 0)
 /** Long, because a playing cluster is rendered in every frame, which would leave no time for the test. */
 const FRAME_INTERVAL_MS = 250
 
@@ -41,9 +43,17 @@ export function stubBrowserApis(): void {
     scrollTo: doNothing,
     setPointerCapture: doNothing,
     hasPointerCapture: () => false,
+    // An element without a box counts as hidden, and loses the focus.
+    getClientRects: () => [ELEMENT_BOX],
+    getBoundingClientRect: () => ELEMENT_BOX,
   })
   for (const [name, value] of Object.entries(ELEMENT_SIZE))
-    Object.defineProperty(Element.prototype, name, { value })
+    Object.defineProperty(Element.prototype, name, {
+      get(this: Element) {
+        // The stage leaves out the labels that its status chips would cover.
+        return this.matches('.stage *') ? 0 : value
+      },
+    })
 }
 
 /** Runs the requested animation frame now, as if `elapsedMs` had passed since the previous one. */

@@ -26,7 +26,6 @@ import { registerFeatureModules } from '#ui/extensions/registry.ts'
 import { simulatorBackLinkStore } from '#ui/tour/use-open-in-simulator.ts'
 import { App } from '../App.tsx'
 import { APP_FEATURE_MODULES } from '../features.ts'
-import { openInitialScenarioWithAutosave } from '../session.ts'
 import { runAnimationFrame, stubBrowserApis } from './browser-stubs.ts'
 import { WorkerStub } from './worker-stub.ts'
 
@@ -34,7 +33,7 @@ import { WorkerStub } from './worker-stub.ts'
 const TIMEOUT_MS = 30_000
 /** The longest animation frame that playback does not treat as a stall. */
 const FRAME_MS = 100
-const FRAMES_PER_RENDER = 5
+const FRAMES_PER_CHECK = 5
 const MAX_PLAYBACK_MS = 60_000
 
 /** The stores that are reset after each test. A feature's tests reset its own stores. */
@@ -55,6 +54,8 @@ configure({ asyncUtilTimeout: TIMEOUT_MS, getElementError: (message) => new Erro
 registerFeatureModules(APP_FEATURE_MODULES)
 // A session never unsubscribes, because it lasts as long as the page.
 const onNavigation = vi.spyOn(navigation, 'onNavigation')
+// Imported after the spy is in place, because `bindImportsPlugin` reads a module's imports when it loads.
+const { openInitialScenarioWithAutosave } = await import('../session.ts')
 let openRun: Run | null = null
 let hasPendingWork = false
 setSettledListener((isSettled) => {
@@ -99,6 +100,8 @@ export async function settled(): Promise<void> {
     },
     { interval: 10 },
   )
+  // A dialog or a menu takes the focus one frame after it has opened.
+  await drawFrames(1, 0)
 }
 
 /** Clicks an element and waits for `settled`. */
@@ -118,9 +121,9 @@ export async function press(keys: string): Promise<void> {
  * @throws If a minute of playback is not enough.
  */
 export async function playUntil(isDone: () => unknown): Promise<void> {
-  for (let ms = 0; !isDone(); ms += FRAME_MS * FRAMES_PER_RENDER) {
+  for (let ms = 0; !isDone(); ms += FRAME_MS * FRAMES_PER_CHECK) {
     if (ms > MAX_PLAYBACK_MS) throw new Error(`Playback never reached ${isDone}`)
-    await drawFrames(FRAMES_PER_RENDER, FRAME_MS)
+    await drawFrames(FRAMES_PER_CHECK, FRAME_MS)
   }
   await settled()
 }
