@@ -1,5 +1,5 @@
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { dialogByTitle, findTextSmallerThan, openApp, runCommand } from '../support/app.ts'
+import { findTextSmallerThan, openApp, runCommand } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { getStepText, getWhatIfQuestion } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
@@ -38,16 +38,9 @@ test('an outage cites its source, says what was simplified and compares the reme
   await expect(pane('What if')).toContainText(sourceText('remainsLeader', { leader: 'S3' }))
 })
 
-test('the library, the palette and the course search lead to an outage', async ({ page }) => {
+test('the palette and the course search lead to an outage', async ({ page }) => {
   const title = page.getByRole('heading', { level: 1 })
   await openApp(page)
-  await page.getByRole('button', { name: 'Scenarios' }).click()
-  await dialogByTitle(page, 'Scenarios')
-    .getByRole('link', { name: /^A snapshot loop/ })
-    .click()
-  await expect(title).toHaveText('A snapshot loop')
-  await expect(page.getByRole('dialog')).toHaveCount(0)
-  await expect(page.getByRole('list', { name: 'Sources' })).toBeVisible()
   await runCommand(page, 'without fsync')
   await expect(title).toHaveText('Writes lost without fsync')
   await expect(page.getByText(getStepText('writes-lost-without-fsync', 1))).toBeVisible()

@@ -10,16 +10,14 @@ import { downloadCurrentScenario } from '#services/persistence/files.ts'
 import { SCENARIO_LIBRARY_GROUPS } from '#services/persistence/library.ts'
 import { sanitizeNameInput } from '#services/persistence/names.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
-import { lessonUrlFragment } from '#services/routing/routes.ts'
 import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
-import { useCourseLessons } from '#ui/hooks/use-course-lessons.ts'
 import { useFilePicker } from '#ui/hooks/use-file-picker.ts'
 import { LibraryCard } from './LibraryCard.tsx'
-import { ClusterSizeIcon, NewClusterForm } from './NewClusterForm.tsx'
+import { NewClusterForm } from './NewClusterForm.tsx'
 import { SavedScenarioList, UndoneScenarioVersionList } from './SavedScenarioList.tsx'
 import './scenarios-dialog.css'
 
@@ -53,7 +51,6 @@ export function ScenariosDialog() {
               </div>
             </section>
           ))}
-          <OutageSection />
         </div>
         <div className="scenarios-user">
           <NewClusterForm onStart={(scenario) => openAndClose(run, scenario)} />
@@ -63,31 +60,6 @@ export function ScenariosDialog() {
         </div>
       </div>
     </DialogFrame>
-  )
-}
-
-/** Links to the outages, which open as lessons. Empty until the course has loaded. */
-function OutageSection() {
-  const outages = useCourseLessons().filter(({ chapter }) => chapter === 'Outages')
-  if (outages.length === 0) return null
-  return (
-    <section aria-label={t('Outages')}>
-      <h3>{t('Outages')}</h3>
-      <div className="scenarios-cards">
-        {outages.map(({ id, title, description, scenes, sources }) => (
-          <a key={id} className="scenarios-card" href={lessonUrlFragment(id)} onClick={closeDialog}>
-            <span className="scenarios-card-header">
-              <ClusterSizeIcon servers={scenes[0]?.scenario.servers ?? 0} />
-              <b>{title}</b>
-            </span>
-            <span>{description}</span>
-            <span className="scenarios-card-footer">
-              {t('Guided lesson')} · <span translate="no">{sources?.[0]?.publisher}</span>
-            </span>
-          </a>
-        ))}
-      </div>
-    </section>
   )
 }
 
