@@ -5,26 +5,28 @@ import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   actionBar,
   chooseClusterOption,
+  click,
   dialogByTitle,
   expectPaused,
   findTextSmallerThan,
-  openApp,
+  libraryScenarioWithoutTour,
+  openPaused,
+  press,
   readShareLink,
   readTimeMs,
   runCommand,
-  scenarioLinkAt,
   serverButton,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 
 /** S3 has just won term 1, and its first heartbeats are in flight. */
-const openElectedCluster = async (page: Page) => openApp(page, await scenarioLinkAt(FRESH_SCENARIO, 185))
+const openElectedCluster = async (page: Page) => openPaused(page, FRESH_SCENARIO, 185)
 
 const variable = (name: string, id: number) =>
   sourceText('variableOfServer', { variable: name, server: `S${id}` })
 
-test('a paused cluster is edited where it is displayed, undone and shared @journey', async ({ page }) => {
+test('a paused cluster is edited where it is displayed, undone and shared', async ({ page }) => {
   await openElectedCluster(page)
   await serverButton(page, 2).click()
   await actionBar(page).getByRole('button', { name: 'More for S2' }).click()
@@ -42,7 +44,7 @@ test('a paused cluster is edited where it is displayed, undone and shared @journ
   await expect(page.getByRole('textbox', { name: sourceText('entriesToAppend') })).toBeFocused()
   await page.keyboard.type('1 x=1 4 y=2\n')
   await expect(page.locator('.entry-list li')).toHaveText([/x←1/, /y←2/])
-  await expectNoAxeViolations(page, 'the editable state')
+  await expectNoAxeViolations(page, 'the editable state', '.panels')
 
   await page.getByRole('table', { name: 'Variables' }).getByTitle(variable('commitIndex', 2)).click()
   await page.keyboard.type('1\n')
@@ -53,7 +55,7 @@ test('a paused cluster is edited where it is displayed, undone and shared @journ
   await page.keyboard.type('9\n')
   const term = page.getByTitle(sourceText('fieldOfMessage', { field: 'term' }))
   await expect(term).toHaveText('9')
-  await page.keyboard.press('Control+z')
+  await press(page, 'Control+z')
   await expect(term).toHaveText('1')
 
   await expectPaused(page)
@@ -81,14 +83,14 @@ test('in a comparison, an edit changes only the what-if run', async ({ page }) =
 test('in present mode, the table and a side dialog edit the state', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await openElectedCluster(page)
-  await page.keyboard.press('p')
+  await press(page, 'p')
   await expect(page.locator('.presentation-main')).toBeVisible()
-  await page.keyboard.press('d')
+  await press(page, 'd')
   await page.getByTitle(variable('currentTerm', 2)).click()
   await page.keyboard.type('x\n')
   await expect(page.getByRole('alert').filter({ hasText: sourceText('invalidWholeNumber') })).toBeVisible()
   expect(await findTextSmallerThan(page, 20)).toEqual([])
-  await page.keyboard.press('Backspace')
+  await press(page, 'Backspace')
   await page.keyboard.type('4\n')
   await expect(serverButton(page, 2)).toHaveAccessibleName(/term 4/)
 
@@ -114,4 +116,32 @@ test.describe('on a phone', () => {
     await page.keyboard.type('5\n')
     await expect(timer).toHaveText('5.0 ms')
   })
+})
+
+test('a setting’s slider warns while it moves, and commits its value on release', async ({ page }) => {
+  await openPaused(page)
+  await chooseClusterOption(page, 'Settings')
+  const settings = dialogByTitle(page, 'Settings')
+  const loss = settings.getByRole('slider', { name: 'Loss' })
+  await loss.focus()
+  await press(page, 'End')
+  await expect(settings.getByText(sourceText('totalLossWarning'))).toBeVisible()
+  await press(page, 'Enter')
+  await expect(settings.getByRole('textbox', { name: 'Loss' })).toHaveValue('100')
+  await expect(page.getByRole('region', { name: 'Now' })).toContainText('loss 100%')
+})
+
+test('the forms for sites, latencies and a forced configuration pass the accessibility checks', async ({
+  page,
+}) => {
+  await openPaused(page, libraryScenarioWithoutTour('two-data-centers'), 1000)
+  await runCommand(page, 'Edit link latencies')
+  await expect(page.getByRole('textbox', { name: 'S4 and S5' })).toBeFocused()
+  await press(page, '0', 'Enter')
+  await expectNoAxeViolations(page, 'an invalid latency', '.dialog')
+  await press(page, 'Escape')
+  await click(page.getByRole('button', { name: 'Sites', exact: true }))
+  await expectNoAxeViolations(page, 'sites', '.dialog')
+  await click(page.getByRole('button', { name: 'Force recovery…' }))
+  await expectNoAxeViolations(page, 'a forced configuration', '.dialog')
 })

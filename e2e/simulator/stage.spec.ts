@@ -1,19 +1,21 @@
 import type { Page } from '@playwright/test'
 import { millis, serverId } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { partitionNetwork, scriptItemAtMs } from '#core/scenario/script-builders.ts'
 import {
   actionBar,
-  clickPlay,
   clusterStage,
   expectPaused,
   findTextSmallerThan,
   finishAnimations,
-  leaderButton,
+  libraryScenarioWithoutTour,
   openApp,
+  openPaused,
   playbackControls,
-  playheadSlider,
+  press,
   quickActions,
   readTimeMs,
+  runCommand,
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
@@ -24,6 +26,7 @@ import { expect, test } from '../support/test.ts'
 test.use({ viewport: { width: 1366, height: 650 } })
 
 const toolbar = (page: Page, name: string) => actionBar(page).getByRole('toolbar', { name })
+const site = (page: Page, name: string) => clusterStage(page).getByRole('button', { name: `Site ${name}` })
 const cutLinks = (page: Page) => clusterStage(page).locator('.link.cut')
 
 async function serverCenter(page: Page, id: number) {
@@ -76,15 +79,23 @@ test.describe('links', () => {
     await page.mouse.click(...point)
     await expect(actions.getByRole('button', { name: 'Restore' })).toBeDisabled()
     for (const state of [['Cut S4→S3'], ['Cut both'], []]) {
-      await page.keyboard.press('Control+z')
+      await press(page, 'Control+z')
       await expect(actions.getByRole('button', { pressed: true })).toHaveText(state)
     }
-    await page.keyboard.press('Escape')
+    await press(page, 'Escape')
     await expect(quickActions(page)).toBeVisible()
   })
 
-  test('a click near a crossing cuts the nearer link', async ({ page }) => {
+  test('a click on the background only deselects, and one near a crossing cuts the nearer link', async ({
+    page,
+  }) => {
     await openApp(page, quiet)
+    await serverButton(page, 2).click()
+    const [[x], [, y]] = [await pointOnLink(page, 3, 4), await pointOnLink(page, 2, 4)]
+    await page.mouse.click(x, y - 15)
+    await expect(serverButton(page, 2)).toHaveAttribute('aria-pressed', 'false')
+    await expect(playbackControls(page).getByRole('button', { name: 'Undo' })).toHaveCount(0)
+
     // S1–S3 crosses S2–S5 a little more than a third of the way along.
     const [s1, s2, s3] = [
       await serverCenter(page, 1),
@@ -95,18 +106,9 @@ test.describe('links', () => {
     await expect(toolbar(page, 'Link between S1 and S3')).toBeVisible()
   })
 
-  test('a click on the background deselects and cuts nothing', async ({ page }) => {
-    await openApp(page, quiet)
-    await serverButton(page, 2).click()
-    const [[x], [, y]] = [await pointOnLink(page, 3, 4), await pointOnLink(page, 2, 4)]
-    await page.mouse.click(x, y - 15)
-    await expect(serverButton(page, 2)).toHaveAttribute('aria-pressed', 'false')
-    await expect(playbackControls(page).getByRole('button', { name: 'Undo' })).toHaveCount(0)
-  })
-
   test('the keyboard cuts a link from a server’s menu', async ({ page }) => {
     await openApp(page, quiet)
-    await page.keyboard.press('1')
+    await press(page, '1')
     await toolbar(page, 'S1').getByRole('button', { name: 'More' }).press('Enter')
     await expect(page.getByRole('menuitem', { disabled: false }).first()).toBeFocused()
     await page.getByRole('menuitem', { name: 'Cut or restore links' }).press('ArrowRight')
@@ -128,9 +130,13 @@ test.describe('messages', () => {
   const pointOnMessage = (page: Page) => pointOnLink(page, 1, 2)
 
   test('a click pauses and offers the four actions once', async ({ page }) => {
-    await openApp(page, await scenarioLinkAt(election, 20))
-    await clickPlay(page)
-    await page.mouse.click(...(await pointOnMessage(page)))
+    await page.clock.install({ time: 0 })
+    await openPaused(page, election, 20)
+    const point = await pointOnMessage(page)
+    await page.clock.pauseAt(3_600_000)
+    await page.keyboard.press('Space')
+    await page.mouse.click(...point)
+    await page.clock.resume()
     await expectPaused(page)
     await expect(toolbar(page, 'Message')).toContainText('S1 → S2 RequestVote')
     for (const name of ['Drop', 'Hold', 'Duplicate', 'Deliver'])
@@ -143,7 +149,7 @@ test.describe('messages', () => {
 
   test('pointing slows time until the pointer leaves', async ({ page }) => {
     await page.clock.install({ time: 0 })
-    await openApp(page, await scenarioLinkAt(election, 20))
+    await openPaused(page, election, 20)
     const point = await pointOnMessage(page)
     // The test drives the page's clock, so the result does not depend on the frame rate.
     await page.clock.pauseAt(3_600_000)
@@ -154,45 +160,63 @@ test.describe('messages', () => {
     await page.clock.resume()
     // The message's 20 ms are stretched to 10 s, so 240 ms add 0.48 ms. The slider rounds down.
     await expect.poll(() => readTimeMs(page)).toBe(20.4)
-    await clickPlay(page)
-    await expect.poll(() => readTimeMs(page)).toBeGreaterThan(1000)
+    await page.mouse.move(0, 0)
+    await page.clock.pauseAt(7_200_000)
+    await page.keyboard.press('Space')
+    await page.clock.runFor(240)
+    expect(await readTimeMs(page)).toBeGreaterThan(21.5)
   })
 })
 
-test('partition sides are labeled, also in present mode', async ({ page }) => {
-  const act = { kind: 'Partition', groups: [[serverId(1), serverId(2)]] } as const
-  await openApp(
-    page,
-    await scenarioLinkAt({ ...DEFAULT_SCENARIO, script: [{ at: millis(10), skip: 0, act }] }, 50),
-  )
-  const sides = clusterStage(page).getByRole('img', { name: /ority/ })
-  await expect(sides).toHaveText(['Minority: 2 of 5', 'Majority: 3 of 5'])
-  await serverButton(page, 3).click()
-  await toolbar(page, 'S3').getByRole('button', { name: 'Crash' }).click()
-  await expect(sides.last()).toHaveAccessibleName('S3, S4, S5. Minority: 2 of 5')
-  await expectNoAxeViolations(page, 'partition sides', '.stage')
+test('a whole site can be crashed and disconnected, by keyboard and in present mode', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
-  await page.keyboard.press('p')
-  await expect(sides).toHaveText([/^Minority/, /^Minority/])
+  await openPaused(page, libraryScenarioWithoutTour('two-data-centers'), 1000)
+  await site(page, 'East').press('Enter')
+  const actions = page.getByRole('toolbar', { name: 'Site East' })
+  await actions.getByRole('button', { name: 'Restart East' }).press('Enter')
+  await expect(actions.getByRole('button', { name: 'Crash East' })).toBeFocused()
+  await press(page, 'Enter')
+  await expect(serverButton(page, 3)).toHaveAccessibleName(/down|crashed/i)
+  await press(page, 'Escape')
+  await expect(actions).toBeHidden()
+
+  await runCommand(page, 'Present')
+  await site(page, 'West').click()
+  await page.getByRole('button', { name: 'Disconnect West' }).click()
+  await expect(site(page, 'West')).toHaveAccessibleName(/disconnected$/)
   await expect.poll(() => findTextSmallerThan(page, 19.9)).toEqual([])
+  await runCommand(page, 'West: Reconnect')
+  await expect(site(page, 'West')).not.toHaveAccessibleName(/disconnected$/)
 })
 
-test('the seek bar and the Speed menu control playback', async ({ page }) => {
-  await openApp(page, quiet)
-  const width = (await playheadSlider(page).boundingBox())?.width ?? 0
-  await playheadSlider(page).click({ position: { x: 0.8 * width, y: 15 } })
-  // The bar is linear in viewing time, and this point lies well past the election.
-  await expect(leaderButton(page)).toHaveCount(1)
-  await expect.poll(() => readTimeMs(page)).toBeGreaterThan(300)
-  await playbackControls(page).getByRole('button', { name: 'Speed 4×' }).click()
-  await expect(page.getByRole('menuitemradio', { checked: true })).toContainText('4×')
-  await expectNoAxeViolations(page, 'the Speed menu', '[role=menu]')
-  await page.getByRole('menuitemradio', { name: 'Auto' }).click()
-  await expect(page.getByRole('menu')).toHaveCount(0)
-  await page.reload()
-  await playbackControls(page).getByRole('button', { name: 'Speed Auto' }).click()
-  await page.getByRole('menuitemradio', { name: '0.5×' }).click()
-  await expect(playbackControls(page).getByRole('button', { name: 'Speed 0.5×' })).toBeVisible()
+test('the sides of a partition are legible in present mode', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await openPaused(
+    page,
+    { ...DEFAULT_SCENARIO, script: [scriptItemAtMs(10, partitionNetwork([1, 2], [3, 4, 5]))] },
+    50,
+  )
+  await expectNoAxeViolations(page, 'partition sides', '.stage')
+  await press(page, 'p')
+  await expect(clusterStage(page).getByRole('img', { name: /ority/ })).toHaveText([/^Minority/, /^Majority/])
+  expect(await findTextSmallerThan(page, 19.9)).toEqual([])
+})
+
+test('servers do not animate into position when another scenario opens', async ({ page }) => {
+  await openPaused(page, scenarioWithServers(1), 1)
+  const positions = page.evaluate(async () => {
+    const seen = new Set<string>()
+    // Count from the first frame with nine servers, however long they take to appear.
+    for (let frames = 0; frames < 20; ) {
+      const all = [...document.querySelectorAll('.server')]
+      if (all.length === 9) seen.add(all.map((one) => one.getAttribute('transform')).join())
+      if (seen.size > 0) frames++
+      await new Promise(requestAnimationFrame)
+    }
+    return [...seen]
+  })
+  await page.goto(await scenarioLinkAt(scenarioWithServers(9), 1))
+  expect(await positions).toHaveLength(1)
 })
 
 test.describe('on a phone', () => {

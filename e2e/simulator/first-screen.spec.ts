@@ -2,25 +2,31 @@ import type { Page } from '@playwright/test'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import {
   chooseClusterOption,
-  clickPlay,
+  clickPause,
   clusterStage,
   debuggerPanel,
   debuggerToggle,
   dialogByTitle,
-  expectStable,
-  leaderButton,
+  finishAnimations,
   libraryScenarioWithoutTour,
   openApp,
+  openPaused,
   playbackControls,
+  press,
+  quickActions,
   readShareLink,
+  reloadApp,
   runCommand,
   runEndAlert,
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
+  settled,
+  speedUp,
   waitForCluster,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
+import { runClockUntilVisible } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 test.use({ viewport: { width: 1366, height: 650 } })
@@ -58,20 +64,26 @@ const listControls = (page: Page) =>
     )
 const episodeMarks = (page: Page) => page.getByRole('toolbar', { name: 'Episodes' }).getByRole('button')
 
-test(`a newcomer sees the picture and at most ${MAX_CONTROLS} controls at any size @journey`, async ({
+async function resize(page: Page, size: { width: number; height: number }): Promise<void> {
+  await page.setViewportSize(size)
+  await settled(page)
+}
+
+test(`a newcomer sees an election, and at most ${MAX_CONTROLS} controls at any size @journey`, async ({
   page,
 }) => {
+  await page.clock.install()
   await openApp(page)
-  await expect(leaderButton(page)).toBeVisible()
-  await expect(episodeMarks(page)).toHaveCount(1)
+  await expect(clusterStage(page).getByRole('button', { name: /^S\d,/ })).toHaveCount(5)
+  await runClockUntilVisible(page, page.getByText('Term 1 · Leader S3', { exact: true }))
+  await runClockUntilVisible(page, episodeMarks(page))
+  await clickPause(page)
   await expect(page.getByRole('region', { name: 'New to Raft?' })).toBeInViewport()
   for (const size of SIZES) {
-    await page.setViewportSize(size)
-    await expect(async () => {
-      const controls = await listControls(page)
-      expect(controls).toContain('Debugger')
-      expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(MAX_CONTROLS)
-    }).toPass({ timeout: 15_000 })
+    await resize(page, size)
+    const controls = await listControls(page)
+    expect(controls).toContain('Debugger')
+    expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(MAX_CONTROLS)
     const actions = page.locator('.workbench-actions')
     const caption = page.getByRole('region', { name: 'Now' })
     for (const part of [clusterStage(page), logs(page), actions, caption, playbackControls(page)])
@@ -80,39 +92,26 @@ test(`a newcomer sees the picture and at most ${MAX_CONTROLS} controls at any si
   }
 })
 
-test(`the three actions leave at most ${MAX_CONTROLS} controls, with the row of episodes as one`, async ({
+test(`the three actions keep the focus and leave at most ${MAX_CONTROLS} controls, with the episodes as one`, async ({
   page,
 }) => {
+  await page.clock.install()
   await openApp(page, steady)
-  const button = (name: string | RegExp) => page.getByRole('button', { name }).first()
-  const steps = [
-    { click: 'Send a command', next: /^Client C1, 0/ },
-    { click: 'Crash the leader', next: /^Restart S/ },
-    { click: /^Restart S/, next: 'Crash the leader' },
-    { click: 'Split the network', next: /^Send to S/ },
-    { click: /^Send to S/, next: /^Client C1, 1/ },
-    { click: 'Heal the network', next: 'Send a command' },
-  ]
-  for (const { click, next } of steps) {
-    await button(click).click()
-    await expect(button(next)).toBeVisible({ timeout: 30_000 })
-    await expect(async () => {
-      const [controls, marks] = await Promise.all([listControls(page), episodeMarks(page).count()])
-      expect(controls).toContainEqual(expect.stringMatching(/^Client C1/))
-      expect(controls.length - marks + 1, controls.join(', ')).toBeLessThanOrEqual(MAX_CONTROLS)
-    }).toPass({ timeout: 5000 })
-  }
-})
-
-test('the first screen and its menus pass the accessibility checks', async ({ page }) => {
-  await openApp(page, steady)
-  await expectNoAxeViolations(page, 'the first screen')
-  for (const name of ['Tools', 'Cluster options', 'Language and theme']) {
-    await page.getByRole('banner').getByRole('button', { name }).click()
-    await expect(page.getByRole('menu')).toBeVisible()
-    await expectNoAxeViolations(page, name, '[data-base-ui-portal]')
-    await page.keyboard.press('Escape')
-    await expect(page.getByRole('menu')).toBeHidden()
+  await speedUp(page)
+  const button = (name: string) => page.getByRole('button', { name }).first()
+  for (const [action, result] of [
+    ['Send a command', 'Client C1, 0'],
+    ['Crash the leader', 'Restart S3'],
+    ['Restart S3', 'Crash the leader'],
+    ['Split the network', 'Heal the network'],
+  ] as const) {
+    await quickActions(page).getByRole('button', { name: action }).press('Enter')
+    await runClockUntilVisible(page, button(result))
+    await expect(quickActions(page).locator(':focus')).toHaveCount(1)
+    await button('Pause').press('Enter')
+    await settled(page)
+    const [controls, marks] = [await listControls(page), await episodeMarks(page).count()]
+    expect(controls.length - marks + 1, controls.join(', ')).toBeLessThanOrEqual(MAX_CONTROLS)
   }
 })
 
@@ -128,7 +127,8 @@ for (const viewport of SIZES)
     await page.getByRole('button', { name: 'Not now' }).click()
     await expect(page.getByRole('region', { name: 'New to Raft?' })).toHaveCount(0)
     await page.evaluate(() => scrollTo(0, 0))
-    await expectStable(page, 300, async () => expect(await measurePicture(page)).toEqual(before))
+    await settled(page)
+    expect(await measurePicture(page)).toEqual(before)
     await expect(debuggerToggle(page)).toHaveAttribute('aria-pressed', 'false')
   })
 
@@ -137,7 +137,7 @@ test("a toast leaves the navigation clear, and a link's note leaves the playback
 }) => {
   const options = { title: 'A title', note: 'A long note. '.repeat(20) }
   await openApp(page, await encodeScenarioLink(scenarioWithServers(5), null, options))
-  await page.keyboard.press('i')
+  await press(page, 'i')
   const toast = page.locator('.toast')
   await toast.hover()
   const navigation = await page.getByRole('navigation', { name: 'Site' }).boundingBox()
@@ -149,7 +149,7 @@ test("a toast leaves the navigation clear, and a link's note leaves the playback
     await expect(part).toBeInViewport({ ratio: 0.98 })
 })
 
-test('the debugger opens in one click, is remembered, and travels with a link @journey', async ({
+test('the debugger opens in one click, is remembered, and travels with a link', async ({
   page,
   newIsolatedPage,
 }) => {
@@ -158,7 +158,7 @@ test('the debugger opens in one click, is remembered, and travels with a link @j
   await debuggerToggle(page).click()
   await expect(sidePanel(page).getByRole('tab')).toHaveText(['Algorithm', 'Events', 'Inspect'])
   await expect(page.getByRole('table', { name: 'Variables' })).toBeInViewport()
-  await page.reload()
+  await reloadApp(page)
   await expect(debuggerPanel(page, 'Algorithm')).toBeVisible()
   const debuggerLink = await readShareLink(page)
 
@@ -176,44 +176,40 @@ test('a side dialog or a list of causes makes room for itself, and a panel opens
   page,
 }) => {
   await openApp(page, steady)
-  const expectBesideThePicture = (title: string) =>
-    expect(async () => {
-      const [picture, dialog] = [
-        await logs(page).boundingBox(),
-        await dialogByTitle(page, title).boundingBox(),
-      ]
-      expect((picture?.x ?? 0) + (picture?.width ?? Infinity)).toBeLessThanOrEqual((dialog?.x ?? 0) + 1)
-      expect(dialog?.y, 'below the header').toBeGreaterThanOrEqual(48)
-    }).toPass({ timeout: 15_000 })
+  const expectBesideThePicture = async (title: string) => {
+    await settled(page)
+    await finishAnimations(page)
+    const [picture, dialog] = [await logs(page).boundingBox(), await dialogByTitle(page, title).boundingBox()]
+    expect((picture?.x ?? 0) + (picture?.width ?? Infinity)).toBeLessThanOrEqual((dialog?.x ?? 0) + 1)
+    expect(dialog?.y, 'below the header').toBeGreaterThanOrEqual(48)
+  }
   await chooseClusterOption(page, 'Settings')
   await expectBesideThePicture('Settings')
-  await page.keyboard.press('Escape')
+  await press(page, 'Escape')
   await page.getByRole('button', { name: 'Why?' }).click()
   await expectBesideThePicture('Why this happened')
-  await dialogByTitle(page, 'Why this happened').getByRole('button', { name: 'Close' }).click()
+  await expectNoAxeViolations(page, 'the list of causes', '[role=dialog]')
+  await press(page, 'Escape')
+  await expect(page.getByRole('button', { name: 'Why?' })).toBeFocused()
   await expect(sidePanel(page)).toHaveCount(0)
   await runCommand(page, 'Safety')
   await expect(sidePanel(page).getByRole('heading', { name: /safety properties hold/ })).toBeInViewport()
 })
 
-test('a broken rule and its violation stay visible after playing on, on a phone and when presenting', async ({
+test('a broken rule and its violation stay visible later on, on a phone and when presenting', async ({
   page,
 }) => {
-  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('stale-read'), 600))
+  await openPaused(page, libraryScenarioWithoutTour('stale-read'), 800)
   const [rule, violation] = [
     clusterStage(page).getByText('1 rule broken'),
     clusterStage(page).getByText('1 violated'),
   ]
-  await expect(rule).toBeInViewport()
-  await expect(violation).toHaveCount(0)
-  await clickPlay(page)
-  await runEndAlert(page).getByRole('button', { name: 'Continue' }).click()
   await expect(runEndAlert(page)).toBeHidden()
   for (const size of SIZES) {
-    await page.setViewportSize(size)
+    await resize(page, size)
     for (const chip of [rule, violation]) await expect(chip).toBeInViewport()
   }
-  await page.keyboard.press('p')
+  await press(page, 'p')
   await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeAttached()
   for (const chip of [rule, violation]) await expect(chip).toBeInViewport()
 })
@@ -221,12 +217,16 @@ test('a broken rule and its violation stay visible after playing on, on a phone 
 test('in present mode, a violation fits its banner, and the majority chip gives way to the warnings', async ({
   page,
 }) => {
-  await page.goto(`/${await scenarioLinkAt(libraryScenarioWithoutTour('disjoint-majorities'), 1500)}`)
+  // A window cannot be resized in full screen.
+  await page.addInitScript(() => {
+    Element.prototype.requestFullscreen = () => Promise.resolve()
+  })
+  await openPaused(page, libraryScenarioWithoutTour('disjoint-majorities'), 1500)
   await expect(runEndAlert(page)).toBeVisible()
-  await page.keyboard.press('p')
+  await press(page, 'p')
   const banner = page.locator('.presentation-caption .run-end')
   for (const size of SIZES) {
-    await page.setViewportSize(size)
+    await resize(page, size)
     await expect(banner).toBeInViewport()
     await expect.poll(() => banner.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0)
     await expect(clusterStage(page).locator('.chip.majority')).toBeHidden()

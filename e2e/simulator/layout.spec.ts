@@ -1,0 +1,140 @@
+import type { Locator, Page } from '@playwright/test'
+import {
+  clusterStage,
+  debuggerToggle,
+  jumpTo,
+  libraryScenarioWithoutTour,
+  logGrid,
+  openApp,
+  openDebugger,
+  openPaused,
+  openTimeline,
+  playbackControls,
+  press,
+  readLeaderId,
+  reloadApp,
+  runCommand,
+  scenarioLinkAt,
+  scenarioWithServers,
+  serverButton,
+  tourBar,
+} from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
+import { expect, test } from '../support/test.ts'
+
+const busyCluster = (servers: number) => scenarioLinkAt(scenarioWithServers(servers, { clientRate: 20 }), 700)
+const sidePanel = (page: Page) => page.getByRole('complementary', { name: 'Side panel' })
+const widthOf = async (locator: Locator) => (await locator.boundingBox())?.width ?? 0
+const allServers = (page: Page, count: number) =>
+  Array.from({ length: count }, (_, i) => serverButton(page, i + 1))
+
+for (const [servers, height] of [
+  [5, 650],
+  [7, 768],
+] as const)
+  test(`${servers} servers, their logs, their variables and the current rule fit 1366×${height}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width: 1366, height })
+    await openApp(page, await busyCluster(servers))
+    await openDebugger(page)
+    await jumpTo(page, 'Next commit')
+    const variables = page.getByRole('tabpanel', { name: 'Variables' }).getByRole('row', { name: /^S\d/ })
+    await expect(variables).toHaveCount(servers)
+    const logNames = page.getByRole('region', { name: 'Logs' }).getByRole('button', { name: /^S\d/ })
+    const parts = [...allServers(page, servers), ...(await logNames.all()), ...(await variables.all())]
+    const decidingRule = sidePanel(page).locator('[aria-current=step]')
+    for (const part of [...parts, decidingRule, playbackControls(page)])
+      await expect(part).toBeInViewport({ ratio: 0.99 })
+    expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(height)
+  })
+
+test('every entry of Figure 7 is visible on a laptop', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await openPaused(page, libraryScenarioWithoutTour('figure-7'), 1)
+  await openDebugger(page)
+  const entries = logGrid(page).locator('.logs-cell')
+  await expect(entries).toHaveCount(10 + 9 + 4 + 11 + 12 + 7 + 11)
+  await Promise.all((await entries.all()).map((entry) => expect(entry).toBeInViewport({ ratio: 0.99 })))
+})
+
+test('long logs scroll by wheel and by keyboard, and then follow new entries again', async ({ page }) => {
+  await openPaused(page, scenarioWithServers(3, { clientRate: 100 }), 1500)
+  const first = logGrid(page).getByRole('gridcell', { name: /^S1, entry 1:/ })
+  const follow = page.getByRole('button', { name: 'Follow new entries' })
+  await expect(
+    logGrid(page)
+      .getByRole('gridcell', { name: /^S1, entry \d\d+:/ })
+      .first(),
+  ).toBeVisible()
+  await logGrid(page).hover()
+  await page.mouse.wheel(-20_000, 0)
+  await expect(first).toBeVisible()
+  await follow.click()
+  await expect(first).toBeHidden()
+  await logGrid(page).press('Home')
+  await expect(logGrid(page)).toHaveAttribute('aria-activedescendant', /log-1-1$/)
+  // Only the leader's log reaches the last column.
+  const leader = await readLeaderId(page)
+  for (let id = 1; id < leader; id++) await press(page, 'ArrowDown')
+  await press(page, 'End')
+  await expect(follow).toBeHidden()
+})
+
+test('panes resize and collapse, and a reload keeps the layout', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await openApp(page, await busyCluster(5))
+  await openDebugger(page)
+  await expect(page.locator('.timeline')).toHaveCount(0)
+  const before = await widthOf(clusterStage(page))
+  const handle = await page.getByRole('separator', { name: 'Resize the logs and variables' }).boundingBox()
+  if (handle === null) throw new Error('the separator is not visible')
+  await page.mouse.move(handle.x, handle.y + 100)
+  await page.mouse.down()
+  await page.mouse.move(handle.x + 120, handle.y + 100, { steps: 4 })
+  await page.mouse.up()
+  await expect.poll(() => widthOf(clusterStage(page))).toBeCloseTo(before + 120, -1)
+  await openTimeline(page)
+
+  await reloadApp(page)
+  await expect.poll(() => widthOf(clusterStage(page))).toBeCloseTo(before + 120, -1)
+  await expect(page.locator('.timeline')).toBeVisible()
+  await expectNoAxeViolations(page, 'resized panes')
+
+  await runCommand(page, 'Reset the layout')
+  await expect.poll(() => widthOf(clusterStage(page))).toBeCloseTo(before, -1)
+  await expect(page.locator('.timeline')).toHaveCount(0)
+  await page.getByRole('separator', { name: 'Resize the logs and variables' }).press('End')
+  await page.getByRole('button', { name: 'Show the logs and variables' }).click()
+  await expect(logGrid(page)).toBeVisible()
+  await page.getByRole('separator', { name: 'Resize the side panel' }).press('End')
+  await expect(debuggerToggle(page)).toHaveAttribute('aria-pressed', 'false')
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+  for (const servers of [3, 5, 9])
+    test(`${servers} servers, the caption, the logs and Play fit on one screen`, async ({ page }) => {
+      await openApp(page, await busyCluster(servers))
+      const parts = [
+        ...allServers(page, servers),
+        page.getByRole('region', { name: 'Now' }),
+        page.getByRole('region', { name: 'Logs' }),
+        playbackControls(page).getByRole('button', { name: 'Play', exact: true }),
+      ]
+      for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 })
+    })
+
+  test('a tour fits on the screen, and the menu leads to the other pages', async ({ page }) => {
+    await openApp(page, '#/scenario/unwritten/1')
+    await expect(tourBar(page)).not.toBeFocused()
+    await expect(tourBar(page).getByRole('button', { name: 'Next', exact: true })).toBeInViewport({
+      ratio: 1,
+    })
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
+    await expectNoAxeViolations(page, 'the tour', '.step-panel')
+    await page.getByRole('button', { name: 'Menu' }).tap()
+    await page.getByRole('link', { name: 'Log board' }).tap()
+    await expect(page).toHaveURL(/#\/board/)
+  })
+})

@@ -1,0 +1,119 @@
+import type { Page } from '@playwright/test'
+import { RAFT_FAQ } from '#content/lessons/faq.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
+import {
+  dialogByTitle,
+  openApp,
+  openPaused,
+  press,
+  runCommand,
+  scenarioLinkAt,
+  scenarioWithServers,
+  serverButton,
+} from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
+import { expect, test } from '../support/test.ts'
+
+const busyCluster = (servers: number) => scenarioLinkAt(scenarioWithServers(servers, { clientRate: 20 }), 700)
+
+test('every page has the same navigation, with its own section marked', async ({ page }) => {
+  for (const [fragment, section] of [
+    ['#/', 'Explore'],
+    ['#/learn', 'Learn'],
+    ['#/learn/two-leaders', 'Learn'],
+    ['#/lectures', 'Teach'],
+    ['#/experiments', 'Tools'],
+    ['#/board', 'Tools'],
+    ['#/trace', 'Tools'],
+  ] as const) {
+    await openApp(page, fragment)
+    const navigation = page.getByRole('navigation', { name: 'Site' })
+    await expect(navigation.locator('[aria-current]')).toHaveText(section)
+    await expect(navigation.getByRole('link')).toHaveText(['Explore', 'Learn', 'Teach'])
+    await navigation.getByRole('button', { name: 'Tools' }).click()
+    await expect(page.getByRole('menu').locator('a')).toHaveText([
+      'Experiments',
+      'Log board',
+      'Check your Raft',
+    ])
+    if (section === 'Explore') await page.getByRole('menuitem', { name: 'Search' }).click()
+    else {
+      await press(page, 'Escape')
+      await expect(page.getByRole('menu')).toBeHidden()
+      await page.getByRole('button', { name: 'Search', exact: true }).click()
+    }
+    await expect(dialogByTitle(page, 'Command palette').getByRole('combobox')).toBeFocused()
+    await press(page, 'Escape')
+  }
+})
+
+test('the header’s menus pass the accessibility checks', async ({ page }) => {
+  await openPaused(page)
+  for (const name of ['Tools', 'Cluster options', 'Language and theme']) {
+    await page.getByRole('banner').getByRole('button', { name }).click()
+    await expect(page.getByRole('menu')).toBeVisible()
+    await expectNoAxeViolations(page, name, '[data-base-ui-portal]')
+    await press(page, 'Escape')
+    await expect(page.getByRole('menu')).toBeHidden()
+  }
+})
+
+test('a lesson’s moment opens in the simulator, whose caption follows a visit to its causes', async ({
+  page,
+}) => {
+  await openApp(page, '#/learn/when-is-a-command-safe/5')
+  await expect(page.locator('.close-up .logs-drawing')).toBeVisible()
+  await page.getByRole('button', { name: 'Open in simulator' }).click()
+  const now = page.getByRole('region', { name: 'Now' })
+  await expect(now).toContainText(sourceText('commandSucceeded', { client: 'C1', command: 'x←5' }))
+  await now.getByRole('button', { name: 'Why?', exact: true }).click()
+  const causes = dialogByTitle(page, 'Why this happened').getByRole('listitem')
+  await causes.nth(1).click()
+  await expect(now).toContainText(sourceText('commandIsCommitted', { command: 'x←5' }))
+  await causes.nth(2).click()
+  await expect(now).toContainText(sourceText('entryNeedsMajority', { server: 'S1' }))
+})
+
+test.describe('the command palette', () => {
+  const palette = (page: Page) => dialogByTitle(page, 'Command palette')
+
+  test('offers only the page’s own actions, but opens settings, scenarios and lessons', async ({ page }) => {
+    await openApp(page, '#/lectures')
+    await press(page, 'Control+k')
+    await expect(palette(page).locator('[data-category=Action]')).toHaveText([
+      /light and dark/,
+      /English/,
+      /简体中文/,
+    ])
+    await expect(palette(page).locator('[data-category=Server]')).toHaveCount(0)
+    await palette(page).getByRole('combobox').fill('nextIndex')
+    await expectNoAxeViolations(page, 'results', '[role=dialog]')
+    await press(page, 'Enter')
+    await expect(page).toHaveURL(/#\/learn\/append-entries/)
+    await openApp(page, '#/lectures')
+
+    await runCommand(page, 'Heartbeat interval')
+    await expect(
+      dialogByTitle(page, 'Settings').locator('[data-setting=heartbeatInterval] .field'),
+    ).toBeFocused()
+    await runCommand(page, 'Log repair (Figure 7)')
+    await expect(serverButton(page, 7)).toBeVisible()
+    const [question] = RAFT_FAQ
+    await runCommand(page, question?.text ?? '')
+    await expect(page).toHaveURL(new RegExp(`#/learn/${question?.lesson}/${question?.step}$`))
+  })
+
+  test('does not discard an edited comparison, and neither does the navigation', async ({ page }) => {
+    await openApp(page, await busyCluster(3))
+    await runCommand(page, 'What if…')
+    await runCommand(page, 'S2: Crash')
+    const crashed = page.getByRole('button', { name: /^S2, crashed/ })
+    await expect(crashed.first()).toBeVisible()
+    await runCommand(page, 'Log repair (Figure 7)')
+    await expect(page.getByText(sourceText('comparisonStillOpen'))).toBeVisible()
+    await page.getByRole('button', { name: 'Close', exact: true }).click()
+    await page.getByRole('link', { name: 'Learn' }).click()
+    await expect(page.getByText(sourceText('comparisonStillOpen'))).toBeVisible()
+    await expect(crashed.first()).toBeVisible()
+  })
+})

@@ -1,0 +1,137 @@
+import type { Page } from '@playwright/test'
+import { decodeScenarioLink } from '#core/scenario/link.ts'
+import { DEFAULT_SCENARIO, FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import { sourcePattern } from '#tooling/testing/source-text.ts'
+import {
+  actionBar,
+  click,
+  dialogByTitle,
+  expectPaused,
+  leaderButton,
+  logGrid,
+  openPaused,
+  playbackControls,
+  press,
+  readDisplayedState,
+  readLeaderId,
+  readShareLink,
+  runCommand,
+  serverButton,
+  speedUp,
+  waitForCluster,
+} from '../support/app.ts'
+import { runClockUntilVisible } from '../support/lessons.ts'
+import { expect, test } from '../support/test.ts'
+
+test.use({ viewport: { width: 1366, height: 650 } })
+
+const clickControl = (page: Page, name: string) => click(playbackControls(page).getByRole('button', { name }))
+
+/** Returns the distinct logs on screen, each as a sequence of terms such as `1 1 2 3`. */
+async function termsInLogs(page: Page): Promise<readonly string[]> {
+  const cells = logGrid(page).getByRole('gridcell', { name: /^S\d, entry/ })
+  const labels = await cells.evaluateAll((all) => all.map((cell) => cell.getAttribute('aria-label') ?? ''))
+  const ofServer = (id: number) => labels.filter((label) => label.startsWith(`S${id},`))
+  const termIn = (label: string) => /term (\d+)/.exec(label)?.[1]
+  return [...new Set([1, 2, 3, 4, 5].map((id) => ofServer(id).map(termIn).join(' ')))]
+}
+
+async function hashOf(link: string): Promise<number | null> {
+  const decoded = await decodeScenarioLink(new URL(link).hash)
+  return decoded.ok ? decoded.stateHash : null
+}
+
+test('a split network takes a write on each side, and healing it repairs the minority’s logs @journey', async ({
+  page,
+}) => {
+  const button = (name: string | RegExp) => actionBar(page).getByRole('button', { name })
+  await page.clock.install()
+  await openPaused(page, FRESH_SCENARIO, 300)
+  await speedUp(page)
+  const place = await button('Split the network').boundingBox()
+  await button('Split the network').click()
+  await button('Send to S3').click()
+  await button(/^Send to (?!S3)/).click()
+  await runClockUntilVisible(page, leaderButton(page).nth(1))
+  await expect(serverButton(page, 3, 'log ends at 1')).not.toHaveAccessibleName(/committed to 1/)
+  expect(await button('Heal the network').boundingBox()).toEqual(place)
+  await button('Heal the network').click()
+
+  await runClockUntilVisible(page, button('Retry x←1'))
+  await runClockUntilVisible(page, button('Replay the repair'))
+  await expect(leaderButton(page)).toHaveCount(1)
+  await expect.poll(() => termsInLogs(page)).toEqual([expect.stringMatching(/^[2-9]$/)])
+  expect(await button('Replay the repair').boundingBox()).toEqual(place)
+  await button('Replay the repair').click()
+  await expect(button('Retry x←1')).toBeHidden()
+})
+
+test('a crashed leader is replaced, and undo and redo restore identical states @journey', async ({
+  page,
+}) => {
+  await openPaused(page, DEFAULT_SCENARIO, 300)
+  const first = await readLeaderId(page)
+  const before = await readDisplayedState(page)
+  const linkBefore = await readShareLink(page)
+  await serverButton(page, first).click()
+  await actionBar(page)
+    .getByRole('button', { name: `Crash S${first}` })
+    .click()
+  await expect(serverButton(page, first, 'crashed')).toBeVisible()
+  await serverButton(page, first).click()
+  const after = await readDisplayedState(page)
+  const linkAfter = await readShareLink(page)
+
+  await clickControl(page, 'Undo')
+  await expect(serverButton(page, first, 'leader')).toBeVisible()
+  expect(await readDisplayedState(page)).toEqual(before)
+  expect(await hashOf(await readShareLink(page))).toBe(await hashOf(linkBefore))
+  await clickControl(page, 'Redo')
+  await expect(serverButton(page, first, 'crashed')).toBeVisible()
+  expect(await readDisplayedState(page)).toEqual(after)
+  expect(await readShareLink(page)).toBe(linkAfter)
+
+  await runCommand(page, 'Next commit')
+  expect(await readLeaderId(page)).not.toBe(first)
+  await expect(leaderButton(page)).toHaveAccessibleName(/term 2/)
+})
+
+test('a typed command is committed, and a copied link continues identically in another profile', async ({
+  page,
+  context,
+  newIsolatedPage,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await openPaused(page, FRESH_SCENARIO, 300)
+  await serverButton(page, 3).click()
+  await actionBar(page).getByRole('button', { name: 'Send a command to S3' }).click()
+  const box = actionBar(page).getByRole('textbox', { name: 'Command' })
+  await box.fill('put x 3')
+  await press(page, 'Enter')
+  await expect(box).toHaveValue('')
+  await press(page, 'Escape')
+  await runCommand(page, 'Next commit')
+  await page.getByRole('button', { name: 'Share', exact: true }).click()
+  await dialogByTitle(page, 'Share').getByRole('button', { name: 'Copy link' }).click()
+  await expect(page.getByRole('status').getByText('Link copied')).toBeVisible()
+  const link = await page.evaluate(() => navigator.clipboard.readText())
+  await press(page, 'Escape')
+  const state = await readDisplayedState(page)
+  expect(state.join()).toContain('S3, entry 1: x←3')
+
+  const other = await newIsolatedPage({ viewport: page.viewportSize() })
+  await other.goto(link)
+  await waitForCluster(other)
+  await expectPaused(other)
+  expect(await readDisplayedState(other)).toEqual(state)
+  await expect(serverButton(other, 3)).toHaveAttribute('aria-pressed', 'true')
+  await expect(other.getByRole('button', { name: 'Fresh cluster' })).toBeVisible()
+  expect(await readShareLink(other)).toBe(link)
+  // Creating the link waited for the state hash, so the replay check has finished too.
+  expect(await other.getByText(sourcePattern('replayMismatch')).count()).toBe(0)
+  expect(await hashOf(link)).not.toBeNull()
+
+  for (const visitor of [page, other]) await press(visitor, 'ArrowRight', 'ArrowRight', 'ArrowRight')
+  expect(await readDisplayedState(page)).not.toEqual(state)
+  expect(await readDisplayedState(other)).toEqual(await readDisplayedState(page))
+})
