@@ -349,6 +349,15 @@ describe('membership', () => {
     expect(screen.queryByRole('button', { name: 'Promote S4' })).toBeNull()
   })
 
+  test('a learner is added from the palette, and promoted from its menu', async () => {
+    const run = await renderScenario(afterOneWrite(), 300)
+    await runCommand('Add a learner')
+    await seekTo(run, 600)
+    await chooseFromMenu('More for S4', /^Promote to voter/)
+    await seekTo(run, 900)
+    expect(server(4).ariaLabel).toContain('follower')
+  })
+
   test('only the leader can transfer leadership', async () => {
     const run = await renderScenario(afterOneWrite(), 300)
     await press('2')

@@ -90,6 +90,8 @@ describe('the Algorithm panel', () => {
     await expectText(page, sourceText('ruleNotEarlier'))
     await clickButton('Clear all', sidePanel())
     expect(breakpoint().ariaPressed).toBe('false')
+    await clickButton('Previous event', region('Playback'))
+    expect(logCells(/^S7, entry 4:.*about to be deleted/)).toHaveLength(1)
   })
 
   test('marks a broken rule, with what the server did instead', async () => {
@@ -260,13 +262,14 @@ describe('faults', () => {
   })
 
   test('a drawn partition cuts the links between its sides, which count only running servers', async () => {
-    await renderScenario(FRESH_SCENARIO, 50)
+    await renderDebugger(FRESH_SCENARIO, 50, 'events')
     await chooseFromMenu('More actions', /^Draw a partition/)
     expect(button('Partition').ariaDisabled).toBe('true')
     await click(server(1))
     await click(server(2))
     await clickButton('Partition')
-    await expectText(caption, sourceText('networkIsPartitioned'))
+    await expectText(eventList, sourcePattern('partition'))
+    await expectText(() => region('Cluster'), '6 links cut')
     const sides = () =>
       within(region('Cluster'))
         .getAllByRole('img', { name: /ority/ })
