@@ -8,20 +8,19 @@ import { sourceText } from '#tooling/testing/source-text.ts'
 import { ScreenWalker, WALKS } from './languages/screens.ts'
 import {
   dialogByTitle,
-  expectPaused,
   failurePanel,
   HEADER_DIALOGS,
   libraryScenarioWithoutTour,
   openApp,
   openHeaderDialog,
   openPanelTab,
-  readTimeMs,
+  openPaused,
+  press,
   scenarioLinkAt,
   scenarioWithServers,
-  serverButton,
 } from './support/app.ts'
 import { expect, test } from './support/test.ts'
-import { injectSafetyViolation, injectWorkerError } from './support/worker-faults.ts'
+import { breakSimulationWorker, injectSafetyViolation } from './support/worker-faults.ts'
 
 const SIZES = [
   [1440, 900],
@@ -36,28 +35,21 @@ const halves = {
 }
 const mid = { selection: { kind: 'server', server: serverId(3) } } as const
 
-/** Each entry has a name, a URL fragment and the simulated time in ms. */
+/** Each entry has a name and a URL fragment. */
 const STATES = [
-  ['empty', await scenarioLinkAt(scenarioWithServers(5), 1), 1],
-  ['mid-flight', await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 360, mid), 360],
-  ['partition', await scenarioLinkAt(halves, 300), 300],
-  ['one server', await scenarioLinkAt(scenarioWithServers(1, { clientRate: 20 }), 900), 900],
-  ['nine servers', await scenarioLinkAt(scenarioWithServers(9, { clientRate: 20 }), 900), 900],
-  ['figure 7', await scenarioLinkAt(libraryScenarioWithoutTour('figure-7'), 180), 180],
-  ['long logs', await scenarioLinkAt(busy, 5400), 5400],
+  ['empty', await scenarioLinkAt(scenarioWithServers(5), 1)],
+  ['mid-flight', await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 360, mid)],
+  ['partition', await scenarioLinkAt(halves, 300)],
+  ['one server', await scenarioLinkAt(scenarioWithServers(1, { clientRate: 20 }), 900)],
+  ['nine servers', await scenarioLinkAt(scenarioWithServers(9, { clientRate: 20 }), 900)],
+  ['figure 7', await scenarioLinkAt(libraryScenarioWithoutTour('figure-7'), 180)],
+  ['long logs', await scenarioLinkAt(busy, 5400)],
 ] as const
 
 /** Saves a screenshot for manual review. Nothing compares it to a baseline. */
 async function shot(page: Page, name: string): Promise<void> {
   const path = join(process.env['WHITEWATER_SHOTS'] ?? '', `${name}.png`)
   await page.screenshot({ path, animations: 'disabled', fullPage: true })
-}
-
-async function go(page: Page, link: string, at: number): Promise<void> {
-  await openApp(page, link)
-  await expectPaused(page)
-  // Long logs take a while to simulate.
-  await expect.poll(() => readTimeMs(page), { timeout: 20_000 }).toBe(at)
 }
 
 for (const theme of ['light', 'dark'] as const) {
@@ -67,17 +59,17 @@ for (const theme of ['light', 'dark'] as const) {
       test(`the page at ${width}×${height}`, async ({ page }) => {
         await page.setViewportSize({ width, height })
         const save = (name: string) => shot(page, `${theme} ${width} ${name}`)
-        for (const [name, link, at] of STATES) {
-          await go(page, link, at)
+        for (const [name, link] of STATES) {
+          await openApp(page, link)
           if (name === 'mid-flight') await openPanelTab(page, 'Details')
-          else await openPanelTab(page, 'Events')
+          else if (name !== 'empty') await openPanelTab(page, 'Events')
           await save(name)
         }
         for (const dialog of HEADER_DIALOGS) {
           const { title } = dialog
           await openHeaderDialog(page, dialog)
           await save(dialog.tab ?? title)
-          await page.keyboard.press('Escape')
+          await press(page, 'Escape')
           await expect(dialogByTitle(page, title)).toBeHidden()
         }
       })
@@ -85,15 +77,15 @@ for (const theme of ['light', 'dark'] as const) {
 
     test('present mode', async ({ page }) => {
       await page.setViewportSize({ width: 1920, height: 1080 })
-      await go(page, STATES[5][1], STATES[5][2])
-      await page.keyboard.press('p')
+      await openApp(page, STATES[5][1])
+      await press(page, 'p')
       await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
       await shot(page, `${theme} present figure 7`)
     })
 
     test('the end of a run', async ({ page }) => {
       await injectSafetyViolation(page, 360)
-      await go(page, STATES[1][1], 360)
+      await openApp(page, STATES[1][1])
       await openPanelTab(page, 'Safety')
       await expect(page.getByText(sourceText('runStops'))).toBeVisible()
       await shot(page, `${theme} end of a run`)
@@ -102,11 +94,11 @@ for (const theme of ['light', 'dark'] as const) {
     test.describe('with a worker that fails', () => {
       test.use({ expectedErrors: /injected fault/ })
       test('the failure panel', async ({ page }) => {
-        await injectWorkerError(page)
-        await openApp(page)
+        await openPaused(page)
+        await breakSimulationWorker(page, 'throw')
+        await press(page, 'ArrowRight')
         await expect(failurePanel(page)).toBeVisible()
         await shot(page, `${theme} failure`)
-        await expect(serverButton(page, 1)).toBeAttached()
       })
     })
   })

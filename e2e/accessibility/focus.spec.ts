@@ -4,25 +4,17 @@ import {
   clusterStage,
   dialogByTitle,
   expectPaused,
-  openApp,
+  openPaused,
   playbackControls,
+  press,
   quickActions,
-  scenarioLinkAt,
-  scenarioWithServers,
   serverButton,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
-const link = await scenarioLinkAt(scenarioWithServers(5), 400)
-
-async function openPaused(page: Page): Promise<void> {
-  await openApp(page, link)
-  await expectPaused(page)
-}
-
 async function activate(page: Page, control: Locator): Promise<void> {
   await control.focus()
-  await page.keyboard.press('Enter')
+  await press(page, 'Enter')
 }
 
 /** Each case has a title, an action that removes the focused element, and the element that should get focus. */
@@ -33,7 +25,7 @@ const FOCUS_LOSS_CASES: readonly [string, (page: Page) => Promise<void>, (page: 
       await activate(page, quickActions(page).getByRole('button', { name: 'More actions' }))
       await activate(page, page.getByRole('menuitem', { name: 'Type a command' }))
       await expect(actionBar(page).getByRole('textbox', { name: 'Command' })).toBeFocused()
-      await page.keyboard.press('Escape')
+      await press(page, 'Escape')
     },
     (page) => quickActions(page).getByRole('button', { name: 'More actions' }),
   ],
@@ -43,8 +35,7 @@ const FOCUS_LOSS_CASES: readonly [string, (page: Page) => Promise<void>, (page: 
       await activate(page, serverButton(page, 2))
       await activate(page, actionBar(page).getByRole('button', { name: 'More for S2' }))
       await expect(page.getByRole('menu')).toBeVisible()
-      await page.keyboard.press('ArrowDown')
-      await page.keyboard.press('Escape')
+      await press(page, 'ArrowDown', 'Escape')
       await expect(page.getByRole('menu')).toBeHidden()
     },
     (page) => actionBar(page).getByRole('button', { name: 'More for S2' }),
@@ -52,7 +43,7 @@ const FOCUS_LOSS_CASES: readonly [string, (page: Page) => Promise<void>, (page: 
   [
     'a partition',
     async (page) => {
-      await page.keyboard.press('c')
+      await press(page, 'c')
       const apply = actionBar(page).getByRole('button', { name: 'Partition', exact: true })
       await expect(apply).toBeDisabled()
       await activate(page, serverButton(page, 1))
@@ -65,7 +56,7 @@ const FOCUS_LOSS_CASES: readonly [string, (page: Page) => Promise<void>, (page: 
     'healing',
     async (page) => {
       await activate(page, serverButton(page, 1))
-      await page.keyboard.press('i')
+      await press(page, 'i')
       await activate(page, actionBar(page).getByRole('button', { name: 'Heal all links' }))
       await expect(clusterStage(page).getByText('4 links cut')).toBeHidden()
     },
@@ -99,27 +90,25 @@ test.describe('Space', () => {
       .click()
     const pause = playbackControls(page).getByRole('button', { name: 'Pause', exact: true })
     await expect(pause).toBeVisible()
-    await page.keyboard.press(' ')
+    await press(page, ' ')
     await expectPaused(page)
     await expect(dialogByTitle(page, 'Scenarios')).toBeHidden()
     await serverButton(page, 2).click()
-    await page.keyboard.press(' ')
+    await press(page, ' ')
     await expect(pause).toBeVisible()
     await expect(serverButton(page, 2)).toHaveAttribute('aria-pressed', 'true')
   })
 
   test('activates a button or checkbox that was focused by keyboard', async ({ page }) => {
     await openPaused(page)
-    await page.keyboard.press('m')
+    await press(page, 'm')
     const box = actionBar(page).getByRole('checkbox', { name: 'S5' })
     await box.focus()
-    await page.keyboard.press(' ')
+    await press(page, ' ')
     await expect(box).not.toBeChecked()
-    await page.keyboard.press('Tab')
-    await page.keyboard.press('Shift+Tab')
-    await page.keyboard.press('Escape')
+    await press(page, 'Tab', 'Shift+Tab', 'Escape')
     await serverButton(page, 2).focus()
-    await page.keyboard.press(' ')
+    await press(page, ' ')
     await expect(serverButton(page, 2)).toHaveAttribute('aria-pressed', 'true')
     await expectPaused(page)
   })
@@ -128,9 +117,9 @@ test.describe('Space', () => {
 test('a button keeps focus when it becomes disabled', async ({ page }) => {
   await openPaused(page)
   const back = playbackControls(page).getByRole('button', { name: 'Previous event' })
-  await page.keyboard.press('Home')
+  await press(page, 'Home')
   await expect(back).toBeDisabled()
-  await page.keyboard.press('ArrowRight')
+  await press(page, 'ArrowRight')
   await expect(back).toBeEnabled()
   await activate(page, back)
   await expect(back).toBeDisabled()

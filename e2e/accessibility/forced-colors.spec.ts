@@ -1,11 +1,4 @@
-import {
-  expectPaused,
-  logGrid,
-  openApp,
-  openTimeline,
-  scenarioLinkAt,
-  scenarioWithServers,
-} from '../support/app.ts'
+import { logGrid, openApp, openTimeline, scenarioLinkAt, scenarioWithServers } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
 const link = await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 900)
@@ -13,7 +6,6 @@ const link = await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 90
 // Forced-colors mode overrides every background that is not a system color.
 const MARKS = [
   ['the playhead', '.timeline-playhead', '::before'],
-
   ['the open tab', '[role=tab][aria-selected=true]', undefined],
 ] as const
 
@@ -21,7 +13,6 @@ test.use({ contextOptions: { forcedColors: 'active' } })
 
 test('every marker is visible in forced-colors mode', async ({ page }) => {
   await openApp(page, link)
-  await expectPaused(page)
   await openTimeline(page)
   for (const [what, selector, pseudo] of MARKS) {
     const [mark, background] = await page

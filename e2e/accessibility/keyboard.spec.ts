@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   actionBar,
@@ -9,12 +10,15 @@ import {
   HEADER_DIALOGS,
   leaderButton,
   logGrid,
-  openApp,
+  openDebugger,
+  openPaused,
   playbackControls,
   playheadSlider,
+  press,
   readDisplayedState,
   readLeaderId,
   readTimeMs,
+  reloadApp,
   runCommand,
   serverButton,
 } from '../support/app.ts'
@@ -36,47 +40,36 @@ const readFocus = (page: Page) =>
     return { isBody, name: name.slice(0, 60), shows: isDrawn || styles.some(isMarked) }
   })
 
-const press = async (page: Page, ...keys: readonly string[]) => {
-  for (const key of keys) await page.keyboard.press(key)
-}
-
-async function openWithLeader(page: Page): Promise<number> {
-  await openApp(page)
-  await press(page, '[')
+test('the main workflow needs only a keyboard', async ({ page }) => {
+  await openPaused(page, FRESH_SCENARIO)
+  await press(page, ']', ']', '[')
   await expect(playbackControls(page).getByRole('button', { name: 'Speed 2×' })).toBeVisible()
   await press(page, ']')
-  await expect(leaderButton(page)).toHaveCount(1)
-  await press(page, ' ')
-  await expectPaused(page)
-  return readLeaderId(page)
-}
-
-test('the main workflow needs only a keyboard @journey', async ({ page }) => {
-  const first = await openWithLeader(page)
+  const first = await readLeaderId(page)
   const follower = (first % 5) + 1
   await runCommand(page, 'Events')
   await test.step('step by event and by key event, and jump to the start and end', async () => {
     const between = await readDisplayedState(page)
     await press(page, 'ArrowLeft')
-    await expect.poll(() => readDisplayedState(page)).not.toEqual(between)
+    expect(await readDisplayedState(page)).not.toEqual(between)
     const here = await readDisplayedState(page)
     await press(page, 'ArrowRight')
-    await expect.poll(() => readDisplayedState(page)).not.toEqual(here)
+    expect(await readDisplayedState(page)).not.toEqual(here)
     await press(page, 'ArrowLeft')
-    await expect.poll(() => readDisplayedState(page)).toEqual(here)
+    expect(await readDisplayedState(page)).toEqual(here)
     await press(page, 'Home')
-    await expect.poll(() => readTimeMs(page)).toBe(0)
+    expect(await readTimeMs(page)).toBe(0)
     await press(page, 'Shift+ArrowRight')
     await expect(currentEventRows(page).first()).toContainText(sourcePattern('becameCandidate', { term: 1 }))
     const notableState = await readDisplayedState(page)
     await press(page, 'PageDown')
     await expect(currentEventRows(page).filter({ hasText: sourcePattern('votedStatement') })).toBeVisible()
     await press(page, 'PageUp')
-    await expect.poll(() => readDisplayedState(page)).toEqual(notableState)
+    expect(await readDisplayedState(page)).toEqual(notableState)
     await press(page, 'PageDown')
-    await expect.poll(() => readDisplayedState(page)).not.toEqual(notableState)
+    expect(await readDisplayedState(page)).not.toEqual(notableState)
     await press(page, 'Shift+ArrowLeft')
-    await expect.poll(() => readDisplayedState(page)).toEqual(notableState)
+    expect(await readDisplayedState(page)).toEqual(notableState)
     await press(page, 'End')
     await expect(leaderButton(page)).toHaveCount(1)
   })
@@ -133,7 +126,7 @@ test('the main workflow needs only a keyboard @journey', async ({ page }) => {
     await press(page, 'p')
     await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
     await press(page, 'Home')
-    await expect.poll(() => readTimeMs(page)).toBe(0)
+    expect(await readTimeMs(page)).toBe(0)
     await press(page, 'PageDown')
     const caption = page.getByRole('region', { name: 'What happened' })
     await expect(caption).toContainText(sourcePattern('startsElection'))
@@ -156,13 +149,16 @@ test('the main workflow needs only a keyboard @journey', async ({ page }) => {
 async function tabTo(page: Page, target: Locator): Promise<void> {
   for (let i = 0; i < 90; i++) {
     if (await target.evaluate((element) => element === document.activeElement)) return
-    await press(page, 'Tab')
+    await page.keyboard.press('Tab')
   }
   throw new Error(`the Tab key does not lead to ${target}`)
 }
 
 test('Tab reaches every area of the page, and focus is always visible', async ({ page }) => {
-  await openWithLeader(page)
+  await openPaused(page)
+  await openDebugger(page)
+  // Start again from the top of the page.
+  await reloadApp(page)
   const names: string[] = []
   for (let i = 0; i < 90; i++) {
     await press(page, 'Tab')
@@ -187,11 +183,11 @@ test('Tab reaches every area of the page, and focus is always visible', async ({
 })
 
 test('each dialog holds focus and restores it on close', async ({ page }) => {
-  await openWithLeader(page)
+  await openPaused(page)
   for (const { title, button, item } of HEADER_DIALOGS.filter(({ tab }) => tab === undefined)) {
     await test.step(title, async () => {
       const opener = page.getByRole('button', { name: button, exact: true })
-      await tabTo(page, opener)
+      await opener.focus()
       await press(page, 'Enter')
       if (item !== undefined) await page.getByRole('menuitem', { name: item }).press('Enter')
       await expect(dialogByTitle(page, title)).toBeVisible()
@@ -211,7 +207,7 @@ test('each dialog holds focus and restores it on close', async ({ page }) => {
 })
 
 test('? lists the shortcuts, and closing the list restores focus', async ({ page }) => {
-  await openWithLeader(page)
+  await openPaused(page)
   await tabTo(page, serverButton(page, 2))
   await press(page, '?')
   await expect(dialogByTitle(page, 'Keyboard shortcuts').getByText('Make a server time out')).toBeVisible()
@@ -221,17 +217,15 @@ test('? lists the shortcuts, and closing the list restores focus', async ({ page
 })
 
 test('single-key shortcuts stay disabled after a reload', async ({ page }) => {
-  await openWithLeader(page)
+  await openPaused(page)
   await press(page, '?')
   const choice = dialogByTitle(page, 'Keyboard shortcuts').getByRole('radiogroup', {
     name: 'Single-key shortcuts',
   })
   await choice.getByRole('radio', { name: 'off' }).check()
   await press(page, 'Escape')
-  await page.reload()
-  await expect(playbackControls(page)).toBeVisible()
-  await press(page, 'm', '?')
-  await press(page, ' ')
+  await reloadApp(page)
+  await press(page, 'm', '?', ' ')
   await expect(actionBar(page).getByRole('button', { name: 'Add S6' })).toBeHidden()
   await expect(dialogByTitle(page, 'Keyboard shortcuts')).toBeHidden()
   await runCommand(page, 'Show keyboard shortcuts')
@@ -241,13 +235,8 @@ test('single-key shortcuts stay disabled after a reload', async ({ page }) => {
 })
 
 test('tabs, logs and the playhead handle arrow keys themselves', async ({ page }) => {
-  const first = await openWithLeader(page)
-  await press(page, 'Enter')
-  await page.keyboard.type('put x 3')
-  await press(page, 'Enter', 'Escape', ' ')
-  await expect(serverButton(page, first, 'committed to 1')).toBeVisible()
-  await press(page, ' ')
-  await expectPaused(page)
+  await openPaused(page)
+  await openDebugger(page)
   await tabTo(page, page.getByRole('tab', { name: 'Algorithm' }))
   for (const tab of ['Events', 'Inspect']) {
     await press(page, 'ArrowRight')
@@ -263,12 +252,11 @@ test('tabs, logs and the playhead handle arrow keys themselves', async ({ page }
   await expect(currentEventRows(page).first()).toContainText(
     sourcePattern('appendedEntries', { entries: 'entry 1' }),
   )
-  // The slider follows one animation frame after the event list.
-  await expect.poll(() => readTimeMs(page)).toBeLessThan(pausedAt)
+  expect(await readTimeMs(page)).toBeLessThan(pausedAt)
   await playheadSlider(page).focus()
   const at = await readTimeMs(page)
   await press(page, 'ArrowRight')
-  await expect.poll(() => readTimeMs(page)).toBeGreaterThanOrEqual(at)
+  expect(await readTimeMs(page)).toBeGreaterThanOrEqual(at)
   await press(page, 'Home')
-  await expect.poll(() => readTimeMs(page)).toBe(0)
+  expect(await readTimeMs(page)).toBe(0)
 })

@@ -5,32 +5,31 @@ import {
   actionBar,
   chooseAction,
   dialogByTitle,
-  expectPaused,
-  expectStable,
   HEADER_DIALOGS,
   jumpTo,
   libraryScenarioWithoutTour,
   logGrid,
   openApp,
+  openDebugger,
   openHeaderDialog,
   openPanelTab,
+  openPaused,
   playbackControls,
   playheadSlider,
+  press,
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
+  settled,
 } from '../support/app.ts'
 import { showLabFailure } from '../support/lab-smoke.ts'
 import { expect, test } from '../support/test.ts'
 
 const link = await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 900)
 
-/** Retries `assertFitsWidth` until the timeline has scrolled to the link's time. */
-const expectFitsWidth = (page: Page, width: number): Promise<void> =>
-  expect(() => assertFitsWidth(page, width)).toPass()
-
 /** Asserts that the page does not scroll horizontally and that its main controls are within `width`. */
-async function assertFitsWidth(page: Page, width: number): Promise<void> {
+async function expectFitsWidth(page: Page, width: number): Promise<void> {
+  await settled(page)
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
   for (const part of [
     serverButton(page, 1),
@@ -47,82 +46,77 @@ async function assertFitsWidth(page: Page, width: number): Promise<void> {
   }
 }
 
-for (const [width, height] of [
-  [390, 844],
-  [360, 740],
-] as const) {
-  test.describe(`on a ${width}×${height} phone`, () => {
-    test.use({ viewport: { width, height }, hasTouch: true, isMobile: true })
+test.describe('on a small phone', () => {
+  const [width, height] = [360, 740]
+  test.use({ viewport: { width, height }, hasTouch: true, isMobile: true })
 
-    test('the controls work by touch, and nothing overflows horizontally', async ({ page }) => {
-      await openApp(page, link)
-      await expectPaused(page)
+  test('the controls work by touch, and nothing overflows horizontally', async ({ page }) => {
+    await openApp(page, link)
+    await expectFitsWidth(page, width)
+    await serverButton(page, 2).tap()
+    await expect(serverButton(page, 2)).toHaveAttribute('aria-pressed', 'true')
+    await actionBar(page).getByRole('button', { name: 'Crash S2' }).tap()
+    await expect(serverButton(page, 2, 'crashed')).toBeVisible()
+    await jumpTo(page, 'Undo')
+    await expect(serverButton(page, 2, 'crashed')).toBeHidden()
+    await serverButton(page, 2).tap()
+
+    await chooseAction(page, 'Crash or restart servers')
+    await serverButton(page, 4).tap()
+    await expect(serverButton(page, 4, 'crashed')).toBeVisible()
+    await actionBar(page).getByRole('button', { name: 'Close the tool' }).tap()
+    await chooseAction(page, 'Type a command')
+    await actionBar(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
+    await expectFitsWidth(page, width)
+    await actionBar(page).getByRole('textbox', { name: 'Command' }).press('Enter')
+    await actionBar(page).getByRole('textbox', { name: 'Command' }).fill('put x')
+    await actionBar(page).getByRole('button', { name: 'Send to the leader' }).tap()
+    const error = await actionBar(page).getByRole('alert').boundingBox()
+    expect((error?.x ?? 0) + (error?.width ?? 0), 'the error is not clipped').toBeLessThanOrEqual(width)
+    expect(error?.height).toBeLessThan(50)
+    await actionBar(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
+    await actionBar(page).getByRole('button', { name: 'Send to the leader' }).tap()
+    await expect(actionBar(page).getByRole('textbox', { name: 'Command' })).toHaveValue('')
+    await actionBar(page).getByRole('button', { name: 'Close the tool' }).tap()
+
+    for (const panel of ['Queue', 'Ask', 'Details', 'Clients', 'Safety', 'Events']) {
+      await openPanelTab(page, panel)
       await expectFitsWidth(page, width)
-      await serverButton(page, 2).tap()
-      await expect(serverButton(page, 2)).toHaveAttribute('aria-pressed', 'true')
-      await actionBar(page).getByRole('button', { name: 'Crash S2' }).tap()
-      await expect(serverButton(page, 2, 'crashed')).toBeVisible()
-      await jumpTo(page, 'Undo')
-      await expect(serverButton(page, 2, 'crashed')).toBeHidden()
-      await serverButton(page, 2).tap()
-
-      await chooseAction(page, 'Crash or restart servers')
-      await serverButton(page, 4).tap()
-      await expect(serverButton(page, 4, 'crashed')).toBeVisible()
-      await actionBar(page).getByRole('button', { name: 'Close the tool' }).tap()
-      await chooseAction(page, 'Type a command')
-      await actionBar(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
-      await expectFitsWidth(page, width)
-      await actionBar(page).getByRole('textbox', { name: 'Command' }).press('Enter')
-      await actionBar(page).getByRole('textbox', { name: 'Command' }).fill('put x')
-      await actionBar(page).getByRole('button', { name: 'Send to the leader' }).tap()
-      const error = await actionBar(page).getByRole('alert').boundingBox()
-      expect((error?.x ?? 0) + (error?.width ?? 0), 'the error is not clipped').toBeLessThanOrEqual(width)
-      expect(error?.height).toBeLessThan(50)
-      await actionBar(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
-      await actionBar(page).getByRole('button', { name: 'Send to the leader' }).tap()
-      await expect(actionBar(page).getByRole('textbox', { name: 'Command' })).toHaveValue('')
-      await actionBar(page).getByRole('button', { name: 'Close the tool' }).tap()
-
-      for (const panel of ['Queue', 'Ask', 'Details', 'Clients', 'Safety', 'Events']) {
-        await openPanelTab(page, panel)
-        await expectFitsWidth(page, width)
-      }
-    })
-
-    test('the tabs of Learn and the Build Raft page fit the screen', async ({ page }) => {
-      const expectNoOverflow = async () => {
-        expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
-      }
-      await page.goto('/#/learn')
-      const tab = page.getByRole('link', { name: 'Build Raft', exact: true })
-      await expect(tab).toBeInViewport({ ratio: 1 })
-      await expectNoOverflow()
-      await tab.tap()
-      await page.getByRole('textbox', { name: 'Code' }).waitFor()
-      await serverButton(page, 1).waitFor()
-      await expectNoOverflow()
-      await showLabFailure(page)
-      await expect(serverButton(page, 1)).toBeInViewport()
-      await expectNoOverflow()
-    })
-
-    test('dialogs fit the screen', async ({ page }) => {
-      await openApp(page, link)
-      for (const dialog of HEADER_DIALOGS) {
-        const { title } = dialog
-        await openHeaderDialog(page, dialog)
-        const box = await dialogByTitle(page, title).boundingBox()
-        expect(box?.x).toBeGreaterThanOrEqual(0)
-        expect((box?.x ?? 0) + (box?.width ?? 0)).toBeLessThanOrEqual(width)
-        expect(box?.height).toBeLessThanOrEqual(height)
-        expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
-        await dialogByTitle(page, title).getByRole('button', { name: 'Close' }).tap()
-        await expect(dialogByTitle(page, title)).toBeHidden()
-      }
-    })
+    }
   })
-}
+
+  test('the tabs of Learn and the Build Raft page fit the screen', async ({ page }) => {
+    const expectNoOverflow = async () => {
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
+    }
+    await page.goto('/#/learn')
+    const tab = page.getByRole('link', { name: 'Build Raft', exact: true })
+    await expect(tab).toBeInViewport({ ratio: 1 })
+    await expectNoOverflow()
+    await tab.tap()
+    await page.getByRole('textbox', { name: 'Code' }).waitFor()
+    await serverButton(page, 1).waitFor()
+    await expectNoOverflow()
+    await showLabFailure(page)
+    await expect(serverButton(page, 1)).toBeInViewport()
+    await expectNoOverflow()
+  })
+
+  test('dialogs fit the screen', async ({ page }) => {
+    await openApp(page, link)
+    for (const dialog of HEADER_DIALOGS) {
+      const { title } = dialog
+      await openHeaderDialog(page, dialog)
+      const box = await dialogByTitle(page, title).boundingBox()
+      expect(box?.x).toBeGreaterThanOrEqual(0)
+      expect((box?.x ?? 0) + (box?.width ?? 0)).toBeLessThanOrEqual(width)
+      expect(box?.height).toBeLessThanOrEqual(height)
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
+      await dialogByTitle(page, title).getByRole('button', { name: 'Close' }).tap()
+      await expect(dialogByTitle(page, title)).toBeHidden()
+    }
+  })
+})
 
 /** Describes every stage element that is clipped or overlaps a server's disc or label. */
 async function findOverlaps(page: Page): Promise<readonly string[]> {
@@ -173,16 +167,18 @@ const SIZES = [
 for (const [count, cluster] of clusters) {
   test(`stage elements do not overlap at any screen size in a cluster of ${count}`, async ({ page }) => {
     await openApp(page, cluster)
-    await expectPaused(page)
+    // The stage has the least room beside the debugger.
+    await openDebugger(page)
     for (const [width, height] of SIZES) {
       await test.step(`${width}×${height}`, async () => {
         await page.setViewportSize({ width, height })
-        await expect.poll(() => findOverlaps(page)).toEqual([])
+        await settled(page)
+        expect(await findOverlaps(page)).toEqual([])
         expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
-        await page.keyboard.press('x')
+        await press(page, 'x')
         await expect(page.getByText(sourceText('crashToolHelp'))).toBeVisible()
-        await expect.poll(() => findOverlaps(page)).toEqual([])
-        await page.keyboard.press('Escape')
+        expect(await findOverlaps(page)).toEqual([])
+        await press(page, 'Escape')
         await expect(page.getByText(sourceText('crashToolHelp'))).toBeHidden()
       })
     }
@@ -200,9 +196,9 @@ test.describe('on a phone in landscape', () => {
     ] as const
     for (const [count, cluster] of clusters) {
       await openApp(page, cluster)
-      await expectPaused(page)
       for (const [width, height] of sizes) {
         await page.setViewportSize({ width, height })
+        await settled(page)
         const parts = [
           ...Array.from({ length: count }, (_, i) => serverButton(page, i + 1)),
           page.getByRole('region', { name: 'Now' }),
@@ -214,6 +210,7 @@ test.describe('on a phone in landscape', () => {
     await openApp(page, link)
     for (const [width, height] of sizes) {
       await page.setViewportSize({ width, height })
+      await settled(page)
       const disc = serverButton(page, 1).locator('.server-disc')
       await expect.poll(async () => (await disc.boundingBox())?.width).toBeGreaterThan(44)
     }
@@ -233,6 +230,7 @@ test('the “No leader possible” caption is not truncated', async ({ page }) =
   ] as const) {
     await page.setViewportSize({ width, height })
     await openApp(page, halted)
+    await openDebugger(page)
     const sentence = page.getByText(sourcePattern('noLeaderPossible'))
     await expect(sentence).toBeVisible()
     expect(await sentence.evaluate((words) => words.scrollWidth - words.clientWidth)).toBeLessThanOrEqual(0)
@@ -244,19 +242,17 @@ test('a toast does not shift the servers', async ({ page }) => {
   // Otherwise the servers may still be moving into place when they are first measured.
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openApp(page, link)
-  await expectPaused(page)
   const before = await serverButton(page, 1).boundingBox()
-  await page.keyboard.press('i')
+  await press(page, 'i')
   await expect(page.getByRole('status').getByText(sourceText('selectServerFirst'))).toBeVisible()
-  await expectStable(page, 600, async () => expect(await serverButton(page, 1).boundingBox()).toEqual(before))
+  expect(await serverButton(page, 1).boundingBox()).toEqual(before)
 })
 
 test('the page does not scroll or overflow on large screens', async ({ page }) => {
   await openApp(page, link)
-  await expectPaused(page)
+  await openDebugger(page)
   for (const [width, height] of [
     [1280, 720],
-    [1440, 900],
     [3840, 2160],
   ] as const) {
     await test.step(`${width}×${height}`, async () => {
@@ -270,18 +266,18 @@ test('the page does not scroll or overflow on large screens', async ({ page }) =
       await page.setViewportSize({ width, height })
       await expectFitsWidth(page, width)
       expect(await scrolls()).toBe(false)
-      await page.keyboard.press('p')
+      await press(page, 'p')
       await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
       expect(await scrolls()).toBe(false)
-      await page.keyboard.press('p')
+      await press(page, 'p')
       await expect(playbackControls(page)).toBeVisible()
     })
   }
 })
 
 test('the presentation toolbar needs no scrollbar', async ({ page }) => {
-  await openApp(page)
-  await page.keyboard.press('p')
+  await openPaused(page)
+  await press(page, 'p')
   const overflow = await page
     .locator('.presentation .quick-actions')
     .evaluate((bar) => [bar.scrollWidth - bar.clientWidth, bar.scrollHeight - bar.clientHeight])

@@ -1,6 +1,9 @@
-import { expectStable, openApp, waitForCluster } from '../support/app.ts'
+import { expectStable, openPaused, waitForCluster } from '../support/app.ts'
+import { chromiumLaunchOptions } from '../support/chromium.mjs'
 import { expect, test } from '../support/test.ts'
 
+// The headless shell has no back gesture.
+test.use({ launchOptions: chromiumLaunchOptions() })
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
 // Regression: the browser treated a horizontal drag as a back gesture.
@@ -9,7 +12,7 @@ for (const [where, key] of [
   ['in a dialog', 'r'],
 ] as const) {
   test(`a horizontal swipe ${where} does not navigate back`, async ({ page }) => {
-    await openApp(page)
+    await openPaused(page)
     if (key !== null) {
       await page.keyboard.press(key)
       await expect(page.getByRole('dialog')).toBeVisible()

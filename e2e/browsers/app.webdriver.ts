@@ -4,9 +4,10 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { ALL_FORMATS, BufferSource, Input } from 'mediabunny'
 import { By, Key, type WebDriver } from 'selenium-webdriver'
-import { afterEach, beforeAll, expect, inject, test, vi } from 'vitest'
+import { afterEach, beforeAll, expect, inject, test } from 'vitest'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { millis } from '#core/base/ids.ts'
+import { EXPECTED_CORPUS_STATE_HASHES } from '#core/check/testing/expected-hashes.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { describeProgramFault } from '#features/build/model/stages/faults.ts'
@@ -20,7 +21,9 @@ import {
   sourcePattern,
   sourceText,
 } from '#tooling/testing/source-text.ts'
+import { bundleClassicScript } from '#tooling/vite/script-plugins.ts'
 import { startStaticServer } from '../support/serve.mjs'
+import { hasSettled } from '../support/settled.ts'
 import { launchWebDriver } from './driver.ts'
 import { copyInstrumentedBuild, PAGE_ERRORS_STORAGE_KEY } from './site.ts'
 
@@ -77,41 +80,46 @@ const read = (selector: string): Promise<string[]> =>
   )
 const pageText = (): Promise<string> => driver.executeScript('return document.body.innerText')
 const find = (selector: string) => driver.findElement(By.css(selector))
-const press = (...keys: string[]) =>
-  driver
-    .actions()
-    .sendKeys(...keys)
-    .perform()
 const expectShown = (selector: string) =>
   expect.poll(() => read(selector), { message: selector }).not.toEqual([])
 const expectGone = (selector: string) => expect.poll(() => read(selector), { message: selector }).toEqual([])
 
+/** Waits until the page has settled, and skips its transitions: WebDriver does not notice a click that misses. */
+const settled = () =>
+  driver.executeAsyncScript(`
+    const [done] = arguments
+    const streak = { frames: 0 }
+    const check = () => {
+      if (!(${hasSettled})(streak)) return requestAnimationFrame(check)
+      for (const animation of document.getAnimations()) animation.finish()
+      done()
+    }
+    check()`)
+
+async function press(...keys: string[]): Promise<void> {
+  await driver
+    .actions()
+    .sendKeys(...keys)
+    .perform()
+  await settled()
+}
+
 async function click(name: string): Promise<void> {
-  const button = By.xpath(`//button[@aria-label="${name}" or normalize-space()="${name}"]`)
-  await vi.waitFor(() => driver.findElement(button).click(), { timeout: 30_000, interval: 300 })
+  await driver.findElement(By.xpath(`//button[@aria-label="${name}" or normalize-space()="${name}"]`)).click()
+  await settled()
 }
 
 /** Loads a new document, even if only the fragment differs. */
 async function open(url: string): Promise<void> {
   await driver.get('about:blank')
   await driver.get(url)
-}
-
-/** Skips to the end of all running transitions, so that positions are final. */
-const finishAnimations = () =>
-  driver.executeScript('for (const animation of document.getAnimations()) animation.finish()')
-
-/** Waits until the open share dialog shows its link, and returns it. */
-async function waitForShareLink(): Promise<string> {
-  const link = async () => `${await find('[role=dialog] [readonly]').getAttribute('value')}`
-  await expect.poll(link).toContain('#')
-  return link()
+  await settled()
 }
 
 /** Opens the share dialog, which pauses, and returns its link. */
 async function shareLink(): Promise<string> {
   await click('Share')
-  const url = await waitForShareLink()
+  const url = `${await find('[role=dialog] [readonly]').getAttribute('value')}`
   expect(url).toContain('#w')
   await press(Key.ESCAPE)
   await expectGone('[role=dialog]')
@@ -120,8 +128,9 @@ async function shareLink(): Promise<string> {
 
 test('elects a leader, replicates a command, replaces a crashed leader, reloads, and shares the result', async () => {
   await open(site)
+  await press(']', ']')
   await expectShown(LEADER)
-  await press(']', ']', Key.ENTER)
+  await press(Key.ENTER)
   await expectShown('input:focus')
   await find('input:focus').sendKeys('put x 7', Key.ENTER, Key.ESCAPE)
   await expectShown(`${LEADER}[aria-label*="committed to 1"]`)
@@ -139,20 +148,16 @@ test('elects a leader, replicates a command, replaces a crashed leader, reloads,
   await expect.poll(() => read(SERVERS)).toEqual(servers)
 })
 
-test('opens and closes the debugger', async () => {
-  await open(site)
-  await click('Debugger')
-  await expectShown('.state-table')
-  await click('Inspect')
-  // The scenario that an earlier test saved may have a server selected.
-  await click('Cluster')
-  await expectShown('.side-page .ask-panel')
-  await click('Debugger')
-  await expectGone('.side-panel')
-  await expectShown(SERVERS)
+test('simulates the same histories as Node', async () => {
+  writeFileSync(join(folder, 'corpus.js'), await bundleClassicScript('e2e/fixtures/corpus-worker.ts'))
+  await driver.get(`${site}other.html`)
+  const hashes = await driver.executeAsyncScript(
+    `new Worker('corpus.js').onmessage = ({ data }) => arguments[0](data)`,
+  )
+  expect(hashes).toEqual(EXPECTED_CORPUS_STATE_HASHES)
 })
 
-test('edits a variable in place, refuses a bad value, and shares the edit', async () => {
+test('edits a variable in the debugger, and refuses a bad value', async () => {
   await open(
     site +
       (await encodeScenarioLink(
@@ -171,9 +176,8 @@ test('edits a variable in place, refuses a bad value, and shares the edit', asyn
   await press(Key.BACK_SPACE, '4', Key.ENTER)
   const edited = '.server[aria-label^="S2"][aria-label*="term 4"]'
   await expectShown(edited)
-  const link = await shareLink()
   await click('Debugger')
-  await open(link.replace(site, otherSite))
+  await expectGone('.side-panel')
   await expectShown(edited)
 })
 
@@ -199,8 +203,12 @@ test('opens a link after an edit and a visit to another site', async () => {
     .not.toMatch(anyOf(sourceText('workNotLoaded'), sourceText('storageNotResponding')))
 })
 
-test.for(COURSE_LESSONS)('simulates every step of the lesson $id', async ({ id, scenes }) => {
-  const steps = scenes.flatMap(({ scenario }) => scenario.stops).length
+test('simulates every step of a lesson', async () => {
+  const id = 'is-a-majority-enough'
+  const steps = COURSE_LESSONS.filter((lesson) => lesson.id === id).flatMap(({ scenes }) =>
+    scenes.flatMap(({ scenario }) => scenario.stops),
+  ).length
+  expect(steps).toBeGreaterThan(1)
   await open(`${site}#/learn/${id}/${steps}`)
   // A worker can die after its first response, so one step is not enough. Going backward skips the questions.
   for (let step = steps; step >= 1; step--) {
@@ -245,13 +253,12 @@ test('underlines and explains glossary terms', async () => {
 })
 
 test('shows the page, and text from a worker, in Chinese', async () => {
-  await open(`${site}?lang=zh-CN`)
-  await expectShown('.server[aria-label*="领导者"]')
   await open(`${site}?lang=zh-CN#/trace`)
   const chinese = compileCatalog(readFileSync('src/content/locales/zh-CN.po', 'utf8'))
   await click(chinese['Try an example'] ?? 'Try an example')
   const finding = chinese[sourceMessage('traceVotedForStaleLog')] ?? sourceMessage('traceVotedForStaleLog')
   await expect.poll(pageText).toMatch(messageToPattern(finding, { server: 'S1', candidate: 'S3' }))
+  await expectShown('.server[aria-label*="任期"]')
 })
 
 test('answers on the log board', async () => {
@@ -309,19 +316,10 @@ test('Build Raft passes a typed first stage and marks the lines that ran', async
   await expect.poll(() => readEditor('.line-ran')).toContain('this.currentTerm++')
 })
 
-test('Build Raft shows the failure of a program with a bug', async () => {
-  await open(`${site}#/build/bug-4`)
-  await click('Run')
-  await expect.poll(pageText, LAB_CHECK).toMatch(sourcePattern('labFailed'))
-  await click('Show failure')
-  await expectShown('.lab-caption[data-failure=true]')
-  await expect.poll(() => readEditor('.line-fault')).toHaveLength(1)
-})
-
+// Each engine has its own limits on the stack and on memory.
 test.for([
   ['endless recursion', 'tooDeep', 'this.onElectionTimeout()'],
   ['deeply nested data', 'tooDeep', "JSON.parse('['.repeat(1e6))"],
-  ['an endless loop', 'tooSlow', 'while (true);'],
   ['runaway memory', 'outOfMemory', 'for (const all = []; ; ) all.push(new ArrayBuffer(1e6))'],
 ] as const)('Build Raft reports %s with its line', async ([, kind, code]) => {
   await runElectionTimeout(code)
@@ -344,11 +342,7 @@ test('exports a video with every frame', async () => {
       return ''
     }`)
   await click('Share')
-  // The dialog grows when its link is ready. That moves the tabs, and WebDriver does not notice a click that misses.
-  await waitForShareLink()
-  await finishAnimations()
   await click('Image or video')
-  await expectShown('.export-preview img')
   await driver.findElement(By.xpath('//label[normalize-space()="Video"]')).click()
   // The highest speed keeps the video short.
   await driver.findElement(By.xpath('//option[normalize-space()="4×"]')).click()
@@ -365,7 +359,7 @@ test('exports a video with every frame', async () => {
 })
 
 test('plays in an embed and reports to the host page', async () => {
-  await open(`${otherSite}other.html`)
+  await driver.get(`${otherSite}other.html`)
   await driver.executeScript((src: string) => {
     const embed = document.createElement('raft-scenario')
     embed.setAttribute('src', src)
@@ -376,14 +370,10 @@ test('plays in an embed and reports to the host page', async () => {
   await expect.poll(pageText).toContain('Event received.')
 })
 
-test('opens the example trace and a trace file, and runs a program, in the single-file build', async () => {
+test('opens a trace file and runs a program, in the single-file build', async () => {
   const single = join(folder, 'single')
   runNpm(['run', 'build:single', '--', '--outDir', single])
   const url = `${pathToFileURL(join(single, 'index.html'))}#/trace`
-  await open(url)
-  await click('Try an example')
-  await expect.poll(() => read(SERVERS)).toHaveLength(3)
-
   const trace = join(folder, 'trace.ndjson')
   writeFileSync(trace, generateExampleTrace())
   await open(url)

@@ -24,7 +24,7 @@ export async function launchWebDriver(engine: 'webkit' | 'firefox'): Promise<Web
   try {
     await vi.waitFor(() => fetch(`${url}/status`), { timeout: 30_000 })
     const driver = await new Builder().usingServer(url).withCapabilities(capabilities).build()
-    await driver.manage().setTimeouts({ pageLoad: 60_000 })
+    await driver.manage().setTimeouts({ pageLoad: 60_000, script: 120_000 })
     await driver.manage().window().setRect({ width: 1440, height: 1000 })
     return { driver, close: () => driver.quit().finally(stop) }
   } catch (error) {

@@ -1,58 +1,46 @@
 import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { Page } from '@playwright/test'
-import { preview } from 'vite'
 import { sourceText } from '#tooling/testing/source-text.ts'
-import { serverButton, waitForCluster } from '../support/app.ts'
+import { debuggerToggle, serverButton, waitForCluster } from '../support/app.ts'
+import { chromiumLaunchOptions } from '../support/chromium.mjs'
 import { expectLabToRun } from '../support/lab-smoke.ts'
 import { startStaticServer } from '../support/serve.mjs'
 import { test as base, expect as baseExpect, DIST_DIR } from '../support/test.ts'
 
-const expect = baseExpect.configure({ timeout: 90_000 })
+// Installing the service worker downloads the whole build.
+const expect = baseExpect.configure({ timeout: 60_000 })
 
-const HOSTS = {
-  'vite preview': async (outDir: string) => {
-    const host = await preview({
-      configFile: false,
-      base: './',
-      build: { outDir },
-      preview: { host: '127.0.0.1', port: 0 },
-    })
-    return { url: host.resolvedUrls?.local[0] ?? '', close: () => host.close() }
-  },
-  'GitHub Pages': (folder: string) =>
-    startStaticServer(folder, 0, { headers: { 'cache-control': 'max-age=600', vary: 'Accept-Encoding' } }),
-}
+/** What makes caching hard: GitHub Pages lets browsers keep files, and `vite preview` varies them by origin. */
+const HOST_HEADERS = { 'cache-control': 'max-age=600', vary: 'Accept-Encoding, Origin' }
 
 interface Site {
   readonly folder: string
   readonly url: string
-  readonly close: () => unknown
+  readonly close: () => void
 }
 
-const test = base.extend<{ host: keyof typeof HOSTS; site: Site }>({
-  host: ['GitHub Pages', { option: true }],
-  site: async ({ host, context }, use, info) => {
+const test = base.extend<{ site: Site }>({
+  site: async ({ context }, use, info) => {
     const folder = info.outputPath('site')
     await deploy(folder, 'v1')
-    const running = await HOSTS[host](folder)
+    const running = await startStaticServer(folder, 0, { headers: HOST_HEADERS })
     await use({ folder, ...running })
     // A page that is still loading would log a refused connection.
     await Promise.all(context.pages().map((page) => page.close()))
-    await running.close()
+    running.close()
     await rm(folder, { recursive: true })
   },
 })
 
-test.use({ serviceWorkers: 'allow' })
-test.describe.configure({ timeout: 300_000 })
+// The headless shell cannot tell whether an app is installable.
+test.use({ launchOptions: chromiumLaunchOptions() })
+// Reduced motion turns off autoplay.
+test.use({ serviceWorkers: 'allow', contextOptions: { reducedMotion: 'reduce' } })
 
-// Skips the app's four-second delay before a first installation. Update checks keep their real timing.
+// Skips the app's four-second delay before it installs the service worker or checks for an update.
 test.beforeEach(({ context }) =>
   context.addInitScript(() => {
-    if (location.protocol !== 'http:') return
-    if (navigator.serviceWorker.controller?.scriptURL === new URL('service-worker.js', location.href).href)
-      return
     window.setTimeout = new Proxy(setTimeout, {
       apply: (original, _, [callback, ms, ...args]) => original(callback, ms === 4000 ? 0 : ms, ...args),
     })
@@ -94,7 +82,7 @@ async function install(page: Page, url: string, fragment = '#/board'): Promise<v
 
 /** Stops the server and clears the HTTP cache, so that only the service worker can answer. */
 async function goOffline(page: Page, site: Site): Promise<void> {
-  await site.close()
+  site.close()
   await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache')
 }
 
@@ -136,42 +124,43 @@ async function expectLabCached(page: Page, site: Site): Promise<void> {
     await expect.poll(() => cachedUrls(page)).toContain(name)
 }
 
-for (const host of ['vite preview', 'GitHub Pages'] as const) {
-  test.describe(host, () => {
-    test.use({ host })
+test('every entry point works offline after the first visit', async ({ page, context, site }) => {
+  await install(page, site.url)
+  const { installabilityErrors } = await (await context.newCDPSession(page)).send(
+    'Page.getInstallabilityErrors',
+  )
+  expect(installabilityErrors.map(({ errorId }) => errorId)).toEqual(['in-incognito'])
+  await goOffline(page, site)
+  for (const path of ['', 'index.html', '?from=slides', 'embed.html?theme=dark'])
+    await expectLessonAt(page, site.url + path)
+})
 
-    test('every entry point works offline after the first visit', async ({ page, context, site }) => {
-      await install(page, site.url)
-      const { installabilityErrors } = await (await context.newCDPSession(page)).send(
-        'Page.getInstallabilityErrors',
-      )
-      expect(installabilityErrors.map(({ errorId }) => errorId)).toEqual(['in-incognito'])
-      await goOffline(page, site)
-      for (const path of ['', 'index.html', '?from=slides', 'embed.html?theme=dark'])
-        await expectLessonAt(page, site.url + path)
-    })
+test('Build Raft works offline if it was the first page visited', async ({ page, site }) => {
+  await install(page, site.url, '#/build')
+  await expectLabCached(page, site)
+  await goOffline(page, site)
+  await expectLabToRun(page, `${site.url}index.html`)
+})
 
-    test('Build Raft works offline if it was the first page visited', async ({ page, site }) => {
-      await install(page, site.url, '#/build')
-      await expectLabCached(page, site)
-      await goOffline(page, site)
-      await expectLabToRun(page, `${site.url}index.html`)
-    })
-
-    test('an update waits until it is accepted, and then replaces the old files', async ({ page, site }) => {
-      await install(page, site.url)
-      await deploy(site.folder, 'v2')
-      await page.reload()
-      await updateButton(page).waitFor()
-      await expectVersion(page, 'v1')
-      await acceptUpdate(page, 'v2')
-      expect(await cachedUrls(page)).not.toContain('-v1.js')
-      await goOffline(page, site)
-      await expectLessonAt(page, `${site.url}index.html`)
-      await expectVersion(page, 'v2')
-    })
-  })
-}
+test('an update waits until it is accepted, and then replaces the old files, including Build Raft’s', async ({
+  page,
+  site,
+}) => {
+  await install(page, site.url)
+  await page.goto(`${site.url}#/build`)
+  await expectLabCached(page, site)
+  await page.goto(`${site.url}#/board`)
+  await deploy(site.folder, 'v2')
+  await page.reload()
+  await updateButton(page).waitFor()
+  await expectVersion(page, 'v1')
+  await acceptUpdate(page, 'v2')
+  expect(await cachedUrls(page)).not.toContain('-v1.')
+  await expectLabCached(page, site)
+  await goOffline(page, site)
+  await expectLessonAt(page, `${site.url}index.html`)
+  await expectVersion(page, 'v2')
+})
 
 test.describe('until Build Raft is opened', () => {
   test.use({ expectedErrors: /ERR_FAILED|Failed to fetch/ })
@@ -193,18 +182,6 @@ test.describe('until Build Raft is opened', () => {
     await page.goto(`${host.url}#/build`)
     await expect(page.getByText(sourceText('labNotDownloaded'))).toBeVisible()
   })
-})
-
-test('once Build Raft has been opened, an update replaces its files too', async ({ page, site }) => {
-  await install(page, site.url)
-  await expectLabToRun(page, site.url)
-  await expectLabCached(page, site)
-  await install(page, site.url)
-  await deploy(site.folder, 'v2')
-  await acceptUpdate(page, 'v2')
-  expect(await cachedUrls(page)).not.toContain('-v1.')
-  await goOffline(page, site)
-  await expectLabToRun(page, site.url)
 })
 
 test('a lecture keeps running and loading its chunks while another tab updates twice', async ({
@@ -260,7 +237,6 @@ test.describe('after a redeploy without a service worker', () => {
     test(`a missing ${what} offers a reload`, async ({ page, site }) => {
       await page.goto(site.url)
       await waitForCluster(page)
-      await page.waitForLoadState('networkidle')
       await deploy(site.folder, 'v2')
       await open(page)
       await reloadButton(page).click()
@@ -270,6 +246,7 @@ test.describe('after a redeploy without a service worker', () => {
   test('the picture is shown if the debugger’s style sheet is missing', async ({ page, site }) => {
     await page.route('**/assets/DebuggerLayout-*.css', (route) => route.fulfill({ status: 404 }))
     await page.goto(site.url)
+    await debuggerToggle(page).click()
     await expect(reloadButton(page)).toBeVisible()
     await waitForCluster(page)
   })

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { runNpm } from '#tooling/testing/npm.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
-import { leaderButton, serverButton } from '../support/app.ts'
+import { leaderButton, press, scenarioLinkAt, scenarioWithServers, serverButton } from '../support/app.ts'
 import { expectLabToRun } from '../support/lab-smoke.ts'
 import { getStepText } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
@@ -18,14 +18,14 @@ test('the single-file build runs the sandbox, lessons, log board, experiments an
   expect(readdirSync(folder)).toEqual(['index.html'])
   const url = pathToFileURL(join(folder, 'index.html')).href
 
-  await page.goto(url)
+  await page.goto(url + (await scenarioLinkAt(scenarioWithServers(5), 400)))
   await expect(leaderButton(page)).toBeVisible()
   await page.goto(`${url}#/learn/two-leaders/2`)
   await expect(page.getByText(getStepText('two-leaders', 2))).toBeVisible()
   await expect(serverButton(page, 1, 'leader')).toBeVisible()
-  await page.keyboard.press('s')
+  await press(page, 's')
   await expect(page.getByAltText('Export preview')).toBeVisible()
-  await page.keyboard.press('Escape')
+  await press(page, 'Escape')
   await page.goto(`${url}#/board`)
   await expect(page.getByText(sourceText('boardReachable'))).toBeVisible()
   await page.goto(`${url}#/experiments/back-off`)

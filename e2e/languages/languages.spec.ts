@@ -7,7 +7,6 @@ import {
   libraryScenarioWithoutTour,
   openApp,
   playheadSlider,
-  readTimeMs,
   scenarioLinkAt,
   serverButton,
   waitForCluster,
@@ -44,7 +43,7 @@ test('an English page downloads no catalog', async ({ page }) => {
 test.describe('in a Chinese browser', () => {
   test.use({ locale: 'zh-CN' })
 
-  test('the page is in Chinese, unless the URL or the user asks for English @journey', async ({ page }) => {
+  test('the page is in Chinese, unless the URL or the user asks for English', async ({ page }) => {
     await page.goto(`/${partitioned}`)
     await expect(chineseLeader(page)).toBeVisible()
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')
@@ -70,7 +69,6 @@ test.describe('in a Chinese browser', () => {
 
 test('switching the language keeps an edit that was just made', async ({ page }) => {
   await openApp(page, partitioned)
-  await expect.poll(() => readTimeMs(page)).toBe(900)
   await serverButton(page, 2).click()
   await page.keyboard.press('x')
   await expect(serverButton(page, 2, 'crashed')).toBeVisible()
@@ -110,8 +108,6 @@ test('an exported image keeps Chinese text', async ({ page }) => {
   await page.goto(`/?lang=zh-CN${partitioned}`)
   await expect(chineseLeader(page)).toBeVisible()
   await page.keyboard.press('s')
-  // Save does nothing until the image has been rendered.
-  await expect(page.getByAltText(chinese('Export preview'))).toBeVisible()
   const [file] = await Promise.all([
     page.waitForEvent('download'),
     page

@@ -4,7 +4,13 @@ import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { PRACTICE_KINDS } from '#analysis/practice/practice.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
-import { libraryScenarioWithoutTour, scenarioLinkAt, scenarioWithServers } from '../support/app.ts'
+import {
+  libraryScenarioWithoutTour,
+  press,
+  scenarioLinkAt,
+  scenarioWithServers,
+  settled,
+} from '../support/app.ts'
 import { listLessonSteps } from '../support/lessons.ts'
 import { expect } from '../support/test.ts'
 
@@ -28,19 +34,9 @@ export class ScreenWalker {
     return text
   }
 
-  /** Waits until the page's text has stopped changing, and reports the screen. */
+  /** Waits until the page has settled, and reports the screen. */
   async visit(name: string): Promise<void> {
-    let text = ''
-    const hasSettled = async () => {
-      const before = text
-      text = await this.page.locator('body').innerText()
-      return (
-        text !== '' &&
-        text === before &&
-        (await this.page.locator('[aria-busy=true], .step-loading').count()) === 0
-      )
-    }
-    await expect.poll(hasSettled, { intervals: [250], timeout: 60_000, message: name }).toBe(true)
+    await settled(this.page)
     await this.onScreen(name, this.page)
   }
 
@@ -72,7 +68,7 @@ export class ScreenWalker {
 
   /** Runs a command from the command palette. */
   async command(message: string): Promise<void> {
-    await this.page.keyboard.press('Control+k')
+    await press(this.page, 'Control+k')
     await this.page.getByRole('dialog').getByRole('combobox').fill(this.text(message))
     await this.page
       .getByRole('option', { name: this.text(message) })
@@ -84,6 +80,7 @@ export class ScreenWalker {
   /** Visits every visible tab. */
   async tabs(name: string): Promise<void> {
     const tabs = this.page.getByRole('tab')
+    await expect(tabs.first()).toBeVisible()
     for (let i = 0; i < (await tabs.count()); i++) {
       await tabs.nth(i).click()
       await this.visit(`${name} tab ${i + 1}`)
@@ -96,7 +93,7 @@ export class ScreenWalker {
     for (const [i, trigger] of triggers.entries()) {
       await trigger.click()
       await this.visit(`${name} menu ${i + 1}`)
-      await this.page.keyboard.press('Escape')
+      await press(this.page, 'Escape')
     }
   }
 }
@@ -123,6 +120,7 @@ const partitioned = await scenarioLinkAt(libraryScenarioWithoutTour('minority-le
 export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<void>>> = {
   async simulator(walker) {
     await walker.open('partition', partitioned)
+    await walker.press('d', 'debugger')
     await walker.press('1', 'server')
     await walker.tabs('server')
     await walker.menus('server')
@@ -135,26 +133,22 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
     await walker.press('p', 'present mode')
     await walker.press('a', 'algorithm in present mode')
   },
-  async 'cluster sizes'(walker) {
-    for (const servers of [3, 9]) {
-      await walker.open(
-        `${servers}`,
-        await scenarioLinkAt(scenarioWithServers(servers, { clientRate: 20 }), 900),
-      )
-      await walker.tabs(`${servers}`)
-    }
+  async 'a busy cluster'(walker) {
+    await walker.open('nine servers', await scenarioLinkAt(scenarioWithServers(9, { clientRate: 20 }), 900))
+    await walker.press('d', 'debugger')
+    await walker.tabs('nine servers')
   },
   async dialogs(walker) {
     await walker.open('partition', partitioned)
     await walker.press('Control+k', 'palette')
-    await walker.page.keyboard.press('Escape')
+    await press(walker.page, 'Escape')
     for (const command of DIALOG_COMMANDS) {
       await walker.command(command)
       if (command === 'Open the settings') {
         await walker.page.getByText(walker.text('Raft options')).click()
         await walker.visit('options')
       }
-      await walker.page.keyboard.press('Escape')
+      await press(walker.page, 'Escape')
     }
   },
   async 'tours and comparisons'(walker) {
@@ -168,7 +162,6 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
     await walker.visit('embed')
   },
   async counterexample(walker) {
-    // A link to time 0 would play, and the text of a running clock does not settle.
     await walker.open('unsafe', await scenarioLinkAt(scenarioWithServers(3, { countMinority: true }), 1))
     await walker.command('Find a violation')
     await walker.page.getByRole('button', { name: walker.text('Start'), exact: true }).click()
@@ -178,6 +171,7 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
     // Not a click, because a phone has no room for the steps' buttons.
     await tour.locator('li button').last().dispatchEvent('click')
     await walker.visit('violation')
+    await walker.press('d', 'debugger')
     await walker.tabs('violation')
   },
   async course(walker) {
@@ -205,7 +199,7 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
     await walker.open('lecture title page', '#/talk/raft-in-15-minutes')
     await walker.press('p', 'title slide')
     await walker.press('o', 'outline')
-    await walker.page.keyboard.press('Escape')
+    await press(walker.page, 'Escape')
     await walker.press('p', 'lecture title page again')
     await walker.open('assignment editor', '#/homework')
     await walker.page.getByRole('textbox').first().fill('第三周')
@@ -240,6 +234,7 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
   },
   async experiments(walker) {
     await walker.open('experiments', '#/experiments')
+    await expect(walker.page.locator('.experiment-link').first()).toBeVisible()
     await walker.menus('experiments')
   },
   async 'log board'(walker) {
@@ -249,7 +244,7 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
   },
   async 'Build Raft'(walker) {
     const { page } = walker
-    // This turns off autoplay. The text of a running clock does not settle.
+    // This turns off autoplay.
     await page.emulateMedia({ reducedMotion: 'reduce' })
     await page.goto('/?lang=zh-CN#/build')
     await page.locator('.server').first().waitFor()
@@ -264,6 +259,7 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
   async trace(walker) {
     await walker.open('start', '#/trace')
     await walker.click('Try an example')
+    await expect(walker.page.locator('.server').first()).toBeVisible()
     await walker.tabs('example')
   },
 }

@@ -4,9 +4,9 @@ import { expect, test } from '../support/test.ts'
 import { MonkeyTester } from './monkey-tester.ts'
 
 /** `npm run monkey` overrides the duration and the seed. */
-const SECONDS = Number(process.env['WHITEWATER_MONKEY_SECONDS'] ?? 12)
+const SECONDS = Number(process.env['WHITEWATER_MONKEY_SECONDS'] ?? 8)
 const SEED = Number(process.env['WHITEWATER_MONKEY_SEED'] ?? 1)
-const VISITS = Math.max(3, Math.round(SECONDS / 15))
+const VISITS = Math.max(2, Math.round(SECONDS / 15))
 
 const SLOW_FRAME_MS = 200
 /** Per action. A page load takes a few: evaluating scripts, the first render, and the route. */

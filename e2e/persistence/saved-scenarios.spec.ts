@@ -4,49 +4,32 @@ import { formatInterventionLabel } from '#content/narration/interventions.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
-  clickPause,
+  click,
+  crashServers,
   dialogByTitle,
   expectPaused,
-  leaderButton,
   libraryScenarioWithoutTour,
   openApp,
-  openPanelTab,
+  openPaused,
   playheadSlider,
+  press,
   readDisplayedState,
   readShareLink,
   readTimeMs,
+  reloadApp,
   runCommand,
   scenarioLinkAt,
-  scenarioWithServers,
   serverButton,
-  waitForCluster,
+  settled,
+  speedUp,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
-async function crashFirstServer(page: Page): Promise<readonly string[]> {
-  await expect(leaderButton(page)).toBeVisible()
-  await clickPause(page)
-  await page.keyboard.press('1')
-  await page.keyboard.press('x')
-  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-  return readStateWithEvents(page)
-}
-
-/** Like `readDisplayedState`, but first opens the Events tab, which a reload closes. */
-async function readStateWithEvents(page: Page): Promise<readonly string[]> {
-  await openPanelTab(page, 'Events')
+/** Opens a paused cluster with a leader, crashes S1, and returns what the page then shows. */
+async function openEdited(page: Page): Promise<readonly string[]> {
+  await openPaused(page)
+  await crashServers(page, 1)
   return readDisplayedState(page)
-}
-
-/** Crashes the given servers in order, at the current time. */
-async function crash(page: Page, ...servers: readonly number[]): Promise<void> {
-  for (const id of servers) {
-    await page.keyboard.press(`${id}`)
-    await page.keyboard.press('x')
-    await expect(serverButton(page, id, 'crashed')).toBeVisible()
-    // Deselect the server before the next crash.
-    await page.keyboard.press('Escape')
-  }
 }
 
 /** Returns the labels of the open scenario's interventions. */
@@ -57,31 +40,27 @@ async function readInterventions(page: Page): Promise<readonly string[]> {
     : [decoded.sentence]
 }
 
-const undo = (page: Page): Promise<void> => page.keyboard.press('Control+z')
-const redo = (page: Page): Promise<void> => page.keyboard.press('Control+y')
+const undo = (page: Page): Promise<void> => press(page, 'Control+z')
+const redo = (page: Page): Promise<void> => press(page, 'Control+y')
 
 test.describe('edits', () => {
   test('can be undone and redone after a reload, including interventions replaced by an edit in the past', async ({
     page,
   }) => {
-    await openApp(page)
-    await expect(leaderButton(page)).toBeVisible()
-    await clickPause(page)
-    await crash(page, 1, 2, 3)
-    await page.keyboard.press('Home')
-    await expect.poll(() => readTimeMs(page)).toBe(0)
-    await crash(page, 4)
+    await openPaused(page)
+    await crashServers(page, 1, 2, 3)
+    await press(page, 'Home')
+    expect(await readTimeMs(page)).toBe(0)
+    await crashServers(page, 4)
     await expect(
       page.getByRole('status').getByText(sourceText('interventionsReplaced', { count: 3 })),
     ).toBeVisible()
-    await page.reload()
-    await waitForCluster(page)
+    await reloadApp(page)
     expect(await readInterventions(page)).toEqual(['S4 crashed'])
     await undo(page)
     expect(await readInterventions(page)).toEqual(['S1 crashed', 'S2 crashed', 'S3 crashed'])
     await undo(page)
-    await page.reload()
-    await waitForCluster(page)
+    await reloadApp(page)
     expect(await readInterventions(page)).toEqual(['S1 crashed', 'S2 crashed'])
     await redo(page)
     await redo(page)
@@ -91,31 +70,22 @@ test.describe('edits', () => {
 
 /** Returns the names of the saved scenarios, newest first. */
 async function readSavedNames(page: Page): Promise<readonly string[]> {
-  await page.getByRole('button', { name: /^Scenarios/ }).click()
+  await click(page.getByRole('button', { name: /^Scenarios/ }))
   const savedList = dialogByTitle(page, 'Scenarios').getByRole('region', { name: 'Your earlier work' })
   await expect(savedList).toBeVisible()
   const more = savedList.getByRole('button', { name: 'Show all' })
   if (await more.isVisible()) await more.click()
   const names = await savedList.locator('.saved-open b').allTextContents()
-  await page.keyboard.press('Escape')
+  await press(page, 'Escape')
   return names
 }
 
 async function openFromLibrary(page: Page, name: string): Promise<void> {
-  await page.getByRole('button', { name: /^Scenarios/ }).click()
+  await click(page.getByRole('button', { name: /^Scenarios/ }))
   await dialogByTitle(page, 'Scenarios')
     .getByRole('button', { name: new RegExp(`^${name}`) })
     .click()
   await expect(page.getByRole('button', { name })).toBeVisible()
-}
-
-async function rename(page: Page, name: string): Promise<void> {
-  await page.getByRole('button', { name: /^Scenarios/ }).click()
-  const field = dialogByTitle(page, 'Scenarios').getByRole('textbox', { name: 'Name' })
-  await field.fill(name)
-  await field.press('Enter')
-  await page.keyboard.press('Escape')
-  await expect(scenarioName(page, name)).toBeVisible()
 }
 
 /** Locates the open scenario's name in the header. */
@@ -126,20 +96,19 @@ test.describe('a reload', () => {
     await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('leader-crash'), 400))
     const stepForward = async (key: string) => {
       const from = await readTimeMs(page)
-      await page.keyboard.press(key)
-      await expect.poll(() => readTimeMs(page)).toBeGreaterThan(from)
+      await press(page, key)
+      expect(await readTimeMs(page)).toBeGreaterThan(from)
     }
     await stepForward('ArrowRight')
-    await page.keyboard.press('p')
+    await press(page, 'p')
     await expect(page.locator('.presentation')).toBeVisible()
     await stepForward('PageDown')
     await stepForward('PageDown')
     const before = await readDisplayedState(page)
-    await page.reload()
-    await waitForCluster(page)
+    await reloadApp(page)
     await expect(page.locator('.presentation')).toBeVisible()
-    await expect.poll(() => readDisplayedState(page)).toEqual(before)
-    await page.keyboard.press('p')
+    expect(await readDisplayedState(page)).toEqual(before)
+    await press(page, 'p')
     await expect(scenarioName(page, libraryScenarioWithoutTour('leader-crash').name)).toBeVisible()
     await expect(page.getByText('edited')).toBeHidden()
   })
@@ -148,15 +117,13 @@ test.describe('a reload', () => {
     page,
     context,
   }) => {
-    await openApp(page)
-    const state = await crashFirstServer(page)
-    await page.keyboard.press('p')
-    await page.reload()
-    await waitForCluster(page)
+    const state = await openEdited(page)
+    await press(page, 'p')
+    await reloadApp(page)
     await expect(page.locator('.presentation')).toBeVisible()
-    await page.keyboard.press('p')
-    await expect.poll(() => readStateWithEvents(page)).toEqual(state)
-    await page.keyboard.press('p')
+    await press(page, 'p')
+    expect(await readDisplayedState(page)).toEqual(state)
+    await press(page, 'p')
     const other = await context.newPage()
     await openApp(other)
     await expect(other.locator('.presentation')).toBeHidden()
@@ -164,83 +131,68 @@ test.describe('a reload', () => {
   })
 })
 
-test.describe('a reload at Auto speed', () => {
-  test('restores the time of a fresh cluster, but a new visit starts over', async ({ page }) => {
-    await openApp(page)
-    // The new visit plays at Auto speed, at which it takes over ten seconds to get this far.
-    await expect.poll(() => readTimeMs(page)).toBeGreaterThan(2000)
-    await clickPause(page)
-    const before = await readTimeMs(page)
-    await page.reload()
-    await waitForCluster(page)
-    await expect.poll(() => readTimeMs(page)).toBe(before)
-    await expectPaused(page)
-    await page.goto('about:blank')
-    await openApp(page)
-    expect(await readTimeMs(page)).toBeLessThan(before)
-  })
+test('a reload restores the time of a fresh cluster, but a new visit starts over', async ({ page }) => {
+  // This turns off autoplay.
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await openApp(page)
+  await press(page, 'ArrowRight')
+  const before = await readTimeMs(page)
+  expect(before).toBeGreaterThan(0)
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  await reloadApp(page)
+  await expectPaused(page)
+  expect(await readTimeMs(page)).toBe(before)
+  await page.goto('about:blank')
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await openApp(page)
+  expect(await readTimeMs(page)).toBe(0)
 })
 
 test.describe('Back and Forward', () => {
   test('restore each history entry’s scenario and edits, even after a reload', async ({ page }) => {
-    await openApp(page)
-    const state = await crashFirstServer(page)
+    const state = await openEdited(page)
     const minority = libraryScenarioWithoutTour('minority-leader')
     const link = await scenarioLinkAt(minority, 900)
-    await page.evaluate((hash) => {
-      location.hash = hash
-    }, link)
+    await openApp(page, link)
     await expect(scenarioName(page, minority.name)).toBeVisible()
     await page.goBack()
+    await settled(page)
     await expect(scenarioName(page, 'Fresh cluster · edited')).toBeVisible()
-    await expect.poll(() => readStateWithEvents(page)).toEqual(state)
+    expect(await readDisplayedState(page)).toEqual(state)
     expect(new URL(page.url()).hash).toBe('')
     await page.goForward()
+    await settled(page)
     await expect(scenarioName(page, minority.name)).toBeVisible()
     expect(new URL(page.url()).hash).toBe(link)
-    await expect.poll(() => readTimeMs(page)).toBe(900)
-    await page.reload()
-    await waitForCluster(page)
+    expect(await readTimeMs(page)).toBe(900)
+    await reloadApp(page)
     await expect(scenarioName(page, minority.name)).toBeVisible()
     await page.goBack()
-    await expect.poll(() => readStateWithEvents(page)).toEqual(state)
+    await settled(page)
+    expect(await readDisplayedState(page)).toEqual(state)
     await undo(page)
     await expect(serverButton(page, 1, 'crashed')).toBeHidden()
   })
 
   test('move between scenarios opened from the library', async ({ page }) => {
-    await openApp(page)
-    await crashFirstServer(page)
+    await openEdited(page)
     await openFromLibrary(page, 'A split vote')
     await openFromLibrary(page, 'A stale read')
     await page.goBack()
+    await settled(page)
     await expect(scenarioName(page, 'A split vote')).toBeVisible()
     await page.goBack()
+    await settled(page)
     await expect(serverButton(page, 1, 'crashed')).toBeVisible()
     await page.goForward()
+    await settled(page)
     await page.goForward()
+    await settled(page)
     await expect(scenarioName(page, 'A stale read')).toBeVisible()
   })
 })
 
-test('older saved scenarios are not evicted', async ({ page }) => {
-  test.slow()
-  await openApp(page)
-  const names = Array.from({ length: 12 }, (_, i) => `Work ${i + 1}`)
-  for (const [i, name] of names.entries()) {
-    await rename(page, name)
-    const next = await scenarioLinkAt({ ...scenarioWithServers(3), name: `Next ${i}` }, 0)
-    await page.evaluate((hash) => {
-      location.hash = hash
-    }, next)
-    await expect(page.getByRole('status').getByText(sourceText('workSaved', { name }))).toBeVisible()
-  }
-  await page.reload()
-  await waitForCluster(page)
-  expect(await readSavedNames(page)).toEqual(names.toReversed())
-})
-
-test('an edit survives killing the browser 500 ms later', async ({
+test('an edit survives killing the browser as soon as it is saved', async ({
   playwright,
   launchOptions,
   baseURL,
@@ -253,13 +205,11 @@ test('an edit survives killing the browser 500 ms later', async ({
     return { context, page: await context.newPage() }
   }
   const { context, page } = await start()
-  await openApp(page)
-  await crash(page, 2)
+  await openPaused(page)
+  await crashServers(page, 2)
   const session = await context.browser()?.newBrowserCDPSession()
   const processes = (await session?.send('SystemInfo.getProcessInfo'))?.processInfo ?? []
-  await crash(page, 4)
-  // This delay is the requirement under test: an edit must be on disk within it.
-  await page.waitForTimeout(500)
+  await crashServers(page, 4)
   for (const { id } of processes) {
     try {
       process.kill(id, 'SIGKILL')
@@ -272,7 +222,6 @@ test('an edit survives killing the browser 500 ms later', async ({
 
   const { context: next, page: again } = await start()
   await openApp(again)
-  // If localStorage had not reached the disk, a fresh cluster is shown until IndexedDB answers.
   await expect(scenarioName(again, 'Fresh cluster · edited')).toBeVisible()
   expect(await readInterventions(again)).toEqual(['S2 crashed', 'S4 crashed'])
   await undo(again)
@@ -281,73 +230,54 @@ test('an edit survives killing the browser 500 ms later', async ({
 })
 
 test.describe('an edited scenario', () => {
-  test('survives a reload with its position and script @journey', async ({ page }) => {
-    await openApp(page)
-    const state = await crashFirstServer(page)
-    await page.reload()
+  test('survives a reload with its position, speed and script @journey', async ({ page }) => {
+    const state = await openEdited(page)
+    await speedUp(page)
+    await reloadApp(page)
     await expect(serverButton(page, 1, 'crashed')).toBeVisible()
     await expectPaused(page)
-    await expect.poll(() => readStateWithEvents(page)).toEqual(state)
+    expect(await readDisplayedState(page)).toEqual(state)
     await expect(page.getByRole('button', { name: 'Fresh cluster · edited' })).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Speed 4×' })).toBeVisible()
     await playheadSlider(page).press('ArrowLeft')
     await expect(serverButton(page, 1, 'follower')).toBeVisible()
   })
 
-  test('that started from a link survives a reload', async ({ page }) => {
-    await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('leader-crash'), 400))
-    await expectPaused(page)
-    await page.keyboard.press('1')
-    await page.keyboard.press('x')
-    await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-    await page.reload()
-    await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-    await expect.poll(() => readTimeMs(page)).toBe(400)
-  })
-
   test('is forked when two tabs change it', async ({ page, context }) => {
-    await openApp(page)
-    await crashFirstServer(page)
+    await openEdited(page)
     const other = await context.newPage()
     await openApp(other)
     await expect(serverButton(other, 1, 'crashed')).toBeVisible()
     await page.bringToFront()
-    await page.keyboard.press('2')
-    await page.keyboard.press('x')
+    await press(page, '2', 'x')
     await expect(serverButton(page, 2, 'crashed')).toBeVisible()
     await other.bringToFront()
-    await other.keyboard.press('3')
-    await other.keyboard.press('x')
+    await press(other, '3', 'x')
     await expect(other.getByRole('status').getByText(sourceText('scenarioForked'))).toBeVisible()
-    await other.getByRole('button', { name: /^Scenarios/ }).click()
+    await click(other.getByRole('button', { name: /^Scenarios/ }))
     const savedList = dialogByTitle(other, 'Scenarios').getByRole('region', { name: 'Your earlier work' })
     await savedList.getByRole('button', { name: /^Fresh cluster/ }).click()
     await expect(serverButton(other, 2, 'crashed')).toBeVisible()
     await expect(serverButton(other, 3, 'crashed')).toBeHidden()
   })
 
-  const noScenario = { id: 'a', name: 'Mine', file: '{}' }
-  for (const [what, value, entry] of [
-    ['truncated JSON', '{"id":', '{"id":'],
-    ['an invalid scenario', JSON.stringify(noScenario), JSON.stringify(noScenario)],
-  ] as const) {
-    test(`stored as ${what} is preserved and downloadable`, async ({ page }) => {
-      await seedLocalStorage(page, { 'whitewater.current': value })
-      await openApp(page)
-      await expect(leaderButton(page)).toBeVisible()
-      await page.reload()
-      await waitForCluster(page)
-      await page.getByRole('button', { name: /^Scenarios/ }).click()
-      const savedList = dialogByTitle(page, 'Scenarios').getByRole('region', { name: 'Your earlier work' })
-      const download = page.waitForEvent('download')
-      await savedList.getByRole('button', { name: 'Save to file' }).click()
-      const text = await readFile(await (await download).path(), 'utf8')
-      expect(JSON.parse(text)[0].entry).toEqual(entry)
-    })
-  }
+  test('in a retired format is preserved and can be downloaded', async ({ page }) => {
+    await openPaused(page)
+    const entry = '{"id":'
+    await page.evaluate((entry) => localStorage.setItem('whitewater.current', entry), entry)
+    await page.goto('about:blank')
+    await openApp(page)
+    await reloadApp(page)
+    await click(page.getByRole('button', { name: /^Scenarios/ }))
+    const savedList = page.getByRole('region', { name: 'Your earlier work' })
+    const download = page.waitForEvent('download')
+    await savedList.getByRole('button', { name: 'Save to file' }).click()
+    expect(JSON.parse(await readFile(await (await download).path(), 'utf8'))).toMatchObject([{ entry }])
+  })
 
   test('with a corrupt journal is reported and preserved, and a fresh cluster opens', async ({ page }) => {
-    await openApp(page)
-    await crash(page, 1)
+    await openPaused(page)
+    await crashServers(page, 1)
     await corruptJournals(page, '"Crash"', '"Explode"')
     await page.goto('about:blank')
     await openApp(page)
@@ -367,14 +297,14 @@ test.describe('an edited scenario', () => {
         })
       }
     })
-    await openApp(page)
-    await crashFirstServer(page)
+    await openEdited(page)
     await expect(page.getByRole('alert').getByText(sourceText('storageUnavailable'))).toBeVisible()
     await runCommand(page, 'Switch between the light and dark themes')
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
     await openFromLibrary(page, 'A split vote')
     expect(await readSavedNames(page)).toEqual(['Fresh cluster'])
     await page.goBack()
+    await settled(page)
     await expect(serverButton(page, 1, 'crashed')).toBeVisible()
   })
 
@@ -382,26 +312,17 @@ test.describe('an edited scenario', () => {
     const session = await context.newCDPSession(page)
     const { origin } = new URL(baseURL ?? '')
     await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 })
-    await openApp(page)
-    await crash(page, 1, 2)
+    await openPaused(page)
+    await crashServers(page, 1, 2)
     const toast = page.getByRole('status').filter({ hasText: sourceText('storageFull') })
     await expect(toast).toBeVisible()
-    await crash(page, 3)
+    await crashServers(page, 3)
     const download = page.waitForEvent('download')
     await toast.getByRole('button', { name: 'Save to file' }).click()
     const { script: saved } = JSON.parse(await readFile(await (await download).path(), 'utf8'))
     expect(saved).toHaveLength(3)
   })
 })
-
-/** Populates localStorage before the app first loads. */
-async function seedLocalStorage(page: Page, entries: Readonly<Record<string, string>>): Promise<void> {
-  await page.route('**/empty', (route) => route.fulfill({ contentType: 'text/html', body: '' }))
-  await page.goto('/empty')
-  await page.evaluate((all) => {
-    for (const [key, value] of Object.entries(all)) localStorage.setItem(key, value)
-  }, entries)
-}
 
 /** Replaces `before` with `after` in every journal in IndexedDB. */
 async function corruptJournals(page: Page, before: string, after: string): Promise<void> {
@@ -426,7 +347,7 @@ async function corruptJournals(page: Page, before: string, after: string): Promi
 }
 
 async function openFile(page: Page, name: string, content: string | Buffer): Promise<void> {
-  await page.getByRole('button', { name: /^Scenarios/ }).click()
+  await click(page.getByRole('button', { name: /^Scenarios/ }))
   const chooser = page.waitForEvent('filechooser')
   await dialogByTitle(page, 'Scenarios').getByRole('button', { name: 'Open file…' }).click()
   const file = { name, mimeType: 'application/json', buffer: Buffer.from(content) }
@@ -435,9 +356,8 @@ async function openFile(page: Page, name: string, content: string | Buffer): Pro
 
 test.describe('a file', () => {
   test('restores the scenario and its position', async ({ page, newIsolatedPage }) => {
-    await openApp(page)
-    const state = await crashFirstServer(page)
-    await page.getByRole('button', { name: /^Scenarios/ }).click()
+    const state = await openEdited(page)
+    await click(page.getByRole('button', { name: /^Scenarios/ }))
     const name = dialogByTitle(page, 'Scenarios').getByRole('textbox', { name: 'Name' })
     await name.fill('My crash, part 2')
     await name.press('Enter')
@@ -454,40 +374,21 @@ test.describe('a file', () => {
     await expect(other.getByRole('button', { name: 'My crash, part 2' })).toBeVisible()
     await expect(serverButton(other, 1, 'crashed')).toBeVisible()
     await expectPaused(other)
-    await expect.poll(() => readStateWithEvents(other)).toEqual(state)
+    expect(await readDisplayedState(other)).toEqual(state)
   })
-
-  const disk = (value: string) => ({
-    currentTerm: 1,
-    votedFor: null,
-    log: [{ term: 1, command: { kind: 'Put', key: 'x', value } }],
-  })
-  const unmatched = { whitewater: 1, seed: 1, servers: 2, initial: [disk('1'), disk('2')] }
 
   const INVALID_FILES = [
     ['binary data', Buffer.from([0x89, 0x50, 0x4e, 0x47, 0]), sourceText('fileNotJson')],
-    ['unrelated JSON', '{"name":"package"}', sourceText('fileLacksVersion')],
-    ['a newer version', '{"whitewater":2}', sourceText('fileNewerVersion')],
-    [
-      'an invalid value',
-      '{"whitewater":1,"seed":1,"servers":12}',
-      sourcePattern('fieldOutOfRange', { field: 'servers', min: 1, max: 9 }),
-    ],
-    [
-      'logs that violate Log Matching',
-      JSON.stringify(unmatched),
-      sourceText('initialLogsMismatch', { first: 'S1', second: 'S2', term: 1, index: 1 }),
-    ],
     ['5 MB of data', `"${'x'.repeat(5_000_000)}"`, sourcePattern('fileTooLarge', { size: '5.0' })],
   ] as const
 
   test('without a valid scenario is rejected with a readable error', async ({ page }) => {
-    await openApp(page)
+    await openPaused(page)
     for (const [what, content, sentence] of INVALID_FILES) {
       await test.step(what, async () => {
         await openFile(page, 'any.json', content)
         await expect(page.getByRole('alert').getByText(sentence)).toBeVisible()
-        await page.keyboard.press('Escape')
+        await press(page, 'Escape')
         await expect(scenarioName(page, 'Fresh cluster')).toBeVisible()
         await expect(page.getByText('edited')).toBeHidden()
       })

@@ -1,26 +1,46 @@
 import type { Page } from '@playwright/test'
 import { anyOf, sourceText } from '#tooling/testing/source-text.ts'
-import { dialogByTitle, leaderButton, openApp, runCommand, serverButton } from '../support/app.ts'
+import {
+  crashServers,
+  dialogByTitle,
+  libraryScenarioWithoutTour,
+  openApp,
+  openPaused,
+  press,
+  readTimeMs,
+  reloadApp,
+  runCommand,
+  scenarioLinkAt,
+  serverButton,
+  settled,
+} from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
 const nameField = (page: Page) => page.getByLabel('Title', { exact: true })
 const lectureNames = (page: Page) => page.locator('.lectures-list a b')
 
+/** Waits until the write-ahead log is empty. */
 const committed = (page: Page) =>
   expect.poll(() => page.evaluate(() => Object.keys(localStorage).join())).not.toContain('.pending.')
 
+// A page whose database does not answer never settles, so these two helpers wait for the picture instead.
+
+async function visit(page: Page, fragment = ''): Promise<void> {
+  await page.goto(`/${fragment}`)
+  await expect(serverButton(page, 1)).toBeVisible()
+}
+
 async function crash(page: Page, id: number): Promise<void> {
-  await page.keyboard.press(`${id}`)
+  await serverButton(page, id).click()
   await page.keyboard.press('x')
   await expect(serverButton(page, id, 'crashed')).toBeVisible()
 }
 
 /** Saves a scenario in which S1 has crashed, then blocks the database until `page` is closed. */
 async function saveAndLock(page: Page): Promise<void> {
-  await openApp(page)
-  await crash(page, 1)
-  await committed(page)
+  await openPaused(page)
+  await crashServers(page, 1)
   await page.evaluate(async () => {
     const request = indexedDB.open('whitewater')
     await new Promise((resolve) => request.addEventListener('success', resolve))
@@ -31,9 +51,10 @@ async function saveAndLock(page: Page): Promise<void> {
 }
 
 async function newLecture(page: Page, name: string): Promise<void> {
-  await page.goto('/#/lectures')
+  await openApp(page, '#/lectures')
   await button(page, 'Edit a copy').first().click()
   await nameField(page).fill(name)
+  await settled(page)
 }
 
 test('a blocked database does not block startup, and saved work opens when it arrives', async ({
@@ -42,8 +63,8 @@ test('a blocked database does not block startup, and saved work opens when it ar
 }) => {
   await saveAndLock(page)
   const other = await context.newPage()
-  await openApp(other)
-  await expect(leaderButton(other)).toBeVisible()
+  await visit(other)
+  await expect.poll(() => readTimeMs(other)).toBeGreaterThan(0)
   await page.close()
   await expect(serverButton(other, 1, 'crashed')).toBeVisible()
 })
@@ -51,7 +72,7 @@ test('a blocked database does not block startup, and saved work opens when it ar
 test('saved work that arrives late does not replace new edits', async ({ page, context }) => {
   await saveAndLock(page)
   const other = await context.newPage()
-  await openApp(other)
+  await visit(other)
   await crash(other, 2)
   await expect(
     other
@@ -82,7 +103,7 @@ for (const [fault, script] of [
     context,
   }) => {
     await page.addInitScript(script)
-    await openApp(page, '#/scenario/split-vote')
+    await visit(page, await scenarioLinkAt(libraryScenarioWithoutTour('split-vote'), 1))
     await expect(button(page, 'Scenarios: A split vote')).toBeVisible()
     await crash(page, 2)
     await page.close()
@@ -101,7 +122,7 @@ test('a lecture open in two tabs gets the edits of both', async ({ page, context
   await expect(page.getByLabel('Description')).toHaveValue('Elections')
   await nameField(page).pressSequentially(' 5 of 12')
   await expect(nameField(other)).toHaveValue('Week 5 of 12')
-  await page.goto('/#/lectures')
+  await openApp(page, '#/lectures')
   await expect(lectureNames(page)).toHaveText(['Week 5 of 12'])
 })
 
@@ -117,22 +138,22 @@ test('a tab that missed a change to a lecture continues in a copy', async ({ pag
   await committed(other)
   await nameField(page).fill('Mine')
   await expect(page.getByText(sourceText('lectureForked'))).toBeVisible()
-  await page.reload()
+  await reloadApp(page)
   await expect(nameField(page)).toHaveValue('Mine')
   await expect(nameField(other)).toHaveValue('Theirs')
-  await page.goto('/#/lectures')
+  await openApp(page, '#/lectures')
   await expect(lectureNames(page)).toHaveText(['Mine', 'Theirs'])
 })
 
 test('a double-click deletes one lecture, and every deletion can be undone', async ({ page }) => {
   for (const name of ['C', 'B', 'A']) await newLecture(page, name)
-  await page.goto('/#/lectures')
+  await openApp(page, '#/lectures')
   await button(page, 'Delete “A”').dblclick()
   await expect(lectureNames(page)).toHaveText(['B', 'C'])
   await button(page, 'Delete “B”').click()
   await button(page, 'Undo').first().dblclick()
   await button(page, 'Undo').click()
-  await page.reload()
+  await reloadApp(page)
   await expect(lectureNames(page)).toHaveText(['A', 'B', 'C'])
 })
 
@@ -147,7 +168,7 @@ test('a double-click removes one part, and undo works after a reload', async ({ 
   await button(page, /^Remove “/)
     .first()
     .click()
-  await page.reload()
+  await reloadApp(page)
   await button(page, 'Undo').click()
   await page.keyboard.press('Control+z')
   await expect(parts).toHaveText(titles)
@@ -170,10 +191,10 @@ test('a lecture that does not fit in storage can be saved to a file', async ({ p
 })
 
 test('a double-click deletes one tour step', async ({ page }) => {
-  await openApp(page)
+  await openPaused(page)
   const text = page.getByLabel('Step text')
   for (const words of ['First', 'Second']) {
-    await page.keyboard.press('Escape')
+    await press(page, 'Escape')
     await runCommand(page, 'Add a tour step here')
     await expect(text).toBeFocused()
     await text.fill(words)

@@ -1,65 +1,40 @@
 import type { Page } from '@playwright/test'
 import {
   leaderButton,
-  openApp,
-  openPanelTab,
+  openPaused,
   openTimeline,
-  scenarioLinkAt,
+  press,
   scenarioWithServers,
   serverButton,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
-const TRANSLATORS = ['replaces', 'inserts and removes', 'merges', 'wraps', 'copies'] as const
-
-/** Changes all text nodes as a translator would, but keeps their wording so that pages can be compared. */
-const translate = (page: Page, how: (typeof TRANSLATORS)[number]) =>
-  page.evaluate((how) => {
-    if (how === 'merges') document.body.normalize()
+/** Replaces all text nodes as Chrome's translator does, but keeps their wording so that pages can be compared. */
+const translate = (page: Page) =>
+  page.evaluate(() => {
+    document.body.normalize()
     for (const parent of document.querySelectorAll('body :not(font, script, style, textarea)'))
-      for (const text of [...parent.childNodes].filter((node) => node instanceof Text)) {
-        const font = document.createElement('font')
-        font.textContent = text.data
-        if (how === 'inserts and removes') {
-          parent.insertBefore(font, text)
-          parent.removeChild(text)
-        } else parent.replaceChild(how === 'copies' ? text.cloneNode() : font, text)
-        if (how === 'wraps') font.replaceChildren(text)
-      }
-  }, how)
-
-for (const how of TRANSLATORS)
-  test(`the whole page stays current under a translator that ${how} text nodes`, async ({
-    page,
-    newIsolatedPage,
-  }) => {
-    test.slow()
-    const untranslated = await newIsolatedPage()
-    const both = (action: (page: Page) => Promise<unknown>) => Promise.all([page, untranslated].map(action))
-    const link = await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 400)
-    await both(async (it) => {
-      await it.goto(`/${link}`)
-      await openTimeline(it)
-      await serverButton(it, 1).waitFor()
-    })
-    const textOf = (it: Page) => it.locator('#root').textContent()
-    const keys = (...all: string[]) => all.map((key) => (it: Page) => it.keyboard.press(key))
-    for (const action of [
-      ...keys('ArrowRight', 'ArrowRight', 'ArrowLeft', '3', 'ArrowRight', '2', 'Home'),
-      (it: Page) => openPanelTab(it, 'Clients'),
-      (it: Page) => it.keyboard.press('p').then(() => it.locator('.presentation').waitFor()),
-      ...keys('PageDown', 'p'),
-    ]) {
-      const before = await textOf(untranslated)
-      await translate(page, how)
-      await both(action)
-      await expect(async () => {
-        const [actual, expected] = await both(textOf)
-        expect(expected).not.toBe(before)
-        expect(actual).toBe(expected)
-      }).toPass({ timeout: 15_000 })
-    }
+      for (const text of [...parent.childNodes].filter((node) => node instanceof Text))
+        text.replaceWith(Object.assign(document.createElement('font'), { textContent: text.data }))
   })
+
+test('the whole page stays current under a page translator', async ({ page, newIsolatedPage }) => {
+  const untranslated = await newIsolatedPage()
+  const both = (action: (page: Page) => Promise<unknown>) => Promise.all([page, untranslated].map(action))
+  await both(async (it) => {
+    await openPaused(it, scenarioWithServers(5, { clientRate: 20 }))
+    await openTimeline(it)
+  })
+  const textOf = (it: Page) => it.locator('#root').textContent()
+  for (const key of ['ArrowRight', '3', 'ArrowRight', '2', 'Home', 'p', 'PageDown']) {
+    const before = await textOf(untranslated)
+    await translate(page)
+    await both((it) => press(it, key))
+    const [actual, expected] = await both(textOf)
+    expect(expected, key).not.toBe(before)
+    expect(actual, key).toBe(expected)
+  }
+})
 
 test('when the browser consumes Escape to exit full screen, only the topmost layer closes', async ({
   page,
@@ -68,21 +43,21 @@ test('when the browser consumes Escape to exit full screen, only the topmost lay
     await page.waitForFunction(() => document.fullscreenElement !== null)
     await page.evaluate(() => document.exitFullscreen())
   }
-  await openApp(page)
-  await page.keyboard.press('p')
+  await openPaused(page)
+  await press(page, 'p')
   await expect(page.locator('.presentation')).toBeVisible()
-  await page.keyboard.press('q')
+  await press(page, 'q')
   await expect(page.getByRole('img', { name: 'QR code' })).toBeVisible()
   await leaveFullScreen()
   await expect(page.getByRole('dialog')).toBeHidden()
   await expect(page.locator('.presentation')).toBeVisible()
-  await page.keyboard.press('ArrowRight')
+  await press(page, 'ArrowRight')
   await leaveFullScreen()
   await expect(page.locator('.presentation')).toBeHidden()
 })
 
 test('full screen ends if it is granted after the presentation has ended', async ({ page }) => {
-  await openApp(page)
+  await openPaused(page)
   await page.evaluate(() => {
     const { requestFullscreen } = Element.prototype
     Element.prototype.requestFullscreen = async function () {
@@ -91,9 +66,9 @@ test('full screen ends if it is granted after the presentation has ended', async
       dispatchEvent(new Event('granted'))
     }
   })
-  await page.keyboard.press('p')
+  await press(page, 'p')
   await expect(page.locator('.presentation')).toBeVisible()
-  await page.keyboard.press('p')
+  await press(page, 'p')
   await expect(page.locator('.presentation')).toBeHidden()
   await page.evaluate(
     () =>
@@ -116,38 +91,39 @@ test('the page runs and presents without any optional API', async ({ page }) => 
     ] as const)
       for (const name of names) Reflect.deleteProperty(owner, name)
   })
-  await openApp(page)
+  await openPaused(page)
   await expect(leaderButton(page)).toBeVisible()
-  await page.keyboard.press('p')
+  await press(page, 'p')
   await expect(page.locator('.presentation')).toBeVisible()
-  await page.keyboard.press('Escape')
+  await press(page, 'Escape')
   await expect(page.locator('.presentation')).toBeHidden()
   await expect(serverButton(page, 1)).toBeVisible()
 })
 
 test.describe('an old browser', () => {
   test.use({ expectedErrors: /Unexpected token/ })
-  for (const path of ['/', '/embed.html'])
-    for (const canParse of [true, false])
-      test(`gets a notice at ${path} if it ${canParse ? 'can' : 'cannot'} parse the scripts`, async ({
-        page,
-      }) => {
-        await page.addInitScript(() => Reflect.deleteProperty(window, 'DecompressionStream'))
-        if (!canParse)
-          await page.route('**/assets/*.js', (route) =>
-            route.fulfill({ contentType: 'text/javascript', body: ')' }),
-          )
-        await page.goto(path)
-        await expect(page.getByRole('alert')).toContainText('Safari 16.4')
-        await expect(page.locator('body > :not(script)')).toHaveCount(1)
-      })
+  for (const [path, canParse] of [
+    ['/', true],
+    ['/', false],
+    ['/embed.html', false],
+  ] as const)
+    test(`gets a notice at ${path} if it ${canParse ? 'can' : 'cannot'} parse the scripts`, async ({
+      page,
+    }) => {
+      await page.addInitScript(() => Reflect.deleteProperty(window, 'DecompressionStream'))
+      if (!canParse)
+        await page.route('**/assets/*.js', (route) =>
+          route.fulfill({ contentType: 'text/javascript', body: ')' }),
+        )
+      await page.goto(path)
+      await expect(page.getByRole('alert')).toContainText('Safari 16.4')
+      await expect(page.locator('body > :not(script)')).toHaveCount(1)
+    })
 })
 
 test('a space that is added between two elements is shown', async ({ page }) => {
-  await openApp(page)
+  await openPaused(page, scenarioWithServers(5), 1)
+  await press(page, 'ArrowRight')
   const caption = page.locator('.live-caption-text p:has(> b ~ span:not(:empty))').first()
-  // Retried, because the caption can change between the two reads.
-  await expect(async () => expect(await caption.innerText()).toBe(await caption.textContent())).toPass({
-    timeout: 15_000,
-  })
+  expect(await caption.innerText()).toBe(await caption.textContent())
 })

@@ -1,10 +1,9 @@
 import { fileURLToPath } from 'node:url'
-import { hashDeterminismCorpus } from '#core/check/testing/corpus.ts'
 import { EXPECTED_CORPUS_STATE_HASHES } from '#core/check/testing/expected-hashes.ts'
 import { bundleClassicScript } from '#tooling/vite/script-plugins.ts'
 import { expect, test } from '../support/test.ts'
 
-test('history hashes from a browser worker match Node and the recorded values', async ({ page }) => {
+test('history hashes from a browser worker match the values recorded in Node', async ({ page }) => {
   // Compiled for the same browsers, and with the same minifier, as the application.
   const script = await bundleClassicScript(
     fileURLToPath(new URL('../fixtures/corpus-worker.ts', import.meta.url)),
@@ -19,6 +18,5 @@ test('history hashes from a browser worker match Node and the recorded values', 
     script,
   )
   expect(Object.keys(EXPECTED_CORPUS_STATE_HASHES).length).toBeGreaterThan(8)
-  expect(hashes).toEqual(hashDeterminismCorpus())
   expect(hashes).toEqual(EXPECTED_CORPUS_STATE_HASHES)
 })

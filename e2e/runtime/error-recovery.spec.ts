@@ -2,88 +2,96 @@ import type { Page } from '@playwright/test'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   actionBar,
-  clickPause,
+  click,
   clickPlay,
   clusterStage,
+  crashServers,
   debuggerPanel,
   expectPaused,
   failurePanel,
   leaderButton,
   openApp,
+  openDebugger,
   openExport,
+  openPaused,
   openTimeline,
   playbackControls,
-  playheadSlider,
+  press,
   readTimeMs,
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
-  waitForAnimationFrame,
+  speedUp,
 } from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 import {
   blockWorkerScript,
+  breakSimulationWorker,
   clearWorkerFaults,
   injectMalformedFrames,
   injectRenderWorkerError,
   injectSafetyViolation,
-  injectWorkerError,
-  injectWorkerHang,
 } from '../support/worker-faults.ts'
 
-/** Returns the time at which playback has paused. The slider shows it one animation frame after the pause. */
-async function readPausedTimeMs(page: Page): Promise<number> {
-  await expectPaused(page)
-  await waitForAnimationFrame(page)
-  return readTimeMs(page)
+/** Asserts that the paused cluster can be played. */
+async function expectToPlay(page: Page): Promise<void> {
+  const from = await readTimeMs(page)
+  await clickPlay(page)
+  await expect.poll(() => readTimeMs(page)).toBeGreaterThan(from)
+}
+
+/** Removes the injected faults, and leaves the failure panel by one of its buttons. */
+async function recover(page: Page, button = 'Restart from here'): Promise<void> {
+  await expect(failurePanel(page)).toBeVisible()
+  await clearWorkerFaults(page)
+  await click(failurePanel(page).getByRole('button', { name: button }))
+  await expect(failurePanel(page)).toBeHidden()
+  await expect(serverButton(page, 1)).toBeVisible()
+}
+
+async function expectToSaveScenario(page: Page): Promise<void> {
+  const download = page.waitForEvent('download')
+  await failurePanel(page).getByRole('button', { name: 'Save the scenario' }).click()
+  expect((await download).suggestedFilename()).toBe('fresh-cluster.whitewater.json')
 }
 
 test.describe('a simulation worker failure', () => {
   test.use({ expectedErrors: /injected fault|404/ })
 
-  test('is reported, with options to save the scenario and restart at the same time @journey', async ({
-    page,
-  }) => {
-    await injectWorkerError(page)
-    await openApp(page)
-    const panel = failurePanel(page)
-    await expect(panel).toBeVisible()
-    await expect(panel).toContainText('injected fault')
-    const at = await readPausedTimeMs(page)
-    const download = page.waitForEvent('download')
-    await panel.getByRole('button', { name: 'Save the scenario' }).click()
-    expect((await download).suggestedFilename()).toBe('fresh-cluster.whitewater.json')
-
-    await clearWorkerFaults(page)
-    await panel.getByRole('button', { name: 'Restart from here' }).click()
-    await expect(panel).toBeHidden()
-    await expect.poll(() => readTimeMs(page)).toBe(at)
-    await clickPlay(page)
-    await expect(leaderButton(page)).toBeVisible()
+  test('is reported, with options to save the scenario and restart at the same time', async ({ page }) => {
+    await openPaused(page)
+    await press(page, 'ArrowRight')
+    const at = await readTimeMs(page)
+    await breakSimulationWorker(page, 'throw')
+    await press(page, 'ArrowRight')
+    await expect(failurePanel(page)).toContainText('injected fault')
+    await expectNoAxeViolations(page, 'the failure panel', '.failure')
+    await expectToSaveScenario(page)
+    await recover(page)
+    expect(await readTimeMs(page)).toBe(at)
+    await expectToPlay(page)
   })
 
   test('is detected when the worker hangs, and the run restarts at the same time', async ({ page }) => {
-    await injectWorkerHang(page)
-    await openApp(page)
-    const panel = failurePanel(page)
-    await expect(panel).toContainText(sourceText('workerUnresponsive', { seconds: 10 }), { timeout: 20_000 })
-    const at = await readPausedTimeMs(page)
-    await clearWorkerFaults(page)
-    await panel.getByRole('button', { name: 'Restart from here' }).click()
-    await expect(panel).toBeHidden()
-    await expect.poll(() => readTimeMs(page)).toBe(at)
-    await clickPlay(page)
-    await expect(leaderButton(page)).toBeVisible()
+    await page.clock.install()
+    await openPaused(page)
+    const at = await readTimeMs(page)
+    await breakSimulationWorker(page, 'hang')
+    await page.keyboard.press('Home')
+    await page.clock.runFor(11_000)
+    await expect(failurePanel(page)).toContainText(sourceText('workerUnresponsive', { seconds: 10 }))
+    await recover(page)
+    expect(await readTimeMs(page)).toBe(at)
+    await expectToPlay(page)
   })
 
-  test('offers to open a fresh cluster', async ({ page }) => {
-    await injectWorkerError(page)
-    await openApp(page, await scenarioLinkAt({ ...scenarioWithServers(3), name: 'Three' }, 0))
-    const panel = failurePanel(page)
-    await expect(panel).toBeVisible()
-    await clearWorkerFaults(page)
-    await panel.getByRole('button', { name: 'Open a fresh cluster' }).click()
-    await expect(panel).toBeHidden()
+  test('is reported when the script fails to load, with an option to open a fresh cluster', async ({
+    page,
+  }) => {
+    await blockWorkerScript(page)
+    await page.goto(`/${await scenarioLinkAt({ ...scenarioWithServers(3), name: 'Three' }, 0)}`)
+    await recover(page, 'Open a fresh cluster')
     await expect(serverButton(page, 5)).toBeVisible()
     await expect(page.getByRole('button', { name: 'Fresh cluster' })).toBeVisible()
   })
@@ -91,62 +99,40 @@ test.describe('a simulation worker failure', () => {
   test('is reported in a lesson, which can be restarted', async ({ page }) => {
     await blockWorkerScript(page)
     await page.goto('/#/learn/two-leaders')
-    const panel = failurePanel(page)
-    await expect(panel).toBeVisible()
-    await clearWorkerFaults(page)
-    await panel.getByRole('button', { name: 'Restart from here' }).click()
-    await expect(panel).toBeHidden()
-    await expect(serverButton(page, 1)).toBeVisible()
-  })
-
-  test('is reported when the script fails to load', async ({ page }) => {
-    await blockWorkerScript(page)
-    await page.goto('/')
-    const panel = failurePanel(page)
-    await expect(panel).toBeVisible()
-    await clearWorkerFaults(page)
-    await panel.getByRole('button', { name: 'Restart from here' }).click()
-    await expect(panel).toBeHidden()
-    await expect(serverButton(page, 1)).toBeVisible()
+    await recover(page)
   })
 })
 
 test.describe('a malformed frame', () => {
   test.use({ expectedErrors: /injected fault|undefined|null/ })
 
+  // The decoder, the playhead and the views each notice one of these.
   for (const [what, mutation] of [
-    ['lacks its servers', 'frame.servers = undefined'],
-    ['lacks its time', 'frame.time = undefined'],
     ['has a message that was never sent', 'frame.inFlightMessages = [1e6]'],
+    ['lacks its time', 'frame.time = undefined'],
     ['has servers without logs', 'for (const server of frame.servers) server.tail = undefined'],
   ] as const) {
     test(`that ${what} shows the recovery options`, async ({ page }) => {
       await injectMalformedFrames(page, 100, mutation)
-      // Start paused, because the failure can remove the stage and the playback controls.
-      await openApp(page, await scenarioLinkAt(scenarioWithServers(5), 50))
+      await openPaused(page, scenarioWithServers(5), 99)
+      await speedUp(page)
       await clickPlay(page)
-      const panel = failurePanel(page)
-      await expect(panel).toBeVisible()
-      const download = page.waitForEvent('download')
-      await panel.getByRole('button', { name: 'Save the scenario' }).click()
-      expect((await download).suggestedFilename()).toBe('fresh-cluster.whitewater.json')
-      await clearWorkerFaults(page)
-      await panel.getByRole('button', { name: 'Restart from here' }).click()
-      await expect(panel).toBeHidden()
-      await clickPlay(page)
-      await expect(leaderButton(page)).toBeVisible()
+      await expectToSaveScenario(page)
+      await recover(page)
+      await expectToPlay(page)
     })
   }
 
   test('that breaks only the timeline leaves the rest of the page working', async ({ page }) => {
-    await page.addInitScript(() => localStorage.setItem('whitewater.panes', '{"timeline":{"isOpen":true}}'))
-    await injectMalformedFrames(page, 100, 'frame.safety.notes = undefined')
-    await openApp(page)
+    await injectMalformedFrames(page, 401, 'frame.safety.notes = undefined')
+    await openPaused(page)
+    await openTimeline(page)
+    await clickPlay(page)
     await expect(page.getByText(sourceText('partStoppedWorking', { name: 'The timeline' }))).toBeVisible()
     await expect(leaderButton(page)).toBeVisible()
     await clearWorkerFaults(page)
     await page.getByRole('alert').getByRole('button', { name: 'Restart from here' }).first().click()
-    await expect(playheadSlider(page)).toBeVisible()
+    await expect(page.locator('.timeline canvas')).toBeVisible()
   })
 })
 
@@ -154,11 +140,8 @@ test.describe('a top-level error', () => {
   test.use({ expectedErrors: /injected fault/ })
 
   test('shows the recovery options and preserves edits', async ({ page }) => {
-    await openApp(page)
-    await expect(leaderButton(page)).toBeVisible()
-    await page.keyboard.press('1')
-    await page.keyboard.press('x')
-    await expect(serverButton(page, 1, 'crashed')).toBeVisible()
+    await openPaused(page)
+    await crashServers(page, 1)
     await page.evaluate(() => {
       Element.prototype.requestFullscreen = () => {
         throw new Error('injected fault')
@@ -181,6 +164,8 @@ test.describe('an error on every animation frame', () => {
     const errors: string[] = []
     context.on('weberror', (thrown) => errors.push(thrown.error().message))
     await openApp(page)
+    // The debugger's clock sets the data of a text node on every frame.
+    await openDebugger(page)
     await page.evaluate(() => {
       Object.defineProperty(CharacterData.prototype, 'data', {
         set() {
@@ -192,6 +177,7 @@ test.describe('an error on every animation frame', () => {
       .getByRole('alert')
       .filter({ hasText: sourceText('partFailed', { error: 'injected fault' }) })
     await expect(toast).toBeVisible()
+    await speedUp(page)
     await expect(leaderButton(page)).toBeVisible()
     expect(errors.length).toBeLessThan(4)
   })
@@ -202,9 +188,7 @@ test.describe('a rendering worker failure', () => {
 
   test('falls back to the main thread', async ({ page }) => {
     await injectRenderWorkerError(page)
-    await openApp(page)
-    await expect(leaderButton(page)).toBeVisible()
-    await clickPause(page)
+    await openPaused(page)
     await openTimeline(page)
     const isPainted = () =>
       page
@@ -215,7 +199,7 @@ test.describe('a rendering worker failure', () => {
           return context?.getImageData(0, 0, canvas.width, canvas.height).data.some((byte) => byte > 0)
         })
     // Until the failure is noticed, the canvas belongs to the worker and cannot be read.
-    await expect(async () => expect(await isPainted()).toBe(true)).toPass({ timeout: 15_000 })
+    await expect.poll(() => isPainted().catch(() => false)).toBe(true)
   })
 })
 
@@ -224,19 +208,17 @@ test.describe('a chunk that fails to load', () => {
 
   test('leaves the rest of the page working', async ({ page }) => {
     await page.route('**/assets/ExportPanel-*.js', (route) => route.fulfill({ status: 404 }))
-    await openApp(page)
+    await openPaused(page)
     await openExport(page)
     await expect(page.getByText(sourceText('partNotLoaded'))).toBeVisible()
-    // The Share dialog paused playback.
-    await clickPlay(page)
-    await expect(leaderButton(page)).toBeVisible()
+    await expectToPlay(page)
   })
 
   test('is reported if it holds the captions, and the cluster still runs', async ({ page }) => {
     await page.route('**/assets/caption-text-*.js', (route) => route.fulfill({ status: 404 }))
     await page.goto('/')
     await expect(page.getByText(sourceText('partNotLoaded'))).toBeVisible()
-    await expect(leaderButton(page)).toBeVisible()
+    await expect.poll(() => readTimeMs(page)).toBeGreaterThan(0)
   })
 
   for (const file of ['main', 'react', 'start'])
@@ -248,7 +230,9 @@ test.describe('a chunk that fails to load', () => {
 })
 
 test('playback continues after servers are added in quick succession', async ({ page }) => {
-  await openApp(page)
+  await openPaused(page)
+  await speedUp(page)
+  await clickPlay(page)
   await page.keyboard.press('m')
   const add = actionBar(page).getByRole('button', { name: /^Add S\d/ })
   for (let i = 0; i < 3; i++) await add.click()
@@ -263,7 +247,8 @@ test('a long seek shows its progress and pauses where it is canceled', async ({ 
   await expect(panel).toContainText('of 1,000,000 s')
   await panel.getByRole('button', { name: 'Stop' }).click()
   await expect(panel).toBeHidden()
-  const at = await readPausedTimeMs(page)
+  await expectPaused(page)
+  const at = await readTimeMs(page)
   expect(at).toBeLessThan(1e9)
   await page.keyboard.press('1')
   await page.keyboard.press('x')
@@ -274,8 +259,9 @@ test('a long seek shows its progress and pauses where it is canceled', async ({ 
 })
 
 test('a violation stops the run, names the property, and clears on rewind', async ({ page }) => {
-  await injectSafetyViolation(page)
-  await openApp(page)
+  await injectSafetyViolation(page, 401)
+  await openPaused(page)
+  await clickPlay(page)
   const banner = page.getByRole('alert').filter({ hasText: sourceText('runStops') })
   await expect(banner).toContainText(sourceText('twoLeadersInTerm', { server: 'S3', other: 'S4', term: 1 }))
   await expectPaused(page)
@@ -286,6 +272,7 @@ test('a violation stops the run, names the property, and clears on rewind', asyn
   await expect(safety).toContainText('4 of 5 safety properties hold')
   await expect(safety).toContainText(sourceText('propertyViolated', { property: 'Election Safety' }))
   await expect(page.getByRole('button', { name: /^1 violated/ })).toBeVisible()
+  await expectNoAxeViolations(page, 'the end of a run')
   await page.keyboard.press('Home')
   await expect(banner).toBeHidden()
   await expect(safety).toContainText('5 of 5 safety properties hold')

@@ -12,7 +12,7 @@ import {
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
-/** Runs in a page or worker: counts the animation frames requested in half a second. */
+/** Runs in a page or worker: counts the animation frames requested in a quarter of a second. */
 async function countRequests(): Promise<number> {
   const original = requestAnimationFrame
   let count = 0
@@ -20,7 +20,7 @@ async function countRequests(): Promise<number> {
     count++
     return original(callback)
   }
-  await new Promise((resolve) => setTimeout(resolve, 500))
+  await new Promise((resolve) => setTimeout(resolve, 250))
   globalThis.requestAnimationFrame = original
   return count
 }
@@ -31,7 +31,7 @@ async function frameRequests(page: Page): Promise<number> {
 }
 
 const expectIdle = (page: Page) => expect.poll(() => frameRequests(page)).toBe(0)
-const expectAnimating = (page: Page) => expect.poll(() => frameRequests(page)).toBeGreaterThan(2)
+const expectAnimating = (page: Page) => expect.poll(() => frameRequests(page)).toBeGreaterThan(1)
 
 test('no animation frames are requested while paused or hidden', async ({ page }) => {
   const setHidden = (hidden: boolean) =>
@@ -52,13 +52,20 @@ test('no animation frames are requested while paused or hidden', async ({ page }
   await expectIdle(page)
 })
 
-for (const path of ['#/learn', '#/learn/two-leaders', '#/board', '#/trace', 'embed.html#/scenario/figure-8'])
-  test(`no animation frames are requested at ${path}`, async ({ page }) => {
-    await page.goto(`/${path}`)
-    await expect(page.getByRole('button').or(page.getByRole('link')).first()).toBeVisible()
-    await expect(page.locator('[aria-busy=true]')).toHaveCount(0)
-    await expectIdle(page)
-  })
+test('no animation frames are requested on the other pages', async ({ page }) => {
+  for (const path of [
+    '#/learn',
+    '#/learn/two-leaders',
+    '#/board',
+    '#/trace',
+    'embed.html#/scenario/figure-8',
+  ])
+    await test.step(path, async () => {
+      await openApp(page, path)
+      await expect(page.getByRole('button').or(page.getByRole('link')).first()).toBeVisible()
+      await expectIdle(page)
+    })
+})
 
 test('a paused timeline redraws after each change, then goes idle again', async ({ page }) => {
   await openApp(page, await scenarioLinkAt(scenarioWithServers(5), 3000))

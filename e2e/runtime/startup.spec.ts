@@ -1,12 +1,14 @@
 import type { Page } from '@playwright/test'
 import {
-  clusterStage,
+  crashServers,
   dialogByTitle,
   libraryScenarioWithoutTour,
-  openApp,
+  openPaused,
   playbackControls,
   scenarioLinkAt,
+  scenarioWithServers,
   serverButton,
+  settled,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -49,19 +51,15 @@ test('the default cluster does not flash before a linked scenario', async ({ pag
 })
 
 test('the default cluster does not flash before a saved scenario', async ({ page }) => {
-  await openApp(page)
-  await serverButton(page, 2).click()
-  await page.keyboard.press('x')
-  await expect(serverButton(page, 2, 'crashed')).toBeVisible()
-  await expect
-    .poll(() => page.evaluate(() => Object.keys(localStorage).filter((key) => key !== 'whitewater.debugger')))
-    .toHaveLength(1)
+  await openPaused(page, scenarioWithServers(3))
+  await crashServers(page, 2)
   const release = await delayChunks(page, 'main')
   await page.reload({ waitUntil: 'commit' })
   await expect(page.locator('#root')).toHaveText('Loading…')
+  await page.evaluate(recordCounts)
   release()
   await expect(serverButton(page, 2, 'crashed')).toBeVisible()
-  await expect(clusterStage(page)).toBeVisible()
+  expect(await page.evaluate('counts')).toEqual([3])
 })
 
 test('a link’s caption keeps its place until the sentences have loaded', async ({ page }) => {
@@ -76,8 +74,18 @@ test('a link’s caption keeps its place until the sentences have loaded', async
   expect((await caption.boundingBox())?.height).toBe(height)
 })
 
+test('the page is not settled while a dialog loads', async ({ page }) => {
+  await openPaused(page)
+  const release = await delayChunks(page, 'PaletteDialog')
+  await page.keyboard.press('Control+k')
+  await expect(page.locator('html')).not.toHaveAttribute('data-settled')
+  release()
+  await settled(page)
+  expect(await dialogByTitle(page, 'Command palette').isVisible()).toBe(true)
+})
+
 test('Escape cancels a dialog that is still loading', async ({ page }) => {
-  await openApp(page)
+  await openPaused(page)
   await delayChunks(page, 'PaletteDialog')
   await page.keyboard.press('Control+k')
   await page.keyboard.press('Escape')
@@ -86,7 +94,7 @@ test('Escape cancels a dialog that is still loading', async ({ page }) => {
 })
 
 test('the first menu takes the focus once it has loaded', async ({ page }) => {
-  await openApp(page)
+  await openPaused(page)
   const release = await delayChunks(page, '*')
   const speed = playbackControls(page).getByRole('button', { name: /^Speed/ })
   await speed.press('ArrowDown')

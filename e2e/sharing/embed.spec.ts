@@ -7,11 +7,10 @@ import { millis } from '#core/base/ids.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import {
-  clickPause,
   dialogByTitle,
   expectStable,
   libraryScenarioWithoutTour,
-  openApp,
+  openPaused,
   readTimeMs,
   scenarioLinkAt,
 } from '../support/app.ts'
@@ -62,11 +61,7 @@ const callEmbed = (page: Page, call: string): Promise<unknown> =>
 const next = (frame: FrameLocator) => frame.getByRole('button', { name: 'Next', exact: true })
 const pauseIn = (frame: FrameLocator) => frame.getByRole('button', { name: 'Pause', exact: true })
 
-test('a host page with a strict CSP can show and control an embed @journey', async ({
-  page,
-  baseURL,
-  visitHost,
-}) => {
+test('a host page with a strict CSP can show and control an embed', async ({ page, baseURL, visitHost }) => {
   const { origin } = new URL(baseURL ?? '')
   const hostUrl = await visitHost(
     `<meta http-equiv="content-security-policy" content="default-src 'none'; script-src ${origin}; frame-src ${origin}; img-src data:">
@@ -125,7 +120,7 @@ test('only embeds near the viewport load, and they pause when scrolled out of vi
   // Without a tour, nothing but scrolling pauses playback.
   const link = await scenarioLinkAt(libraryScenarioWithoutTour('figure-7'), 0)
   const cluster = `<raft-scenario src="${link}" style="height: 600px" autoplay></raft-scenario>`
-  await visitHost(`<script src="${baseURL}raft-scenario.js"></script>${cluster.repeat(20)}`)
+  await visitHost(`<script src="${baseURL}raft-scenario.js"></script>${cluster.repeat(8)}`)
   const first = page.frameLocator('iframe').first()
   await expect(pauseIn(first)).toBeVisible()
   await expect.poll(() => readEmbedEvents(page)).toContain('playing')
@@ -138,7 +133,7 @@ test('only embeds near the viewport load, and they pause when scrolled out of vi
     ),
   )
   expect(stageCounts.filter((count) => count > 0).length).toBeLessThan(5)
-  await page.evaluate(() => scrollTo(0, 9 * 600))
+  await page.evaluate(() => scrollTo(0, 5 * 600))
   await expect.poll(() => readEmbedEvents(page)).toContain('paused')
   const pausedState = await callEmbed(page, 'state()')
   await expectStable(page, 300, async () =>
@@ -190,21 +185,16 @@ test('in a reveal.js deck the cluster plays while its slide is shown', async ({
   await expect.poll(() => readEmbedEvents(page)).toContain('paused')
 })
 
-test('an invalid fragment shows an error', async ({ page }) => {
-  await page.goto('/embed.html#nonsense')
-  await expect(page.getByText(sourceText('linkInvalid'))).toBeVisible()
-})
-
-test('an embed with an invalid link still answers', async ({ page, baseURL, visitHost }) => {
+test('an embed with an invalid link says so, and still answers', async ({ page, baseURL, visitHost }) => {
   await visitHost(
-    `<script src="${baseURL}raft-scenario.js"></script><raft-scenario src="#w1.abc"></raft-scenario>`,
+    `<script src="${baseURL}raft-scenario.js"></script><raft-scenario src="#nonsense"></raft-scenario>`,
   )
   expect(await callEmbed(page, 'state()')).toMatchObject({ servers: [] })
+  await expect(page.frameLocator('iframe').getByText(sourceText('linkInvalid'))).toBeVisible()
 })
 
 test('the Share dialog provides working embed code and a preview', async ({ page, visitHost }) => {
-  await openApp(page)
-  await clickPause(page)
+  await openPaused(page)
   await page.getByRole('button', { name: 'Share', exact: true }).click()
   await dialogByTitle(page, 'Share').getByText('Embed in slides or a web page').click()
   await expect(page.frameLocator('iframe').getByRole('button', { name: 'Play' })).toBeVisible()

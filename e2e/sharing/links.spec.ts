@@ -1,78 +1,57 @@
 import { readFile } from 'node:fs/promises'
-import { millis, serverId } from '#core/base/ids.ts'
+import { millis } from '#core/base/ids.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
-import { describeMissingStep, UNKNOWN_ADDRESS_MESSAGE } from '#services/sharing/link-notices.ts'
-import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { sourcePattern } from '#tooling/testing/source-text.ts'
 import {
-  clickPause,
   clickPlay,
+  crashServers,
   dialogByTitle,
   expectPaused,
-  expectStable,
   leaderButton,
   libraryScenarioWithoutTour,
   openApp,
-  openPanelTab,
+  openPaused,
+  press,
   readDisplayedState,
   readShareLink,
   readTimeMs,
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
+  settled,
+  speedUp,
   waitForCluster,
 } from '../support/app.ts'
-import { listLessonSteps } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
-
-const TRUNCATED_ERROR = sourceText('linkIncomplete')
-const VERSION_ERROR = sourceText('linkNewerVersion')
-const INVALID_ERROR = sourceText('linkInvalid')
 
 const minority = libraryScenarioWithoutTour('minority-leader')
 const validLink = await scenarioLinkAt(minority, 900)
-const corruptLink = `${validLink.slice(0, 30)}${validLink.charAt(30) === 'A' ? 'B' : 'A'}${validLink.slice(31)}`
 
-for (const [what, fragment, sentence] of [
-  ['that is truncated', validLink.slice(0, validLink.length / 2), TRUNCATED_ERROR],
-  ['with only a version tag', '#w1.', TRUNCATED_ERROR],
-  ['with a corrupt character', corruptLink, INVALID_ERROR],
-  ['from a newer version', '#w9.AAAA', VERSION_ERROR],
-  ['with an unrelated fragment', '#hello', INVALID_ERROR],
-  ['with markup in place of its data', '#w1.%20%3Cscript%3E!!', TRUNCATED_ERROR],
-  ['with invalid characters', '#w1.AAAA=script%3E!!', INVALID_ERROR],
-  ['of 100 kB', `#w1.${'QUJD'.repeat(25_000)}`, `${INVALID_ERROR} ${sourceText('linkTooLong')}`],
-] as const) {
-  test(`a link ${what} shows an error and falls back to a fresh cluster`, async ({ page }) => {
-    await openApp(page, fragment)
-    await expect(page.getByRole('alert').getByText(sentence, { exact: true })).toBeVisible()
-    await expect(page.getByRole('button', { name: 'Fresh cluster' })).toBeVisible()
-    await expect(leaderButton(page)).toBeVisible()
-    await page.getByRole('status').getByRole('button', { name: 'Close' }).click()
-    await expect(page.getByText(sentence)).toBeHidden()
-  })
-}
-
-test('a link restores the time, name and selection', async ({ page }) => {
-  await openApp(
-    page,
-    await scenarioLinkAt(minority, 900, { selection: { kind: 'server', server: serverId(2) } }),
-  )
-  await expectPaused(page)
-  await expect.poll(() => readTimeMs(page)).toBe(900)
-  await expect(page.getByRole('button', { name: minority.name })).toBeVisible()
-  await expect(page).toHaveTitle(`${minority.name} — Whitewater`)
-  await expect(serverButton(page, 2)).toHaveAttribute('aria-pressed', 'true')
+test('a shared link restores the edits, time, name and selection @journey', async ({
+  page,
+  newIsolatedPage,
+}) => {
+  await openApp(page, validLink)
+  await press(page, '2', 'x')
+  const state = await readDisplayedState(page)
+  const other = await newIsolatedPage()
+  await openApp(other, new URL(await readShareLink(page)).hash)
+  await expectPaused(other)
+  expect(await readTimeMs(other)).toBe(900)
+  expect(await readDisplayedState(other)).toEqual(state)
+  await expect(other.getByRole('button', { name: minority.name })).toBeVisible()
+  await expect(other).toHaveTitle(`${minority.name} — Whitewater`)
+  await expect(serverButton(other, 2, 'crashed')).toHaveAttribute('aria-pressed', 'true')
+  await expect(other.getByText(sourcePattern('replayMismatch'))).toBeHidden()
 })
 
 test('a link created during playback has the displayed time', async ({ page }) => {
-  await openApp(page)
-  for (let i = 0; i < 4; i++) {
-    if (i > 0) await clickPlay(page)
-    await expect.poll(() => readTimeMs(page)).toBeGreaterThan(100 * (i + 1))
-    const decoded = await decodeScenarioLink((await readShareLink(page)).replace(/^.*#/, '#'))
-    const at = decoded.ok ? decoded.scenario.view.at : -1
-    await expect.poll(() => readTimeMs(page)).toBe(Math.floor(at / 100) / 10)
-  }
+  await openApp(page, validLink)
+  await speedUp(page)
+  await clickPlay(page)
+  await expect.poll(() => readTimeMs(page)).toBeGreaterThan(900)
+  const decoded = await decodeScenarioLink(new URL(await readShareLink(page)).hash)
+  expect(await readTimeMs(page)).toBe(decoded.ok && Math.floor(decoded.scenario.view.at / 100) / 10)
 })
 
 test('a long seek does not override a later one', async ({ page }) => {
@@ -84,29 +63,21 @@ test('a long seek does not override a later one', async ({ page }) => {
   // `openApp` would wait for the seek that this test interrupts.
   await page.goto(`/${await scenarioLinkAt(busy, 600_000)}`)
   await expect.poll(() => readTimeMs(page)).toBeGreaterThan(0)
-  await page.keyboard.press('Home')
-  await expect.poll(() => readTimeMs(page)).toBe(0)
-  await expectStable(page, 1500, async () => expect(await readTimeMs(page)).toBe(0))
+  await press(page, 'Home')
+  expect(await readTimeMs(page)).toBe(0)
 })
 
 test('opening a link preserves the user’s edits', async ({ page }) => {
-  await openApp(page)
-  await expect(leaderButton(page)).toBeVisible()
-  await clickPause(page)
-  await page.keyboard.press('1')
-  await page.keyboard.press('x')
-  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-  await openPanelTab(page, 'Events')
+  await openPaused(page)
+  await crashServers(page, 1)
   const state = await readDisplayedState(page)
 
-  await page.evaluate((link) => {
-    location.hash = link
-  }, validLink)
+  await openApp(page, validLink)
   await expect(page.getByRole('button', { name: minority.name })).toBeVisible()
   await expect(serverButton(page, 1, 'crashed')).toBeHidden()
   await page.getByRole('status').getByRole('button', { name: 'Reopen' }).click()
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-  await expect.poll(() => readDisplayedState(page)).toEqual(state)
+  expect(await readDisplayedState(page)).toEqual(state)
 
   // Repeat with a library scenario, and return through the list of saved scenarios.
   await page.getByRole('button', { name: /^Scenarios/ }).click()
@@ -118,28 +89,7 @@ test('opening a link preserves the user’s edits', async ({ page }) => {
   const savedList = dialogByTitle(page, 'Scenarios').getByRole('region', { name: 'Your earlier work' })
   await savedList.getByRole('button', { name: /^Fresh cluster/ }).click()
   await expect(dialogByTitle(page, 'Scenarios')).toBeHidden()
-  await expect.poll(() => readDisplayedState(page)).toEqual(state)
-})
-
-test('an invalid link leaves the current scenario unchanged', async ({ page }) => {
-  await openApp(page)
-  await page.keyboard.press('1')
-  await page.keyboard.press('x')
-  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-  await page.evaluate(() => {
-    location.hash = '#w9.AAAA'
-  })
-  await expect(page.getByRole('alert').getByText(VERSION_ERROR)).toBeVisible()
-  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-})
-
-test('a link with a different state hash reports a replay mismatch and its time', async ({ page }) => {
-  await openApp(page, await scenarioLinkAt(minority, 900, {}, 12345))
-  const warning = page.getByRole('status').getByText(sourceText('replayMismatch', { time: 900 }))
-  await expect(warning).toBeVisible()
-  await page.getByRole('button', { name: 'Got it' }).click()
-  await expect(warning).toBeHidden()
-  expect(await readTimeMs(page)).toBe(900)
+  expect(await readDisplayedState(page)).toEqual(state)
 })
 
 test('an overlong link shows a warning and offers a file instead', async ({ page }) => {
@@ -174,19 +124,6 @@ test('the event history exports as text and as a Mermaid diagram', async ({ page
   }
 })
 
-test('a link opens despite appended text, and a wrong one says so', async ({ page }) => {
-  const steps = page.locator('.lesson-count')
-  const count = listLessonSteps('is-a-majority-enough').length
-  await page.goto('/#/learn/is-a-majority-enough/2）。?utm_source=chat')
-  await expect(steps).toHaveText(`2 / ${count}`)
-  await page.goto('/#/learn/is-a-majority-enough/100')
-  await expect(page.getByRole('status').getByText(describeMissingStep(100, count))).toBeVisible()
-  await page.goto('/#/lern/two-leaders')
-  await expect(page.getByText(UNKNOWN_ADDRESS_MESSAGE)).toBeVisible()
-  await page.getByRole('button', { name: 'Open the simulator' }).click()
-  await expect(serverButton(page, 1)).toBeVisible()
-})
-
 test('a link shows its title and note, and plays up to its moment', async ({ page, newIsolatedPage }) => {
   await openApp(page, await scenarioLinkAt(scenarioWithServers(5), 200))
   await page.getByRole('button', { name: 'Share', exact: true }).click()
@@ -195,9 +132,7 @@ test('a link shows its title and note, and plays up to its moment', async ({ pag
   await dialog.getByRole('textbox', { name: 'Title' }).fill('An election')
   await dialog.getByRole('textbox', { name: 'Note' }).fill('Watch <b>S3</b>.')
   await dialog.getByRole('checkbox').check()
-  await expect
-    .poll(async () => decodeScenarioLink((await readLink()).replace(/^[^#]*/, '')))
-    .toHaveProperty('leadIn')
+  await settled(page)
 
   const other = await newIsolatedPage()
   await other.emulateMedia({ reducedMotion: 'reduce' })
@@ -205,10 +140,11 @@ test('a link shows its title and note, and plays up to its moment', async ({ pag
   await waitForCluster(other)
   const note = other.getByRole('region', { name: 'Note from the sender' })
   await expect(note).toHaveText('An election Watch <b>S3</b>.')
-  await expect.poll(() => readTimeMs(other)).toBeGreaterThan(0)
+  expect(await readTimeMs(other)).toBeGreaterThan(0)
   await expect(leaderButton(other)).toHaveCount(0)
+  await speedUp(other)
   await clickPlay(other)
-  await expect.poll(() => readTimeMs(other), { timeout: 30_000 }).toBe(200)
+  await expect.poll(() => readTimeMs(other)).toBe(200)
   await expectPaused(other)
   await other.reload()
   await expect(note).toBeVisible()

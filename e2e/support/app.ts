@@ -150,6 +150,14 @@ export async function chooseAction(page: Page, item: string): Promise<void> {
   await expect(page.getByRole('menu')).toHaveCount(0)
 }
 
+/** Crashes servers in turn with the keyboard, and leaves none selected. */
+export async function crashServers(page: Page, ...ids: number[]): Promise<void> {
+  for (const id of ids) {
+    await press(page, `${id}`, 'x', 'Escape')
+    await expect(serverButton(page, id, 'crashed')).toBeVisible()
+  }
+}
+
 /** Clicks the Play button. Playback must be paused. */
 export const clickPlay = (page: Page): Promise<void> =>
   playbackControls(page).getByRole('button', { name: 'Play', exact: true }).click()
@@ -346,8 +354,9 @@ export async function runCommand(page: Page, query: string): Promise<void> {
   await expect(palette).toBeHidden()
 }
 
-/** Expands the timeline, which starts collapsed. */
+/** Opens the debugger and expands its timeline, which starts collapsed. */
 export async function openTimeline(page: Page): Promise<void> {
+  await openDebugger(page)
   await click(playbackControls(page).getByRole('button', { name: 'Timeline', expanded: false }))
   await expect(page.locator('.timeline canvas').first()).toBeVisible()
 }

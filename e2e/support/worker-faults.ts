@@ -1,21 +1,8 @@
-// Injects faults and delays into the page's workers. Call these functions before loading the page.
+// Injects faults and delays into the page's workers. All but `breakSimulationWorker` must precede the page load.
 
 import type { Page } from '@playwright/test'
 
 const SIMULATION_WORKER_URL = '**/assets/worker-*.js'
-
-// The worker replaces its own handler once it has started, so these listeners do not wrap that handler.
-const ERROR_SCRIPT = `
-let requests = 0
-addEventListener('message', (event) => {
-  if (++requests <= 12) return
-  event.stopImmediatePropagation()
-  throw new Error('injected fault')
-})`
-
-const HANG_SCRIPT = `
-let requests = 0
-addEventListener('message', (event) => ++requests > 12 && event.stopImmediatePropagation())`
 
 const violationScript = (fromMicros: number) => `
 const post = self.postMessage.bind(self)
@@ -50,10 +37,17 @@ async function prependToWorker(page: Page, code: string, file = SIMULATION_WORKE
   })
 }
 
-/** Makes the simulation worker throw "injected fault" on every request after the 12th. */
-export const injectWorkerError = (page: Page): Promise<void> => prependToWorker(page, ERROR_SCRIPT)
-/** Makes the simulation worker ignore every request after the 12th. */
-export const injectWorkerHang = (page: Page): Promise<void> => prependToWorker(page, HANG_SCRIPT)
+/** Makes the running simulation worker throw "injected fault" on every further request, or ignore it. */
+export async function breakSimulationWorker(page: Page, fault: 'throw' | 'hang'): Promise<void> {
+  const worker = page.workers().find((it) => it.url().includes('/assets/worker-'))
+  if (worker === undefined) throw new Error('the simulation worker has not started')
+  await worker.evaluate((fault) => {
+    self.onmessage = () => {
+      if (fault === 'throw') throw new Error('injected fault')
+    }
+  }, fault)
+}
+
 /**
  * Makes every frame from simulated time `fromMs` on report an Election Safety violation. Long seeks advance
  * in chunks and stop at the first such frame.

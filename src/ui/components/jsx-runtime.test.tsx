@@ -6,12 +6,20 @@ import { NarrationSentenceText } from './rich-text.tsx'
 
 afterEach(cleanup)
 
-/** Replaces every text node as Chrome's translator does, but keeps its wording. */
-function translatePage(): void {
-  document.body.normalize()
-  for (const element of document.querySelectorAll('body :not(font)'))
-    for (const node of [...element.childNodes].filter((child) => child instanceof Text))
-      node.replaceWith(Object.assign(document.createElement('font'), { textContent: node.data }))
+const TRANSLATORS = ['replaces', 'inserts and removes', 'merges', 'wraps', 'copies'] as const
+
+/** Changes every text node as one of the browsers' translators does, but keeps its wording. */
+function translatePage(how: (typeof TRANSLATORS)[number]): void {
+  if (how === 'merges') document.body.normalize()
+  for (const parent of document.querySelectorAll('body :not(font)'))
+    for (const text of [...parent.childNodes].filter((child) => child instanceof Text)) {
+      const font = Object.assign(document.createElement('font'), { textContent: text.data })
+      if (how === 'inserts and removes') {
+        parent.insertBefore(font, text)
+        parent.removeChild(text)
+      } else parent.replaceChild(how === 'copies' ? text.cloneNode() : font, text)
+      if (how === 'wraps') font.replaceChildren(text)
+    }
 }
 
 function Status({ term }: { term: number }) {
@@ -30,15 +38,18 @@ function Status({ term }: { term: number }) {
   )
 }
 
-test('text that is changed, added, removed or displaced stays current on a translated page', () => {
-  const { container, rerender } = render(<Status term={1} />)
-  const shown = [2, 3].map((term) => {
-    translatePage()
-    rerender(<Status term={term} />)
-    return container.textContent
-  })
-  expect(shown).toEqual(['Term 2 evenS22 of 3|2', 'Term 3! oddS3*3 of 4|3'])
-})
+test.for(TRANSLATORS)(
+  'changed, added, removed and displaced text stays current under a translator that %s nodes',
+  (how) => {
+    const { container, rerender } = render(<Status term={1} />)
+    const shown = [2, 3].map((term) => {
+      translatePage(how)
+      rerender(<Status term={term} />)
+      return container.textContent
+    })
+    expect(shown).toEqual(['Term 2 evenS22 of 3|2', 'Term 3! oddS3*3 of 4|3'])
+  },
+)
 
 const Field = ({ unit }: { unit?: string }) => (
   <label>

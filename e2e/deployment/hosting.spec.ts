@@ -1,5 +1,16 @@
+import { cp } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { leaderButton, waitForCluster } from '../support/app.ts'
+import {
+  HEADER_DIALOGS,
+  leaderButton,
+  openDebugger,
+  openHeaderDialog,
+  press,
+  scenarioLinkAt,
+  scenarioWithServers,
+  settled,
+  waitForCluster,
+} from '../support/app.ts'
 import { expectLabToRun } from '../support/lab-smoke.ts'
 import { startStaticServer } from '../support/serve.mjs'
 import { DIST_DIR, expect, test } from '../support/test.ts'
@@ -33,25 +44,37 @@ test('the theme is set before any script file has loaded', async ({ page }) => {
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
 })
 
-test.describe('when the server’s CSP forbids inline scripts and styles', () => {
-  test.use({ expectedErrors: /inline/ })
+test.describe('in a subdirectory of a host with a strict CSP and no MIME type for WebAssembly', () => {
+  test.use({ expectedErrors: /inline|wasm streaming compile failed|falling back to ArrayBuffer/ })
 
-  test('the app is still styled, elects a leader and runs a program', async ({ page }) => {
-    const site = await startStaticServer(DIST_DIR, 0, { strict: true })
+  test('the app is styled, simulates, opens its dialogs and runs a program', async ({ page }, testInfo) => {
+    const path = 'some/deep/path/'
+    // A request outside the subdirectory gets a 404, which fails the test.
+    await cp(DIST_DIR, testInfo.outputPath(path), { recursive: true })
+    const site = await startStaticServer(testInfo.outputPath(), 0, {
+      strict: true,
+      mimeTypes: { '.wasm': 'text/plain' },
+    })
     try {
       await page.addInitScript(() => {
         const refusals: string[] = []
         Object.assign(window, { refusals })
         addEventListener('securitypolicyviolation', (event) => refusals.push(event.effectiveDirective))
       })
-      await page.goto(site.url)
-      await waitForCluster(page)
+      await page.goto(site.url + path + (await scenarioLinkAt(scenarioWithServers(5), 400)))
+      await settled(page)
       await expect(leaderButton(page)).toHaveCount(1)
+      await openDebugger(page)
       await expect(page.locator('.workbench')).toHaveCSS('display', 'grid')
-      await expectLabToRun(page, site.url)
+      for (const dialog of HEADER_DIALOGS) {
+        await openHeaderDialog(page, dialog)
+        await press(page, 'Escape')
+      }
+      await expectLabToRun(page, site.url + path)
       // The old-browser check and the theme script.
       expect(await page.evaluate('refusals')).toEqual(['script-src-elem', 'script-src-elem'])
     } finally {
+      await page.close()
       site.close()
     }
   })
