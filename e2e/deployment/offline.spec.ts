@@ -33,8 +33,6 @@ const test = base.extend<{ site: Site }>({
   },
 })
 
-// The headless shell cannot tell whether an app is installable.
-test.use({ launchOptions: chromiumLaunchOptions() })
 // Reduced motion turns off autoplay.
 test.use({ serviceWorkers: 'allow', contextOptions: { reducedMotion: 'reduce' } })
 
@@ -124,12 +122,22 @@ async function expectLabCached(page: Page, site: Site): Promise<void> {
     await expect.poll(() => cachedUrls(page)).toContain(name)
 }
 
-test('every entry point works offline after the first visit', async ({ page, context, site }) => {
+test('the app can be installed', async ({ playwright, baseURL = '' }) => {
+  // The headless shell cannot tell.
+  const browser = await playwright.chromium.launch(chromiumLaunchOptions())
+  try {
+    const page = await browser.newPage()
+    await page.goto(baseURL)
+    const devtools = await page.context().newCDPSession(page)
+    const { installabilityErrors } = await devtools.send('Page.getInstallabilityErrors')
+    expect(installabilityErrors.map(({ errorId }) => errorId)).toEqual(['in-incognito'])
+  } finally {
+    await browser.close()
+  }
+})
+
+test('every entry point works offline after the first visit', async ({ page, site }) => {
   await install(page, site.url)
-  const { installabilityErrors } = await (await context.newCDPSession(page)).send(
-    'Page.getInstallabilityErrors',
-  )
-  expect(installabilityErrors.map(({ errorId }) => errorId)).toEqual(['in-incognito'])
   await goOffline(page, site)
   for (const path of ['', 'index.html', '?from=slides', 'embed.html?theme=dark'])
     await expectLessonAt(page, site.url + path)

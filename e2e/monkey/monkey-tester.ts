@@ -205,6 +205,7 @@ export class MonkeyTester {
   private async wait(): Promise<void> {
     const ms = this.pick([50, 300, 1000])
     this.log(`rest for ${ms} ms`)
+    // A pause is one of the random inputs. Nothing is being waited for.
     await this.page.waitForTimeout(ms)
   }
 }
