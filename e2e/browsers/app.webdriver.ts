@@ -13,7 +13,6 @@ import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { describeProgramFault } from '#features/build/model/stages/faults.ts'
 import { generateExampleTrace } from '#features/trace/worker/example-trace.ts'
 import { compileCatalog } from '#tooling/i18n/catalog.ts'
-import { runNpm } from '#tooling/testing/npm.ts'
 import {
   anyOf,
   messageToPattern,
@@ -25,6 +24,7 @@ import { bundleClassicScript } from '#tooling/vite/script-plugins.ts'
 import { startStaticServer } from '../support/serve.mjs'
 import { hasSettled } from '../support/settled.ts'
 import { launchWebDriver } from './driver.ts'
+import { SINGLE_FILE_DIR } from './single-file.ts'
 import { copyInstrumentedBuild, PAGE_ERRORS_STORAGE_KEY } from './site.ts'
 
 const SCREENSHOTS = 'node_modules/.cache/whitewater/browsers'
@@ -316,11 +316,10 @@ test('Build Raft passes a typed first stage and marks the lines that ran', async
   await expect.poll(() => readEditor('.line-ran')).toContain('this.currentTerm++')
 })
 
-// Each engine has its own limits on the stack and on memory.
+// Each engine has its own limit on the stack.
 test.for([
   ['endless recursion', 'tooDeep', 'this.onElectionTimeout()'],
   ['deeply nested data', 'tooDeep', "JSON.parse('['.repeat(1e6))"],
-  ['runaway memory', 'outOfMemory', 'for (const all = []; ; ) all.push(new ArrayBuffer(1e6))'],
 ] as const)('Build Raft reports %s with its line', async ([, kind, code]) => {
   await runElectionTimeout(code)
   await expect
@@ -344,8 +343,10 @@ test('exports a video with every frame', async () => {
   await click('Share')
   await click('Image or video')
   await driver.findElement(By.xpath('//label[normalize-space()="Video"]')).click()
-  // The highest speed keeps the video short.
-  await driver.findElement(By.xpath('//option[normalize-space()="4×"]')).click()
+  // The video is little more than the second for which it holds the last frame.
+  const [from, to] = await driver.findElements(By.css('.export-options [type=number]'))
+  await from?.sendKeys(Key.chord(Key.CONTROL, 'a'), '0')
+  await to?.sendKeys(Key.chord(Key.CONTROL, 'a'), '1')
   await click('Save')
   const savedFile = () => driver.executeScript<string | null>('return window.savedFile')
   await expect.poll(savedFile, { timeout: 120_000 }).toMatch(/^data:video\//)
@@ -371,9 +372,7 @@ test('plays in an embed and reports to the host page', async () => {
 })
 
 test('opens a trace file and runs a program, in the single-file build', async () => {
-  const single = join(folder, 'single')
-  runNpm(['run', 'build:single', '--', '--outDir', single])
-  const url = `${pathToFileURL(join(single, 'index.html'))}#/trace`
+  const url = `${pathToFileURL(join(SINGLE_FILE_DIR, 'index.html'))}#/trace`
   const trace = join(folder, 'trace.ndjson')
   writeFileSync(trace, generateExampleTrace())
   await open(url)

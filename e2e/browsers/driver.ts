@@ -58,7 +58,15 @@ function webkit() {
   const binary = process.env['WHITEWATER_MINIBROWSER']
   return {
     program: findProgram('WHITEWATER_XVFB_RUN', 'xvfb-run'),
-    args: ['-a', '-s', '-screen 0 1600x1100x24', findProgram('WHITEWATER_WEBKITDRIVER', 'WebKitWebDriver')],
+    // Without a GPU, compositing runs on emulated OpenGL, which is slow.
+    args: [
+      '-a',
+      '-s',
+      '-screen 0 1600x1100x24',
+      'env',
+      'WEBKIT_DISABLE_COMPOSITING_MODE=1',
+      findProgram('WHITEWATER_WEBKITDRIVER', 'WebKitWebDriver'),
+    ],
     capabilities: {
       browserName: 'MiniBrowser',
       ...(binary ? { 'webkitgtk:browserOptions': { binary, args: ['--automation'] } } : {}),

@@ -122,12 +122,12 @@ async function expectLabCached(page: Page, site: Site): Promise<void> {
     await expect.poll(() => cachedUrls(page)).toContain(name)
 }
 
-test('the app can be installed', async ({ playwright, baseURL = '' }) => {
+test('the app can be installed', async ({ playwright, baseURL }) => {
   // The headless shell cannot tell.
   const browser = await playwright.chromium.launch(chromiumLaunchOptions())
   try {
     const page = await browser.newPage()
-    await page.goto(baseURL)
+    await page.goto(baseURL ?? '')
     const devtools = await page.context().newCDPSession(page)
     const { installabilityErrors } = await devtools.send('Page.getInstallabilityErrors')
     expect(installabilityErrors.map(({ errorId }) => errorId)).toEqual(['in-incognito'])
