@@ -78,9 +78,14 @@ export function HandoutSheets({ lecture, parts, fragment, onFigureSettled }: Pro
           <h2>{lecture === undefined ? t('Step by step') : title}</h2>
           <TourSources sources={sources} />
           <ol>
-            {items.map(({ number, captured }) =>
+            {items.map(({ number, captured }, k) =>
               experiment === undefined ? (
-                <PrintedStep key={number} number={number} {...captured} />
+                <PrintedStep
+                  key={number}
+                  number={number}
+                  {...captured}
+                  previousText={items[k - 1]?.captured.step.text}
+                />
               ) : (
                 <li key={number} value={number}>
                   <p className="handout-text">{translateStepText(captured.step.text)}</p>
@@ -131,6 +136,8 @@ interface PrintedStepProps extends HandoutStep {
   readonly asksQuestion?: boolean
   /** Set if the step's text may answer the question that is printed before it. */
   readonly startsPage?: boolean
+  /** The stored text of the step above. A step that only keeps that text on screen prints just its figure. */
+  readonly previousText?: string | undefined
 }
 
 function PrintedStep({
@@ -141,9 +148,10 @@ function PrintedStep({
   hasLogs,
   asksQuestion,
   startsPage,
+  previousText,
 }: PrintedStepProps) {
   const { question } = step
-  const text = translateStepText(step.text)
+  const text = previousText?.startsWith(step.text) ? '' : translateStepText(step.text)
   const servers = frozenRun.state.getState().frame?.servers ?? []
   return (
     <li value={number} className={startsPage ? 'handout-new-page' : undefined}>
