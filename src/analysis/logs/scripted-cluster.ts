@@ -1,14 +1,7 @@
 import { logIndex, type Micros, millis, type ServerId, type Term } from '#core/base/ids.ts'
-import { isKeyValueCommand } from '#core/raft/model/commands.ts'
-import { entriesBetween, lastIndex, lastTerm, termAt } from '#core/raft/model/log.ts'
+import { lastTerm, termAt } from '#core/raft/model/log.ts'
 import type { Server } from '#core/raft/model/server.ts'
-import type {
-  InitialServerState,
-  Intervention,
-  MessageId,
-  ScriptItem,
-  SimulationConfig,
-} from '#core/simulation/model/script.ts'
+import type { Intervention, MessageId, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import { BASIC_CLUSTER_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
 import type { LogEndPosition } from './board.ts'
@@ -179,15 +172,3 @@ export class ScriptedCluster {
     return { term: lastTerm(log), index: log.length }
   }
 }
-
-/**
- * Returns each server's persistent state in a form that a new run can start from. Keeps only client commands.
- */
-export const captureDiskStates = (world: World): InitialServerState[] =>
-  world.hosts.map(({ disk: { currentTerm, votedFor, log } }) => ({
-    currentTerm,
-    votedFor,
-    log: entriesBetween(log, logIndex(1), lastIndex(log)).flatMap(({ term, command }) =>
-      isKeyValueCommand(command) ? [{ term, command }] : [],
-    ),
-  }))

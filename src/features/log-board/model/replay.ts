@@ -1,6 +1,8 @@
 import type { LogBoardState } from '#analysis/logs/board.ts'
-import { captureDiskStates, ScriptDivergedError, ScriptedCluster } from '#analysis/logs/scripted-cluster.ts'
-import { type Micros, type ServerId, serverId, type Term } from '#core/base/ids.ts'
+import { ScriptDivergedError, ScriptedCluster } from '#analysis/logs/scripted-cluster.ts'
+import { logIndex, type Micros, type ServerId, serverId, type Term } from '#core/base/ids.ts'
+import { isKeyValueCommand } from '#core/raft/model/commands.ts'
+import { entriesBetween, lastIndex } from '#core/raft/model/log.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import type {
@@ -397,3 +399,15 @@ function groupsAfter(intervention: Intervention, servers: number): readonly (rea
   const rest = all.filter((id) => !intervention.groups.some((group) => group.includes(id)))
   return rest.length === 0 ? intervention.groups : [...intervention.groups, rest]
 }
+
+/**
+ * Returns each server's persistent state in a form that a new run can start from. Keeps only client commands.
+ */
+const captureDiskStates = (world: World): InitialServerState[] =>
+  world.hosts.map(({ disk: { currentTerm, votedFor, log } }) => ({
+    currentTerm,
+    votedFor,
+    log: entriesBetween(log, logIndex(1), lastIndex(log)).flatMap(({ term, command }) =>
+      isKeyValueCommand(command) ? [{ term, command }] : [],
+    ),
+  }))
