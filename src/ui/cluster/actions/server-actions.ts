@@ -1,7 +1,6 @@
 import { clusterLearners } from '#analysis/queries/cluster.ts'
 import { formatNodeName, type Micros, millis, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { translateStoredName } from '#core/scenario/stored-text.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -108,7 +107,6 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
         onSelect: () => addIntervention(run, { kind: isCut ? 'Mend' : 'Cut', from, to }),
       })),
     },
-    ...listPlacementActions(run, frame, id),
     {
       kind: 'disk',
       label: t('Disk latency'),
@@ -172,24 +170,6 @@ export function listPossibleServerInterventions({
   return all.flatMap(([label, intervention, isPossible]) =>
     isPossible ? [[label, intervention] as const] : [],
   )
-}
-
-/** Returns the actions that move a server to another site, if there are sites, and place a client next to it. */
-function listPlacementActions(run: Run, { topology, clients }: Frame, server: ServerId): ServerAction[] {
-  const sites = topology.sites.map(({ name: site, servers }) => ({
-    label: translateStoredName(site),
-    checked: servers.includes(server),
-    onSelect: () => addIntervention(run, { kind: 'MoveServer', server, site }),
-  }))
-  const neighbors = clients.map(({ id: client }) => ({
-    label: formatNodeName(client),
-    checked: null,
-    onSelect: () => addIntervention(run, { kind: 'PlaceClient', client, place: { kind: 'server', server } }),
-  }))
-  return [
-    { kind: 'site', label: t('Move to site'), disabledReason: null, onSelect: sites },
-    { kind: 'client', label: t('Place a client here'), disabledReason: null, onSelect: neighbors },
-  ].filter(({ onSelect }) => onSelect.length > 0)
 }
 
 /** With follower reads on, offers to read the key that a client wrote most recently. */

@@ -19,7 +19,6 @@ import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { listBrokenRuleNames } from '#services/actions/broken-rules.ts'
-import { undoEdit } from '#services/actions/edit.ts'
 import { resumePlayback, seekToEvent } from '#services/actions/playback.ts'
 import {
   findCauseOfFrameViolation,
@@ -158,7 +157,6 @@ interface ViolationDetailsProps {
 /** Explains a violation or a halted run, with its causal chain and buttons to go back or continue. */
 function ViolationDetails({ frame, events }: ViolationDetailsProps) {
   const run = useRun()
-  const canUndo = useThrottledRunState((state) => state.undoable.length > 0)
   const { end, violation, epoch } = frame
   const isAtPlayhead = events === frame.events
   const isGuaranteed = isHaltOrGuaranteeViolation(frame)
@@ -191,11 +189,6 @@ function ViolationDetails({ frame, events }: ViolationDetailsProps) {
         ) : (
           <Button small onClick={() => seekToEvent(run, frame.events)}>
             {t('Jump to this event')}
-          </Button>
-        )}
-        {isAtPlayhead && canUndo && (
-          <Button small onClick={() => undoEdit(run)}>
-            {t('Undo the last change')}
           </Button>
         )}
         {isAtPlayhead && end === null && (
