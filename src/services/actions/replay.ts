@@ -24,14 +24,6 @@ export function listEpisodes(run: Run): readonly Episode[] {
   return cache.episodes
 }
 
-/** Returns the latest episode of a kind that began before the playhead, or `null` if there is none. */
-export function findLatestEpisode(run: Run, kind: Episode['kind']): Episode | null {
-  const events = run.state.getState().frame?.events ?? 0
-  return (
-    listEpisodes(run).findLast((episode) => episode.kind === kind && episode.start.event < events) ?? null
-  )
-}
-
 /**
  * Plays from just before an episode until the picture has settled after it. A paused run then pauses again, and a
  * playing one goes on. Resolves then, or when it is interrupted.

@@ -15,7 +15,7 @@ import type { RunState } from '#engine/client/run/state.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { undoEdit } from '#services/actions/edit.ts'
 import { seekToTime, togglePlayback } from '#services/actions/playback.ts'
-import { findLatestEpisode, replayEpisode } from '#services/actions/replay.ts'
+import { listEpisodes, replayEpisode } from '#services/actions/replay.ts'
 import { activeComparison, endComparison } from '#services/ui-state/ui-store.ts'
 import { inOrder, sourceText } from '#tooling/testing/source-text.ts'
 import { tryWhatIf } from '../controls.tsx'
@@ -114,8 +114,8 @@ test('replaying a repair of the what-if run plays both runs through it, and paus
   const { variant } = open
   seekToTime(original, millis(800))
   await settle()
-  const repair = findLatestEpisode(variant, 'repair')
-  if (repair === null) throw new Error('The scenario has no repair.')
+  const repair = listEpisodes(variant).findLast(({ kind }) => kind === 'repair')
+  if (repair === undefined) throw new Error('The scenario has no repair.')
   void replayEpisode(variant, repair)
   await settle()
   expect(variant.player.now).toBeLessThan(repair.start.at)

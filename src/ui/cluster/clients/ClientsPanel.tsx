@@ -67,7 +67,7 @@ function ManualClient({ frame, client }: { frame: Frame; client: ClientViewModel
         </label>
         <Location frame={frame} client={client} />
       </div>
-      <CommandBox id="command-box" name={t('Command for the cluster')} server={server} />
+      <CommandBox name={t('Command for the cluster')} server={server} />
       <OperationList client={client} emptyText={t('No commands sent yet. Try put x 3.')} />
     </section>
   )

@@ -21,18 +21,15 @@ interface Props {
   readonly submitLabel?: string
   /** Called when Escape is pressed. If provided, the input is also focused on mount. */
   readonly onEscape?: () => void
-  /** The input's element ID. */
-  readonly id?: string
 }
 
 /**
  * Text input that parses a client command such as `put x 3` and sends it. An empty input sends the
  * command that its placeholder suggests. The arrow keys recall earlier commands.
  */
-export function CommandBox({ server, name, submitLabel = t('Send'), onEscape, id }: Props) {
+export function CommandBox({ server, name, submitLabel = t('Send'), onEscape }: Props) {
   const run = useRun()
-  const ownId = useId()
-  const inputId = id ?? ownId
+  const helpId = useId()
   const [text, setText] = useState('')
   const [error, setError] = useState<string | null>(null)
   const historyOffset = useRef(0)
@@ -77,7 +74,6 @@ export function CommandBox({ server, name, submitLabel = t('Send'), onEscape, id
     >
       <input
         ref={input}
-        id={inputId}
         className="panel-input"
         aria-label={name}
         placeholder={suggestion}
@@ -87,7 +83,7 @@ export function CommandBox({ server, name, submitLabel = t('Send'), onEscape, id
         enterKeyHint="send"
         value={text}
         aria-invalid={error !== null}
-        aria-describedby={`${inputId}-help`}
+        aria-describedby={helpId}
         onChange={(event) => {
           setText(event.target.value)
           setError(null)
@@ -104,7 +100,7 @@ export function CommandBox({ server, name, submitLabel = t('Send'), onEscape, id
         {submitLabel}
       </button>
       <p
-        id={`${inputId}-help`}
+        id={helpId}
         className={error === null ? 'clients-help' : 'panel-error'}
         role={error === null ? undefined : 'alert'}
       >

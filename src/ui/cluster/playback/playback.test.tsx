@@ -13,7 +13,7 @@ import {
 } from '#engine/client/run/testing/animation-frames.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { addIntervention } from '#services/actions/edit.ts'
-import { findLatestEpisode } from '#services/actions/replay.ts'
+import { listEpisodes } from '#services/actions/replay.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { RunContext } from '../../hooks/run-context.ts'
 import { EventCaption } from '../caption/EventCaption.tsx'
@@ -69,7 +69,7 @@ async function open(id: string, ms: number, view: ReactNode): Promise<HTMLElemen
 
 test('one click replays a repair from before it starts, and pauses once the picture has settled', async () => {
   await open('minority-leader', 800, <SeekBar />)
-  const repair = findLatestEpisode(run, 'repair')
+  const repair = listEpisodes(run).findLast(({ kind }) => kind === 'repair')
   const events = () => run.state.getState().frame?.events
   fireEvent.click(screen.getByRole('button', { name: /repair/ }))
   await wait(100)
@@ -82,7 +82,7 @@ test('one click replays a repair from before it starts, and pauses once the pict
 
 test('a run that was playing goes on after a replay', async () => {
   await open('minority-leader', 800, <SeekBar />)
-  const repair = findLatestEpisode(run, 'repair')
+  const repair = listEpisodes(run).findLast(({ kind }) => kind === 'repair')
   act(() => run.state.setState({ playing: true, autoRate: 4 }))
   fireEvent.click(screen.getByRole('button', { name: /repair/ }))
   await wait(100)
