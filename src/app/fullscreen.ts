@@ -1,4 +1,5 @@
 import { useEffect } from 'react'
+import { takePopupOpened } from '#services/ui-state/popup.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 
 /** The longest expected delay between pressing Escape and the browser leaving full screen. */
@@ -32,7 +33,7 @@ export function useFullscreenWhilePresenting(): void {
     const onChange = () => {
       if (document.fullscreenElement) return
       needsGesture = true
-      if (performance.now() - lastEscapeAt < FULLSCREEN_EXIT_MS) return
+      if (takePopupOpened() || performance.now() - lastEscapeAt < FULLSCREEN_EXIT_MS) return
       document.activeElement?.dispatchEvent(
         new KeyboardEvent('keydown', { key: 'Escape', bubbles: true, cancelable: true }),
       )

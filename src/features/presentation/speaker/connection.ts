@@ -20,6 +20,7 @@ import {
   startTourDetour,
   type Tour,
 } from '#services/tour/tour.ts'
+import { openPopup } from '#services/ui-state/popup.ts'
 import { activeComparison, closeDialog, isScreenBlank, uiStore } from '#services/ui-state/ui-store.ts'
 import { executeUiCommand, listUiCommandStates } from '#ui/extensions/command-table.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
@@ -62,11 +63,7 @@ function getPresentationId(): string {
 
 /** Opens the speaker window as a pop-up. Returns false if the browser blocks it. */
 export const openSpeakerWindow = (): boolean =>
-  window.open(
-    speakerWindowUrlFragment(getPresentationId()),
-    'whitewater-speaker',
-    'popup,width=1280,height=800',
-  ) !== null
+  openPopup(speakerWindowUrlFragment(getPresentationId()), 'whitewater-speaker')
 
 /** How often to check for a changed presentation status to send to the speaker window. */
 const POLL_INTERVAL_MS = 100

@@ -1,0 +1,14 @@
+let hasOpenedPopup = false
+
+/** Opens a URL in the pop-up window with this name. Returns false if the browser blocks it. */
+export function openPopup(url: string, name: string): boolean {
+  hasOpenedPopup = window.open(url, name, 'popup,width=1280,height=800') !== null
+  return hasOpenedPopup
+}
+
+/** Returns whether a pop-up has opened since the previous call. Browsers leave full screen when one does. */
+export function takePopupOpened(): boolean {
+  const hasOpened = hasOpenedPopup
+  hasOpenedPopup = false
+  return hasOpened
+}
