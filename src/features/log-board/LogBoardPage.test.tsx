@@ -77,3 +77,31 @@ test('pasted pairs are asked about, and then shown at their indexes', async () =
   expect(within(answers()).getByRole('heading', { name: /entry 11 / })).toBeDefined()
   expect(location.hash).toBe('#/board/i10.45')
 })
+
+test('typed logs set the number of servers, and a mistake in them is named', async () => {
+  open('1')
+  await enter('1 1 2\n1 1\nx')
+  expect(document.body.textContent).toContain(sourceText('notATerm', { token: 'x' }))
+  await enter('1 1 2\n1 1\n- down')
+  expect(screen.getByRole<HTMLSelectElement>('combobox', { name: 'Servers' }).value).toBe('3')
+  expect(answers().textContent).toContain(sourceText('boardVoters', { voters: 'S2', count: 1 }))
+})
+
+test('choosing a leader fills in a term that suits the logs', async () => {
+  open('124.12.12.1.13')
+  const leader = screen.getByRole('combobox', { name: 'Leader' })
+  await userEvent.selectOptions(leader, 'S5')
+  expect(location.hash).toMatch(/13t5L$/)
+  expect(answers().textContent).toContain(
+    sourceText('boardLedTerms', { server: 'S5', terms: '3 and 5', count: 2 }),
+  )
+  await userEvent.selectOptions(leader, 'S4')
+  expect(answers().textContent).toContain(sourceText('cannotHaveWon', { server: 'S4', term: 5 }))
+})
+
+test('a puzzle corrects the guess that its logs cannot occur', async () => {
+  open('ask/112.111.1')
+  await userEvent.click(screen.getByText('No, it cannot'))
+  await userEvent.click(screen.getByText('Check answers'))
+  expect(screen.getByLabelText('Reasons').textContent).toContain(sourceText('puzzleReachable'))
+})

@@ -1,0 +1,133 @@
+// @vitest-environment jsdom
+// @module-tag slow
+// Questions about a run, comparisons and the search for violations, in the whole app.
+
+import { act, screen, within } from '@testing-library/react'
+import { userEvent } from '@testing-library/user-event'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { millis } from '#core/base/ids.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
+import { stubWorkers } from '#engine/client/workers/testing/fake-worker.ts'
+import type {
+  ViolationSearchRequest,
+  ViolationSearchWorkerMessage,
+} from '#features/counterexample/worker/search-messages.ts'
+import { anyOf, inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { button, clickButton, expectText, pageTitle, region, runCommand } from './testing/controls.ts'
+import { playUntil, press, renderScenario } from './testing/render-app.tsx'
+import { libraryScenario } from './testing/simulator.ts'
+
+const dialog = () => screen.getByRole('dialog')
+
+describe('a comparison', () => {
+  test('announces a split without marking each link, and Escape returns to its start', async () => {
+    const run = await renderScenario(libraryScenario('first-election'), 500)
+    await runCommand('What if')
+    await clickButton('Split the network')
+    await expectText(
+      () => document.querySelector('.what-if p[aria-live]'),
+      sourceText('networkIsPartitioned'),
+    )
+    expect(button('Heal the network').ariaDisabled).toBeNull()
+    expect(screen.queryAllByText(sourceText('linkCutInOneRun'))).toEqual([])
+    await playUntil(() => run.player.now > millis(500))
+    await press('{Escape}')
+    expect([run.player.now, run.state.getState().playing]).toEqual([millis(500), false])
+  })
+
+  test('is opened by a what-if question that was written in the tour editor', async () => {
+    await renderScenario(libraryScenario('leader-crash'), 245)
+    await runCommand('Add a tour step here')
+    const readQuestion = () => screen.getByLabelText<HTMLInputElement>('Question text').value
+    await userEvent.selectOptions(await screen.findByLabelText('Question type'), 'What if…?')
+    expect(readQuestion()).toBe(sourceText('whatIfCrash', { server: 'S3' }))
+    await userEvent.selectOptions(screen.getByLabelText('What happens in the second cluster'), 'is isolated')
+    expect(readQuestion()).toBe(sourceText('whatIfIsolated', { server: 'S1' }))
+    await press('{Escape}')
+    await clickButton('Compare runs')
+    await expectText(pageTitle, sourceText('whatIfIsolated', { server: 'S1' }))
+    await expectText(() => region('What if'), sourceText('isolateIntervention', { server: 'S1' }))
+  })
+})
+
+test('the entry of a leader in the minority is said to wait for the network to heal', async () => {
+  await renderScenario(libraryScenario('minority-leader'), 300)
+  await press('p')
+  await runCommand('Ask about this moment')
+  await clickButton('What must happen before it is committed?', dialog())
+  await expectText(
+    dialog,
+    inOrder(
+      sourceText('oneWayToCommit', { steps: sourceText('healNetwork') }),
+      sourcePattern('shortOfQuorumOnDisk', { members: '2 of 5 servers', needed: 3 }),
+    ),
+  )
+  await clickButton('Show example', dialog())
+  await screen.findByRole('region', { name: 'What if' })
+  expect(screen.queryByRole('dialog')).toBeNull()
+})
+
+describe('the dialog that finds a violation', () => {
+  const ANY_SESSIONS_WARNING = anyOf(
+    sourceText('searchIgnoresDuplicates'),
+    sourceText('searchMayCountDuplicates'),
+  )
+  const target = () => screen.getByLabelText<HTMLSelectElement>('Look for')
+
+  /** Opens the dialog, and returns a live list of the search workers, for which the test responds. */
+  async function openSearch(settings: Partial<Settings>) {
+    await renderScenario({ ...DEFAULT_SCENARIO, settings: { ...DEFAULT_SCENARIO.settings, ...settings } }, 1)
+    await press('f')
+    const { Worker } = globalThis
+    onTestFinished(() => void vi.stubGlobal('Worker', Worker))
+    return stubWorkers<ViolationSearchRequest, ViolationSearchWorkerMessage>()
+  }
+
+  test('reports progress, stops and resumes, and starts afresh when it is reopened', async () => {
+    const workers = await openSearch({ sessions: true })
+    await expectText(dialog, sourceText('noBrokenRules'))
+    expect(dialog().textContent).not.toMatch(ANY_SESSIONS_WARNING)
+    await clickButton('Start', dialog())
+    workers.at(-1)?.respond({ kind: 'progress', scenarios: 60, events: 7000 })
+    await expectText(dialog, inOrder(sourceText('noViolationYet'), 'scenarios60'))
+    await clickButton('Stop', dialog())
+    await expectText(
+      dialog,
+      sourcePattern('searchStopped', { tried: /60 scenarios \(7,000 events, [\d.]+ s\)/ }),
+    )
+    await clickButton('Keep searching', dialog())
+    workers.at(-1)?.respond({ kind: 'progress', scenarios: 5, events: 1 })
+    await expectText(dialog, 'scenarios65')
+    await press('{Escape}')
+    expect(workers.filter(({ isTerminated }) => !isTerminated)).toEqual([])
+    await press('f')
+    expect(within(dialog()).getByRole('status').textContent).toBe('')
+  })
+
+  test('warns that it ignores duplicate commands, unless it looks for them', async () => {
+    await openSearch({ sessions: false })
+    await expectText(dialog, sourceText('searchIgnoresDuplicates'))
+    await userEvent.selectOptions(target(), 'Exactly-Once Semantics')
+    expect(dialog().textContent).not.toMatch(ANY_SESSIONS_WARNING)
+  })
+
+  test('says what a search for a failure to recover would miss', async () => {
+    await openSearch({ neverRetry: true })
+    expect(target().value).toBe('recovery')
+    await clickButton('Start', dialog())
+    await clickButton('Stop', dialog())
+    await expectText(
+      dialog,
+      inOrder(sourcePattern('recoverySearchStopped'), sourceText('searchMissesDelays')),
+    )
+  })
+
+  test('says that its workers could not be loaded', async () => {
+    const workers = await openSearch({})
+    await clickButton('Start', dialog())
+    for (const worker of workers) await act(async () => worker.failToLoad())
+    await expectText(dialog, sourcePattern('searchWorkersFailed'))
+    await expectText(dialog, anyOf(sourcePattern('workerNotStarted'), sourceText('workerNotLoaded')))
+  })
+})

@@ -1,0 +1,368 @@
+// @vitest-environment jsdom
+// Lessons, exercises and present mode in the whole app. Text and answers come from each lesson's data.
+
+import { fireEvent, screen, waitFor, within } from '@testing-library/react'
+import { dequal } from 'dequal'
+import { describe, expect, test } from 'vitest'
+import { generatePracticeQuestion, PRACTICE_KINDS } from '#analysis/practice/practice.ts'
+import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
+import {
+  findQuestionStep,
+  getFaqEntry,
+  getLesson,
+  getStepText,
+  getWhatIfQuestion,
+  listLessonSteps,
+  toShownText,
+} from '#content/lessons/testing/lesson-text.ts'
+import type { GoalQuestion } from '#core/scenario/goal.ts'
+import { NO_SERVER_ANSWER } from '#core/scenario/tour-step.ts'
+import { encodeAssignmentLink } from '#features/homework/data/assignment.ts'
+import { type GradedQuestion, listGradedQuestions } from '#services/lessons/grading.ts'
+import { getOptionOrder } from '#services/lessons/option-order.ts'
+import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import {
+  button,
+  clickButton,
+  clickLink,
+  expectText,
+  pageTitle,
+  queryServer,
+  region,
+  runCommand,
+  server,
+} from './testing/controls.ts'
+import { click, playUntil, press, renderApp } from './testing/render-app.tsx'
+import { readTexts } from './testing/simulator.ts'
+
+const INTRODUCTION = 'raft-in-ten-minutes'
+const FIGURE_8 = getLesson('is-a-majority-enough')
+
+const step = () => region(/^(Current step|Tour)$/)
+const speedUp = () => press(']]')
+const goalBar = () =>
+  document.querySelector<HTMLElement>('.goal-bar') ?? expect.unreachable('There is no goal.')
+const playUntilGoalIsReached = () => playUntil(() => goalBar().dataset['phase'] === 'reached')
+
+async function chooseLessonOption(name: string): Promise<void> {
+  await clickButton('More')
+  await click(within(await screen.findByRole('menu')).getByText(name))
+}
+
+describe('a lesson', () => {
+  test('takes the winners of an election from the picture and the panel, and simulates them', async () => {
+    await renderApp(`#/learn/${FIGURE_8.id}/${findQuestionStep(FIGURE_8.id, 'winners')}`)
+    await click(server(2))
+    await clickButton('S4', step())
+    expect(readTexts('.question-option[aria-pressed=true]')).toEqual(['S2', 'S4'])
+    await clickButton('Check answer', step())
+    expect(readTexts('.question-results li').slice(2)).toEqual([
+      expect.stringContaining(sourceText('losesToNewerLogs', { voters: 'S2, S3 and S5', count: 3 })),
+      expect.stringContaining(sourceText('winsWithVotes', { voters: 'S3 and S4' })),
+    ])
+  })
+
+  test('resumes at its step after a comparison or an example', { tags: 'slow' }, async () => {
+    await renderApp('#/learn/two-leaders/2')
+    await chooseLessonOption('What if…')
+    await click(server(1, region('What if')))
+    await press('x')
+    await expectText(() => region('What if'), sourceText('crashIntervention', { server: 'S1' }))
+    await clickButton('Leave comparison')
+    await expectText(step, getStepText('two-leaders', 2))
+
+    await chooseLessonOption('Ask about this moment')
+    await clickButton('Can the cluster still make progress?')
+    await clickButton('Show example')
+    await expectText(pageTitle, sourceText('howCommandCommits'))
+    await clickButton('Leave comparison')
+    await expectText(step, getStepText('two-leaders', 2))
+  })
+
+  test('plays both runs of a what-if question, and then explains the outcome', { tags: 'slow' }, async () => {
+    const { text, reply } = getWhatIfQuestion('is-my-request-lost', 3)
+    await renderApp('#/learn/is-my-request-lost/3')
+    await clickButton('Compare runs', step())
+    await speedUp()
+    await expectText(pageTitle, text)
+    const [original, variant] = [region('Original'), region('What if')]
+    await playUntil(() => queryServer(4, 'leader', variant) && queryServer(2, 'leader', original))
+    await clickButton('Leave comparison')
+    await expectText(step, reply)
+  })
+
+  test('about an outage compares it with the remedy', { tags: 'slow' }, async () => {
+    await renderApp('#/learn/partial-connectivity/8')
+    await clickButton('Compare runs', step())
+    await speedUp()
+    const original = region('Original')
+    await playUntil(() => queryServer(3, 'follower', original))
+    const stepsDown = ['stepsDownForTerm', 'stepsDownSummary'].map((id) =>
+      sourcePattern(id, { server: 'S3' }),
+    )
+    await expectText(() => original, anyOf(...stepsDown))
+    await expectText(() => region('What if'), sourceText('remainsLeader', { leader: 'S3' }))
+  })
+
+  test('is found by a common question, at the step that answers it', async () => {
+    const entry = getFaqEntry('timeouts random')
+    await renderApp('#/learn')
+    fireEvent.change(screen.getByRole('searchbox'), { target: { value: 'timeouts random' } })
+    await click(await screen.findByText(entry.text))
+    await expectText(step, getStepText(entry.lesson, entry.step))
+  })
+
+  test('about an outage is found in the palette and the search', { tags: 'slow' }, async () => {
+    await renderApp('#/lectures')
+    await runCommand('without fsync')
+    await expectText(step, getStepText('writes-lost-without-fsync', 1))
+    await press('5')
+    await expectText(step, 'C1: get x → there is no x')
+    await renderApp('#/learn')
+    fireEvent.change(screen.getByRole('searchbox'), { target: { value: 'cockroach' } })
+    await expectText(() => screen.getByLabelText('Search results').firstElementChild, 'A stalled leader disk')
+  })
+})
+
+describe('a lesson’s score', () => {
+  const questions = listGradedQuestions(FIGURE_8)
+  const card = () => screen.getByText(FIGURE_8.title).closest('.learn-card')
+  const goToStep = (index: number) => clickButton(new RegExp(`^Step ${index + 1}$`), step())
+
+  async function submitAnswer({ question }: GradedQuestion, answer: readonly number[]): Promise<void> {
+    for (const value of answer) {
+      if (question.kind === 'number')
+        fireEvent.change(screen.getByLabelText('Your answer'), { target: { value } })
+      else if (question.kind === 'decide')
+        await clickButton(
+          value === 0 ? /^Leave commitIndex/ : new RegExp(`^index ${value},`),
+          region('Your decision'),
+        )
+      else if (question.kind === 'choice') await clickButton(question.options[value]?.text ?? '', step())
+      else await clickButton(value === NO_SERVER_ANSWER ? 'None' : `S${value}`, step())
+    }
+    await clickButton('Check answer', step())
+  }
+
+  async function finishLesson(): Promise<void> {
+    await goToStep(listLessonSteps(FIGURE_8.id).length - 1)
+    await clickButton('Finish lesson', step())
+  }
+
+  test('counts a wrong answer, which is still marked and explained on a later visit', async () => {
+    const first = questions.find(({ question }) => question.kind === 'choice')
+    if (first?.question.kind !== 'choice') throw new Error('The lesson has no multiple-choice question.')
+    const { options, right } = first.question
+    const wrong = right === 0 ? 1 : 0
+    await renderApp(`#/learn/${FIGURE_8.id}/${first.stepIndex + 1}`)
+    expect(readTexts('.question-option')).toEqual(
+      getOptionOrder(first.question, FIGURE_8).map((i) => options[i]?.text),
+    )
+    await submitAnswer(first, [wrong])
+    await renderApp(location.hash)
+    expect(readTexts('.question-option[data-wrong]:disabled')).toEqual([options[wrong]?.text])
+    for (const i of [wrong, ...first.correct]) await expectText(step, toShownText(options[i]?.reply ?? ''))
+
+    for (const graded of questions.filter((graded) => graded !== first)) {
+      await goToStep(graded.stepIndex)
+      await submitAnswer(graded, graded.correct)
+      await expectText(step, sourceText('answerCorrect'))
+    }
+    await finishLesson()
+    const score = `${questions.length - 1} of ${questions.length}`
+    for (const text of [`Your score: ${score}`, ...FIGURE_8.recap]) await expectText(step, toShownText(text))
+    await clickButton('All lessons')
+    await expectText(card, `Score: ${score}`)
+  })
+
+  test('does not count answers that were shown, and “Try again” reopens them', { tags: 'slow' }, async () => {
+    await renderApp(`#/learn/${FIGURE_8.id}`)
+    for (const { stepIndex } of questions) {
+      await goToStep(stepIndex)
+      await clickButton('Show answer', step())
+      await expectText(step, 'Correct answer:')
+    }
+    await finishLesson()
+    expect(within(step()).getAllByLabelText('Not answered')).toHaveLength(questions.length)
+    await clickButton('Try again', step())
+    expect(location.hash).toBe(`#/learn/${FIGURE_8.id}`)
+    await goToStep(questions[0]?.stepIndex ?? 0)
+    expect(readTexts('.question-option:enabled')).not.toEqual([])
+    await clickButton('All lessons')
+    await expectText(card, `${FIGURE_8.minutes} min`)
+  })
+})
+
+describe('the introduction', () => {
+  /** Makes the moves of a goal's solution with one click each, or gives up on an impossible goal. */
+  async function playGoal({ solution, buttons, isImpossible }: GoalQuestion): Promise<void> {
+    await waitFor(() => expect(goalBar().dataset['phase']).toBe('ready'))
+    if (isImpossible) return clickButton('Give up', step())
+    for (const { act } of solution) {
+      await playUntil(() => within(goalBar()).queryByRole('button', { name: /^Play/ }))
+      const offered =
+        goalBar().querySelectorAll('.goal-action')[buttons.findIndex((other) => dequal(other, act))]
+      if (offered !== undefined) await click(offered)
+      else if ('server' in act && act.server !== null) await click(server(act.server))
+      else await clickButton('Heal the network', goalBar())
+    }
+    await playUntilGoalIsReached()
+  }
+
+  test('is played to its end by clicking', { tags: 'slow' }, async () => {
+    await renderApp(`#/learn/${INTRODUCTION}`)
+    for (const [i, { text, question }] of listLessonSteps(INTRODUCTION).entries()) {
+      if (i > 0) await clickButton(/^Next/, step())
+      await playUntil(() => document.querySelector('.step-text:not([data-animating])'))
+      await expectText(step, toShownText(text.split('\n')[0] ?? ''))
+      if (question?.kind === 'goal') await playGoal(question)
+      if (question?.kind === 'decide') {
+        expect(region('Your decision').textContent).not.toMatch(/AppendEntries|prevLog|currentTerm/)
+        await clickButton(/^Reject/, region('Your decision'))
+      }
+    }
+  })
+
+  test('calls the election of the wrong server a dead end, from which Reset recovers', {
+    tags: 'slow',
+  }, async () => {
+    await renderApp(`#/learn/${INTRODUCTION}/wrong-leader`)
+    await click(server(3))
+    await playUntil(() => goalBar().textContent.includes(sourceText('goalDeadEnd')))
+    await clickButton('Reset', goalBar())
+    expect(server(3).ariaLabel).toContain('follower')
+    await click(server(2))
+    await playUntilGoalIsReached()
+  })
+})
+
+test('a link to a library scenario offers to reopen the edited run that it replaces', async () => {
+  await renderApp()
+  await press('1x')
+  location.hash = '#/scenario/split-vote'
+  await screen.findByRole('button', { name: /A split vote/ })
+  await clickButton('Reopen')
+  expect(server(1).ariaLabel).toContain('crashed')
+})
+
+describe('exercises', () => {
+  test('a challenge gives hints, is played on the picture and is then marked as solved', async () => {
+    const { question } = COURSE_CHALLENGES.find(({ id }) => id === 'elect-s4') ?? expect.unreachable()
+    await renderApp('#/learn/challenges')
+    await clickLink(/^Elect S4/)
+    await expectText(step, question.text)
+    await clickButton(/^Hint/)
+    await expectText(step, question.hints[0] ?? expect.unreachable())
+    server(4).focus()
+    await press('{Enter}')
+    await clickButton('Time out')
+    await playUntilGoalIsReached()
+    expect(server(4).ariaLabel).toContain('leader')
+    await clickButton('All exercises')
+    await expectText(() => screen.getByRole('link', { name: /^Elect S4/ }), 'Solved')
+  })
+
+  test('the palette opens Practice, where each topic puts its question in the URL', {
+    tags: 'slow',
+  }, async () => {
+    await renderApp('#/lectures')
+    await runCommand('Practice')
+    await waitFor(() => expect(location.hash).toMatch(/^#\/learn\/practice\/mix\/\d+$/))
+    for (const [i, kind] of PRACTICE_KINDS.entries()) {
+      const topics = within(screen.getByRole('group', { name: 'Topic' })).getAllByRole('button')
+      await click(topics[i + 1] ?? expect.unreachable())
+      expect(location.hash).toMatch(new RegExp(`^#/learn/practice/${kind}/\\d+$`))
+    }
+    await renderApp('#/learn/practice/winners/1')
+    for (const id of generatePracticeQuestion('winners', 1).solution) await clickButton(`S${id}`)
+    await clickButton('Check answer')
+    expect(screen.getByRole('heading', { level: 3 }).textContent.trim()).toBe('Correct')
+  })
+
+  test('an assigned lesson cannot be presented or printed, which would show its solutions', async () => {
+    const link = await encodeAssignmentLink({
+      title: 'Week 1',
+      lessons: [FIGURE_8.id],
+      practice: [],
+      challenges: [],
+    })
+    await renderApp(`#/learn/${FIGURE_8.id}`)
+    await clickButton('Present')
+    await renderApp(`#/assignment/${link}/${FIGURE_8.id}`)
+    await click(await screen.findByLabelText('Your full name'))
+    await press('Ada{Enter}')
+    await clickButton('More')
+    expect((await screen.findByRole('menu')).textContent).not.toContain('Print as a handout')
+    expect(screen.queryByText('Present')).toBeNull()
+  })
+})
+
+describe('a presented lesson', () => {
+  const readSlide = () => readTexts('.presentation-position, .presentation-caption').join(' ')
+
+  async function presentLesson(id: string, stepNumber: number): Promise<void> {
+    await renderApp(`#/learn/${id}/${stepNumber}`)
+    await press('p')
+  }
+
+  test('takes one press for each step and answer, and stops at its end', { tags: 'slow' }, async () => {
+    const { id, title } = getLesson('whose-log-is-right')
+    const steps = listLessonSteps(id)
+    await presentLesson(id, 1)
+    for (const [i, { question }] of steps.entries()) {
+      expect(readSlide()).toContain(`${title}${i + 1} / ${steps.length}`)
+      for (let left = question === null || question.kind === 'do' ? 1 : 2; left > 0; left--) {
+        const before = readSlide()
+        await press('{PageDown}')
+        // During playback, a press skips ahead.
+        if (document.querySelector('[data-animating], [data-phase=showing]')) await press('{PageDown}')
+        expect(readSlide()).not.toBe(before)
+      }
+    }
+    expect(readSlide()).toContain('The end')
+    await press('{PageUp}')
+    expect(readSlide()).not.toContain('The end')
+    await press('{PageDown}{PageDown}{PageDown}')
+    expect(readSlide()).toContain(`${title}${steps.length} / ${steps.length}`)
+    await clickButton('Next lesson', step())
+    await waitFor(() => expect(readSlide()).toMatch(/\D1 \/ \d+$/))
+    expect(readSlide()).not.toContain(title)
+  })
+
+  test('ends if presses arrive before its last step is shown', async () => {
+    await presentLesson('whose-log-is-right', listLessonSteps('whose-log-is-right').length - 1)
+    for (let i = 0; i < 6; i++) fireEvent.keyDown(window, { key: 'PageDown' })
+    await expectText(step, 'The end')
+  })
+
+  test.for(['b', '.'])('goes blank with “%s”, and the next press only shows it again', async (key) => {
+    await presentLesson('two-leaders', 4)
+    const before = readSlide()
+    await press(key)
+    const blank = button('Show the screen again')
+    await press('{PageDown}')
+    expect(blank.isConnected).toBe(false)
+    expect(readSlide()).toBe(before)
+  })
+
+  test('returns from a live crash to an ordinary step or to the start of a goal', async () => {
+    const ordinary = listLessonSteps(INTRODUCTION).findIndex(({ question }) => question === null) + 1
+    const queryLeader = () => within(region('Cluster')).queryByLabelText(/^S\d, leader/)
+    await presentLesson(INTRODUCTION, 2)
+    for (const [stepNumber, key] of [
+      [ordinary, '{PageDown}'],
+      [ordinary, '{PageUp}'],
+      [findQuestionStep(INTRODUCTION, 'goal'), '{PageUp}'],
+    ] as const) {
+      await press(`${stepNumber}{Enter}`)
+      const before = readSlide()
+      expect(before).toContain(`${stepNumber} /`)
+      await press('x')
+      await click(queryLeader() ?? expect.unreachable())
+      expect(queryLeader()).toBeNull()
+      await press(key)
+      expect(queryLeader()).not.toBeNull()
+      expect(readSlide()).toBe(before)
+    }
+  })
+})
