@@ -1,23 +1,23 @@
-import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { inOrder, sourceText } from '#tooling/testing/source-text.ts'
 import {
   debuggerPanel,
-  dialogByTitle,
-  expectPaused,
   libraryScenarioWithoutTour,
   logGrid,
-  openApp,
   openPanelTab,
-  scenarioLinkAt,
+  openPaused,
+  press,
+  settled,
+  speedUp,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { choosePresentationTool } from '../support/presentation.ts'
+import { runClockUntilVisible } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 // The Ask panel, which answers questions about the current state by simulating possible futures.
 
-test('an entry on a majority can still be lost, and the page shows how @journey', async ({ page }) => {
-  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('figure-8'), 350))
-  await expectPaused(page)
+test('an entry on a majority can still be lost, and the page shows how', async ({ page }) => {
+  await page.clock.install()
+  await openPaused(page, libraryScenarioWithoutTour('figure-8'), 350)
   await openPanelTab(page, 'Ask')
   const panel = debuggerPanel(page, 'Ask')
 
@@ -38,10 +38,12 @@ test('an entry on a majority can still be lost, and the page shows how @journey'
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(
     sourceText('howEntryIsLost', { index: 2, term: 2 }),
   )
+  await settled(page)
+  await speedUp(page)
   const future = page.getByRole('region', { name: 'What if', exact: true })
-  await expect(future.getByRole('button', { name: /^S5, leader, term 5/ })).toBeVisible({ timeout: 40_000 })
+  await runClockUntilVisible(page, future.getByRole('button', { name: /^S5, leader, term 5/ }))
 
-  await page.keyboard.press('Escape')
+  await press(page, 'Escape')
   await expect(panel).toContainText(overwrittenByS5)
   // Clicking another entry makes it the subject of the question.
   await logGrid(page)
@@ -50,22 +52,4 @@ test('an entry on a majority can still be lost, and the page shows how @journey'
   await expect(panel).toContainText(
     inOrder(sourceText('cannotBeLost'), sourceText('storedEverywhere', { servers: 5 })),
   )
-})
-
-test('in presentation mode, the questions open beside the stage', async ({ page }) => {
-  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 300))
-  await expectPaused(page)
-  await page.keyboard.press('p')
-  await choosePresentationTool(page, 'Ask about this moment')
-  const questions = dialogByTitle(page, 'Ask about this moment')
-  await questions.getByRole('button', { name: 'What must happen before it is committed?' }).click()
-  await expect(questions).toContainText(
-    inOrder(
-      sourceText('oneWayToCommit', { steps: sourceText('healNetwork') }),
-      sourcePattern('shortOfQuorumOnDisk', { members: '2 of 5 servers', needed: 3 }),
-    ),
-  )
-  await questions.getByRole('button', { name: 'Show example' }).click()
-  await expect(page.getByRole('region', { name: 'What if', exact: true })).toBeVisible()
-  await expect(questions).toBeHidden()
 })

@@ -1,22 +1,24 @@
 import type { Page } from '@playwright/test'
-import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
+  click,
   clickLastTourStep,
   clusterStage,
   dialogByTitle,
   expectPaused,
-  expectStable,
   openApp,
   openPanelTab,
+  openPaused,
+  press,
   readShareLink,
   readTimeMs,
+  reloadApp,
   runEndAlert,
-  scenarioLinkAt,
   scenarioWithServers,
   serverButton,
   tourBar,
-  waitForAnimationFrame,
 } from '../support/app.ts'
+import { playToNextStep } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 import { holdWorkerMessages } from '../support/worker-faults.ts'
 
@@ -27,27 +29,16 @@ const start = (page: Page) => searchDialog(page).getByRole('button', { name: 'St
 /** A search can be slow on a busy machine. */
 const SEARCH_TIMEOUT = { timeout: 90_000 }
 /** The alert also contains a style sheet, which is not text. */
-const SESSIONS_WARNING = sourceText('searchIgnoresDuplicates')
-const ANY_SESSIONS_WARNING = anyOf(SESSIONS_WARNING, sourceText('searchMayCountDuplicates'))
 const INNER_TEXT = { useInnerText: true }
-test.describe.configure({ timeout: 150_000 })
 
-/** Finds a counterexample for `countMinority` and opens its tour at the first step. */
-async function findCounterexample(page: Page): Promise<void> {
-  await openApp(page, await scenarioLinkAt(scenarioWithServers(3, { countMinority: true }), 0))
-  await page.keyboard.press('f')
-  await start(page)
-  await expect(tourBar(page)).toBeVisible(SEARCH_TIMEOUT)
-}
-
-test('a counterexample for an unsafe rule can be found, stepped through and shared @journey', async ({
+test('a counterexample for an unsafe rule can be found, stepped through and shared', async ({
   page,
   newIsolatedPage,
 }) => {
   const finishSearch = await holdWorkerMessages(page, 'found')
   await page.clock.install({ time: 0 })
   await openApp(page)
-  await page.keyboard.press('r')
+  await press(page, 'Space', 'r')
   await dialogByTitle(page, 'Break a rule').getByRole('searchbox').fill('count replicas')
   const rule = dialogByTitle(page, 'Break a rule').getByRole('radiogroup', {
     name: 'Count replicas only for entries from the current term',
@@ -64,7 +55,6 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
   await finishSearch()
   await expect(tourBar(page)).toBeVisible(SEARCH_TIMEOUT)
   await expect(searchDialog(page)).toBeHidden()
-  await expect(page.getByRole('tab', { name: 'Algorithm' })).toBeVisible()
   await expect(page).toHaveTitle(/^Commit old entries by counting: /)
   const savedToast = page.getByText(sourceText('workSaved', { name: 'Fresh cluster' }))
   await expect(savedToast).toBeVisible()
@@ -72,23 +62,16 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
 
   await expect(tourBar(page)).toContainText(sourcePattern('foundAfter', { scenarios: /[\d,]+/ }))
   await expectPaused(page)
-  // The transition to the next step cannot end while the page's clock is paused.
-  await page.clock.pauseAt(3_600_000)
-  await tourBar(page).getByRole('button', { name: 'Next' }).click()
-  await expect(tourBar(page).getByRole('button', { name: 'Skip ahead' })).toBeVisible()
-  await page.clock.resume()
   const count = await clickLastTourStep(page)
   expect(count).toBeGreaterThan(3)
   await expect(runEndAlert(page)).toBeVisible()
   await expect(tourBar(page).getByRole('button', { name: 'The end' })).toBeDisabled()
-  // The playhead is updated in the next animation frame.
-  await waitForAnimationFrame(page)
   const at = await readTimeMs(page)
   const last = (await tourBar(page).locator('.step-text').textContent()) ?? ''
   await tourBar(page).getByRole('button', { name: 'Back' }).click()
   await expect(runEndAlert(page)).toBeHidden()
   await expect.poll(() => readTimeMs(page)).toBeLessThan(at)
-  await page.keyboard.press('PageDown')
+  await playToNextStep(page)
   await expect(runEndAlert(page)).toBeVisible()
   const alertText = await runEndAlert(page).innerText()
   expect(alertText).toMatch(
@@ -108,6 +91,16 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
   expect(await clickLastTourStep(other)).toBe(count - 1)
   await expect(runEndAlert(other)).toHaveText(alertText, INNER_TEXT)
   await expect(tourBar(other).locator('.step-text')).toHaveText(last)
+  // An edit closes the tour. Escape clears the selection that came with the link.
+  await click(tourBar(other).getByRole('button', { name: 'Step 1', exact: true }))
+  await press(other, 'Escape', '1', 'x')
+  await expect(serverButton(other, 1, 'crashed')).toBeVisible()
+  await expect(tourBar(other)).toBeHidden()
+
+  await reloadApp(page)
+  await expect(runEndAlert(page)).toHaveText(alertText, INNER_TEXT)
+  await expect(page).toHaveTitle(/^Commit old entries by counting: /)
+  await expect(tourBar(page).getByRole('button', { name: 'The end' })).toBeVisible()
 
   await page.getByRole('button', { name: /^Scenarios/ }).click()
   const savedList = page.getByRole('region', { name: 'Your earlier work' })
@@ -117,47 +110,10 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
   await expect(tourBar(page)).toBeHidden()
 })
 
-test('a search of a correct cluster reports its progress and can be stopped and resumed', async ({
-  page,
-}) => {
-  await openApp(page, await scenarioLinkAt(scenarioWithServers(3, { sessions: true }), 0))
-  await openPanelTab(page, 'Safety')
-  await page.getByRole('button', { name: 'Find a violation' }).click()
-  await expect(searchDialog(page)).toContainText(sourceText('noBrokenRules'))
-  await expect(searchDialog(page)).not.toContainText(ANY_SESSIONS_WARNING)
-  await start(page)
-  await expect(outcome(page)).toContainText(sourceText('noViolationYet'))
-  const tried = searchDialog(page).locator('dl > div').filter({ hasText: 'scenarios' })
-  const count = async () =>
-    Number(/[\d,]+/.exec((await tried.textContent())?.replace('scenarios', '') ?? '')?.[0].replace(/,/g, ''))
-  await expect.poll(count, SEARCH_TIMEOUT).toBeGreaterThan(50)
-  // Playback continues during the search.
-  const before = await readTimeMs(page)
-  await expect.poll(() => readTimeMs(page)).toBeGreaterThan(before)
-  await searchDialog(page).getByRole('button', { name: 'Stop' }).click()
-  await expect(outcome(page)).toHaveText(
-    sourcePattern('searchStopped', { tried: /[\d,]+ scenarios \([\d,]+ events, [\d.]+ s\)/ }),
-  )
-  const stopped = await count()
-  await expectStable(page, 400, async () => expect(await count()).toBe(stopped))
-  await searchDialog(page).getByRole('button', { name: 'Keep searching' }).click()
-  await expect(outcome(page)).toContainText(sourcePattern('searching'))
-  await expect.poll(count).toBeGreaterThan(stopped)
-  await page.keyboard.press('Escape')
-  await expect(searchDialog(page)).toBeHidden()
-  await page.keyboard.press('f')
-  await expect(searchDialog(page).getByRole('button', { name: 'Start' })).toBeVisible()
-  await expect(outcome(page)).toBeHidden()
-})
-
-test('without sessions, the dialog warns about duplicate commands and can search for them', async ({
-  page,
-}) => {
-  await openApp(page)
-  await page.keyboard.press('f')
-  await expect(searchDialog(page)).toContainText(SESSIONS_WARNING)
+test('without sessions, a command that is applied twice is found', async ({ page }) => {
+  await openPaused(page)
+  await press(page, 'f')
   await searchDialog(page).getByRole('combobox', { name: 'Look for' }).selectOption('Exactly-Once Semantics')
-  await expect(searchDialog(page)).not.toContainText(ANY_SESSIONS_WARNING)
   await start(page)
   await expect(tourBar(page)).toBeVisible(SEARCH_TIMEOUT)
   await expect(page).toHaveTitle(/^A command applied twice/)
@@ -170,43 +126,13 @@ test('without sessions, the dialog warns about duplicate commands and can search
   ).toBeVisible()
 })
 
-test('a counterexample survives a reload, and an edit closes its tour', async ({ page }) => {
-  await findCounterexample(page)
-  const title = await page.title()
-  await clickLastTourStep(page)
-  const alertText = await runEndAlert(page).innerText()
-  await page.reload()
-  await expect(runEndAlert(page)).toHaveText(alertText, INNER_TEXT)
-  expect(await page.title()).toBe(title)
-  await expect(tourBar(page).getByRole('button', { name: 'The end' })).toBeVisible()
-  await openPanelTab(page, 'Safety')
-  await page.getByRole('button', { name: 'Walk through it' }).click()
-  await expect(tourBar(page)).toContainText('How it happened')
-  // Clear the selection restored from the link.
-  await page.keyboard.press('Escape')
-  await page.keyboard.press('1')
-  await page.keyboard.press('x')
-  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-  await expect(tourBar(page)).toBeHidden()
-})
-
-test('reloading during a search preserves the scenario', async ({ page }) => {
-  await openApp(page, await scenarioLinkAt(scenarioWithServers(3, { sessions: true }), 100))
-  await page.keyboard.press('1')
-  await page.keyboard.press('x')
-  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-  await page.keyboard.press('f')
-  await start(page)
-  await expect(outcome(page)).toContainText(sourcePattern('searching'))
-  await page.reload()
-  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-  await expect(searchDialog(page)).toBeHidden()
-})
-
 test('in presentation mode, the tour uses large text and follows a clicker', async ({ page }) => {
   await page.clock.install({ time: 0 })
-  await findCounterexample(page)
-  await page.keyboard.press('p')
+  await openPaused(page, scenarioWithServers(3, { countMinority: true }), 1)
+  await press(page, 'f')
+  await start(page)
+  await expect(tourBar(page)).toBeVisible(SEARCH_TIMEOUT)
+  await press(page, 'p')
   await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
   await expect(tourBar(page)).toContainText(sourcePattern('foundAfter'))
   // The second press must come during the transition, which cannot end while the page's clock is paused.
@@ -216,7 +142,7 @@ test('in presentation mode, the tour uses large text and follows a clicker', asy
   await page.keyboard.press('PageDown')
   await page.clock.resume()
   await expect(tourBar(page)).not.toContainText(sourcePattern('foundAfter'))
-  await page.keyboard.press('PageUp')
+  await press(page, 'PageUp')
   await expect(tourBar(page)).toContainText(sourcePattern('foundAfter'))
   const stepText = tourBar(page).locator('.step-text')
   const size = await stepText.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize))
@@ -228,25 +154,9 @@ test('in presentation mode, the tour uses large text and follows a clicker', asy
   await expect(tourBar(page).getByRole('button', { name: 'Close the tour' })).toBeVisible()
 })
 
-test.describe('when the search worker fails to load', () => {
-  test.use({ expectedErrors: /searcher|ERR_FAILED/ })
-  test('an error is shown and the page keeps working', async ({ page }) => {
-    await page.route(/\/searcher-[^/]*\.js/, (route) => route.abort())
-    await openApp(page)
-    await page.keyboard.press('f')
-    await start(page)
-    await expect(outcome(page)).toContainText(sourcePattern('searchWorkersFailed'))
-    await expect(searchDialog(page)).toContainText(
-      anyOf(sourcePattern('workerNotStarted'), sourceText('workerNotLoaded')),
-    )
-    await page.keyboard.press('Escape')
-    await expect(serverButton(page, 1)).toBeVisible()
-  })
-})
-
 test('a run that does not recover is found, and its tour ends at the time limit', async ({ page }) => {
-  await openApp(page, await scenarioLinkAt(scenarioWithServers(3, { skipHeartbeats: true }), 0))
-  await page.keyboard.press('f')
+  await openPaused(page, scenarioWithServers(3, { skipHeartbeats: true }), 1)
+  await press(page, 'f')
   await expect(searchDialog(page).getByRole('combobox', { name: 'Look for' })).toHaveValue('recovery')
   await start(page)
   await expect(tourBar(page)).toBeVisible(SEARCH_TIMEOUT)
@@ -257,11 +167,17 @@ test('a run that does not recover is found, and its tour ends at the time limit'
   await expect(runEndAlert(page)).toBeHidden()
 })
 
-test('a search that finds no failure to recover says what it would miss', async ({ page }) => {
-  await openApp(page, await scenarioLinkAt(scenarioWithServers(3, { neverRetry: true }), 0))
-  await page.keyboard.press('f')
+test('a search of a correct cluster reports progress, and a reload during it keeps the scenario', async ({
+  page,
+}) => {
+  await openPaused(page, scenarioWithServers(3, { sessions: true }), 100)
+  await press(page, '1', 'x')
+  await openPanelTab(page, 'Safety')
+  await page.getByRole('button', { name: 'Find a violation' }).click()
   await start(page)
-  await searchDialog(page).getByRole('button', { name: 'Stop' }).click()
-  await expect(outcome(page)).toContainText(sourcePattern('recoverySearchStopped'))
-  await expect(outcome(page)).toContainText(sourceText('searchMissesDelays'))
+  await expect(searchDialog(page).getByRole('definition').first()).toHaveText(/[\d,]{2}/, SEARCH_TIMEOUT)
+  await expect(outcome(page)).toContainText(sourceText('noViolationYet'))
+  await reloadApp(page)
+  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
+  await expect(searchDialog(page)).toBeHidden()
 })

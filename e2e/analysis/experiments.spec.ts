@@ -10,12 +10,15 @@ import {
   clickLastTourStep,
   findTextSmallerThan,
   leaderButton,
+  openApp,
+  press,
   readTimeMs,
+  reloadApp,
+  settled,
   tourBar,
-  waitForAnimationFrame,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { waitForTourStep } from '../support/lessons.ts'
+import { playToNextStep } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 const SMALL: ExperimentDefinition = {
@@ -32,7 +35,7 @@ const expectDone = (page: Page, total: number) =>
   expect(page.getByText(`${total} of ${total} runs`)).toBeVisible()
 
 async function openExperiment(page: Page, definition = SMALL): Promise<void> {
-  await page.goto(`/#/experiments/${await encodeExperimentLink(definition)}`)
+  await openApp(page, `#/experiments/${await encodeExperimentLink(definition)}`)
   await expectDone(page, definition.runs * definition.vary.length)
 }
 
@@ -51,8 +54,7 @@ async function expectRunWithoutLeaderFor(page: Page, value: number): Promise<voi
     page.getByRole('region', { name: 'Cluster' }).getByRole('button', { name: /^S\d,.*crashed/ }),
   ).toHaveCount(1)
   await expect(leaderButton(page)).toHaveCount(0)
-  // The playhead is updated in the next animation frame.
-  await waitForAnimationFrame(page)
+  await settled(page)
   const start = await readTimeMs(page)
   await clickLastTourStep(page)
   await expect(tourBar(page)).toContainText(sourcePattern('measurementEnds'))
@@ -68,9 +70,7 @@ async function download(page: Page, item: RegExp): Promise<Buffer> {
   return readFile(await (await started).path())
 }
 
-test('a point, a key press and the worst run each open a run with the plotted value @journey', async ({
-  page,
-}) => {
+test('a point, a key press and the worst run each open a run with the plotted value', async ({ page }) => {
   await openExperiment(page)
   expect(await readMedians(page)).toEqual(computeMedians(SMALL))
   await expect(page.getByRole('row', { name: /^150–200/ })).toContainText('max 513 ms')
@@ -86,7 +86,7 @@ test('a point, a key press and the worst run each open a run with the plotted va
   for (const key of ['ArrowDown', 'ArrowDown', 'Home', 'ArrowRight']) await plot(page).press(key)
   await expect(plot(page)).toHaveAttribute('aria-valuetext', /150–200 ms, run/)
   const picked = Number(await plot(page).getAttribute('aria-valuenow'))
-  await page.keyboard.press('Enter')
+  await press(page, 'Enter')
   await expectRunWithoutLeaderFor(page, picked)
   await tourBar(page).getByRole('button', { name: 'Back to the experiment' }).last().click()
 
@@ -113,7 +113,7 @@ test('results follow edits, which survive a reload, a link and a file', async ({
   await page.getByRole('button', { name: 'Share' }).click()
   await expect(page.getByText(anyOf('Link copied', sourceText('copyExperimentAddress')))).toBeVisible()
   await expect.poll(() => page.url().split('/').at(-1)?.length).toBeCloseTo(link?.length ?? 0, -2)
-  await page.reload()
+  await reloadApp(page)
   await expect.poll(() => readMedians(page)).toEqual(expected)
 
   const other = await newIsolatedPage()
@@ -138,21 +138,21 @@ test('unfinished runs are shown, a long experiment can be canceled, and errors a
   ).toBeVisible()
   await expectNoAxeViolations(page, 'experiments')
 
-  await page.goto(`/#/experiments/${await encodeExperimentLink({ ...split, runs: 100_000 })}`)
+  await openApp(page, `#/experiments/${await encodeExperimentLink({ ...split, runs: 100_000 })}`)
   await expect(page.getByText(/^[1-9][\d,]* of 100,000 runs/)).toBeVisible()
   await page.getByRole('button', { name: 'Cancel' }).click()
   const completed = parseNumber(await page.getByText(/of 100,000 runs/).textContent())
   expect((await download(page, /CSV/)).toString().trim().split('\n')).toHaveLength(completed + 1)
 
-  await page.goto(`/#/experiments/${await encodeExperimentLink({ ...SMALL, runs: 100_000 })}`)
+  await openApp(page, `#/experiments/${await encodeExperimentLink({ ...SMALL, runs: 100_000 })}`)
   await expect(page.getByRole('alert')).toContainText(sourcePattern('experimentTooLong'))
   await expect(plot(page)).toHaveCount(0)
-  await page.goto('/#/experiments/no-such-thing')
+  await openApp(page, '#/experiments/no-such-thing')
   await expect(page.getByText(sourceText('noSuchExperiment'))).toBeVisible()
 })
 
 test('the plot is exported as SVG and PNG, and presented in large text', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 })
+  await page.clock.install()
   await openExperiment(page)
   const svg = (await download(page, /SVG/)).toString()
   expect(svg).toContain(`<title>${SMALL.title}</title>`)
@@ -166,10 +166,9 @@ test('the plot is exported as SVG and PNG, and presented in large text', async (
   await expect.poll(() => findTextSmallerThan(page, 20)).toEqual([])
   await page.getByRole('button', { name: 'Typical run of 150–175 ms' }).click()
   await expect(page.getByText(sourcePattern('measurementStarts'))).toBeVisible()
-  await page.keyboard.press('PageDown')
-  await waitForTourStep(page)
+  await playToNextStep(page)
   await expect(page.getByText(sourcePattern('measurementEnds'))).toBeVisible()
-  await page.keyboard.press('PageDown')
+  await press(page, 'PageDown')
   await page.getByRole('button', { name: 'Back to the experiment' }).click()
   await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
   await expect(plot(page)).toBeVisible()

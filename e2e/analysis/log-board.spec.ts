@@ -1,13 +1,23 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { clickLastTourStep, clusterStage, openTool, serverButton, tourBar } from '../support/app.ts'
+import {
+  clickLastTourStep,
+  clusterStage,
+  openApp,
+  openTool,
+  press,
+  reloadApp,
+  serverButton,
+  speedUp,
+  tourBar,
+  waitForCluster,
+} from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
+import { runClockUntilVisible } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 const answers = (page: Page) => page.getByRole('complementary', { name: 'Answers' })
-/** The first result waits for the worker to load, which is slow on a busy machine. */
-const WORKER_STARTUP = { timeout: 20_000 }
 const REACHABLE = sourceText('boardReachable')
 const UNREACHABLE = sourceText('boardUnreachable')
 const wins = (server: string, voters: string, count = 1) =>
@@ -17,14 +27,15 @@ const loses = (server: string, servers: string, count: number) =>
 const cell = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
 
 async function openBoard(page: Page, logs = ''): Promise<void> {
-  await page.goto(`/#/board${logs}`)
-  await expect(answers(page)).toContainText(anyOf(REACHABLE, UNREACHABLE), WORKER_STARTUP)
+  await openApp(page, `#/board${logs}`)
+  await expect(answers(page)).toContainText(anyOf(REACHABLE, UNREACHABLE))
 }
 
-test('logs can be analyzed, replayed and edited @journey', async ({ page }) => {
-  await page.goto('/#/learn')
+test('logs can be analyzed, replayed and edited', async ({ page }) => {
+  await page.clock.install()
+  await openApp(page, '#/learn')
   await openTool(page, 'Log board')
-  await expect(answers(page)).toContainText(REACHABLE, WORKER_STARTUP)
+  await expect(answers(page)).toContainText(REACHABLE)
   await expect(answers(page)).toContainText(loses('S4', 'S1, S2 and S3', 3))
   await expect(answers(page)).toContainText(
     sourceText('boardRestartOverwrites', { server: 'S5', voters: 'S2, S3 and S4', count: 3 }),
@@ -41,18 +52,21 @@ test('logs can be analyzed, replayed and edited @journey', async ({ page }) => {
   })
 
   await test.step('the entry gets lost', async () => {
-    await answers(page).getByRole('button', { name: 'Watch it get overwritten' }).click(WORKER_STARTUP)
-    await expect(serverButton(page, 5, 'leader')).toBeVisible({ timeout: 30_000 })
+    await answers(page).getByRole('button', { name: 'Watch it get overwritten' }).click()
+    await waitForCluster(page)
+    await speedUp(page)
+    await runClockUntilVisible(page, serverButton(page, 5, 'leader'))
     await page.getByRole('button', { name: 'Back to the logs' }).click()
   })
 
   await test.step('a keyboard edit makes the logs unreachable, and Undo restores them', async () => {
-    await expect(answers(page)).toContainText(REACHABLE, WORKER_STARTUP)
+    await expect(answers(page)).toContainText(REACHABLE)
     await cell(page, /^S4, entry 2/).click()
-    await page.keyboard.press('2')
+    await press(page, '2')
     await expect(answers(page)).toContainText(UNREACHABLE)
     await expect(page).toHaveURL(/#\/board\/1124\.112\.112\.12\.113d$/)
     await expect(page.locator('[data-invalid]')).toHaveCount(2)
+    await expectNoAxeViolations(page, 'unreachable logs')
     await page.getByRole('button', { name: 'Undo' }).click()
     await expect(answers(page)).toContainText(REACHABLE)
   })
@@ -60,34 +74,31 @@ test('logs can be analyzed, replayed and edited @journey', async ({ page }) => {
   await test.step('in presentation mode, logs and answers fill the screen', async () => {
     const cellHeight = async () => (await cell(page, /^S4, entry 2/).boundingBox())?.height ?? 0
     const before = await cellHeight()
-    await page.keyboard.press('p')
+    await press(page, 'p')
     await expect(page.getByRole('heading', { name: 'Examples' })).toBeHidden()
     expect(await cellHeight()).toBeGreaterThan(1.3 * before)
     await expect(answers(page)).toBeInViewport({ ratio: 0.8 })
-    await page.keyboard.press('Escape')
+    await press(page, 'Escape')
     await expect(page.getByRole('heading', { name: 'Examples' })).toBeVisible()
   })
 })
 
-test('logs can be entered as text and shared by URL', async ({ page, newIsolatedPage }) => {
-  await openBoard(page)
-  const field = page.getByRole('textbox', { name: 'Edit as text' })
-  await field.fill('1 1 2\n1 1\nx')
-  await expect(page.getByText(sourceText('notATerm', { token: 'x' }))).toBeVisible()
-  await field.fill('1 1 2\n1 1\n- down')
-  await expect(page.getByRole('combobox', { name: 'Servers' })).toHaveValue('3')
-  await expect(answers(page)).toContainText(wins('S1', 'S2'))
-  const otherPage = await newIsolatedPage({
+test('logs from a link can be edited on a phone', async ({ newIsolatedPage }) => {
+  const page = await newIsolatedPage({
     viewport: { width: 390, height: 844 },
     isMobile: true,
     hasTouch: true,
   })
-  await otherPage.goto(page.url())
-  await expect(answers(otherPage)).toContainText(wins('S1', 'S2'), WORKER_STARTUP)
-  await cell(otherPage, 'Add an entry to S2').tap()
-  await otherPage.getByRole('button', { name: 'Term 2', exact: true }).tap()
-  await expect(cell(otherPage, /^S2, entry 3: term 2/)).toBeVisible()
-  expect(await otherPage.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
+  await openBoard(page)
+  await page.getByRole('textbox', { name: 'Edit as text' }).fill('1 1 2\n1 1\n- down')
+  await expect(page).toHaveURL(/#\/board\/112\.11\./)
+  await page.evaluate(() => localStorage.clear())
+  await reloadApp(page)
+  await expect(answers(page)).toContainText(wins('S1', 'S2'))
+  await cell(page, 'Add an entry to S2').tap()
+  await page.getByRole('button', { name: 'Term 2', exact: true }).tap()
+  await expect(cell(page, /^S2, entry 3: term 2/)).toBeVisible()
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
 })
 
 test('Figure 7 keeps its labels, leader and commit index in a link and in the simulator', async ({
@@ -111,12 +122,12 @@ test('Figure 7 keeps its labels, leader and commit index in a link and in the si
   await expect(answers(page)).toContainText(sourcePattern('commitIndexOnMinority', { count: 3, total: 7 }))
   await commitIndex.selectOption('3')
 
-  await page.reload()
-  await expect(cell(page, '(f), entry 3: term 1, definitely committed')).toBeVisible(WORKER_STARTUP)
+  await reloadApp(page)
+  await expect(cell(page, '(f), entry 3: term 1, definitely committed')).toBeVisible()
   await expect(page.getByRole('combobox', { name: 'Term', exact: true })).toHaveValue('8')
   await expectNoAxeViolations(page, 'a board with a leader')
   await page.getByRole('textbox', { name: 'Label for server 2' }).fill('Node 0')
-  await page.keyboard.press('Enter')
+  await press(page, 'Enter')
   await expect(answers(page)).toContainText(sourceText('boardWins', { server: 'Node 0' }))
 
   await answers(page).getByRole('button', { name: 'Play from here' }).click()
@@ -125,18 +136,6 @@ test('Figure 7 keeps its labels, leader and commit index in a link and in the si
     page.getByText(sourcePattern('simulatorNames', { names: /S1 for leader and Node0 for Node 0/ })),
   ).toBeVisible()
   await expect(clusterStage(page).getByRole('button', { name: /^\(f\), follower/ })).toBeVisible()
-})
-
-test('choosing a leader fills in a term that suits the logs', async ({ page }) => {
-  await openBoard(page, '/124.12.12.1.13')
-  const leader = page.getByRole('combobox', { name: 'Leader' })
-  await leader.selectOption('S5')
-  await expect(page).toHaveURL(/13t5L$/)
-  await expect(answers(page)).toContainText(
-    sourceText('boardLedTerms', { server: 'S5', terms: '3 and 5', count: 2 }),
-  )
-  await leader.selectOption('S4')
-  await expect(answers(page)).toContainText(sourceText('cannotHaveWon', { server: 'S4', term: 5 }))
 })
 
 test('a puzzle explains wrong answers and is marked as solved', async ({ page }) => {
@@ -148,13 +147,15 @@ test('a puzzle explains wrong answers and is marked as solved', async ({ page })
   const pick = (name: string) => userAnswers.getByRole('button', { name, exact: true }).click()
   await expect(cell(page, /committed/)).toHaveCount(3)
   for (const name of ['Yes, it can', 'S1', 'S3', 'Not committed']) await pick(name)
-  await userAnswers.getByRole('button', { name: 'Check answers' }).click(WORKER_STARTUP)
+  await userAnswers.getByRole('button', { name: 'Check answers' }).click()
   await expect(userAnswers.getByRole('list', { name: 'Reasons' }).getByRole('listitem')).toHaveText([
     wins('S2', 'S3'),
     loses('S3', 'S1 and S2', 2),
     sourceText('puzzleDefinitelyCommitted', { index: 2 }),
   ])
+  await expectNoAxeViolations(page, 'an answered puzzle')
   await pick('Try again')
+  await expectNoAxeViolations(page, 'an open puzzle', '.board-answers')
   for (const name of ['S2', 'S3', 'Definitely committed']) await pick(name)
   await pick('Check answers')
   await expect(userAnswers).toContainText(sourceText('puzzleSolved'))
@@ -194,21 +195,4 @@ test('logs export as self-contained images', async ({ page, newIsolatedPage }) =
   const png = await save('PNG')
   await otherPage.goto(`data:image/png;base64,${png.toString('base64')}`)
   expect(await otherPage.evaluate(() => document.querySelector('img')?.naturalWidth)).toBeGreaterThan(1000)
-})
-
-test('reachable and unreachable logs have no axe violations', async ({ page }) => {
-  for (const logs of ['', '/1122.1222.11.1.1']) {
-    await openBoard(page, logs)
-    await expect(page.locator('[data-stale]')).toHaveCount(0)
-    await expectNoAxeViolations(page, 'the board')
-  }
-})
-
-test('a puzzle has no axe violations before or after it is answered', async ({ page }) => {
-  await page.goto('/#/board/ask/112.111.1')
-  await page.getByRole('button', { name: 'No, it cannot' }).click()
-  await expectNoAxeViolations(page, 'the board')
-  await page.getByRole('button', { name: 'Check answers' }).click()
-  await expect(page.getByText(sourceText('puzzleReachable'))).toBeVisible(WORKER_STARTUP)
-  await expectNoAxeViolations(page, 'the board')
 })

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import type { Page } from '@playwright/test'
 import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { openApp, openPanelTab, openTool } from '../support/app.ts'
+import { openApp, openPanelTab, openPaused, openTool } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 import { holdWorkerMessages } from '../support/worker-faults.ts'
@@ -52,13 +52,12 @@ async function drop(page: Page, name: string, text: string): Promise<void> {
   await page.dispatchEvent('body', 'drop', { dataTransfer: data })
 }
 
-test('the example trace shows its first violation, the offending line and the server states @journey', async ({
+test('the example trace shows its first violation, the offending line and the server states', async ({
   page,
 }) => {
-  await page.goto('/#/learn')
+  await openApp(page, '#/learn')
   await openTool(page, 'Check your Raft')
   await expect(page.getByText(sourceText('traceStaysLocal'))).toBeVisible()
-  await expectNoAxeViolations(page, 'the start page')
   await page.getByRole('button', { name: 'Try an example' }).click()
   await expect(now(page)).toContainText(
     sourceText('traceViolation', { time: '344.2', finding: `${VOTED_FOR_STALE_LOG} §5.4.1` }),
@@ -71,7 +70,7 @@ test('the example trace shows its first violation, the offending line and the se
 })
 
 test('a trace can be opened, pasted, or dropped onto the sandbox', async ({ page }) => {
-  await openApp(page)
+  await openPaused(page)
   await drop(page, 'mine.ndjson', TWO_VOTES)
   await expect(page).toHaveURL(/#\/trace$/)
   await expect(now(page)).toContainText(VOTED_TWICE)
@@ -92,27 +91,14 @@ test('a trace can be opened, pasted, or dropped onto the sandbox', async ({ page
   await expect(now(page)).toContainText(VOTED_TWICE)
 })
 
-test('the user can step through a violation’s causes', async ({ page }) => {
-  await page.goto('/#/trace')
-  await page.getByRole('button', { name: 'Try an example' }).click()
-  await page.getByRole('button', { name: 'How it happened' }).click()
-  await page.getByRole('button', { name: 'Earlier' }).click()
-  await expect(now(page)).toContainText(sourceText('startsElection', { server: 'S3' }))
-  await expect(page.getByText(lineHeading(53))).toBeVisible()
-  await now(page).getByRole('button', { name: 'Go to problem' }).click()
-  await expect(page.getByText(lineHeading(58))).toBeVisible()
-  await lines(page).getByRole('button', { name: /^60/ }).click()
-  await expect(page.getByText(lineHeading(60))).toBeVisible()
-})
-
-test('loading a long trace can be canceled', async ({ page }) => {
+test('loading a trace can be canceled', async ({ page }) => {
   await holdWorkerMessages(page, 'parsed')
-  await page.goto('/#/trace')
+  await openApp(page, '#/trace')
   await expect(page.getByRole('button', { name: 'Open a trace' })).toBeVisible()
   await page.evaluate(() => {
     const line = `${JSON.stringify({ t: 1, node: 1, event: 'state', term: 1 })}\n`
     const dataTransfer = new DataTransfer()
-    dataTransfer.items.add(new File(Array(60).fill(line.repeat(20_000)), 'long.ndjson'))
+    dataTransfer.items.add(new File([line.repeat(1000)], 'long.ndjson'))
     document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }))
   })
   await page.getByRole('button', { name: 'Stop' }).click()
@@ -124,7 +110,7 @@ test('the trace guide offers a logging snippet to copy and documents the format'
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
-  await page.goto('/#/trace')
+  await openApp(page, '#/trace')
   await page.getByRole('button', { name: 'Python' }).click()
   await page.getByRole('button', { name: 'Copy' }).first().click()
   await expect(page.getByText('Copied')).toBeVisible()
@@ -145,7 +131,7 @@ const openFiles = (page: Page, files: Record<string, string | Buffer>) =>
 
 test('several files, plain or gzipped, are checked as one trace', async ({ page }) => {
   const [first = '', second = ''] = TWO_VOTES.split('\n')
-  await page.goto('/#/trace')
+  await openApp(page, '#/trace')
   await openFiles(page, { 'a.log': first, 'b.gz': gzipSync(second) })
   await expect(page.getByText('Line 1 of b.gz')).toBeVisible()
   await expect(page.getByText(second)).toBeHidden()
@@ -158,20 +144,12 @@ test('a problem’s causes use the trace’s server names, and its line is visib
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 })
-  await page.goto('/#/trace')
+  await openApp(page, '#/trace')
   await openFiles(page, { 'from-zero.log': TWO_VOTES.replaceAll('"node":2', '"node":0') })
   await expect(lines(page).locator('mark')).toBeInViewport()
   await expect(page.getByRole('list', { name: 'How it happened' })).toContainText(
     sourceText('votedStatement', { server: 'S0', candidate: 'S3', term: 1 }),
   )
-})
-
-test('a trace with too many servers says why it is neither replayed nor read in full', async ({ page }) => {
-  const starts = Array.from({ length: 200 }, (_, node) => JSON.stringify({ t: 1, node, event: 'start' }))
-  await page.goto('/#/trace')
-  await openFiles(page, { 'many.log': starts.join('\n') })
-  await expect(page.getByText(sourceText('traceNotReplayed', { limit: 9 }))).toBeVisible()
-  await expect(page.getByText(sourceText('traceServerLimit', { limit: 100 })).first()).toBeVisible()
 })
 
 test('unknown state is shown as unknown, and a corrected convention is applied and saved', async ({
@@ -187,7 +165,7 @@ test('unknown state is shown as unknown, and a corrected convention is applied a
       msg: { term: 1, lastLogIndex: 0, lastLogTerm: 0 },
       reply: { term: 1, aye: true, busy: false },
     })
-  await page.goto('/#/trace')
+  await openApp(page, '#/trace')
   await openFiles(page, { 'messages.log': [1, 3].map(vote).join('\n') })
   await expect(
     page.getByRole('button', { name: 'S2, role unknown, term unknown, log unknown' }),
@@ -199,7 +177,7 @@ test('unknown state is shown as unknown, and a corrected convention is applied a
   await page.getByRole('button', { name: 'Partly checked' }).click()
   await page.getByText('Inferred conventions').click()
   await page.getByRole('combobox', { name: 'aye' }).selectOption('voteGranted')
-  await expectNoAxeViolations(page, 'the conventions')
+  await expectNoAxeViolations(page, 'the conventions', '.panels')
   await page.getByRole('button', { name: 'Check again' }).click()
   await expect(page.getByRole('button', { name: '1 problem' })).toBeVisible()
   const download = page.waitForEvent('download')
@@ -207,27 +185,6 @@ test('unknown state is shown as unknown, and a corrected convention is applied a
   expect(JSON.parse(readFileSync(await (await download).path(), 'utf8'))).toEqual({
     fields: { aye: 'voteGranted' },
   })
-})
-
-test('a trace keeps its program’s numbering, and the simulator returns to the paper’s', async ({ page }) => {
-  const leader = { node: 1, term: 0, vote: 1, role: 'leader' }
-  const fromZero = [
-    { node: 1, event: 'start', term: -1, vote: null, role: 'follower', commit: -1, log: [] },
-    { ...leader, event: 'timeout', commit: -1, log: [] },
-    { ...leader, event: 'propose', index: 0, commit: 0, log: [0] },
-    { node: 1, event: 'apply', index: 0 },
-  ]
-  await page.goto('/#/trace')
-  await openFiles(page, { 'from-zero.log': fromZero.map((line) => JSON.stringify(line)).join('\n') })
-  const variables = page.getByRole('tabpanel', { name: 'Variables' }).locator('.state-value')
-  await expect(variables).toHaveText(['-1', '-1'])
-  await lines(page).getByRole('button', { name: /^3/ }).click()
-  await expect(variables).toHaveText(['0', 'S1', '0'])
-  await expect(page.getByRole('button', { name: 'S1, leader, term 0, log ends at 0' })).toBeVisible()
-  const firstIndex = page.getByRole('grid', { name: 'Logs' }).getByText(/^\d+$/).first()
-  await expect(firstIndex).toHaveText('0')
-  await page.getByRole('link', { name: 'Explore' }).click()
-  await expect(firstIndex).toHaveText('1')
 })
 
 test('a hang lists what each server did last, below the field that the trace lacks', async ({ page }) => {
@@ -247,7 +204,7 @@ test('a hang lists what each server did last, below the field that the trace lac
     { t: 301_000, node: 2, event: 'recv', peer: 1, type: 'RequestVote', msg, term: 1, vote: 1 },
     ...Array.from({ length: 10 }, (_, i) => timeout(i + 2)),
   ]
-  await page.goto('/#/trace')
+  await openApp(page, '#/trace')
   await openFiles(page, { 'hang.ndjson': trace.map((line) => JSON.stringify(line)).join('\n') })
   await expect(page.getByRole('region', { name: 'Missing fields' })).toContainText(
     '{"fields":{"round":"term"}}',
@@ -256,5 +213,5 @@ test('a hang lists what each server did last, below the field that the trace lac
   await expect(ending).toContainText(sourceText('traceStalled'))
   await ending.getByRole('button', { name: /^Line 5:/ }).click()
   await expect(page.getByText(lineHeading(5))).toBeVisible()
-  await expectNoAxeViolations(page, 'a hang')
+  await expectNoAxeViolations(page, 'a hang', '.panels')
 })

@@ -2,11 +2,11 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { getStepText } from '#content/lessons/testing/lesson-text.ts'
 import { runNpm } from '#tooling/testing/npm.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { leaderButton, press, scenarioLinkAt, scenarioWithServers, serverButton } from '../support/app.ts'
 import { expectLabToRun } from '../support/lab-smoke.ts'
-import { getStepText } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 test('the single-file build runs the sandbox, lessons, log board, experiments and Build Raft from disk', async ({

@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { PRACTICE_KINDS } from '#analysis/practice/practice.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import { listLessonSteps } from '#content/lessons/testing/lesson-text.ts'
 import {
   libraryScenarioWithoutTour,
   press,
@@ -11,7 +12,6 @@ import {
   scenarioWithServers,
   settled,
 } from '../support/app.ts'
-import { listLessonSteps } from '../support/lessons.ts'
 import { expect } from '../support/test.ts'
 
 /** Operates the page in a language other than English. Controls are named by their English messages. */

@@ -3,6 +3,7 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { FrameLocator, Page } from '@playwright/test'
+import { getStepText, getTourText } from '#content/lessons/testing/lesson-text.ts'
 import { millis } from '#core/base/ids.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
@@ -14,7 +15,6 @@ import {
   readTimeMs,
   scenarioLinkAt,
 } from '../support/app.ts'
-import { getStepText, getTourText } from '../support/lessons.ts'
 import { startStaticServer } from '../support/serve.mjs'
 import { test as base, expect } from '../support/test.ts'
 import { holdWorkerMessages } from '../support/worker-faults.ts'

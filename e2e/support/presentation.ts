@@ -1,9 +1,22 @@
 import type { Page } from '@playwright/test'
+import { click, openApp, press, settled } from './app.ts'
+
+/** Opens a lesson in present mode at a 1-based step. */
+export async function presentLesson(page: Page, id: string, stepNumber = 1): Promise<void> {
+  await openApp(page, `#/learn/${id}/${stepNumber}`)
+  await press(page, 'p')
+}
+
+/** Returns the title, step number and caption of a presentation once it has settled, for comparison. */
+export async function readSlide(page: Page): Promise<string[]> {
+  await settled(page)
+  return page.locator('.presentation-position, .presentation-caption').allTextContents()
+}
 
 /** Chooses an item from the Tools menu of present mode. */
 export async function choosePresentationTool(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'Tools', exact: true }).click()
-  await page.getByRole('menuitem', { name }).click()
+  await click(page.getByRole('menuitem', { name }))
 }
 
 /** Opens the speaker window from present mode, and returns it. */
@@ -12,5 +25,6 @@ export async function openSpeakerWindow(page: Page): Promise<Page> {
     page.waitForEvent('popup'),
     choosePresentationTool(page, 'Open the speaker window'),
   ])
+  await settled(speaker)
   return speaker
 }

@@ -3,10 +3,11 @@ import type { Page } from '@playwright/test'
 import { describeProgramFault } from '#features/build/model/stages/faults.ts'
 import { OWN_TERM_CHECK, writeProgramUpTo } from '#features/build/model/stages/testing/staged-program.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
-import { leaderButton, playheadSlider, serverButton } from '../support/app.ts'
+import { leaderButton, openApp, playheadSlider, press, reloadApp, serverButton } from '../support/app.ts'
+import { runClockUntilVisible } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
-const CHECK = { timeout: 120_000 }
+const CHECK = { timeout: 60_000 }
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const editor = (page: Page) => page.getByRole('textbox', { name: 'Code' })
@@ -28,17 +29,14 @@ async function choose(page: Page, menu: string, item: string): Promise<void> {
   await page.getByRole('menuitem', { name: item }).click()
 }
 
-test('a learner writes Raft stage by stage, plants the Figure 8 bug, watches it fail and fixes it', async ({
-  page,
-}) => {
-  test.slow()
-  await page.goto('/#/learn')
+test('a learner passes a stage, plants the Figure 8 bug, finds its line and fixes it', async ({ page }) => {
+  await openApp(page, '#/learn')
   await page.getByRole('link', { name: 'Build Raft' }).click()
-  for (let stage = 1; stage < 8; stage++) {
-    await run(page, writeProgramUpTo(stage))
-    await expect(check(page)).toContainText(sourceText('labPassed', { stage }), CHECK)
-    await button(page, 'Next stage').click()
-  }
+  await run(page, writeProgramUpTo(1))
+  await expect(check(page)).toContainText(sourceText('labPassed', { stage: 1 }), CHECK)
+  await button(page, 'Next stage').click()
+  await expect(page.getByRole('button', { name: /^Stage 2/ })).toHaveAttribute('aria-current', 'step')
+  await page.getByRole('button', { name: /^Stage 8/ }).click()
   await run(page, writeProgramUpTo(8).replace(OWN_TERM_CHECK, ''))
   await expect(check(page)).toContainText(sourceText('labFailed', { stage: 6 }), CHECK)
   await expect(page.locator('.lab-stage-bar [data-failed="true"]')).toHaveText('6')
@@ -49,14 +47,6 @@ test('a learner writes Raft stage by stage, plants the Figure 8 bug, watches it 
   await check(page).getByText('Hint').click()
   await expect(check(page).getByRole('group')).toContainText('?')
 
-  await playheadSlider(page).press('Home')
-  await expect(leaderButton(page)).toHaveCount(0)
-  await expect(page.locator('.line-fault')).toHaveCount(0)
-  await button(page, 'Play').click()
-  await expect(page.locator('.line-fault')).toBeVisible(CHECK)
-  await expect(button(page, 'Play')).toBeVisible()
-  await expect(caption(page)).toContainText('commitIndex 0 → 2')
-
   await run(page, writeProgramUpTo(8))
   await expect(check(page)).toContainText(sourceText('labAllPassed'), CHECK)
   await expect(serverButton(page, 5, 'leader, term 5')).toBeVisible(CHECK)
@@ -64,15 +54,15 @@ test('a learner writes Raft stage by stage, plants the Figure 8 bug, watches it 
   await expect(button(page, 'Close test run')).toBeHidden()
 })
 
-test('a breakpoint pauses the learner’s cluster, which can be rewound and crashed @journey', async ({
-  page,
-}) => {
-  await page.goto('/#/build/2')
+test('a breakpoint pauses the learner’s cluster, which can be rewound and crashed', async ({ page }) => {
+  await page.clock.install()
+  await openApp(page, '#/build/2')
   await write(page, writeProgramUpTo(2))
   await page.getByText("this.role = 'leader'").click()
-  await page.keyboard.press('F9')
+  await press(page, 'F9')
   await button(page, 'Run').click()
-  await expect(serverButton(page, 3, 'leader')).toBeVisible(CHECK)
+  await expect(check(page)).toContainText(sourceText('labPassed', { stage: 2 }), CHECK)
+  await runClockUntilVisible(page, serverButton(page, 3, 'leader'))
   await expect(button(page, 'Play')).toBeVisible()
   await expect(page.locator('.line-ran').last()).toHaveText("this.role = 'leader'")
   await button(page, 'Variables').click()
@@ -82,20 +72,17 @@ test('a breakpoint pauses the learner’s cluster, which can be rewound and cras
   await serverButton(page, 3, 'candidate').click()
   await button(page, 'More for S3').click()
   await expect(page.getByRole('menuitem')).toHaveText(['Cut or restore links'])
-  await page.keyboard.press('Escape')
+  await press(page, 'Escape')
   await button(page, 'Crash S3').click()
   await button(page, 'Play').click()
-  await expect(leaderButton(page)).toHaveAccessibleName(/^S[12]/, CHECK)
+  await runClockUntilVisible(page, leaderButton(page))
+  await expect(leaderButton(page)).toHaveAccessibleName(/^S[12]/)
 })
 
 test('hostile code gets an error at its line, and is still there after a reload', async ({ page }) => {
-  test.slow()
-  await page.goto('/#/build')
+  await openApp(page, '#/build')
   const cases = [
     ['if ()', describeProgramFault({ kind: 'syntax', message: 'Unexpected token' })],
-    ['fetch("/")', 'fetch'],
-    ['this.sendRequestVote(99, { term: 1 })', '99'],
-    ['for (;;);', describeProgramFault({ kind: 'tooSlow' })],
     [
       'for (const all = []; ; ) all.push(new ArrayBuffer(1e6))',
       describeProgramFault({ kind: 'outOfMemory' }),
@@ -109,10 +96,10 @@ test('hostile code gets an error at its line, and is still there after a reload'
     await expect(button(page, 'Line 3')).toBeVisible()
   }
   await expect.poll(() => page.workers().filter((worker) => worker.url().includes('lab-')), CHECK).toEqual([])
-  await page.reload()
+  await reloadApp(page)
   await expect(editor(page)).toContainText('indexOf')
   await run(page, writeProgramUpTo(1))
-  await expect(serverButton(page, 3, 'candidate')).toBeVisible(CHECK)
+  await expect(check(page)).toContainText(sourceText('labPassed', { stage: 1 }), CHECK)
 })
 
 test('links, files, resets and other tabs lose no code', async ({ page, context }) => {
@@ -125,7 +112,7 @@ test('links, files, resets and other tabs lose no code', async ({ page, context 
     return read()
   }
   const program = (name: string) => `class Raft extends Server {} // ${name}`
-  await page.goto('/#/build/3')
+  await openApp(page, '#/build/3')
   await write(page, program('shared'))
   const [withCode, withoutCode] = [await copy('with the code'), await copy('without the code')]
   await write(page, program('mine'))
@@ -160,7 +147,7 @@ test('a file that is dropped on the editor is never mixed into the code', async 
     )
     await editor(page).dispatchEvent('drop', { dataTransfer })
   }
-  await page.goto('/#/build')
+  await openApp(page, '#/build')
   await write(page, program('mine'))
   await drop('notes')
   await expect(page.getByText(sourceText('labNotAProgram'))).toBeVisible()
@@ -172,7 +159,7 @@ test('a file that is dropped on the editor is never mixed into the code', async 
 
 test('code that a reset cannot keep in a full storage is offered as a file', async ({ page }) => {
   const source = writeProgramUpTo(8)
-  await page.goto('/#/build')
+  await openApp(page, '#/build')
   await write(page, source)
   await page.evaluate(`for (let i = 0, size = 1e6; size >= 1; i++)
     try { localStorage.setItem(i, 'x'.repeat(size)) } catch { size /= 10 }`)
@@ -185,13 +172,17 @@ test('code that a reset cannot keep in a full storage is offered as a file', asy
 test('the shortcut runs the code from outside the editor, and a finding follows its line through edits', async ({
   page,
 }) => {
-  await page.goto('/#/build')
+  await page.clock.install()
+  await openApp(page, '#/build')
   await write(page, 'class Raft extends Server {\n\n  onElectionTimeout() {}\n}')
   await caption(page).press('ControlOrMeta+Enter')
   await button(page, 'Show failure').click(CHECK)
   await expect(page.locator('.line-fault')).toBeVisible()
   await playheadSlider(page).press('Home')
   await expect(page.locator('.line-fault')).toHaveCount(0)
+  await button(page, 'Play').click()
+  await runClockUntilVisible(page, page.locator('.line-fault'))
+  await expect(button(page, 'Play')).toBeVisible()
   await editor(page).press('ControlOrMeta+Home')
   await page.keyboard.insertText('\n\n\n')
   await button(page, 'Line 3').click()

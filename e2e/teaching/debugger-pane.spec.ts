@@ -1,17 +1,19 @@
 import type { Page } from '@playwright/test'
 import { RULE_TEXT } from '#content/algorithm/rule-text.ts'
+import { getStepText } from '#content/lessons/testing/lesson-text.ts'
 import { inOrder, sourceText } from '#tooling/testing/source-text.ts'
 import {
-  expectPaused,
   findTextSmallerThan,
   logGrid,
   openApp,
+  openPaused,
+  press,
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { chooseLessonOption, getStepText } from '../support/lessons.ts'
+import { chooseLessonOption, runClockUntilVisible } from '../support/lessons.ts'
 import { choosePresentationTool } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -25,9 +27,9 @@ const pane = (page: Page) => page.getByRole('region', { name })
 const paneButton = (page: Page) => page.getByRole('button', { name })
 
 test('a breakpoint that is set in present mode pauses the presentation', async ({ page }) => {
-  await openApp(page, await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 400))
-  await expectPaused(page)
-  await page.keyboard.press('p')
+  await page.clock.install()
+  await openPaused(page, scenarioWithServers(5, { clientRate: 20 }), 400)
+  await press(page, 'p')
   await choosePresentationTool(page, 'Show or hide the algorithm')
   const section = pane(page).getByRole('button', { name: 'AppendEntries', exact: true })
   if ((await section.getAttribute('aria-expanded')) === 'false') await section.click()
@@ -35,22 +37,23 @@ test('a breakpoint that is set in present mode pauses the presentation', async (
     .getByRole('button', { name: inOrder(/^Breakpoint on/, APPEND_RULE) })
     .click()
   await page.getByRole('button', { name: 'Play', exact: true }).click()
+  await runClockUntilVisible(page, pane(page).getByText('Paused at this breakpoint'))
   const deciding = pane(page).locator('[aria-current=step]')
   await expect(deciding).toContainText(inOrder(APPEND_RULE, 'Paused at this breakpoint'))
   await expect(deciding).toBeInViewport({ ratio: 0.99 })
   await expect.poll(() => findTextSmallerThan(page, 19.9)).toEqual([])
-  await expectNoAxeViolations(page, 'the algorithm in present mode')
+  await expectNoAxeViolations(page, 'the algorithm in present mode', '.debugger')
 })
 
 test('in a lesson, the pane closes for a question and returns with the answer', async ({ page }) => {
-  await page.goto('/#/learn/whose-log-is-right/7')
+  await openApp(page, '#/learn/whose-log-is-right/7')
   const stop = page.getByRole('region', { name: 'Current step' })
   await expect(stop.locator('.step-text')).toBeVisible()
   await chooseLessonOption(page, name)
   await expect(pane(page).locator('.algorithm')).toBeVisible()
   // The ring moves above the logs, which leaves them enough width.
   await expect.poll(async () => (await logGrid(page).boundingBox())?.width).toBeGreaterThan(440)
-  await expectNoAxeViolations(page, 'the algorithm beside a lesson')
+  await expectNoAxeViolations(page, 'the algorithm beside a lesson', '.debugger')
 
   await pane(page).getByRole('button', { name: 'Previous event' }).click()
   await stop.getByRole('button', { name: 'Return to this step' }).click()
@@ -58,12 +61,12 @@ test('in a lesson, the pane closes for a question and returns with the answer', 
 
   await stop.getByRole('button', { name: 'Step 2' }).click()
   await expect(stop).toContainText(getStepText('whose-log-is-right', 2))
-  await page.keyboard.press('d')
+  await press(page, 'd')
   await expect(page.getByText(sourceText('panelHidesAnswer'))).toBeVisible()
   await expect(pane(page)).toBeHidden()
   await stop.getByRole('button', { name: 'Show answer' }).click()
   await expect(pane(page)).toBeVisible()
-  await page.keyboard.press('y')
+  await press(page, 'y')
   await expect(pane(page).getByRole('listitem').first()).toContainText('S1')
 })
 
@@ -79,14 +82,4 @@ test('an embed starts with the requested panel, which the reader can switch and 
   await expect(pane(page).getByRole('listitem').first()).toContainText('S3')
   await pane(page).getByRole('tab', { name: 'Algorithm' }).click()
   await expect(pane(page).locator('.algorithm')).toBeVisible()
-})
-
-test('a presented trace shows the rule that it breaks', async ({ page }) => {
-  await page.goto('/#/trace')
-  await page.getByRole('button', { name: 'Try an example' }).click()
-  await expect(serverButton(page, 1)).toBeVisible()
-  await page.keyboard.press('p')
-  await choosePresentationTool(page, 'Show or hide the algorithm')
-  await expect(pane(page).getByRole('heading', { name: /violates a rule$/ })).toBeVisible()
-  await expect(pane(page).getByRole('img', { name: 'Broken:' })).toBeVisible()
 })

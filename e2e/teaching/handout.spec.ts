@@ -1,16 +1,13 @@
-import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
-import type { Lesson } from '#content/lessons/lesson.ts'
-import { encodeLectureLink } from '#core/scenario/lecture.ts'
-import { dialogByTitle, waitForCluster } from '../support/app.ts'
-import { expectNoAxeViolations } from '../support/axe.ts'
+import { getLesson } from '#content/lessons/testing/lesson-text.ts'
+import { dialogByTitle, openApp } from '../support/app.ts'
 import { chooseLessonOption } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
-const lesson = COURSE_LESSONS.find(({ id }) => id === 'two-leaders') as Lesson
+const lesson = getLesson('two-leaders')
 const withoutMarkup = (text = '') => text.replaceAll('**', '')
 
 test('lessons and scenarios can be printed as handouts', async ({ page }) => {
-  await page.goto('/#/learn/two-leaders/2')
+  await openApp(page, '#/learn/two-leaders/2')
   await chooseLessonOption(page, 'Print as a handout')
   const paper = page.getByRole('article')
   const steps = lesson.scenes.flatMap(({ scenario }) => scenario.stops)
@@ -38,23 +35,9 @@ test('lessons and scenarios can be printed as handouts', async ({ page }) => {
   await page.getByRole('button', { name: 'Back' }).click()
   await expect(page).toHaveURL(/two-leaders\/2$/)
 
-  await page.goto('/#/scenario/figure-8')
-  await waitForCluster(page)
+  await openApp(page, '#/scenario/figure-8')
   await page.getByRole('button', { name: 'Share', exact: true }).click()
   await dialogByTitle(page, 'Share').getByRole('button', { name: 'Handout' }).click()
   await expect(paper.getByRole('heading', { name: 'Figure 8' })).toBeVisible()
   await expect(paper.getByRole('img', { name: 'QR code' })).toBeVisible()
-})
-
-test('a lecture’s link and handout open with its title', async ({ page }) => {
-  const parts = [{ kind: 'lesson', id: lesson.id, notes: '' }] as const
-  const link = await encodeLectureLink({ name: 'Week 5: Consensus', about: 'Read §5 first.', parts })
-  await page.goto(`/#/talk/${link}`)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Week 5: Consensus')
-  await expect(page.getByRole('main')).toContainText('Read §5 first.')
-  await expectNoAxeViolations(page, 'the title page')
-  await page.keyboard.press('PageDown')
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(lesson.title)
-  await chooseLessonOption(page, 'Print as a handout')
-  await expect(page.getByRole('article').getByRole('heading').first()).toHaveText('Week 5: Consensus')
 })

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { SOLUTION_PROGRAM } from '#features/build/model/stages/programs.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { openApp, press } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -15,7 +16,6 @@ test.use({ expectedErrors: /wasm|ArrayBuffer instantiation/ })
 test('stages are assigned, continued from a result file, and graded by running the code', async ({
   page,
 }) => {
-  test.setTimeout(240_000)
   const button = (name: string | RegExp) => page.getByRole('button', { name })
   const rows = (name: string) => page.getByRole('region', { name }).locator('tbody tr')
   const picker = page.locator('input[type=file]')
@@ -29,14 +29,14 @@ test('stages are assigned, continued from a result file, and graded by running t
     if (/lab-editor|lab-worker|\.wasm/.test(request.url())) labRequests.push(request.url())
   })
 
-  await page.goto('/#/homework')
+  await openApp(page, '#/homework')
   await page.getByLabel('Last stage').selectOption('2')
   await page.getByLabel('Title', { exact: true }).fill('Lab 1')
   await expect(page.getByLabel('Assignment link')).not.toHaveValue('')
   const link = await page.getByLabel('Assignment link').inputValue()
   await page.goto(link)
   await page.getByLabel('Your full name').fill('Ada')
-  await page.keyboard.press('Enter')
+  await press(page, 'Enter')
   await expect(button(/^Programming/)).toBeVisible()
   expect(labRequests).toEqual([])
 

@@ -4,17 +4,13 @@ import { generatePracticeQuestion } from '#analysis/practice/practice.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/question-text.ts'
-import {
-  type Assignment,
-  decodeAssignmentLink,
-  encodeAssignmentLink,
-} from '#features/homework/data/assignment.ts'
+import { type Assignment, decodeAssignmentLink } from '#features/homework/data/assignment.ts'
 import { getAssignmentVariant } from '#features/homework/data/variant.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { serverButton } from '../support/app.ts'
+import { openApp, press, reloadApp, serverButton } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { stepPanel } from '../support/lessons.ts'
+import { runClockUntilVisible } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 const LESSON = COURSE_LESSONS.find((lesson) =>
@@ -32,7 +28,7 @@ const rows = (page: Page, name: string) => page.getByRole('region', { name }).lo
 
 async function signIn(page: Page, name: string): Promise<void> {
   await page.getByLabel('Your full name').fill(name)
-  await page.keyboard.press('Enter')
+  await press(page, 'Enter')
   await expect(progress(page)).toContainText(name)
 }
 
@@ -43,12 +39,12 @@ async function answerLesson(page: Page, link: string, isCorrect: boolean): Promi
   const { text = '' } = question.options.find((_, i) => (i === correct?.[0]) === isCorrect) ?? {}
   await page.goto(`${link}/${LESSON.id}/${(stepIndex ?? 0) + 1}`)
   await expect(page.locator('.question-option').first()).toBeEnabled()
-  await page.keyboard.press('ArrowRight')
+  await press(page, 'ArrowRight')
   await expect(button(page, 'Check answer')).toBeDisabled()
   await expect(page.getByRole('button', { name: `Step ${(stepIndex ?? 0) + 2}`, exact: true })).toBeDisabled()
   await page.getByRole('button', { name: text, exact: true }).click()
   await button(page, 'Check answer').click()
-  await page.reload()
+  await reloadApp(page)
   await expect(page.locator('.question-option[aria-pressed=true]')).toBeDisabled()
   await button(page, 'Back to the assignment').first().click()
 }
@@ -72,12 +68,12 @@ async function answerPractice(page: Page, link: string, student: string, verdict
 async function solveChallenge(page: Page): Promise<void> {
   await button(page, /Elect S4/).click()
   await expect(button(page, 'Hint')).toBeVisible()
-  await page.reload()
+  await reloadApp(page)
   await expect(button(page, 'Hint')).toBeVisible()
   await expect(button(page, 'Show me')).toBeHidden()
   await serverButton(page, 4).click()
   await button(page, 'Time out').click()
-  await expect(page.getByText(sourcePattern('goalReached'))).toBeVisible({ timeout: 25_000 })
+  await runClockUntilVisible(page, page.getByText(sourcePattern('goalReached')))
   await button(page, 'Back to the assignment').last().click()
 }
 
@@ -86,52 +82,15 @@ async function download(page: Page, label: string): Promise<string> {
   return readFile(await file.path(), 'utf8')
 }
 
-/** Returns the link of an assignment that consists of `LESSON`. */
-const lessonAssignment = () =>
-  encodeAssignmentLink({ title: 'Week 1', lessons: [LESSON.id], practice: [], challenges: [] })
-
-test('an assigned lesson cannot be presented or printed, which would show its solutions', async ({
-  page,
-}) => {
-  const link = `#/assignment/${await lessonAssignment()}/${LESSON.id}`
-  await page.goto(`/#/learn/${LESSON.id}`)
-  await page.getByRole('button', { name: 'Present', exact: true }).click()
-  await expect(stepPanel(page)).toBeHidden()
-  await page.goto(`/${link}`)
-  await page.getByLabel('Your full name').fill(ADA)
-  await page.keyboard.press('Enter')
-  await expect(stepPanel(page)).toBeVisible()
-  await expect(button(page, /^Present$/)).toHaveCount(0)
-  await button(page, /^More$/).click()
-  await expect(page.getByRole('menu')).toBeVisible()
-  await expect(page.getByRole('menuitem', { name: 'Print as a handout' })).toHaveCount(0)
-})
-
-test('switching the language asks before it discards graded files', async ({ page }) => {
-  await page.goto(`/#/grade/${await lessonAssignment()}`)
-  await page
-    .locator('input[type=file]')
-    .setInputFiles({ name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('notes') })
-  await expect(rows(page, 'Files not counted')).toHaveCount(1)
-  await button(page, /^Language/).click()
-  await page.getByRole('menuitemradio', { name: '简体中文' }).click()
-  await expect(button(page, 'Switch anyway')).toBeVisible()
-  await expect(rows(page, 'Files not counted')).toHaveCount(1)
-  await button(page, 'Switch anyway').click()
-  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')
-})
-
-test('two students complete an assignment, and grading ignores a tampered score @journey', async ({
-  page,
-}) => {
-  test.slow()
-  await page.goto('/#/lectures')
+test('two students complete an assignment, and grading ignores a tampered score', async ({ page }) => {
+  await page.clock.install()
+  await openApp(page, '#/lectures')
   await button(page, 'Assign homework').click()
   await page.getByLabel('Title').fill('Week 3')
   await page.getByRole('checkbox', { name: LESSON.title }).check()
   await page.getByRole('combobox', { name: PRACTICE_KIND_LABELS.vote }).selectOption('2')
   await page.getByRole('checkbox', { name: 'Elect S4' }).check()
-  await page.reload()
+  await reloadApp(page)
   await expect(page.getByLabel('Assignment link')).toHaveValue(/#\/assignment\/h/)
   const link = await page.getByLabel('Assignment link').inputValue()
   await expectNoAxeViolations(page, 'assignment editor')
@@ -155,7 +114,7 @@ test('two students complete an assignment, and grading ignores a tampered score 
   await signIn(page, ADA)
   const ada = await download(page, 'Save result file')
 
-  await page.goto('/#/grade')
+  await openApp(page, '#/grade')
   await page.getByLabel('Assignment link').fill(link)
   await button(page, 'Continue').click()
   const files = {
@@ -198,4 +157,13 @@ test('two students complete an assignment, and grading ignores a tampered score 
   const csv = await download(page, 'Export CSV')
   expect(csv).toContain(`\n'${MALLORY},1,${TOTAL},3,0,1,0,`)
   expect(csv).toContain(`\n${ADA},4,${TOTAL},4,1,2,1,,ada.json`)
+
+  await test.step('switching the language asks before it discards the files', async () => {
+    await button(page, /^Language/).click()
+    await page.getByRole('menuitemradio', { name: '简体中文' }).click()
+    await expect(button(page, 'Switch anyway')).toBeVisible()
+    await expect(rows(page, 'Scores')).toHaveCount(2)
+    await button(page, 'Switch anyway').click()
+    await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')
+  })
 })

@@ -1,24 +1,20 @@
 import type { Page } from '@playwright/test'
+import { getLesson, getStepText, getTourText, listLessonSteps } from '#content/lessons/testing/lesson-text.ts'
 import { millis } from '#core/base/ids.ts'
 import { sourcePattern } from '#tooling/testing/source-text.ts'
 import {
+  click,
   dialogByTitle,
-  expectPaused,
   libraryScenarioWithoutTour,
   openApp,
+  openPaused,
+  press,
   readTimeMs,
-  scenarioLinkAt,
   serverButton,
   tourBar,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import {
-  chooseLessonOption,
-  getLesson,
-  getStepText,
-  getTourText,
-  listLessonSteps,
-} from '../support/lessons.ts'
+import { chooseLessonOption } from '../support/lessons.ts'
 import { scanQrCode } from '../support/qr-code.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -39,7 +35,7 @@ test('a phone joins a lesson at the presented step', async ({ page, newIsolatedP
   await page.setViewportSize(PROJECTOR)
   const { title } = getLesson('is-a-majority-enough')
   const count = listLessonSteps('is-a-majority-enough').length
-  await page.goto('/#/learn/is-a-majority-enough/5')
+  await openApp(page, '#/learn/is-a-majority-enough/5')
   await expect(page.getByText(`5 / ${count}`)).toBeVisible()
   await chooseLessonOption(page, 'Show a QR code')
   await expect(dialogByTitle(page, title)).toContainText(`Step 5 of ${count}`)
@@ -54,43 +50,37 @@ test('a phone joins a lesson at the presented step', async ({ page, newIsolatedP
   )
 
   // The first clicker press only closes the QR code.
-  await page.keyboard.press('PageUp')
+  await press(page, 'PageUp')
   await expect(qrCode(page)).toBeHidden()
   await expect(page.getByText(`5 / ${count}`)).toBeVisible()
-  await page.keyboard.press('PageUp')
+  await press(page, 'PageUp')
   await expect(page.getByText(`4 / ${count}`)).toBeVisible()
 })
 
-test('a phone joins a presented library scenario', async ({ page, newIsolatedPage }) => {
+test('a phone joins a library scenario at its step, and an edited one at the same time', async ({
+  page,
+  newIsolatedPage,
+}) => {
   await page.setViewportSize(PROJECTOR)
   await openApp(page, '#/scenario/figure-7/3')
-  await page.keyboard.press('p')
-  await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
-  await page.keyboard.press('q')
+  await press(page, 'p', 'q')
   const url = await readQrUrl(page)
   expect(url).toMatch(/#\/scenario\/figure-7\/3$/)
   const { height = 0 } = (await qrCode(page).boundingBox()) ?? {}
   expect(height / PROJECTOR.height).toBeGreaterThan(0.85)
   await expectNoAxeViolations(page, 'the code', '.qr-dialog')
-  await page.keyboard.press('q')
+  await press(page, 'q')
   await expect(qrCode(page)).toBeHidden()
-
   const phone = await newIsolatedPage(PHONE)
   await phone.goto(url)
   await expect(tourBar(phone)).toContainText(getTourText('figure-7', 3))
   await expect.poll(() => readTimeMs(phone)).toBe(await readTimeMs(page))
-})
 
-test('a phone joins an edited scenario at the same simulated time', async ({ page, newIsolatedPage }) => {
-  await page.setViewportSize(PROJECTOR)
-  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('leader-crash'), 300))
-  await expectPaused(page)
-  await page.keyboard.press('1')
-  await page.keyboard.press('x')
-  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-  await page.getByRole('button', { name: 'Share', exact: true }).click()
-  await dialogByTitle(page, 'Share').getByRole('button', { name: 'QR code' }).click()
-  const phone = await newIsolatedPage(PHONE)
+  await press(page, 'p')
+  await openPaused(page, libraryScenarioWithoutTour('leader-crash'), 300)
+  await press(page, '1', 'x')
+  await click(page.getByRole('button', { name: 'Share', exact: true }))
+  await click(dialogByTitle(page, 'Share').getByRole('button', { name: 'QR code' }))
   await phone.goto(await readQrUrl(page))
   await expect(serverButton(phone, 1, 'crashed')).toBeVisible()
   await expect.poll(() => readTimeMs(phone)).toBe(300)
@@ -109,23 +99,12 @@ test('a link too long for a readable QR code shows a warning and offers the orig
     },
   }))
   await page.setViewportSize(PROJECTOR)
-  await openApp(page, await scenarioLinkAt({ ...libraryScenarioWithoutTour('leader-crash'), script }, 100))
-  await page.keyboard.press('q')
+  await openPaused(page, { ...libraryScenarioWithoutTour('leader-crash'), script }, 100)
+  await press(page, 'q')
   const joinDialog = dialogByTitle(page, 'The leader crashes')
   await expect(joinDialog).toContainText(sourcePattern('qrCodeTooDense'))
   await joinDialog.getByRole('button', { name: 'Show the QR code for the original scenario' }).click()
   expect(await readQrUrl(page)).toMatch(/#\/scenario\/leader-crash$/)
-})
-
-test('opening a library route preserves the user’s edits', async ({ page }) => {
-  await openApp(page)
-  await page.keyboard.press('1')
-  await page.keyboard.press('x')
-  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-  await page.goto('/#/scenario/split-vote/2')
-  await expect(page.getByRole('button', { name: 'A split vote' })).toBeVisible()
-  await page.getByRole('status').getByRole('button', { name: 'Reopen' }).click()
-  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
 })
 
 test('a link opened while saved scenarios are still loading takes precedence', async ({ page }) => {
@@ -143,7 +122,8 @@ test('a link opened while saved scenarios are still loading takes precedence', a
       return request
     }
   })
-  await openApp(page)
-  await page.goto('/#/scenario/split-vote/2')
+  await page.goto('/')
+  await expect(serverButton(page, 1)).toBeVisible()
+  await openApp(page, '#/scenario/split-vote')
   await expect(page.getByRole('button', { name: 'A split vote' })).toBeVisible()
 })

@@ -3,9 +3,9 @@ import { encodeLectureLink } from '#core/scenario/lecture.ts'
 import { DEFAULT_EXPERIMENT } from '#features/experiments/model/built-in.ts'
 import { encodeExperimentLink } from '#features/experiments/model/experiment-file.ts'
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { tourBar } from '../support/app.ts'
+import { openApp, press, tourBar } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { waitForTourStep } from '../support/lessons.ts'
+import { playToNextStep } from '../support/lessons.ts'
 import { openSpeakerWindow } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -19,7 +19,7 @@ const plot = (page: Page) => page.getByRole('slider', { name: /^Plot/ })
 test('a lecture shows experiments and their runs with a clicker, in the speaker window and in the handout', async ({
   page,
 }) => {
-  test.setTimeout(120_000)
+  await page.clock.install()
   const link = `/#/experiments/${await encodeExperimentLink(OWN)}`
   await page.goto(link)
   await expect(plot(page)).toBeVisible()
@@ -30,13 +30,14 @@ test('a lecture shows experiments and their runs with a clicker, in the speaker 
   await add.getByRole('button', { name: 'The leader crashes' }).click()
   await add.getByRole('button', { name: 'Experiments' }).click()
   await add.getByRole('button', { name: /PreVote/ }).click()
+  await page.getByRole('button', { name: /^Remove.*PreVote/ }).click()
   const field = add.getByLabel('Link to your own experiment')
   await field.fill(link.slice(0, -9))
   await field.press('Enter')
   await expect(add.getByRole('alert')).toContainText(sourceText('experimentLinkIncomplete'))
   await field.fill(`https://example.org${link}`)
   await field.press('Enter')
-  await expect(page.getByRole('list', { name: 'Parts' }).getByRole('listitem')).toHaveCount(4)
+  await expect(page.getByRole('list', { name: 'Parts' }).getByRole('listitem')).toHaveCount(3)
   await expectNoAxeViolations(page, 'the picker')
   const editor = page.url()
 
@@ -52,15 +53,14 @@ test('a lecture shows experiments and their runs with a clicker, in the speaker 
     const typical = page.getByRole('button', { name: /^Typical run/ }).first()
     await typical.click()
     await expect(tourBar(page)).toContainText(sourcePattern('measurementStarts'))
-    await page.keyboard.press('PageDown')
-    await waitForTourStep(page)
+    await playToNextStep(page)
     await expect(tourBar(page)).toContainText(
       sourceText('measurementEnds', { metric: 'Time without a leader', value: median }),
     )
-    await page.keyboard.press('PageDown')
+    await press(page, 'PageDown')
     await typical.click()
     await expect(tourBar(page)).toContainText(sourcePattern('measurementStarts'))
-    await page.keyboard.press('PageUp')
+    await press(page, 'PageUp')
     await expect(position(page)).toHaveText(/My timeouts1 \//)
   })
 
@@ -70,18 +70,18 @@ test('a lecture shows experiments and their runs with a clicker, in the speaker 
   await expect(plot(page)).toBeVisible()
   await speaker.close()
 
-  await page.keyboard.press('Escape')
+  await press(page, 'Escape')
   await page.goto(editor)
   await page.getByRole('button', { name: 'Handout' }).click()
   await expect(page.getByRole('button', { name: 'Print' })).toBeEnabled({ timeout: 60_000 })
-  await expect(page.getByRole('img', { name: /^Plot/ })).toHaveCount(3)
+  await expect(page.getByRole('img', { name: /^Plot/ })).toHaveCount(2)
   await expect(page.getByRole('table', { name: 'Time without a leader' }).first()).toContainText(median)
 })
 
 test('a shared lecture skips an unknown experiment and reports a damaged one', async ({ page }) => {
   const sources = ['no-such-experiment', 'e1.damaged', (await encodeExperimentLink(OWN)) ?? '']
   const parts = sources.map((source) => ({ kind: 'experiment', source, title: '', notes: '' }) as const)
-  await page.goto(`/#/talk/${await encodeLectureLink({ name: '', about: '', parts })}`)
+  await openApp(page, `#/talk/${await encodeLectureLink({ name: '', about: '', parts })}`)
   await expect(page.getByRole('main').getByRole('alert')).toContainText(
     anyOf(sourceText('experimentLinkIncomplete'), sourceText('noSuchExperiment')),
   )

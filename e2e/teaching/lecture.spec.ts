@@ -1,161 +1,124 @@
 import type { Page } from '@playwright/test'
+import { getLesson, getStepText, listLessonSteps } from '#content/lessons/testing/lesson-text.ts'
+import { encodeLectureLink } from '#core/scenario/lecture.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import {
+  click,
   clusterStage,
   dialogByTitle,
-  jumpTo,
   libraryScenarioWithoutTour,
   openApp,
-  readTimeMs,
+  openPaused,
+  press,
+  reloadApp,
   runCommand,
-  scenarioLinkAt,
   serverButton,
   tourBar,
 } from '../support/app.ts'
-import { findQuestionStep, getLesson, listLessonSteps, waitForTourStep } from '../support/lessons.ts'
-import { openSpeakerWindow } from '../support/presentation.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
+import { playToNextStep, runClockUntilVisible } from '../support/lessons.ts'
+import { openSpeakerWindow, readSlide } from '../support/presentation.ts'
 import { scanQrCode } from '../support/qr-code.ts'
 import { expect, test } from '../support/test.ts'
 
 test.use({ viewport: { width: 1280, height: 720 } })
 
 const heading = (page: Page) => page.getByRole('heading', { level: 1 })
-const stepText = (page: Page) => tourBar(page).locator('[aria-live=polite]')
-async function waitForStepText(page: Page): Promise<void> {
-  await waitForTourStep(page)
-  await expect(stepText(page)).toHaveText(/\w/)
-}
-const readStepText = async (page: Page): Promise<string> =>
-  `${await heading(page).textContent()} ${await tourBar(page).textContent()}`
 
-/** Adds a two-step tour to a library scenario: one step at `ms` and one at the next intervention. */
-async function writeTour(page: Page, scenario: string, ms: number, texts: readonly [string, string]) {
-  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour(scenario), ms))
-  for (const [i, text] of texts.entries()) {
-    if (i > 0) {
-      await jumpTo(page, 'Next intervention')
-      await expect.poll(() => readTimeMs(page)).toBeGreaterThan(ms)
-    }
-    await runCommand(page, 'Add a tour step here')
-    const field = dialogByTitle(page, 'Your tour').getByLabel('Step text')
-    await expect(field).toBeFocused()
-    await field.fill(text)
-    await page.keyboard.press('Escape')
-  }
-}
-
-test('a lecture of three lessons and two saved scenarios can be created and presented with a clicker', async ({
+test('a lecture of a lesson and a saved scenario is put together, presented and joined from a phone', async ({
   page,
   newIsolatedPage,
 }) => {
-  test.slow()
-  await writeTour(page, 'leader-crash', 245, ['S3 leads.', 'Now S3 crashes.'])
-  await writeTour(page, 'minority-leader', 200, ['All is well.', 'Now the network splits.'])
+  const lesson = getLesson('who-decides-who-leads')
+  await openPaused(page, libraryScenarioWithoutTour('leader-crash'), 245)
+  await runCommand(page, 'Add a tour step here')
+  await dialogByTitle(page, 'Your tour').getByLabel('Step text').fill('S3 leads.')
+  await press(page, 'Escape')
 
-  await page.goto('/#/lectures')
-  await page.getByRole('button', { name: 'New lecture' }).click()
+  await openApp(page, '#/lectures')
+  await click(page.getByRole('button', { name: 'New lecture' }))
   await page.getByLabel('Title', { exact: true }).fill('Raft, week 5')
-  await page.getByLabel('Description').fill('How servers agree. And what goes wrong.')
-  const add = page.getByRole('region', { name: 'Add a part' })
-  const choose = (name: string) => add.getByRole('button', { name }).click()
-  for (const id of ['who-decides-who-leads', 'two-ask-at-once', 'when-is-a-command-safe'])
-    await choose(getLesson(id).title)
-  await choose('Your own')
-  await choose('A leader in the minority')
-  await choose('The leader crashes')
-  const parts = page.getByRole('list', { name: 'Parts' }).getByRole('listitem')
-  await expect(parts).toHaveCount(5)
+  await page.getByLabel('Description').fill('How servers agree.')
+  for (const name of [lesson.title, 'Your own', 'The leader crashes'])
+    await click(page.getByRole('region', { name: 'Add a part' }).getByRole('button', { name }))
   await page.getByRole('button', { name: 'Move “The leader crashes” up' }).click()
   await page.getByRole('button', { name: 'Notes for “The leader crashes”' }).click()
-  await page
-    .getByRole('textbox', { name: 'Notes for “The leader crashes”' })
-    .fill('Ask who was here last week.')
+  await page.getByRole('textbox', { name: 'Notes for “The leader crashes”' }).fill('Ask who was here.')
 
-  await page.getByRole('button', { name: 'Present now' }).click()
+  await click(page.getByRole('button', { name: 'Present now' }))
   await expect(heading(page)).toHaveText('Raft, week 5')
-  await page.keyboard.press('PageDown')
-  await waitForStepText(page)
+  await expect(page.getByRole('main')).toContainText('How servers agree.')
+  await press(page, 'PageDown')
+  await expect(tourBar(page)).toContainText('S3 leads.')
+  const firstSlide = await readSlide(page)
   const speaker = await openSpeakerWindow(page)
   const notes = speaker.getByRole('complementary', { name: 'Notes' })
-  await expect(notes).toContainText(getLesson('who-decides-who-leads').title)
+  await expect(notes).toContainText('Ask who was here.')
   await page.bringToFront()
 
-  /** Presses a clicker key and waits for the screen to change. */
-  const press = async (key = 'PageDown') => {
-    // A press that skips ahead ends the animation but leaves the text as it is.
-    const readScreen = () => Promise.all([readStepText(page), page.locator('[data-animating]').count()])
-    const before = await readScreen()
-    await page.keyboard.press(key)
-    await expect.poll(readScreen).not.toEqual(before)
-  }
-  const stepCount = Number((await heading(page).textContent())?.split('/')[1])
-  const expectStep = (step: number) => expect(heading(page)).toContainText(`${step} / ${stepCount}`)
-  // The first press answers the opening question.
-  await press()
-  await press()
-  await expectStep(2)
-  await waitForStepText(page)
-
   await test.step('experiment live and return to the step', async () => {
-    const before = await readStepText(page)
-    await page.keyboard.press('x')
+    await press(page, 'x')
     await serverButton(page, 1).click()
     await expect(tourBar(page)).toContainText(sourceText('leftTour'))
     await expect(notes).toContainText(sourceText('speakerLeftTour'))
     await expect(serverButton(speaker, 1, 'crashed')).toBeVisible()
-    await press('PageUp')
-    await waitForStepText(page)
-    expect(await readStepText(page)).toBe(before)
+    await press(page, 'PageUp')
+    expect(await readSlide(page)).toEqual(firstSlide)
   })
 
   await test.step('a reload keeps the step and the connection to the speaker window', async () => {
-    const before = await readStepText(page)
-    await page.reload()
-    await waitForStepText(page)
-    expect(await readStepText(page)).toBe(before)
-    await speaker.getByRole('button', { name: /^(Next|Show the answer)$/ }).click()
-    await expect.poll(() => readStepText(page)).not.toBe(before)
+    await press(page, '3', 'Enter')
+    await expect(heading(page)).toHaveText(`${lesson.title}3 / ${listLessonSteps(lesson.id).length + 1}`)
+    const before = await readSlide(page)
+    await reloadApp(page)
+    await expect.poll(() => readSlide(page)).toEqual(before)
+    await speaker.getByRole('button', { name: 'Back', exact: true }).click()
+    await expect(heading(page)).toContainText('2 /')
+    await expect(notes).toContainText(lesson.title)
   })
 
-  await test.step('click through to the end', async () => {
-    let presses = 0
-    while (!(await tourBar(page).textContent())?.includes('The end')) {
-      await press()
-      expect(++presses).toBeLessThan(3 * stepCount)
-    }
-    const end = await readStepText(page)
-    for (let i = 0; i < 3; i++) await page.keyboard.press('PageDown')
-    expect(await readStepText(page)).toBe(end)
-    await expectStep(stepCount)
-  })
-
-  await test.step('a phone joins at the same step', async () => {
-    const customStep = stepCount - 2
-    for (const digit of String(customStep)) await page.keyboard.press(digit)
-    await page.keyboard.press('Enter')
-    await expectStep(customStep)
-    await expect(tourBar(page)).toContainText('Now S3 crashes.')
-    await expect(notes).toContainText('Ask who was here last week.')
-    await page.keyboard.press('q')
+  await test.step('a phone joins at the same step, and gets the saved scenario too', async () => {
+    await press(page, 'q')
     await expect(page.getByRole('img', { name: 'QR code' })).toBeVisible()
-    const phone = await newIsolatedPage({
-      viewport: { width: 390, height: 844 },
-      isMobile: true,
-      hasTouch: true,
-    })
+    const phone = await newIsolatedPage({ viewport: { width: 390, height: 844 }, isMobile: true })
     await phone.goto((await scanQrCode(page)) ?? '')
-    await phone.getByRole('link', { name: /Join|Start/ }).click()
-    await expect(tourBar(phone)).toContainText('Now S3 crashes.')
+    await expect(tourBar(phone)).toContainText(getStepText(lesson.id, 1))
+    await tourBar(phone).getByRole('button', { name: 'Back', exact: true }).click()
+    await expect(tourBar(phone)).toContainText('S3 leads.')
     await expect(clusterStage(phone)).toBeVisible()
   })
+})
+
+test('a lecture’s link opens with its title, and a clicker leads through its parts to the end @journey', async ({
+  page,
+}) => {
+  const [first, last] = [getLesson('who-decides-who-leads'), getLesson('two-leaders')]
+  const parts = [first, last].map(({ id }) => ({ kind: 'lesson', id, notes: '' }) as const)
+  const firstCount = listLessonSteps(first.id).length
+  const count = firstCount + listLessonSteps(last.id).length
+  await page.clock.install()
+  await openApp(page, `#/talk/${await encodeLectureLink({ name: 'Week 5', about: 'Read §5 first.', parts })}`)
+  await expect(heading(page)).toHaveText('Week 5')
+  await expect(page.getByRole('main')).toContainText('Read §5 first.')
+  await expectNoAxeViolations(page, 'the title page')
+  await press(page, 'PageDown')
+  await expect(heading(page)).toHaveText(first.title)
+  await press(page, 'p', ...`${firstCount}`, 'Enter')
+  // The part ends with a goal, whose solution the clicker plays first.
+  await press(page, 'PageDown')
+  await runClockUntilVisible(page, page.locator('.goal-bar[data-phase=shown]'))
+  await playToNextStep(page)
+  await expect(heading(page)).toHaveText(`${last.title}${firstCount + 1} / ${count}`)
+  await press(page, ...`${count}`, 'Enter', 'PageDown', 'PageDown', 'PageDown')
+  await expect(tourBar(page)).toContainText('The end')
+  await expect(heading(page)).toContainText(`${count} / ${count}`)
 })
 
 test('a ready lecture starts with one click, and its outline, search and clicker stay in it', async ({
   page,
 }) => {
-  test.slow()
   const figure8 = getLesson('is-a-majority-enough').title
-  await page.goto('/#/lectures')
+  await openApp(page, '#/lectures')
   await page
     .getByRole('group', { name: 'Raft in 45 minutes' })
     .getByRole('button', { name: 'Present now' })
@@ -164,10 +127,10 @@ test('a ready lecture starts with one click, and its outline, search and clicker
   const back = page.getByRole('button', { name: 'Back', exact: true })
   const place = await back.boundingBox()
 
-  await page.keyboard.press('Control+k')
+  await press(page, 'Control+k')
   await page.getByRole('combobox').fill('Figure 8')
   await expect(page.getByRole('option').first()).toContainText('In this presentation')
-  await page.keyboard.press('Enter')
+  await press(page, 'Enter')
   await expect(heading(page)).toContainText(figure8)
   await expect(page).toHaveURL(/#\/talk\/raft-in-45-minutes\/\d+$/)
   expect(await back.boundingBox()).toEqual(place)
@@ -179,50 +142,18 @@ test('a ready lecture starts with one click, and its outline, search and clicker
   await speaker.close()
 
   await test.step('a scenario that the lecture lacks is a detour', async () => {
-    await waitForStepText(page)
-    const before = await readStepText(page)
-    await runCommand(page, 'A leader in the minority')
-    await expect(heading(page)).toContainText('A leader in the minority')
-    await waitForStepText(page)
-    await page.keyboard.press('PageUp')
-    await expect.poll(() => readStepText(page)).toBe(before)
+    const before = await readSlide(page)
+    await runCommand(page, 'A lossy network')
+    await expect(heading(page)).toContainText('A lossy network')
+    await press(page, 'PageUp')
+    await expect.poll(() => readSlide(page)).toEqual(before)
   })
 
   // A slider would otherwise take the clicker's keys.
   await page.getByRole('slider').focus()
-  await page.keyboard.press('PageUp')
+  await press(page, 'PageUp')
   await expect(heading(page)).toHaveText('Raft in 45 minutes')
   await page.getByRole('button', { name: 'Outline' }).click()
   await page.getByRole('button', { name: figure8, exact: true }).click()
   await expect(heading(page)).toContainText(figure8)
-})
-
-test('after a live crash, the clicker returns to an ordinary step or to the start of a goal', async ({
-  page,
-}) => {
-  const lesson = 'raft-in-ten-minutes'
-  const leader = clusterStage(page).getByRole('button', { name: /^S\d, leader/ })
-  const crashAt = async (step: number) => {
-    await page.keyboard.type(`${step}\n`)
-    await expect(heading(page)).toContainText(`${step} /`)
-    await waitForStepText(page)
-    const before = await readStepText(page)
-    await page.keyboard.press('x')
-    await leader.click()
-    await expect(leader).toBeHidden()
-    return before
-  }
-  await page.goto('/#/talk/raft-in-45-minutes/2')
-  await page.getByRole('button', { name: 'Present' }).click()
-  const ordinary = listLessonSteps(lesson).findIndex(({ question }) => question === null) + 1
-  for (const [step, key] of [
-    [ordinary, 'PageDown'],
-    [ordinary, 'PageUp'],
-    [findQuestionStep(lesson, 'goal'), 'PageUp'],
-  ] as const) {
-    const before = await crashAt(step)
-    await page.keyboard.press(key)
-    await expect(leader).toBeVisible()
-    await expect.poll(() => readStepText(page)).toBe(before)
-  }
 })

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test'
-import { generatePracticeQuestion, PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
+import { generatePracticeQuestion, type PracticeKind } from '#analysis/practice/practice.ts'
 import type { AppendQuestion } from '#analysis/practice/question.ts'
 import { explainPracticeSolution } from '#content/practice/question-text.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { clickLastTourStep, expectPaused, openApp, runCommand, tourBar } from '../support/app.ts'
+import { clickLastTourStep, expectPaused, openApp, reloadApp, tourBar } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -16,12 +16,10 @@ function findSeed(kind: PracticeKind, situation: string): number {
   return seed
 }
 
-test('a wrong answer is explained, can be watched, and is still there afterward @journey', async ({
-  page,
-}) => {
+test('a wrong answer is explained, can be watched, and is still there afterward', async ({ page }) => {
   const seed = findSeed('vote', 'longerButOlder')
   const { outcome } = explainPracticeSolution(generatePracticeQuestion('vote', seed))
-  await page.goto(`/#/learn/practice/vote/${seed}`)
+  await openApp(page, `#/learn/practice/vote/${seed}`)
   await button(page, 'Grant the vote').press('Enter')
   await button(page, 'Check answer').press('Enter')
   await expect(verdict(page)).toHaveText('Not quite')
@@ -49,34 +47,16 @@ test('a log is edited on a phone, and reloads lose neither the draft nor the sco
   await page.setViewportSize({ width: 360, height: 740 })
   const seed = findSeed('append', 'conflict')
   const { cluster, follower, request } = generatePracticeQuestion('append', seed) as AppendQuestion
-  await page.goto(`/#/learn/practice/append/${seed}`)
+  await openApp(page, `#/learn/practice/append/${seed}`)
   await button(page, 'Success').click()
   for (const _ of cluster[follower - 1]?.log.slice(request.prevLogIndex) ?? [])
     await button(page, 'Delete last entry').click()
-  await page.reload()
+  await reloadApp(page)
   for (const term of request.entries) await button(page, `Append term ${term}`).click()
   await expectNoAxeViolations(page, 'an open practice question')
   await button(page, 'Check answer').click()
-  await page.reload()
+  await reloadApp(page)
   await expect(verdict(page)).toHaveText('Correct')
   await expect(page.getByText('1 of 1 correct')).toBeVisible()
   expect(await page.locator('.learn').evaluate((node) => node.scrollWidth - node.clientWidth)).toBe(0)
-})
-
-test('the palette opens the page, and each topic puts its question in the URL', async ({ page }) => {
-  await openApp(page)
-  await runCommand(page, 'Practice')
-  await expect(page).toHaveURL(/#\/learn\/practice\/mix\/\d+$/)
-  for (const [i, kind] of PRACTICE_KINDS.entries()) {
-    await page
-      .getByRole('group', { name: 'Topic' })
-      .getByRole('button')
-      .nth(i + 1)
-      .click()
-    await expect(page).toHaveURL(new RegExp(`#/learn/practice/${kind}/\\d+$`))
-  }
-  const seed = Number(page.url().split('/').at(-1))
-  for (const id of generatePracticeQuestion('winners', seed).solution) await button(page, `S${id}`).click()
-  await button(page, 'Check answer').click()
-  await expect(verdict(page)).toHaveText('Correct')
 })

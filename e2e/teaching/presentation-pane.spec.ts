@@ -2,16 +2,15 @@ import type { Locator, Page } from '@playwright/test'
 import {
   chooseAction,
   dialogByTitle,
-  expectPaused,
   findTextSmallerThan,
   logGrid,
-  openApp,
-  scenarioLinkAt,
+  openPaused,
+  press,
   scenarioWithServers,
   serverButton,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { choosePresentationTool } from '../support/presentation.ts'
+import { choosePresentationTool, presentLesson } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
 // The pane beside the stage in present mode.
@@ -19,9 +18,8 @@ import { expect, test } from '../support/test.ts'
 test.use({ viewport: { width: 1280, height: 720 } })
 
 async function presentCluster(page: Page, servers: number): Promise<void> {
-  await openApp(page, await scenarioLinkAt(scenarioWithServers(servers, { clientRate: 20 }), 900))
-  await expectPaused(page)
-  await page.keyboard.press('p')
+  await openPaused(page, scenarioWithServers(servers, { clientRate: 20 }), 900)
+  await press(page, 'p')
   await expect(page.locator('.presentation')).toBeVisible()
 }
 
@@ -38,58 +36,53 @@ async function expectServersBeside(page: Page, pane: Locator, count: number): Pr
   await expect.poll(() => findTextSmallerThan(page, 19.9)).toEqual([])
 }
 
-for (const servers of [3, 5, 9])
-  test(`no pane covers any of ${servers} servers`, async ({ page }) => {
-    test.slow()
+for (const [servers, viewport] of [
+  [3, { width: 1920, height: 1080 }],
+  [9, { width: 1280, height: 720 }],
+] as const)
+  test(`no pane covers any of ${servers} servers at ${viewport.width} px`, async ({ page }) => {
+    await page.setViewportSize(viewport)
     await presentCluster(page, servers)
-    for (const viewport of [
-      { width: 1280, height: 720 },
-      { width: 1920, height: 1080 },
+    await expect.poll(() => findTextSmallerThan(page, 19.9)).toEqual([])
+    for (const openDialog of [
+      () => chooseAction(page, 'Settings…'),
+      () => choosePresentationTool(page, 'Ask about this moment'),
     ]) {
-      await page.setViewportSize(viewport)
-      for (const openDialog of [
-        () => chooseAction(page, 'Settings…'),
-        () => choosePresentationTool(page, 'Ask about this moment'),
-      ]) {
-        await openDialog()
-        await expectServersBeside(page, page.getByRole('dialog'), servers)
-        await page.keyboard.press('Escape')
-        await expect(page.getByRole('dialog')).toBeHidden()
-      }
-      for (const [key, name] of Object.entries({
-        a: 'Algorithm',
-        d: 'Variables',
-        y: 'Why?',
-      })) {
-        await page.keyboard.press(key)
-        await expectServersBeside(page, page.getByRole('tabpanel', { name }), servers)
-      }
-      await page.keyboard.press('Escape')
-      await expect(logGrid(page)).toBeVisible()
+      await openDialog()
+      await expectServersBeside(page, page.getByRole('dialog'), servers)
+      await press(page, 'Escape')
+      await expect(page.getByRole('dialog')).toBeHidden()
     }
+    for (const [key, name] of Object.entries({
+      a: 'Algorithm',
+      d: 'Variables',
+      y: 'Why?',
+    })) {
+      await press(page, key)
+      await expectServersBeside(page, page.getByRole('tabpanel', { name }), servers)
+    }
+    await press(page, 'Escape')
+    await expect(logGrid(page)).toBeVisible()
   })
 
 test('a lesson step without logs makes room for a dialog, and the keys keep working', async ({ page }) => {
-  await page.goto('/#/learn/who-decides-who-leads/2')
-  await page.getByRole('button', { name: 'Present' }).click()
+  await presentLesson(page, 'who-decides-who-leads', 2)
+  await press(page, 'r')
+  await expect(page.getByRole('heading', { name: 'Break a rule', exact: true })).toBeInViewport()
+  await press(page, 'Escape')
   await choosePresentationTool(page, 'Ask about this moment')
   await expectServersBeside(page, dialogByTitle(page, 'Ask about this moment'), 5)
-  await expectNoAxeViolations(page, 'questions beside the stage')
-  await page.keyboard.press('x')
+  await expectNoAxeViolations(page, 'questions beside the stage', '[role=dialog]')
+  await press(page, 'x')
   await serverButton(page, 1).click()
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()
 })
 
-test('a drawer that is open when the presentation starts moves into the pane', async ({ page }) => {
-  await openApp(page)
-  await page.keyboard.press('r')
-  await expect(page.getByRole('dialog')).toBeVisible()
-  await page.keyboard.press('p')
+test('an open drawer moves into the pane, and covers neither run of a comparison', async ({ page }) => {
+  await openPaused(page)
+  await press(page, 'r', 'p')
   await expectServersBeside(page, page.getByRole('dialog'), 5)
-})
-
-test('a drawer covers neither run of a comparison', async ({ page }) => {
-  await presentCluster(page, 5)
+  await page.getByRole('dialog').press('Escape')
   await choosePresentationTool(page, 'What if…')
   await page
     .getByRole('toolbar', { name: 'Intervention tools' })

@@ -1,17 +1,17 @@
 import type { Page } from '@playwright/test'
+import { findQuestionStep, listLessonSteps } from '#content/lessons/testing/lesson-text.ts'
 import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
-  expectPaused,
   logGrid,
   openApp,
+  openPaused,
   playheadSlider,
-  scenarioLinkAt,
   scenarioWithServers,
   serverButton,
   tourBar,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { findQuestionStep, listLessonSteps } from '../support/lessons.ts'
+import { runClockUntilVisible } from '../support/lessons.ts'
 import { openSpeakerWindow } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -25,7 +25,7 @@ async function presentWithSpeakerWindow(page: Page): Promise<Page> {
 }
 
 test('the speaker sees who can win before the audience does', async ({ page }) => {
-  await page.goto('/#/learn/is-a-majority-enough/4')
+  await openApp(page, '#/learn/is-a-majority-enough/4')
   const speaker = await presentWithSpeakerWindow(page)
   const answer = speaker.getByRole('region', { name: 'Answer' })
   await expect(answer).toContainText(inOrder(sourceText('answerNotShown'), sourcePattern('canWin')))
@@ -41,9 +41,8 @@ test('the speaker sees who can win before the audience does', async ({ page }) =
 })
 
 test('the speaker window shows the logs, and its commands act on the audience window', async ({ page }) => {
-  test.slow()
-  await openApp(page, await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 400))
-  await expectPaused(page)
+  await page.clock.install()
+  await openPaused(page, scenarioWithServers(5, { clientRate: 20 }), 400)
   const speaker = await presentWithSpeakerWindow(page)
   const lastEntry = logGrid(page).getByRole('gridcell', { name: /^S1,/ }).last()
   const name = (await lastEntry.getAttribute('aria-label')) ?? ''
@@ -68,9 +67,10 @@ test('the speaker window shows the logs, and its commands act on the audience wi
   await command('Type a client command').click()
   await speaker.getByRole('textbox', { name: 'Command' }).fill('put q 1')
   await speaker.keyboard.press('Enter')
+  await command('Show or hide the variables').click()
   await command('Play or pause').click()
-  await command('Show or hide the state machines').click()
-  await expect(page.getByRole('columnheader', { name: 'q', exact: true })).toBeVisible({ timeout: 20_000 })
+  await runClockUntilVisible(page, logGrid(page).getByRole('gridcell', { name: /\bq\b/ }).first())
+  await command('Play or pause').click()
 
   await commands.getByRole('searchbox').fill('ask about')
   await expect(command('Undo')).toBeHidden()
@@ -88,11 +88,12 @@ test('a goal can be played from the speaker window, or shown with the clicker, a
   const step = listLessonSteps('raft-in-ten-minutes').findIndex(
     ({ question }) => question?.kind === 'goal' && question.goal.splitVote,
   )
-  await page.goto(`/#/learn/raft-in-ten-minutes/${step + 1}`)
+  await page.clock.install()
+  await openApp(page, `#/learn/raft-in-ten-minutes/${step + 1}`)
   const speaker = await presentWithSpeakerWindow(page)
   const expectPhase = async (phase: string) => {
-    for (const window of [page, speaker])
-      await expect(window.locator('.goal-bar')).toHaveAttribute('data-phase', phase, { timeout: 45_000 })
+    await runClockUntilVisible(page, page.locator(`.goal-bar[data-phase=${phase}]`))
+    await expect(speaker.locator('.goal-bar')).toHaveAttribute('data-phase', phase)
   }
   const locatePlayButtons = () =>
     Promise.all([page, speaker].map((window) => window.locator('.goal-play').boundingBox()))
@@ -117,7 +118,7 @@ test('a goal can be played from the speaker window, or shown with the clicker, a
 test('the speaker enters the class’s decision, shows its harm and returns with the clicker', async ({
   page,
 }) => {
-  await page.goto(`/#/learn/raft-in-ten-minutes/${findQuestionStep('raft-in-ten-minutes', 'decide')}`)
+  await openApp(page, `#/learn/raft-in-ten-minutes/${findQuestionStep('raft-in-ten-minutes', 'decide')}`)
   const speaker = await presentWithSpeakerWindow(page)
   await expect(speaker.getByRole('region', { name: 'Answer' })).toContainText('Reject')
   await button(speaker, /^Accept/).click()
@@ -134,7 +135,7 @@ test('the speaker enters the class’s decision, shows its harm and returns with
 test('majorities can be picked in the speaker window, completed with the clicker and picked again', async ({
   page,
 }) => {
-  await page.goto(`/#/learn/leader-completeness/${findQuestionStep('leader-completeness', 'majorities')}`)
+  await openApp(page, `#/learn/leader-completeness/${findQuestionStep('leader-completeness', 'majorities')}`)
   const speaker = await presentWithSpeakerWindow(page)
   const firstMajority = page.locator('.majority-legend li').first()
   await serverButton(speaker, 4).click()
