@@ -1,7 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { compileCatalog } from '#tooling/i18n/catalog.ts'
-import { listContentMessages } from '#tooling/i18n/content-messages.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   libraryScenarioWithoutTour,
@@ -14,12 +13,7 @@ import {
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 
-const CHINESE: Readonly<Record<string, string>> = {
-  ...Object.fromEntries(
-    listContentMessages('zh-CN').map(({ key, message, translation }) => [key, translation || message]),
-  ),
-  ...compileCatalog(await readFile('src/content/locales/zh-CN.po', 'utf8')),
-}
+const CHINESE = compileCatalog(await readFile('src/content/locales/zh-CN.po', 'utf8'))
 const CATALOG_URL = '**/assets/zh-CN-*.js'
 const partitioned = await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 900)
 

@@ -44,12 +44,17 @@ function toPseudoMessage(message: string): string {
   }
 }
 
-const messages = Object.fromEntries(
-  [...extractAllMessages(), ...listContentMessages('zh-CN')].map(({ key, message }) => [
-    key,
-    toPseudoMessage(message),
-  ]),
-)
+let messages: Record<string, string>
+
+// Not at the top level, because this parses every source file, and Playwright loads all specs to list their tests.
+test.beforeAll(() => {
+  messages ??= Object.fromEntries(
+    [...extractAllMessages(), ...listContentMessages('zh-CN')].map(({ key, message }) => [
+      key,
+      toPseudoMessage(message),
+    ]),
+  )
+})
 
 /** Returns the page's title, text and textual attributes, except code and text that is marked as not translatable. */
 const readTexts = (page: Page): Promise<string[]> =>
