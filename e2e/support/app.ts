@@ -95,7 +95,7 @@ export async function press(page: Page, ...keys: string[]): Promise<void> {
 export const speedUp = (page: Page): Promise<void> => press(page, ']', ']')
 
 /** Waits for the page's next animation frame, in which the clock and the playhead are updated. */
-export const waitForAnimationFrame = (page: Page): Promise<number> =>
+const waitForAnimationFrame = (page: Page): Promise<number> =>
   page.evaluate(() => new Promise(requestAnimationFrame))
 
 /** Skips to the end of all running transitions, so that positions and colors are final. */

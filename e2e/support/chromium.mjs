@@ -63,7 +63,7 @@ export const findHeadlessShell = () =>
  * Debian's package is the last resort, and only if this process already runs as root.
  * @throws with instructions if there is none.
  */
-export function findOrInstallChromium() {
+function findOrInstallChromium() {
   const chosen = process.env['WHITEWATER_CHROMIUM']
   if (chosen && !canStart(chosen))
     throw new Error(`WHITEWATER_CHROMIUM is set, but ${chosen} does not start.`)
