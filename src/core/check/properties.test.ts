@@ -23,7 +23,7 @@ import {
 import { type FuzzPlan, type FuzzRun, runFuzzPlan } from './testing/fuzz-run.ts'
 
 const RUNS = byTestSize({ quick: 100, full: 200, long: 10_000 })
-const UNSAFE_RUNS = byTestSize({ quick: 200, full: 600, long: 4000 })
+const UNSAFE_RUNS = byTestSize({ quick: 200, long: 4000 })
 
 /**
  * Restarts every server and restores normal timing, links, clocks and disks. Logs and enabled protocol

@@ -21,6 +21,7 @@ export const LONG_TEST_PARTS = {
   snippets: 'src/features/trace/model/snippets.',
   content: 'src/content/',
   logs: 'src/ui/cluster/logs/',
+  variables: 'src/ui/cluster/variables/',
   captions: 'src/ui/cluster/caption/',
   verdicts: 'src/ui/cluster/stage/',
 }

@@ -5,7 +5,7 @@ const NAMED_IMPORT = /^import (\{.*\}) from ("[.#].*\.ts");$/gm
 
 /**
  * For Vitest only: reads each imported name once, when its importer loads. Vitest otherwise calls a getter at every
- * use, which dominates a simulation (https://vitest.dev/guide/profiling-test-performance). The meaning is the same,
+ * use, which slows a simulation (https://vitest.dev/guide/profiling-test-performance). The meaning is the same,
  * because there are no import cycles and no export is reassigned. Line numbers do not change.
  */
 export const bindImportsPlugin = (): Plugin => ({

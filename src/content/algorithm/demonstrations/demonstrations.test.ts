@@ -128,7 +128,12 @@ describe('in random runs', { tags: 'slow' }, () => {
   const plansFor = (rule: BreakableRule) =>
     fc.sample(safeFuzzPlans, { numRuns, seed: 1000 * FUZZ_SEED + BREAKABLE_RULE_TRAITS[rule].number })
 
-  it.for(BREAKABLE_RULES)('%s is reached', (rule) => {
+  // Some rules take hundreds of plans to reach. At the smaller sizes, their demonstrations show that they are reported.
+  const rulesToReach = byTestSize<readonly BreakableRule[]>({
+    quick: ['voteTwice', 'countMinority'],
+    long: BREAKABLE_RULES,
+  })
+  it.for(rulesToReach)('%s is reached', (rule) => {
     const seeds = Array.from({ length: MAX_PLANS_TO_REACH_RULE }, (_, i) => i + 1)
     const reaches = (seed: number) =>
       fc.sample(safeFuzzPlans, { numRuns: 1, seed }).some((plan) => isReported(plan, rule))

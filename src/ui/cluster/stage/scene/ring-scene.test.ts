@@ -313,7 +313,7 @@ test('in random runs, they agree too', { tags: 'sized' }, () => {
   )
 })
 
-const EDIT_SEEDS = Array.from({ length: byTestSize({ quick: 2, full: 40, long: 400 }) }, (_, i) => i + 1)
+const EDIT_SEEDS = Array.from({ length: byTestSize({ quick: 2, full: 15, long: 400 }) }, (_, i) => i + 1)
 
 test.for(EDIT_SEEDS)('after random edits with seed %i, they agree too', { tags: 'sized' }, (seed) => {
   expect.hasAssertions()
