@@ -271,3 +271,20 @@ describe('work from an older engine', () => {
     expect([script(), warning()]).toEqual([[1], null])
   })
 })
+
+test.for([
+  ['after', 1, 700],
+  ['before', -1, 500],
+] as const)(
+  'a new visit resumes at the newer position if a tab closed %s the last save',
+  async ([, delayMs, ms]) => {
+    await seekToMs(500)
+    crash(1)
+    await port.respondToAll()
+    const { id, savedAt, view } = (await readSaved()) ?? expect.unreachable()
+    const position = { id, savedAt: savedAt + delayMs, view: { ...view, at: millis(700), skip: null } }
+    safeLocalStorage.set('whitewater.open', JSON.stringify(position))
+    await loadPage('new')
+    expect(run.player.now).toBe(millis(ms))
+  },
+)

@@ -173,6 +173,18 @@ describe('Leader Completeness (Fig. 3)', () => {
     })
   })
 
+  it('detects a new leader that lacks only the last committed entry', () => {
+    const { world, checker } = startCluster()
+    const [follower, { commitIndex }] = [serverOf(world, 'follower'), serverOf(world, 'leader')]
+    const log = entriesOf(follower).slice(0, commitIndex - 1)
+    Object.assign(follower, { role: 'leader', currentTerm: term(2), votedFor: follower.id })
+    Object.assign(follower, { commitIndex: 0, lastApplied: 0, store: new Map() })
+    const host = world.hosts[follower.id - 1]
+    if (host !== undefined) host.up = false
+    setLog(follower, log)
+    expect(checker.afterEvent(world)).toMatchObject({ kind: 'LeaderCompleteness', index: commitIndex })
+  })
+
   it('detects an earlier term committing an entry that a later leader lacks', () => {
     const { world, checker } = startCluster()
     const [later, leader] = [serverOf(world, 'follower'), serverOf(world, 'leader')]

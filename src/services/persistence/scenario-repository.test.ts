@@ -41,6 +41,14 @@ test('lists all saved scenarios, newest first', async () => {
   expect(records.map(({ id }) => Number(id))).toEqual(Array.from({ length: 200 }, (_, i) => 200 - i))
 })
 
+test('an edit stays in the write-ahead log when only an earlier one is committed', async () => {
+  const earlier = save(createRecord('a', 'open\ncrash'))
+  const transact = vi.spyOn(IndexedDbStore.prototype, 'transact').mockRejectedValueOnce(new Error('closed'))
+  await Promise.all([earlier, save(createRecord('a', 'open\ncrash\nheal'))])
+  transact.mockRestore()
+  expect(await names()).toEqual(['a: open\ncrash\nheal'])
+})
+
 describe('a scenario open in two tabs', () => {
   test('is replaced by a version that extends it', async () => {
     await save(createRecord('a', 'open\ncrash'))

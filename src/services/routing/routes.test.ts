@@ -8,6 +8,7 @@ test.for([
   ['#/write/scenario.figure-8', { kind: 'lessonEditor', source: 'scenario.figure-8' }],
   ['#/homework/a-1', { kind: 'homework', lesson: 'a-1' }],
   ['#/learn/m1.aB-/2', { kind: 'lesson', id: 'm1.aB-', stepNumber: 2 }],
+  ['#/assignment/h1.aB/vote/12', { kind: 'assignment', source: 'h1.aB', item: 'vote', stepNumber: 12 }],
   ['#/lectures', { kind: 'lectures', id: null }],
   ['#/lectures/a-1', { kind: 'lectures', id: 'a-1' }],
   ['#/talk/l1.abc/0', { kind: 'talk', source: 'l1.abc', stepNumber: 0 }],

@@ -89,3 +89,14 @@ test('a lesson can leave out commitment and the names of Figure 2', () => {
   expect(Math.min(...Object.values(countMentions([])))).toBeGreaterThan(0)
   expect(countMentions(['commitment', 'names'])).toEqual({ commitment: 0, names: 0 })
 })
+
+test.for([
+  ['minority-leader', false],
+  ['figure-7', true],
+] as const)('in %s, whether the first commit includes earlier entries is %s', ([id, commitsEarlier]) => {
+  const [first] = watchScenes(
+    libraryRun(id),
+    ({ tallies }) => tallies.find(({ status }) => status === 'committed')?.commitsEarlier ?? null,
+  )
+  expect(first).toBe(commitsEarlier)
+})

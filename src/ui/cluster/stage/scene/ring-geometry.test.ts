@@ -3,6 +3,7 @@ import { importInChinese } from '#content/locales/testing/chinese.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { cutLink, scriptItemAtMs } from '#core/scenario/script-builders.ts'
 import { HeadlessPlayback, playMoments } from '#engine/client/schedule/testing/play-moments.ts'
 import { type Box, boxesOverlap, lerp } from '../../scene/geometry.ts'
 import { boxAround, centerOfBox, distanceToBox, getCrownBox } from '../layout/glyph-metrics.ts'
@@ -297,4 +298,14 @@ test('no label lies under the chips', () => {
     })
   expect(listCovered(LAPTOP)).not.toEqual([])
   expect(listCovered({ ...LAPTOP, chips })).toEqual([])
+})
+
+test('a message that is lost at a one-way cut leaves a cross', () => {
+  const script = [
+    scriptItemAtMs(1, cutLink(1, 2)),
+    scriptItemAtMs(2, { kind: 'TimeOut', server: serverId(1) }),
+  ]
+  const moments = playMoments({ ...DEFAULT_SCENARIO, script }, { stepMs: 300, until: millis(30) })
+  const losses = Array.from(moments, (moment) => buildRingScene(moment, LAPTOP).losses).flat()
+  expect(new Set(losses.map(({ record }) => `${record.from}→${record.to}`))).toEqual(new Set(['1→2']))
 })
