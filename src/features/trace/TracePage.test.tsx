@@ -41,6 +41,14 @@ test('the Algorithm tab shows the rule that a trace breaks', async () => {
   expect(screen.getAllByLabelText('Broken:')).toHaveLength(1)
 })
 
+test('another trace opens on its findings, although the Algorithm tab had the focus', async () => {
+  const events = [{ t: 1, node: 1, event: 'start' }]
+  await openTrace(events)
+  await click(await screen.findByRole('tab', { name: 'Algorithm' }))
+  await openTrace(events)
+  expect(screen.getByRole('tab', { name: 'Trace' }).getAttribute('aria-selected')).toBe('true')
+})
+
 test('a trace with too many servers says why it is neither replayed nor read in full', async () => {
   await openTrace(Array.from({ length: 200 }, (_, node) => ({ t: 1, node, event: 'start' })))
   await expectText(page, sourceText('traceNotReplayed', { limit: 9 }))

@@ -86,7 +86,10 @@ function findFocusTarget(): HTMLElement | null {
 
 function findRemounted(recent: readonly FocusRecord[]): Element | undefined {
   for (const { element, name } of recent) {
-    const candidates = [...document.querySelectorAll(element.tagName)]
+    // Focusing a tab would open it.
+    const candidates = [
+      ...document.querySelectorAll(`${element.tagName}:not([role=tab][aria-selected=false])`),
+    ]
     const found = candidates.find((candidate) => accessibleName(candidate) === name && isAvailable(candidate))
     if (found !== undefined) return found
   }
