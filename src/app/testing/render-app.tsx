@@ -23,6 +23,7 @@ import { preferencesStore } from '#services/ui-state/preferences.ts'
 import { uiStore } from '#services/ui-state/ui-store.ts'
 import { loadCaptionSentences } from '#ui/cluster/caption/use-caption.ts'
 import { registerFeatureModules } from '#ui/extensions/registry.ts'
+import { resetFocusHistory } from '#ui/keyboard/focus.ts'
 import { simulatorBackLinkStore } from '#ui/tour/use-open-in-simulator.ts'
 import { App } from '../App.tsx'
 import { APP_FEATURE_MODULES } from '../features.ts'
@@ -137,6 +138,7 @@ async function drawFrames(count: number, frameMs: number): Promise<void> {
 
 function closeApp(): void {
   cleanup()
+  resetFocusHistory()
   openRun?.close()
   openRun = null
   runAnimationFrame(0)

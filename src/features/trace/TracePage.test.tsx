@@ -15,7 +15,6 @@ const expectLine = (line: number) => expectText(page, sourcePattern('traceLine',
 
 async function openTrace(events: readonly object[]): Promise<void> {
   const data = new TextEncoder().encode(events.map((event) => JSON.stringify(event)).join('\n')).buffer
-  await renderApp('#/trace')
   act(() => startTraceCheck('a.log', { files: [{ name: 'a.log', data }], mapping: {} }))
   await settled()
 }
@@ -43,6 +42,7 @@ test('the Algorithm tab shows the rule that a trace breaks', async () => {
 
 test('another trace opens on its findings, although the Algorithm tab had the focus', async () => {
   const events = [{ t: 1, node: 1, event: 'start' }]
+  await renderApp('#/trace')
   await openTrace(events)
   await click(await screen.findByRole('tab', { name: 'Algorithm' }))
   await openTrace(events)
@@ -50,6 +50,7 @@ test('another trace opens on its findings, although the Algorithm tab had the fo
 })
 
 test('a trace with too many servers says why it is neither replayed nor read in full', async () => {
+  await renderApp('#/trace')
   await openTrace(Array.from({ length: 200 }, (_, node) => ({ t: 1, node, event: 'start' })))
   await expectText(page, sourceText('traceNotReplayed', { limit: 9 }))
   await expectText(page, sourceText('traceServerLimit', { limit: 100 }))
@@ -57,6 +58,7 @@ test('a trace with too many servers says why it is neither replayed nor read in 
 
 test('a trace keeps its program’s numbering, and the simulator returns to the paper’s', async () => {
   const leader = { node: 1, term: 0, vote: 1, role: 'leader' }
+  await renderApp('#/trace')
   await openTrace([
     { node: 1, event: 'start', term: -1, vote: null, role: 'follower', commit: -1, log: [] },
     { ...leader, event: 'timeout', commit: -1, log: [] },

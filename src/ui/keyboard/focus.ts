@@ -21,6 +21,13 @@ let clicked = false
 /** Whether the focused element got the focus from a click or tap rather than the keyboard. */
 export const wasFocusedByPointer = (): boolean => clicked
 
+/** Forgets which elements have had the focus, as loading the page does. For tests that open the app repeatedly. */
+export function resetFocusHistory(): void {
+  focusHistory.length = 0
+  focused = null
+  clicked = false
+}
+
 /**
  * Returns the focus to the previously focused element when the current one is removed, hidden or disabled.
  * Call once per page.
